@@ -62,7 +62,7 @@ class Identity:
     """A person who is signed in. A higher role includes the lower ones."""
 
     volunteer_id: str
-    number: str
+    number: str  # the volunteer number
     grants: tuple[Grant, ...] = ()
     language: str = "zh"
     provisional: bool = False

@@ -27,7 +27,7 @@ class Site:
     welcome: str = ""
     welcome_en: str = ""
     contact: str = ""
-    filing: str = ""
+    filing: str = ""  # the website's ICP registration number
     logo: str = ""
 
 

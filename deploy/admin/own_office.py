@@ -1,4 +1,8 @@
-"""Prepare a local run: check its settings, and track whether its folder is a real office's."""
+"""Prepare a local run: check its settings, and track whether its folder is a real office's.
+
+An "own office" is an installation for real use, as opposed to a trial with example data. A marker
+file in the data folder identifies it.
+"""
 
 import os
 import subprocess

@@ -1,4 +1,8 @@
-"""Replay events from the publishers' histories, for new handlers and lost queues."""
+"""Replay events from the publishers' histories, for new handlers and lost queues.
+
+Each service keeps a history of the events it has published. Refilling sends those events to a
+handler's queue again.
+"""
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from datetime import datetime, timedelta

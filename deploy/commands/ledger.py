@@ -1,4 +1,7 @@
-"""``kindhours ledger``: verify the ledgers and rebuild balances from their journals."""
+"""``kindhours ledger``: verify the ledgers and rebuild balances from their journals.
+
+There is one ledger for hours and one for time credits. A journal is one transaction in a ledger.
+"""
 
 import os
 import socket

@@ -51,12 +51,12 @@ class Attendee:
 
     actor: Actor
     sign_up_id: str
-    by: str
+    by: str  # check-in method
     late: bool
     absent: bool
-    forgets: bool
-    early: bool
-    twice: bool
+    forgets: bool  # never checks out
+    early: bool  # leaves early
+    twice: bool  # sends duplicate requests
 
 
 @dataclass(slots=True)

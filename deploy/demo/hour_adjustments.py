@@ -1,4 +1,8 @@
-"""Demo steps that adjust hours: back-entries, correction requests and objections."""
+"""Demo steps that adjust hours: back-entries, correction requests and objections.
+
+A back-entry records hours afterwards, without a check-in. An objection challenges credited hours
+during their public notice period.
+"""
 
 import io
 from datetime import datetime

@@ -63,7 +63,7 @@ class ResponseLog:
     check_outs: set[str] = field(default_factory=set)
     repeated: int = 0
     contradictions: list[str] = field(default_factory=list)
-    taken_back: set[str] = field(default_factory=set)
+    taken_back: set[str] = field(default_factory=set)  # attendances whose credit was reversed
     corrected: int = 0
     voided: int = 0
     check_ins_per_second: float = 0.0

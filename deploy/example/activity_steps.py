@@ -1,4 +1,7 @@
-"""Helpers that publish the example's activities, sign volunteers up and take the roll call."""
+"""Helpers that publish the example's activities, sign volunteers up and take the roll call.
+
+The example is the fictional sample data that a trial installation starts with.
+"""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta

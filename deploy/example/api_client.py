@@ -1,4 +1,7 @@
-"""An HTTP API client that signs in and acts as any of the example's people."""
+"""An HTTP API client that signs in and acts as any of the example's people.
+
+The example is the fictional sample data that a trial installation starts with.
+"""
 
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
@@ -31,9 +34,9 @@ class Person:
     password: str
     volunteer_id: str = ""
     token: str = field(default="", repr=False)
-    renewal: str = field(default="", repr=False)
+    renewal: str = field(default="", repr=False)  # the refresh token
     until: datetime = _NEVER
-    turn: Lock = field(default_factory=Lock, repr=False)
+    turn: Lock = field(default_factory=Lock, repr=False)  # one thread renews the token at a time
 
     def expire_token(self) -> None:
         """Force a token refresh, so that the next request carries a newly granted role."""

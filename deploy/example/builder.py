@@ -1,4 +1,7 @@
-"""Create the example through the HTTP API, simulating three months in half a minute."""
+"""Create the example through the HTTP API, simulating three months in half a minute.
+
+The example is the fictional sample data that a trial installation starts with.
+"""
 
 import os
 from collections.abc import Callable, Sequence

@@ -1,4 +1,7 @@
-"""Create the example's first aid courses, and a shift that requires their qualification."""
+"""Create the example's first aid courses, and a shift that requires their qualification.
+
+The example is the fictional sample data that a trial installation starts with.
+"""
 
 from datetime import datetime, timedelta
 from functools import partial

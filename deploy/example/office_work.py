@@ -1,4 +1,7 @@
-"""Create the example's pending approvals, honours, rewards and manually reported figures."""
+"""Create the example's pending approvals, honours, rewards and manually reported figures.
+
+The example is the fictional sample data that a trial installation starts with.
+"""
 
 import io
 from datetime import datetime, timedelta

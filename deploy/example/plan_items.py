@@ -1,4 +1,7 @@
-"""The example's work plan, with months and targets that fit its activities on any start date."""
+"""The example's work plan, with months and targets that fit its activities on any start date.
+
+The example is the fictional sample data that a trial installation starts with.
+"""
 
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -19,12 +22,16 @@ _MAX_GROWTH = 2  # a few days of January say little about the pace of a quarter
 
 @dataclass(frozen=True, slots=True)
 class Target:
+    """A numeric goal (``wanted``) and the progress made so far (``reached``)."""
+
     reached: int
     wanted: int
 
 
 @dataclass(frozen=True, slots=True)
 class PlanItem:
+    """A work plan item: the targets for one activity category (``kind``) in one year."""
+
     kind: str
     title: str
     weight: int

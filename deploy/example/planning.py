@@ -1,4 +1,7 @@
-"""Create the example's work plan, projects and venue, to which its activities are linked."""
+"""Create the example's work plan, projects and venue, to which its activities are linked.
+
+The example is the fictional sample data that a trial installation starts with.
+"""
 
 from deploy.demo.waiting import wait_for
 from deploy.example import county

@@ -1,4 +1,7 @@
-"""Create the example's organisations, volunteers, organisers and teams."""
+"""Create the example's organisations, volunteers, organisers and teams.
+
+The example is the fictional sample data that a trial installation starts with.
+"""
 
 import secrets
 from datetime import date

@@ -17,17 +17,17 @@ class ExampleActivity(NamedTuple):
 
     title: str
     kind: str
-    unit: str
+    unit: str  # the organisation that runs it
     address: str
     day: int
-    hour: float
-    hours: float
+    hour: float  # start time
+    hours: float  # duration
     places: int
     wanted: int
-    bring: str = ""
+    bring: str = ""  # what volunteers should bring
     chosen: bool = False
     """Whether the organiser selects among the applicants."""
-    gives: str = "service"
+    gives: str = "service"  # what the hours count as, such as service or training
     needs: str = ""
     """The required qualification, if any."""
 

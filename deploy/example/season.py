@@ -1,4 +1,7 @@
-"""Simulate the example's past three months of activities, from sign-up to closing."""
+"""Simulate the example's past three months of activities, from sign-up to closing.
+
+The example is the fictional sample data that a trial installation starts with.
+"""
 
 from collections.abc import Callable, Sequence
 from datetime import datetime, timedelta

@@ -1,4 +1,7 @@
-"""Create the example's upcoming activities and the shift that is in progress."""
+"""Create the example's upcoming activities and the shift that is in progress.
+
+The example is the fictional sample data that a trial installation starts with.
+"""
 
 from datetime import datetime
 

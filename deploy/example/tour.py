@@ -1,4 +1,7 @@
-"""Turn the guided tour on when the example is created, and off when it is removed."""
+"""Turn the guided tour on when the example is created, and off when it is removed.
+
+The example is the fictional sample data that a trial installation starts with.
+"""
 
 import os
 from collections.abc import Sequence

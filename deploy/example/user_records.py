@@ -1,5 +1,7 @@
 """Select and restore the organisations, people, teams and settings that users added, so that they
 survive the example's removal.
+
+The example is the fictional sample data that a trial installation starts with.
 """
 
 from collections.abc import Collection, Iterator, Mapping

@@ -16,6 +16,8 @@ _BACK_OFF_SECONDS = (0.1, 0.3, 1.0, 2.0, 5.0)
 
 @dataclass
 class _Supervised:
+    """A supervised process and its restart history."""
+
     process: Process
     started_at: float = 0.0
     failures: int = 0

@@ -1,4 +1,8 @@
-"""Check that credited hours match attendances and back-entries (invariants I1 and I3)."""
+"""Check that credited hours match attendances and back-entries (invariants I1 and I3).
+
+A journal is one ledger transaction: a credit of hours or its reversal. A chain is the journals of
+one attendance, in order. A back-entry records hours afterwards, without a check-in.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping, Set
 

@@ -1,4 +1,7 @@
-"""Check that each back-entry has proof, and a submitter and approver other than the volunteer."""
+"""Check that each back-entry has proof, and a submitter and approver other than the volunteer.
+
+A back-entry records hours afterwards for a volunteer who did not check in.
+"""
 
 from collections.abc import Iterator, Mapping
 from itertools import groupby

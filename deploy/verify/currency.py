@@ -1,4 +1,8 @@
-"""Check the time-credit ledger: earnings, zero sums and wallet balances (invariants I3 to I5)."""
+"""Check the time-credit ledger: earnings, zero sums and wallet balances (invariants I3 to I5).
+
+Time credits (stored as "currency") are spendable minutes earned by volunteering. A journal is one
+double-entry transaction between wallets (stored as "purses"). ``verifier`` lists the invariants.
+"""
 
 from collections import Counter
 from collections.abc import Iterator

@@ -1,4 +1,9 @@
-"""Check the hours ledger: no double counting, zero sums and balances (invariants I2, I4, I5)."""
+"""Check the hours ledger: no double counting, zero sums and balances (invariants I2, I4, I5).
+
+A journal is one double-entry transaction: a credit of hours or its reversal. It moves minutes
+between an organisation's ``issued:`` account and a volunteer's account. A chain is the journals of
+one attendance, in order. ``verifier`` lists the invariants.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator

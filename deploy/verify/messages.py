@@ -1,4 +1,7 @@
-"""Check that events, inbox messages and totals match the stored records (invariant I6)."""
+"""Check that events, inbox messages and totals match the stored records (invariant I6).
+
+A journal is one ledger transaction: a credit of hours or its reversal.
+"""
 
 from collections.abc import Iterable, Iterator
 from datetime import datetime

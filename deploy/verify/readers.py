@@ -1,6 +1,9 @@
 """Database readers for the consistency checks.
 
 Records are streamed one volunteer at a time, so memory use does not grow with the ledger.
+
+A journal is one ledger transaction: a credit of hours or its reversal. A chain is the journals of
+one attendance, in order.
 """
 
 from collections.abc import Iterator, Mapping

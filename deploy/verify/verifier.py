@@ -46,9 +46,11 @@ class Verdict:
 
     @property
     def exact(self) -> bool:
+        """Whether every check passed."""
         return not self.findings
 
     def of(self, invariant: str) -> list[Finding]:
+        """Return the violations of one invariant."""
         return [finding for finding in self.findings if finding.invariant == invariant]
 
 

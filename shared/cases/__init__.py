@@ -1,6 +1,6 @@
-"""Whatever somebody files and another person decides: one mechanism, and each kind is data.
+"""A declarative approval workflow: one person files a record (a case) and another decides it.
 
-A whole kind, as a service has it in a file of its own::
+A ``Kind`` declares one type of case: its fields, its states and its steps (state transitions)::
 
     WHY = Field(name="reason", zh="理由", en="reason", least=2, most=500)
 
@@ -32,16 +32,16 @@ A whole kind, as a service has it in a file of its own::
         case.record["lent_on"] = case.at  # written with the step
         case.tell(ThingLent, loan_id=case.record["_id"], title=case.record["title"])
 
-It gets its routes by ``routes(LOAN, context, "loans")``, its pages by ``pages(LOAN, context,
-"loans")``, its indexes by ``indexes_by("organisation_id", outbox=True)`` (shared/storage/rows.py)
-under the name of its collection, which also stands in the service's ``OUTBOXES``. ``context`` is
+Build its routes with ``routes(LOAN, context, "loans")``, its pages with ``pages(LOAN, context,
+"loans")``, its indexes with ``indexes_by("organisation_id", outbox=True)`` (shared/storage/rows.py)
+under the name of its collection, which must also be in the service's ``OUTBOXES``. ``context`` is
 the service's: ``clock``, ``zone``, a ``store`` with ``database``, ``transaction`` and ``copies``.
 
-What ``lasts``, as a place does, can also be changed. ``then`` of a kind follows each write of it:
-there it is checked, and the others are told how it is now.
+If a kind sets ``lasts``, as venues do, its cases can also be edited. The kind's ``then`` hook runs
+on every write, to validate the case and publish its new state.
 
-Nobody takes a step about what she filed herself, unless ``never`` says otherwise. A command that
-comes again gets the first answer; a step and all it leads to are one transaction.
+Nobody can decide a case they filed, unless the step overrides ``never``. Retried commands are
+idempotent. A step and all its effects are one transaction.
 """
 
 from shared.cases.kind import HERSELF, Field, Kind, Step

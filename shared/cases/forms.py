@@ -1,4 +1,4 @@
-"""The forms in which the office files a case and says anew what it says."""
+"""Handle the office forms that create and edit a case (a record in an approval workflow)."""
 
 from typing import Any
 
@@ -18,63 +18,74 @@ from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
 
-def add_change(made: Pages, kind: Kind, context: Any, href: str) -> None:
-    @made.route("/<string:key>/change", methods=["GET", "POST"])
+def add_change(blueprint: Pages, kind: Kind, context: Any, href: str) -> None:
+    """Register the edit page at ``<href>/<key>/change``."""
+
+    @blueprint.route("/<string:key>/change", methods=["GET", "POST"])
     @allow(kind.files)
     def change_one(key: str) -> Response:
         lock_for_edit(key)
         by = current()
         record = reading.one(kind, key, by=by, context=context)
         by.must_reach(kind.files, place_of(kind, record, context))
-        here = form_at(kind, place_of(kind, record, context), context)
-        asked = here.asked(kind.changed)
+        office_form = form_at(kind, place_of(kind, record, context), context)
+        form_fields = office_form.asked(kind.changed)
         form = EditForm(
-            {**_as_typed(kind, record, context), "own": here.typed(record)}, record=record
+            {**_as_typed(kind, record, context), "own": office_form.typed(record)}, record=record
         )
-        kept = {one.kept: record.get(one.kept) for one in kind.changed if one not in asked}
-        if form.sent and form.attempt(lambda: _change(form, kind, here, key, kept, context)):
+        hidden_values = {
+            field.kept: record.get(field.kept) for field in kind.changed if field not in form_fields
+        }
+        if form.sent and form.attempt(
+            lambda: _change(form, kind, office_form, key, hidden_values, context)
+        ):
             return done(f"{href}/{key}", "已修改。", "Changes saved.")
         return show(
             "cases/new.html", title=t(*kind.title), back=(f"{href}/{key}", t(*kind.title)),
             form=form, status=form.status, button=t("保存", "Save"),
-            asked=[(one, options_of(one, kind.files, by, context)) for one in asked],
+            asked=[(field, options_of(field, kind.files, by, context)) for field in form_fields],
         )  # fmt: skip
 
 
 def may_change(kind: Kind, record: Record, by: Identity, context: Any) -> bool:
-    """Whether this person may say anew what it says."""
+    """Return whether the caller may edit the case in its current state."""
     ended = kind.ended(kind.state_of(record))
     return kind.lasts and not ended and by.reaches(kind.files, place_of(kind, record, context))
 
 
 def _as_typed(kind: Kind, record: Record, context: Any) -> dict[str, Any]:
-    """What stands in the form at first: people by their numbers."""
-    shown = {one.name: record.get(one.kept, one.blank) for one in kind.changed}
-    for one in (one for one in kind.changed if one.kind == "person" and shown[one.name]):
-        shown[one.name] = (context.store.copies.person(shown[one.name]) or {}).get("number")
-    return shown
+    """Return the edit form's initial values, with person ids replaced by volunteer numbers."""
+    values = {field.name: record.get(field.kept, field.blank) for field in kind.changed}
+    for field in (field for field in kind.changed if field.kind == "person" and values[field.name]):
+        values[field.name] = (context.store.copies.person(values[field.name]) or {}).get("number")
+    return values
 
 
-def _change(form: Form, kind: Kind, here: OfficeForm, key: str, kept: Record, context: Any) -> Any:
-    """``kept``: what was not asked."""
-    typed = _typed(form, kind, schemas.changing(kind, here.own), context)
-    return typed and change(kind, key, {**typed, **kept}, by=current(), context=context)
+def _change(
+    form: Form, kind: Kind, office_form: OfficeForm, key: str, hidden_values: Record, context: Any
+) -> Any:
+    """Save the submitted edit form. Fields that it does not show keep their ``hidden_values``."""
+    values = _typed(form, kind, schemas.changing(kind, office_form.own), context)
+    return values and change(kind, key, {**values, **hidden_values}, by=current(), context=context)
 
 
-def filing(form: Form, kind: Kind, here: OfficeForm, context: Any) -> Any:
-    typed = _typed(form, kind, schemas.filing(kind, here.own), context)
-    return typed and file(kind, typed, by=current(), context=context)
+def filing(form: Form, kind: Kind, office_form: OfficeForm, context: Any) -> Any:
+    """Create a case from the submitted form."""
+    values = _typed(form, kind, schemas.filing(kind, office_form.own), context)
+    return values and file(kind, values, by=current(), context=context)
 
 
 def _typed(form: Form, kind: Kind, schema: Schema, context: Any) -> dict[str, Any]:
     """Load the form and resolve the people it names. Raises PersonNotFound, PersonUnclear."""
-    typed = form.load(schema)
+    values = form.load(schema)
     for field in kind.asked:
-        is_new = typed.get(field.qualifies) not in (None, "", form.first.get(field.qualifies))
+        is_new = values.get(field.qualifies) not in (None, "", form.first.get(field.qualifies))
         if is_new and request.form.get(field.name) == "":
             raise field.missing(field=field.name)
-    for one in (one for one in kind.asked if one.kind == "person" and typed.get(one.kept)):
+    for field in (
+        field for field in kind.asked if field.kind == "person" and values.get(field.kept)
+    ):
         people, paths = context.store.copies.kept["people"].rows, current().paths(kind.files)
         directory = Directory(people, paths, context.today, include_former=True)
-        typed[one.kept] = directory.require(typed[one.kept], one.name)["_id"]
-    return typed
+        values[field.kept] = directory.require(values[field.kept], field.name)["_id"]
+    return values

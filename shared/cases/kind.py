@@ -1,4 +1,7 @@
-"""A kind of case, as data: what is asked, which steps there are, and who may take them."""
+"""Declare a type of case: its fields, states, state transitions and permissions.
+
+A case is a record that one person files and another decides, such as a correction request.
+"""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -17,15 +20,19 @@ if TYPE_CHECKING:
 
 Record = Mapping[str, Any]
 HERSELF = "volunteer"
-"""The role of whom a case belongs to."""
+"""The role of a step that only the case's owner may take."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Field(fields.Field):
-    """``asked`` when a case is filed; else the kind finds it out itself. ``missing`` is raised
-    where a step needs it and it was not said. ``choose``: what this person can choose, with its
-    words. ``filled``: where it was left out, ``begin`` finds it out. ``key``: the name it is kept
-    under, where that is another one."""
+    """A field of a case or of a step.
+
+    ``asked``: entered by the user on filing, rather than computed.
+    ``filled``: computed by ``Kind.begin`` if the user leaves it out.
+    ``missing``: the error raised if a required value is absent.
+    ``choose``: returns the caller's options as (value, label) pairs.
+    ``key``: the stored name, if it differs from ``name``.
+    """
 
     asked: bool = True
     filled: bool = False
@@ -37,21 +44,25 @@ class Field(fields.Field):
 
     @property
     def kept(self) -> str:
+        """The name under which the value is stored."""
         return self.key or self.name
 
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """What somebody does about a case: ``zh`` and ``en`` stand on its button.
+    """A state transition, such as approving. ``zh`` and ``en`` label its button.
 
-    ``to``: the state it leads to; ``since``: those it is taken in, the first one where none is
-    named. ``role`` counts where the case belongs; HERSELF: whose case it is. ``never``: fields with
-    the ids of those who may not, and what they are told; "checked.by" is who took that step;
-    ``may`` refuses others. What it ``asks`` is kept with who took it and when, in the field
-    ``mark``, else in one called after the state. ``then`` is its effect, in the same transaction.
-
-    Its address is its name, or ``at``: steps at one address are told apart by ``verdict``, the
-    state they lead to.
+    ``to``: the target state.
+    ``since``: the source states; by default the initial state.
+    ``role``: required in the case's organisation; HERSELF means the case's owner.
+    ``never``: maps fields that hold the ids of barred people to the error they get. For example,
+    "checked.by" bars whoever checked the case.
+    ``may``: a further permission check, which raises to refuse.
+    ``asks``: input fields, stored with the actor and the time.
+    ``mark``: the field that stores them; by default named after the target state.
+    ``then``: side effects, run in the same transaction.
+    ``at``: the URL segment; by default ``name``. If steps share one, the request's ``verdict``
+    selects the target state.
     """
 
     name: str
@@ -67,20 +78,21 @@ class Step:
     at: str = ""
     mark: str = ""
     undo: bool = False
-    """It takes back the step that ended it."""
+    """Whether this step reopens a finished case."""
 
     @property
     def address(self) -> str:
+        """The step's URL segment."""
         return self.at or self.name
 
     @property
     def kept(self) -> str:
-        """The field that says it was taken."""
+        """The name of the stored field that records this step."""
         return self.mark or self.to
 
 
 def value_of(record: Any, name: str) -> Any:
-    """What stands in a field, which may lie in another one: "decision.reason"."""
+    """Return the value at a dotted path, such as "decision.reason", or None."""
     for part in name.split("."):
         record = (record or {}).get(part)
     return record
@@ -88,13 +100,18 @@ def value_of(record: Any, name: str) -> Any:
 
 @dataclass(frozen=True, slots=True)
 class Kind:
-    """``name``: of one, in the singular; ``collection``: where they are kept, of which all of this
-    kind have ``alike``. ``states``: their words, the first one first. ``files``: the role of who
-    may file one, ``reads``: of who reads them where they belong.
+    """The definition of one type of case.
 
-    ``begin`` fills a new record in, or returns the one that stands already. A case belongs to the
-    organisation of ``<place>_id``, which stood at ``<place>_path``: where there is no ``begin``, it
-    is asked for. ``about`` stands above the list; ``more``: what a page says besides its fields.
+    ``name``: a singular noun.
+    ``alike``: fixed field values that identify this kind in a shared ``collection``.
+    ``states``: labels by state, starting with the initial state.
+    ``files``, ``reads``: the roles required to create and to read a case.
+    ``begin``: completes a new record, or returns an existing one to use instead.
+    ``place``: the prefix of the owning organisation's fields, ``<place>_id`` and ``<place>_path``.
+    Without ``begin``, the user chooses the organisation.
+    ``about``: the introduction on the list page.
+    ``more``: returns extra rows for the detail page.
+    ``missing``, ``settled``: the errors for an unknown and for an already decided case.
     """
 
     name: str
@@ -109,86 +126,89 @@ class Kind:
     alike: Mapping[str, Any] = field(default_factory=dict)
     place: str = "organisation"
     hers: str = "volunteer_id"
-    """The field with the id of whose case it is."""
+    """The field that holds the id of the case's owner."""
     about: Words = ("", "")
     more: "Callable[[Record, Any], Sequence[Fact]] | None" = None
     form: "Callable[[str, str, Any], OfficeForm] | None" = None
-    """What the organisation at a path asks, by the name of the collection."""
+    """Returns the form customisation for a collection name and an organisation path."""
     readable: Callable[[Identity], Mapping[str, Any]] = lambda by: {}
-    """A query for those that this reader may see, of all within her reach."""
+    """Returns a query that further restricts which cases in scope the caller may see."""
     lasts: bool = False
-    """Who may file one may change what it says, as long as a step leads on."""
+    """Whether a case can be edited until it is finished, by anyone who may file one."""
     then: "Callable[[Case], None]" = lambda case: None
-    """What follows whenever one is filed, changed or a step is taken, in the same transaction."""
+    """A hook that runs on every creation, edit and step, in the same transaction."""
     waits: bool = True
-    """In its first state it waits for somebody: after one the next is shown."""
+    """Whether new cases form a review queue, which shows the next case after each decision."""
     named_by: str = "_id"
-    """The field whose value stands in addresses; of several the latest is meant."""
+    """The field that identifies a case in URLs. If several cases match, the newest is used."""
     missing: type[NotFound] = NoSuchCase
     settled: type[Conflict] = StepTaken
 
     @property
     def first(self) -> str:
+        """The initial state."""
         return next(iter(self.states))
 
     @property
     def asked(self) -> list[Field]:
-        """What is asked of who files one."""
-        return [one for one in self.fields if one.asked]
+        """The fields that the user enters when filing a case."""
+        return [definition for definition in self.fields if definition.asked]
 
     @property
     def changed(self) -> list[Field]:
-        """What can be said anew: all that was asked, but where it belongs and to what."""
-        return [one for one in self.asked if one.kind not in ("organisation", "id")]
+        """The editable fields: all entered fields except the organisation and record references."""
+        return [
+            definition for definition in self.asked if definition.kind not in ("organisation", "id")
+        ]
 
     def id_of(self, record: Record) -> str:
-        """What addresses call it."""
+        """Return the id used for the case in URLs."""
         return str(record[self.named_by])
 
     def home_of(self, record: Record) -> str:
-        """The id of the organisation it belongs to: the last of the path, where only that is
-        kept."""
+        """Return the owning organisation's id, taken from its path if no id is stored."""
         path: str = record.get(f"{self.place}_path") or ""
         return str(record.get(f"{self.place}_id") or path.strip("/").rpartition("/")[2])
 
     def state_of(self, record: Record) -> str:
-        """A record from before it had a status bears the mark of the step that was taken."""
-        marked = (one.to for one in self.steps if record.get(one.kept))
-        return str(record.get("status") or next(marked, self.first))
+        """Return the case's state, inferred from the recorded steps if it has no ``status``."""
+        reached_states = (step.to for step in self.steps if record.get(step.kept))
+        return str(record.get("status") or next(reached_states, self.first))
 
     def where(self, state: str | None) -> dict[str, Any]:
-        """The query for those in a state, also from before they had a status; None: in any."""
+        """Build a query for cases in a state (None for any), even those with no ``status``."""
         if state is None:
             return {}
-        marks: dict[str, Any] = dict.fromkeys(self.marks())
+        conditions: dict[str, Any] = dict.fromkeys(self.marks())
         if state != self.first:
-            marks = {one.kept: {"$ne": None} for one in self.steps if one.to == state}
-        return {"$or": [{"status": state}, {"status": None, **marks}]}
+            conditions = {step.kept: {"$ne": None} for step in self.steps if step.to == state}
+        return {"$or": [{"status": state}, {"status": None, **conditions}]}
 
     def marks(self) -> dict[str, list[Step]]:
-        """The steps, by the field that says they were taken."""
-        found: dict[str, list[Step]] = {}
-        for one in self.steps:
-            found.setdefault(one.kept, []).append(one)
-        return found
+        """Group the steps by the stored field that records them."""
+        steps_by_field: dict[str, list[Step]] = {}
+        for step in self.steps:
+            steps_by_field.setdefault(step.kept, []).append(step)
+        return steps_by_field
 
     def since(self, step: Step) -> tuple[str, ...]:
+        """Return the states from which a step is allowed."""
         return step.since or (self.first,)
 
     def from_here(self, state: str) -> list[Step]:
-        """The steps that can be taken."""
-        return [one for one in self.steps if state in self.since(one)]
+        """Return the steps allowed from a state."""
+        return [step for step in self.steps if state in self.since(step)]
 
     def ended(self, state: str) -> bool:
-        """Whether no step leads on."""
-        return all(one.undo for one in self.from_here(state))
+        """Return whether a state is final: it allows no step other than an undo."""
+        return all(step.undo for step in self.from_here(state))
 
     def addresses(self) -> tuple[str, ...]:
-        return tuple(dict.fromkeys(one.address for one in self.steps))
+        return tuple(dict.fromkeys(step.address for step in self.steps))
 
     def at(self, address: str) -> list[Step]:
-        """The steps taken at one address."""
-        return [one for one in self.steps if one.address == address]
+        """Return the steps that share a URL segment."""
+        return [step for step in self.steps if step.address == address]
 
     def step(self, name: str) -> Step:
-        return next(one for one in self.steps if one.name == name)
+        return next(step for step in self.steps if step.name == name)

@@ -1,4 +1,7 @@
-"""The pages of a kind in the office: a list, one with the steps that can be taken, a new one."""
+"""Generate the office's list, detail and creation pages for a type of case.
+
+A case is a record that one person files and another decides by taking a step (a state transition).
+"""
 
 from collections.abc import Iterable, Mapping
 from typing import Any
@@ -36,64 +39,71 @@ def pages(
     new: str = "",
     under: str = "office",
 ) -> Pages:
-    """Those under /office/<path>, or ``under`` another word. ``beside``: lists of the same
-    matter, or what else belongs to this one, and their titles, by path; ``new``: the address where
-    one is filed, if another page does it."""
+    """Build the blueprint of the pages at ``/<under>/<path>``.
+
+    ``beside`` maps the paths of related pages to their titles. ``new`` is the URL of a custom
+    creation page, if there is one.
+    """
     href = f"/{under}/{path}"
-    made = Pages(f"{under}_{path.replace('/', '_')}", __name__, url_prefix=href)
-    filed = kind.asked and kind.files != HERSELF
-    lists = {f"/{under}/{key}": said for key, said in (beside or {}).items()}
-    _add_list(made, kind, context, href, new or (f"{href}/new" if filed else ""), lists)
-    _add_one(made, kind, context, href)
-    if filed:
-        _add_new(made, kind, context, href)
+    blueprint = Pages(f"{under}_{path.replace('/', '_')}", __name__, url_prefix=href)
+    staff_can_file = kind.asked and kind.files != HERSELF
+    lists = {f"/{under}/{key}": title for key, title in (beside or {}).items()}
+    _add_list(
+        blueprint, kind, context, href, new or (f"{href}/new" if staff_can_file else ""), lists
+    )
+    _add_one(blueprint, kind, context, href)
+    if staff_can_file:
+        _add_new(blueprint, kind, context, href)
     if kind.lasts:
-        add_change(made, kind, context, href)
-    return made
+        add_change(blueprint, kind, context, href)
+    return blueprint
 
 
 def _add_list(
-    made: Pages, kind: Kind, context: Any, href: str, new: str, beside: Mapping[str, Words]
+    blueprint: Pages, kind: Kind, context: Any, href: str, new: str, beside: Mapping[str, Words]
 ) -> None:
-    @made.get("")
+    @blueprint.get("")
     @allow(kind.reads)
     def listed() -> Response:
-        by, asked = current(), request.args
-        units = context.store.copies.choices(by.paths(kind.reads))
-        where, state = asked.get("organisation_id"), asked.get("state")
-        where = where if where in dict(units) else None
+        """List cases, filtered by state and organisation."""
+        by, query = current(), request.args
+        organisations = context.store.copies.choices(by.paths(kind.reads))
+        organisation_id, state = query.get("organisation_id"), query.get("state")
+        organisation_id = organisation_id if organisation_id in dict(organisations) else None
         state = state if state in (*kind.states, ALL) else kind.first
-        found = reading.within(
-            kind, None if state == ALL else state, asked.get("cursor") or None, _LINES,
-            organisation_id=where, by=by, context=context,
+        page = reading.within(
+            kind, None if state == ALL else state, query.get("cursor") or None, _LINES,
+            organisation_id=organisation_id, by=by, context=context,
         )  # fmt: skip
-        names = Names(kind, found["items"], context)
+        names = Names(kind, page["items"], context)
         return show(
             "cases/list.html", title=t(*kind.title), about=t(*kind.about),
-            units=units, form=Form({"state": state, "organisation_id": where or ""}),
-            items=[_line(kind, one, names, href) for one in found["items"]],
-            states=[(key, t(*said)) for key, said in {**kind.states, **_ALL}.items()],
+            units=organisations,
+            form=Form({"state": state, "organisation_id": organisation_id or ""}),
+            items=[_line(kind, record, names, href) for record in page["items"]],
+            states=[(key, t(*label)) for key, label in {**kind.states, **_ALL}.items()],
             new=new if by.has(kind.files) else "",
-            beside=[(key, t(*said)) for key, said in beside.items()],
-            next_cursor=found["next_cursor"],
+            beside=[(key, t(*label)) for key, label in beside.items()],
+            next_cursor=page["next_cursor"],
         )  # fmt: skip
 
 
 def _line(kind: Kind, record: Record, names: Names, href: str) -> dict[str, Any]:
-    """The first field heads it, the next ones follow."""
-    shown = [one for one in kind.fields if one.kind not in ("id", "key")][:_SHOWN]
-    head, *more = [short_of(one, value_of(record, one.kept), names) for one in shown]
+    """Build a list row, with the first field as its heading and the next few as its summary."""
+    summary_fields = [field for field in kind.fields if field.kind not in ("id", "key")][:_SHOWN]
+    head, *more = [short_of(field, value_of(record, field.kept), names) for field in summary_fields]
     return {
-        "head": head, "text": " · ".join(one for one in more if one), "at": record["at"],
+        "head": head, "text": " · ".join(text for text in more if text), "at": record["at"],
         "state": state_of(kind, record), "href": f"{href}/{kind.id_of(record)}",
         "open": kind.waits and not kind.ended(kind.state_of(record)),
     }  # fmt: skip
 
 
-def _add_one(made: Pages, kind: Kind, context: Any, href: str) -> None:
-    @made.route("/<string:key>", methods=["GET", "POST"] if kind.steps else ["GET"])
+def _add_one(blueprint: Pages, kind: Kind, context: Any, href: str) -> None:
+    @blueprint.route("/<string:key>", methods=["GET", "POST"] if kind.steps else ["GET"])
     @allow(kind.reads)
     def one(key: str) -> Response:
+        """Show a case and handle its decision form."""
         by = current()
         record = reading.one(kind, key, by=by, context=context)
         steps, why_not = _offered(kind, record, by, context)
@@ -107,72 +117,75 @@ def _add_one(made: Pages, kind: Kind, context: Any, href: str) -> None:
             more=kind.more(record, context) if kind.more else (),
             status=form.status, facts=facts_of(kind, record, names, context), why_not=why_not,
             outcome=outcome_of(kind, record, names), state=state_of(kind, record),
-            verdicts=[(one.to, t(one.zh, one.en)) for one in steps],
-            asked=[(one, options_of(one, kind.reads, by, context)) for one in asks_of(steps)],
+            verdicts=[(step.to, t(step.zh, step.en)) for step in steps],
+            asked=[(field, options_of(field, kind.reads, by, context)) for field in asks_of(steps)],
             change=f"{href}/{key}/change" if may_change(kind, record, by, context) else "",
         )  # fmt: skip
 
 
-def _add_new(made: Pages, kind: Kind, context: Any, href: str) -> None:
-    @made.route("/new", methods=["GET", "POST"])
+def _add_new(blueprint: Pages, kind: Kind, context: Any, href: str) -> None:
+    @blueprint.route("/new", methods=["GET", "POST"])
     @allow(kind.files)
     def new() -> Response:
-        form = Form({one.name: request.args.get(one.name, "")[:40] for one in kind.asked})
-        here = form_of(kind, current().paths(kind.files), context)
-        asked = here.asked(kind.asked)
-        if form.sent and form.attempt(lambda: filing(form, kind, here, context)):
-            return _filed(kind, form.result, here, href, context)
+        """Show and handle the creation form."""
+        form = Form({field.name: request.args.get(field.name, "")[:40] for field in kind.asked})
+        office_form = form_of(kind, current().paths(kind.files), context)
+        form_fields = office_form.asked(kind.asked)
+        if form.sent and form.attempt(lambda: filing(form, kind, office_form, context)):
+            return _filed(kind, form.result, office_form, href, context)
         return show(
             "cases/new.html", title=t(*kind.title), back=(href, t(*kind.title)), form=form,
             status=form.status, about=t(*kind.about),
-            asked=[(one, options_of(one, kind.files, current(), context)) for one in asked],
+            asked=[
+                (field, options_of(field, kind.files, current(), context)) for field in form_fields
+            ],
         )  # fmt: skip
 
 
 def _filed(kind: Kind, record: Record, here: OfficeForm, href: str, context: Any) -> Response:
-    """On to its page; where it belongs, more may be asked than ``here``."""
-    where = f"{href}/{kind.id_of(record)}"
-    there = form_at(kind, place_of(kind, record, context), context)
-    if kind.lasts and any(one not in here.own for one in there.own):
+    """Redirect to the new case, or to its edit page if its organisation has more custom fields."""
+    url = f"{href}/{kind.id_of(record)}"
+    organisation_form = form_at(kind, place_of(kind, record, context), context)
+    if kind.lasts and any(field not in here.own for field in organisation_form.own):
         return done(
-            f"{where}/change", "已登记。请补充填写该组织要求的以下内容。",
+            f"{url}/change", "已登记。请补充填写该组织要求的以下内容。",
             "Record saved. This organisation also needs the details below.",
         )  # fmt: skip
-    return done(where, "已登记。", "Record saved.")
+    return done(url, "已登记。", "Record saved.")
 
 
 def _take(form: Form, kind: Kind, key: str, context: Any) -> Any:
     steps = _of_office(kind.steps)
-    typed = form.load(schemas.taking(kind, steps))
-    return take(chosen(steps, typed), key, typed, kind=kind, by=current(), context=context)
+    values = form.load(schemas.taking(kind, steps))
+    return take(chosen(steps, values), key, values, kind=kind, by=current(), context=context)
 
 
 def _onward(kind: Kind, href: str, key: str, by: Identity, context: Any) -> Response:
-    """On to the next that waits, or back to the list where none does."""
+    """Redirect after a decision: to the next pending case, or to the list if there is none."""
     if not kind.waits:
         return done(
             f"{href}/{key}", "已办理，记录保留。", "Status updated. The record has been kept."
         )
-    rest = reading.within(kind, kind.first, None, 1, by=by, context=context)["items"]
-    said = _NEXT if rest else _NONE_LEFT
-    where = f"{href}/{kind.id_of(rest[0])}" if rest else href
-    return done(where, f"已处理。{said.zh}", f"Decision saved. {said.en}")
+    pending = reading.within(kind, kind.first, None, 1, by=by, context=context)["items"]
+    message = _NEXT if pending else _NONE_LEFT
+    url = f"{href}/{kind.id_of(pending[0])}" if pending else href
+    return done(url, f"已处理。{message.zh}", f"Decision saved. {message.en}")
 
 
 def _of_office(steps: Iterable[Step]) -> list[Step]:
-    """What is hers to take she takes elsewhere."""
-    return [one for one in steps if one.role != HERSELF]
+    """Return the steps for staff, leaving out those that only the case's owner may take."""
+    return [step for step in steps if step.role != HERSELF]
 
 
 def _offered(kind: Kind, record: Record, by: Identity, context: Any) -> tuple[list[Step], str]:
-    """The steps this person may take now; why she may not, where others of her role may."""
-    found, why = [], ""
+    """Return the steps the caller may take now and, if there are none, any reason to show."""
+    allowed, reason = [], ""
     for step in _of_office(kind.from_here(kind.state_of(record))):
         try:
             must_be_hers(step, record, kind=kind, by=by, context=context)
-            found.append(step)
+            allowed.append(step)
         except OutOfScope:
             continue
-        except Refusal as no:
-            why = no.text(language())
-    return found, "" if found else why
+        except Refusal as error:
+            reason = error.text(language())
+    return allowed, "" if allowed else reason

@@ -1,4 +1,4 @@
-"""Cases as their readers see them: her own, those of the organisations she works for, and one."""
+"""Query cases (records in an approval workflow), limited to what the caller may read."""
 
 from typing import Any
 
@@ -8,11 +8,11 @@ from shared.cases.standing import found, place_of, rows_of
 from shared.storage.mongo import Document
 
 Page = dict[str, Any]
-"""{items, next_cursor}: the latest first."""
+"""A page of cases, newest first: {items, next_cursor}."""
 
 
 def hers(kind: Kind, cursor: str | None, limit: int, *, by: Identity, context: Any) -> Page:
-    """Those that belong to the reader. Raises CursorInvalid."""
+    """List the caller's own cases. Raises CursorInvalid."""
     query = {**kind.alike, kind.hers: by.volunteer_id}
     return rows_of(kind, context).page(query, cursor, limit)
 
@@ -27,28 +27,30 @@ def within(
     by: Identity,
     context: Any,
 ) -> Page:
-    """Those of one organisation, or of all the reader works for; ``state`` None: in any.
+    """List the cases of one organisation, or of all that the caller manages.
 
-    Raises NoSuchOrganisation, OutOfScope, CursorInvalid.
+    A ``state`` of None matches any state. Raises NoSuchOrganisation, OutOfScope, CursorInvalid.
     """
     copies = context.store.copies
     if organisation_id:
-        units = [copies.known_organisation(organisation_id)]
-        by.must_reach(kind.reads, units[0]["path"])
+        organisations = [copies.known_organisation(organisation_id)]
+        by.must_reach(kind.reads, organisations[0]["path"])
     else:
-        units = copies.within(by.paths(kind.reads))
+        organisations = copies.within(by.paths(kind.reads))
     key, path = f"{kind.place}_id", f"{kind.place}_path"
-    here = [
-        {key: {"$in": [one["_id"] for one in units]}},
-        {key: None, path: {"$in": [one["path"] for one in units]}},
+    in_scope = [
+        {key: {"$in": [organisation["_id"] for organisation in organisations]}},
+        {key: None, path: {"$in": [organisation["path"] for organisation in organisations]}},
     ]
-    query = {"$and": [kind.alike, {"$or": here}, kind.where(state), kind.readable(by)]}
+    query = {"$and": [kind.alike, {"$or": in_scope}, kind.where(state), kind.readable(by)]}
     return rows_of(kind, context).page(query, cursor, limit)
 
 
 def one(kind: Kind, key: str, *, by: Identity, context: Any) -> Document:
-    """A case, for whom it belongs to and whoever works there. Raises ``kind.missing``,
-    OutOfScope."""
+    """Return a case to its owner or to staff of its organisation.
+
+    Raises the kind's not-found error, or OutOfScope.
+    """
     record = found(kind, key, context, only=kind.readable(by))
     if record.get(kind.hers) != by.volunteer_id:
         by.must_reach(kind.reads, place_of(kind, record, context))

@@ -1,4 +1,7 @@
-"""The routes of a kind: file one, mine, those that wait, and one for each address of its steps."""
+"""Generate the API routes that create, list, edit and decide a type of case.
+
+A case is a record that one person files and another decides by taking a step (a state transition).
+"""
 
 from collections.abc import Callable
 from typing import Any
@@ -25,40 +28,42 @@ def routes(
     lines: int = 50,
     key: str = "key",
 ) -> Blueprint:
-    """Those under /api/v1/<path>. ``answer``: how a case is told, where a program knows it in
-    another form than its fields make; ``lines``: of a page, where it does not say how many;
-    ``key``: what the documents call the id in an address."""
-    one = answer or schemas.answer(kind)
-    made = Blueprint(
+    """Build the blueprint of the routes at ``/api/v1/<path>``.
+
+    ``answer`` overrides the generated response schema, ``lines`` is the default page size, and
+    ``key`` names the id parameter in URLs.
+    """
+    response_schema = answer or schemas.answer(kind)
+    blueprint = Blueprint(
         kind.collection, __name__, url_prefix=f"/api/v1/{path}", description=kind.title[1]
     )
-    _add_lists(made, kind, context, schemas.page(one), lines)
-    add_filing(made, kind, context, one)
+    _add_lists(blueprint, kind, context, schemas.page(response_schema), lines)
+    add_filing(blueprint, kind, context, response_schema)
     if kind.lasts:
-        _add_changing(made, kind, context, one, key)
+        _add_changing(blueprint, kind, context, response_schema, key)
     for address in kind.addresses():
-        add_step(made, kind, context, address, one, key)
-    return made
+        add_step(blueprint, kind, context, address, response_schema, key)
+    return blueprint
 
 
-def add_filing(made: Blueprint, kind: Kind, context: Any, answer: Schema) -> None:
-    """The route by which one is filed."""
+def add_filing(blueprint: Blueprint, kind: Kind, context: Any, answer: Schema) -> None:
+    """Register the route that creates a case."""
 
     def post_case(body: dict[str, Any]) -> dict[str, Any]:
         """Create a record."""
         return file(kind, body, by=current(), context=context)
 
-    view = made.response(201, answer)(_taking(made, schemas.filing(kind), post_case))
-    made.post("")(allow(kind.files)(view))
+    view = blueprint.response(201, answer)(_taking(blueprint, schemas.filing(kind), post_case))
+    blueprint.post("")(allow(kind.files)(view))
 
 
-def _add_changing(made: Blueprint, kind: Kind, context: Any, answer: Schema, key: str) -> None:
+def _add_changing(blueprint: Blueprint, kind: Kind, context: Any, answer: Schema, key: str) -> None:
     def load(case_id: str) -> dict[str, Any]:
         return reading.one(kind, case_id, by=current(), context=context)
 
-    @made.get(f"/<string:{key}>")
+    @blueprint.get(f"/<string:{key}>")
     @allow(kind.reads)
-    @made.response(200, answer)
+    @blueprint.response(200, answer)
     def get_case(**path: str) -> Tagged:
         """Get one record, with the ETag for editing it."""
         record = load(path[key])
@@ -70,30 +75,32 @@ def _add_changing(made: Blueprint, kind: Kind, context: Any, answer: Schema, key
         record = change(kind, path[key], body, by=current(), context=context)
         return record, etag(record)
 
-    view = made.response(200, answer)(_taking(made, schemas.changing(kind), put_case))
-    made.put(f"/<string:{key}>")(allow(kind.files)(view))
+    view = blueprint.response(200, answer)(_taking(blueprint, schemas.changing(kind), put_case))
+    blueprint.put(f"/<string:{key}>")(allow(kind.files)(view))
 
 
 def add_step(
-    made: Blueprint, kind: Kind, context: Any, address: str, answer: Schema, key: str = "key"
+    blueprint: Blueprint, kind: Kind, context: Any, address: str, answer: Schema, key: str = "key"
 ) -> None:
-    """The route of the steps at one address."""
+    """Register the route for the steps that share the URL segment ``address``."""
     steps = kind.at(address)
 
     def post_step(body: dict[str, Any], **path: str) -> dict[str, Any]:
         step = chosen(steps, body)
         return take(step, path[key], body, kind=kind, by=current(), context=context)
 
-    post_step.__doc__ = " / ".join(one.en for one in steps) + "."
-    view = made.response(200, answer)(_taking(made, schemas.taking(kind, steps), post_step))
-    made.post(f"/<string:{key}>/{address}", endpoint=address)(allow(steps[0].role)(view))
+    post_step.__doc__ = " / ".join(step.en for step in steps) + "."
+    view = blueprint.response(200, answer)(
+        _taking(blueprint, schemas.taking(kind, steps), post_step)
+    )
+    blueprint.post(f"/<string:{key}>/{address}", endpoint=address)(allow(steps[0].role)(view))
 
 
-def _taking(made: Blueprint, schema: Schema, view: View) -> View:
-    """The view with the body it asks for; of one that asks nothing none is taken."""
+def _taking(blueprint: Blueprint, schema: Schema, view: View) -> View:
+    """Wrap a view to parse its request body. A schema without fields needs no body."""
     if schema.fields:
-        taking: View = made.arguments(schema)(view)
-        return taking
+        with_body: View = blueprint.arguments(schema)(view)
+        return with_body
 
     def bare(**path: str) -> dict[str, Any] | Tagged:
         return view({}, **path)
@@ -102,19 +109,19 @@ def _taking(made: Blueprint, schema: Schema, view: View) -> View:
     return bare
 
 
-def _add_lists(made: Blueprint, kind: Kind, context: Any, page: Schema, lines: int) -> None:
-    @made.get("/mine")
+def _add_lists(blueprint: Blueprint, kind: Kind, context: Any, page: Schema, lines: int) -> None:
+    @blueprint.get("/mine")
     @allow(HERSELF)
-    @made.arguments(schemas.paging(lines), location="query")
-    @made.response(200, page)
+    @blueprint.arguments(schemas.paging(lines), location="query")
+    @blueprint.response(200, page)
     def get_mine(args: dict[str, Any]) -> dict[str, Any]:
         """List your own records, newest first."""
         return reading.hers(kind, **args, by=current(), context=context)
 
-    @made.get("")
+    @blueprint.get("")
     @allow(kind.reads)
-    @made.arguments(schemas.listing(kind, lines), location="query")
-    @made.response(200, page)
+    @blueprint.arguments(schemas.listing(kind, lines), location="query")
+    @blueprint.response(200, page)
     def get_cases(args: dict[str, Any]) -> dict[str, Any]:
         """List records in the organisations you manage, newest first."""
         return reading.within(kind, args.pop("status"), **args, by=current(), context=context)

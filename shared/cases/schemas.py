@@ -1,4 +1,4 @@
-"""What the routes and forms of a kind take and answer, made of its fields."""
+"""Generate request and response schemas for a type of case (a record in an approval workflow)."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
@@ -15,67 +15,76 @@ from shared.web.schemas import CursorArgs, Id, Input, Instant, QueryNumber, Text
 
 
 def filing(kind: Kind, own: Sequence[Field] | None = None) -> Schema:
-    """What is asked when a case is filed. In a form people are named by their numbers, and it asks
-    these fields of the office's ``own``; None: a program files it."""
+    """Build the request schema for creating a case.
+
+    For an HTML form, ``own`` lists the organisation's custom fields and people are entered as text.
+    For the API, ``own`` is None and people are given by id.
+    """
     return _body(f"New_{kind.name}", _said(kind, kind.asked, own))
 
 
 def changing(kind: Kind, own: Sequence[Field] | None = None) -> Schema:
-    """All that is said anew; ``own`` as above."""
+    """Build the request schema for editing a case. ``own`` is as in ``filing``."""
     return _body(f"Changed_{kind.name}", _said(kind, kind.changed, own))
 
 
 def _said(
-    kind: Kind, described: Sequence[Field], own: Sequence[Field] | None
+    kind: Kind, definitions: Sequence[Field], own: Sequence[Field] | None
 ) -> dict[str, SchemaField]:
-    found = _asked(described) | ({} if own is None else _numbers(described))
+    schema_fields = _asked(definitions) | ({} if own is None else _numbers(definitions))
     if kind.form:
-        more: dict[str, Any] = {"load_default": None, "metadata": {"description": _OWN}}
+        options: dict[str, Any] = {"load_default": None, "metadata": {"description": _OWN}}
         inner = fields.Dict if own is None else partial(fields.Nested, schema_of(own, typed=True))
-        found["own"] = inner(allow_none=True, **more)
-    return found
+        schema_fields["own"] = inner(allow_none=True, **options)
+    return schema_fields
 
 
 _OWN = "Custom field values by field name. If omitted, they are left unchanged."
 
 
-def _numbers(described: Iterable[Field]) -> dict[str, SchemaField]:
-    """People as they are named by who types."""
-    found: dict[str, SchemaField] = {}
-    for one in (one for one in described if one.kind == "person"):
-        more = {"required": True} if one.needed else {"load_default": None, "allow_none": True}
-        found[one.name] = _kept(Text(max=40, **more), one)
-    return found
+def _numbers(definitions: Iterable[Field]) -> dict[str, SchemaField]:
+    """Build text inputs for the person fields, which take a name or volunteer number."""
+    schema_fields: dict[str, SchemaField] = {}
+    for definition in (definition for definition in definitions if definition.kind == "person"):
+        options = (
+            {"required": True} if definition.needed else {"load_default": None, "allow_none": True}
+        )
+        schema_fields[definition.name] = _kept(Text(max=40, **options), definition)
+    return schema_fields
 
 
 def taking(kind: Kind, steps: Sequence[Step]) -> Schema:
-    """What a step asks; where there are several, ``verdict`` says which."""
-    found = _asked(asks_of(steps))
-    to = [step.to for step in steps]
-    if len(to) > 1:
-        found["verdict"] = fields.String(required=True, validate=validate.OneOf(to))
-    return _body(f"{steps[0].address}_{kind.name}", found)
+    """Build the request schema for state transitions. ``verdict`` selects among several."""
+    schema_fields = _asked(asks_of(steps))
+    target_states = [step.to for step in steps]
+    if len(target_states) > 1:
+        schema_fields["verdict"] = fields.String(
+            required=True, validate=validate.OneOf(target_states)
+        )
+    return _body(f"{steps[0].address}_{kind.name}", schema_fields)
 
 
 def paging(lines: int) -> Schema:
-    """How many are asked for, and from where on."""
-    found: dict[str, SchemaField] = {"limit": QueryNumber(load_default=lines, min=1, max=200)}
-    return CursorArgs.from_dict(found, name=f"Pages{lines}")()
+    """Build the pagination query schema, with ``lines`` as the default page size."""
+    schema_fields: dict[str, SchemaField] = {
+        "limit": QueryNumber(load_default=lines, min=1, max=200)
+    }
+    return CursorArgs.from_dict(schema_fields, name=f"Pages{lines}")()
 
 
 def listing(kind: Kind, lines: int) -> Schema:
-    """Which cases are asked for; those in the first state where none is named."""
+    """Build the list query schema, whose status filter defaults to the initial state."""
     states = validate.OneOf(tuple(kind.states))
-    found: dict[str, SchemaField] = {
+    schema_fields: dict[str, SchemaField] = {
         "organisation_id": Id(load_default=None),
         "status": fields.String(load_default=kind.first, validate=states),
     }
-    return type(paging(lines)).from_dict(found, name=_name(f"{kind.name}_args"))()
+    return type(paging(lines)).from_dict(schema_fields, name=_name(f"{kind.name}_args"))()
 
 
 def answer(kind: Kind) -> Schema:
-    """A case as its readers are told it."""
-    found: dict[str, Any] = {
+    """Build the response schema of a case."""
+    schema_fields: dict[str, Any] = {
         f"{kind.name}_id": fields.String(attribute="_id"),
         "organisation_id": fields.String(attribute=f"{kind.place}_id"),
         **_told(kind.fields),
@@ -83,38 +92,46 @@ def answer(kind: Kind) -> Schema:
         "status": fields.String(),
         "at": Instant(),
     }
-    for mark, steps in kind.marks().items():
+    for step_field, steps in kind.marks().items():
         inner: dict[str, SchemaField] = {"at": Instant(), **_told(asks_of(steps))}
-        made = Schema.from_dict(inner, name=_name(f"{kind.name}_{mark}"))
-        found[mark] = fields.Nested(made(), allow_none=True)
-    return Schema.from_dict(found, name=_name(kind.name))()
+        step_schema = Schema.from_dict(inner, name=_name(f"{kind.name}_{step_field}"))
+        schema_fields[step_field] = fields.Nested(step_schema(), allow_none=True)
+    return Schema.from_dict(schema_fields, name=_name(kind.name))()
 
 
 def page(one: Schema) -> Schema:
-    """A page of cases."""
-    found: dict[str, Any] = {
+    """Build the response schema of a page of cases."""
+    schema_fields: dict[str, Any] = {
         "items": fields.List(fields.Nested(one)),
         "next_cursor": fields.String(allow_none=True),
     }
-    return Schema.from_dict(found, name=f"{type(one).__name__}s")()
+    return Schema.from_dict(schema_fields, name=f"{type(one).__name__}s")()
 
 
-def _told(described: Iterable[Field]) -> dict[str, SchemaField]:
-    several = (replace(one, blank="") if one.filled else one for one in described)
-    return {one.name: _kept(response_field(one), one) for one in several}
+def _told(definitions: Iterable[Field]) -> dict[str, SchemaField]:
+    with_defaults = (
+        replace(definition, blank="") if definition.filled else definition
+        for definition in definitions
+    )
+    return {
+        definition.name: _kept(response_field(definition), definition)
+        for definition in with_defaults
+    }
 
 
-def _asked(described: Iterable[Field]) -> dict[str, SchemaField]:
-    return {one.name: _kept(input_field(one), one) for one in described}
+def _asked(definitions: Iterable[Field]) -> dict[str, SchemaField]:
+    return {
+        definition.name: _kept(input_field(definition), definition) for definition in definitions
+    }
 
 
-def _kept(made: SchemaField, one: Field) -> SchemaField:
-    made.attribute = one.key or None
-    return made
+def _kept(schema_field: SchemaField, definition: Field) -> SchemaField:
+    schema_field.attribute = definition.key or None
+    return schema_field
 
 
-def _body(name: str, found: Mapping[str, SchemaField]) -> Schema:
-    return Input.from_dict(dict(found), name=_name(name))()
+def _body(name: str, schema_fields: Mapping[str, SchemaField]) -> Schema:
+    return Input.from_dict(dict(schema_fields), name=_name(name))()
 
 
 def _name(words: str) -> str:

@@ -1,4 +1,4 @@
-"""What a case says, as people read it on a page, and what its forms ask."""
+"""Format a case (a record in an approval workflow) for display on pages and in forms."""
 
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any, NamedTuple
@@ -12,7 +12,7 @@ from shared.web import current
 
 
 class Fact(NamedTuple):
-    """``href``: where there is more about it."""
+    """A labelled value on a detail page, with an optional link."""
 
     label: str
     text: str
@@ -20,46 +20,51 @@ class Fact(NamedTuple):
 
 
 class Names:
-    """Names of the people and organisations that some cases speak of; two round trips."""
+    """The names of the people and organisations that cases refer to, loaded in two queries."""
 
     def __init__(self, kind: Kind, records: Iterable[Record], context: Any) -> None:
-        asked = [*kind.fields, *(one for step in kind.steps for one in step.asks)]
+        definitions = [
+            *kind.fields,
+            *(definition for step in kind.steps for definition in step.asks),
+        ]
         rows = list(records)
         ids: dict[str, set[str]] = {"person": set(), "organisation": set()}
-        for one in (one for one in asked if one.kind in ids):
-            ids[one.kind] |= {row[one.kept] for row in rows if row.get(one.kept)}
+        for definition in (definition for definition in definitions if definition.kind in ids):
+            ids[definition.kind] |= {
+                row[definition.kept] for row in rows if row.get(definition.kept)
+            }
         ids["organisation"] |= {kind.home_of(row) for row in rows}
         copies = context.store.copies
         self._people = copies.people(ids["person"])
         self._organisations = copies.organisations(ids["organisation"])
 
     def person(self, key: str) -> str:
-        known = self._people.get(key) or {}
-        said = " ".join(known[name] for name in ("name", "number") if known.get(name))
-        return said or t("（未知）", "(unknown)")
+        person = self._people.get(key) or {}
+        label = " ".join(person[name] for name in ("name", "number") if person.get(name))
+        return label or t("（未知）", "(unknown)")
 
     def organisation(self, key: str) -> str:
         return str((self._organisations.get(key) or {}).get("name", "?"))
 
 
-def text_of(one: Field, value: Any, names: Names) -> str:
-    """A value in the reader's language; "" where nothing was said."""
+def text_of(definition: Field, value: Any, names: Names) -> str:
+    """Format a value in the user's language. An empty value gives ""."""
     if value in (None, "", []):
         return ""
-    if one.kind == "choice":
-        return t(*one.choices.get(value, (value, value)))
-    if one.kind in ("person", "organisation"):
-        return names.person(value) if one.kind == "person" else names.organisation(value)
-    return _WRITTEN.get(one.kind, str)(value)
+    if definition.kind == "choice":
+        return t(*definition.choices.get(value, (value, value)))
+    if definition.kind in ("person", "organisation"):
+        return names.person(value) if definition.kind == "person" else names.organisation(value)
+    return _WRITTEN.get(definition.kind, str)(value)
 
 
-def short_of(one: Field, value: Any, names: Names) -> str:
-    """In a line beside other fields, where no label says what a number or a yes is about."""
-    if one.kind == "yes":
-        return t(one.zh, one.en) if value else ""
-    text = text_of(one, value, names)
-    if one.kind in ("number", "measure") or (one.kind == "date" and value):
-        return t(f"{one.zh} {text}", f"{one.en} {text}")
+def short_of(definition: Field, value: Any, names: Names) -> str:
+    """Format a value for a list row: label numbers, dates and flags, and truncate long text."""
+    if definition.kind == "yes":
+        return t(definition.zh, definition.en) if value else ""
+    text = text_of(definition, value, names)
+    if definition.kind in ("number", "measure") or (definition.kind == "date" and value):
+        return t(f"{definition.zh} {text}", f"{definition.en} {text}")
     return text if len(text) <= _SHORT else f"{text[:_SHORT]}…"
 
 
@@ -71,7 +76,7 @@ _WRITTEN: dict[str, Callable[[Any], str]] = {
     "id": lambda _: "",
     "key": lambda _: "",
 }
-"""By kind; the others are written as they are, ids not at all."""
+"""Formatters by field type. Ids are hidden, and other types use ``str``."""
 
 
 def state_of(kind: Kind, record: Record) -> str:
@@ -79,43 +84,52 @@ def state_of(kind: Kind, record: Record) -> str:
 
 
 def facts_of(kind: Kind, record: Record, names: Names, context: Any) -> list[Fact]:
-    """All it says, where it belongs, since when, and how it stands."""
+    """Return the detail page's rows: field values, organisation, submission time and status."""
     form = form_at(kind, record.get(f"{kind.place}_path") or "", context)
-    fields = [one for one in kind.fields if one.name not in form.without or record.get(one.kept)]
-    found = _said(fields, record, names)
-    found += [Fact(t(*one.words), text_of(one, value, names)) for one, value in form.said(record)]
-    if f"{kind.place}_id" not in {one.kept for one in kind.fields}:
+    fields = [
+        definition
+        for definition in kind.fields
+        if definition.name not in form.without or record.get(definition.kept)
+    ]
+    facts = _said(fields, record, names)
+    facts += [
+        Fact(t(*definition.words), text_of(definition, value, names))
+        for definition, value in form.said(record)
+    ]
+    if f"{kind.place}_id" not in {definition.kept for definition in kind.fields}:
         home = names.organisation(kind.home_of(record))
-        found.append(Fact(t("组织", "Organisation"), home))
-    found.append(Fact(t("提交时间", "Submitted"), words.when(record["at"])))
-    return [*found, Fact(t("状态", "Status"), state_of(kind, record))]
+        facts.append(Fact(t("组织", "Organisation"), home))
+    facts.append(Fact(t("提交时间", "Submitted"), words.when(record["at"])))
+    return [*facts, Fact(t("状态", "Status"), state_of(kind, record))]
 
 
 def outcome_of(kind: Kind, record: Record, names: Names) -> list[Fact]:
-    """What was said at the steps that were taken."""
-    found = []
-    for mark, steps in kind.marks().items():
-        if (taken := record.get(mark)) and not steps[0].undo:
-            found += _said(asks_of(steps), taken, names)
-            found.append(Fact(t("处理时间", "Processed"), words.when(taken["at"])))
-    return found
+    """Return the rows that show the input and time of each decision made on the case."""
+    facts = []
+    for step_field, steps in kind.marks().items():
+        if (decision := record.get(step_field)) and not steps[0].undo:
+            facts += _said(asks_of(steps), decision, names)
+            facts.append(Fact(t("处理时间", "Processed"), words.when(decision["at"])))
+    return facts
 
 
-def options_of(one: Field, role: str, by: Identity, context: Any) -> Sequence[tuple[str, str]]:
-    """What can be chosen: of organisations those where she has the role."""
-    if one.choose:
-        return one.choose(by, context)
-    if one.kind == "organisation":
-        units: Sequence[tuple[str, str]] = context.store.copies.choices(by.paths(role))
-        return units
-    return [(key, t(*said)) for key, said in one.choices.items()]
+def options_of(
+    definition: Field, role: str, by: Identity, context: Any
+) -> Sequence[tuple[str, str]]:
+    """Return a field's (value, label) options. Organisations are limited by ``role``."""
+    if definition.choose:
+        return definition.choose(by, context)
+    if definition.kind == "organisation":
+        organisations: Sequence[tuple[str, str]] = context.store.copies.choices(by.paths(role))
+        return organisations
+    return [(key, t(*label)) for key, label in definition.choices.items()]
 
 
-def _said(described: Iterable[Field], record: Record, names: Names) -> list[Fact]:
-    found = []
-    for one in described:
-        if text := text_of(one, value_of(record, one.kept), names):
-            opens = one.kind == "person" and current().has("coordinator")
-            href = f"/office/people/{value_of(record, one.kept)}" if opens else ""
-            found.append(Fact(t(*one.words), text, href))
-    return found
+def _said(definitions: Iterable[Field], record: Record, names: Names) -> list[Fact]:
+    facts = []
+    for definition in definitions:
+        if text := text_of(definition, value_of(record, definition.kept), names):
+            is_link = definition.kind == "person" and current().has("coordinator")
+            href = f"/office/people/{value_of(record, definition.kept)}" if is_link else ""
+            facts.append(Fact(t(*definition.words), text, href))
+    return facts

@@ -1,7 +1,9 @@
-"""File a case, and take a step with one: the same for all kinds.
+"""Create, edit and decide cases, each in one transaction.
 
-``context`` is the service's: its ``store`` has ``database``, ``transaction`` and ``copies`` of
-people and organisations.
+A case is a record that one person files and another decides by taking a step (a state transition).
+In this module ``typed`` is the validated input and ``by`` is the caller. ``context`` is the
+service's context, whose ``store`` has ``database``, ``transaction`` and ``copies`` (replicas of
+people and organisations).
 """
 
 from collections.abc import Iterable, Mapping
@@ -26,10 +28,10 @@ from shared.storage.rows import Rows
 
 @dataclass
 class Case:
-    """A case while it changes: what is set in ``record`` and told is written in one write.
+    """A case being changed, as passed to the ``begin`` and ``then`` hooks.
 
-    ``typed``: what was asked for; ``rows``: all of its kind; ``session``: what else is read and
-    written within ``begin`` and ``then``.
+    Changes to ``record`` and the events in ``facts`` are saved in one write. ``rows`` is the case's
+    repository, and hooks use ``session`` for any other reads and writes.
     """
 
     record: Document
@@ -43,18 +45,20 @@ class Case:
 
     @property
     def today(self) -> date:
-        """The local day."""
-        found: date = self.at.astimezone(self.context.zone).date()
-        return found
+        """The local date of the change."""
+        local_date: date = self.at.astimezone(self.context.zone).date()
+        return local_date
 
     def tell(self, contract: type[Contract], **data: Any) -> None:
-        """An event about it."""
+        """Add an event to the case's outbox."""
         self.facts.append(outbox_entry(contract, self.record["_id"], data, at=self.at))
 
 
 def file(kind: Kind, typed: Mapping[str, Any], *, by: Identity, context: Any) -> Document:
-    """Return the new case. Raises what ``kind.begin`` raises, else NoSuchOrganisation and
-    OutOfScope."""
+    """Create and return a case.
+
+    Raises the errors of ``kind.begin`` or, without that hook, NoSuchOrganisation and OutOfScope.
+    """
     key = command_id()
 
     def write(session: ClientSession) -> Document:
@@ -62,8 +66,8 @@ def file(kind: Kind, typed: Mapping[str, Any], *, by: Identity, context: Any) ->
         _check_people(kind, kind.asked, typed, {}, by, context)  # a refusal undoes the write
         return record
 
-    done: Document = context.store.transaction(write)
-    return done
+    saved: Document = context.store.transaction(write)
+    return saved
 
 
 def file_in(
@@ -75,30 +79,35 @@ def file_in(
     by: Identity,
     context: Any,
 ) -> Document:
-    """As ``file``, in the open transaction; ``key``: the id of the new case. ``typed`` may say that
-    somebody else files it."""
+    """Create a case with the id ``key`` in an open transaction.
+
+    A ``by`` value in the input records someone other than the caller as the submitter.
+    """
     rows, at = rows_of(kind, context), context.clock()
     if before := rows.find(key, session):
         return before
-    start = {"_id": key, **kind.alike, "by": by.volunteer_id, **typed, "at": at}
-    start |= {"status": kind.first, **dict.fromkeys(kind.marks())}
-    case = Case(start, typed, by, at, context, session, rows)
+    record = {"_id": key, **kind.alike, "by": by.volunteer_id, **typed, "at": at}
+    record |= {"status": kind.first, **dict.fromkeys(kind.marks())}
+    case = Case(record, typed, by, at, context, session, rows)
     if kind.begin is None:
-        home = context.store.copies.known_organisation(start[f"{kind.place}_id"])
-        by.must_reach(kind.files, home["path"])
-        start[f"{kind.place}_path"] = home["path"]
-    elif standing := kind.begin(case):
-        return dict(standing)
+        organisation = context.store.copies.known_organisation(record[f"{kind.place}_id"])
+        by.must_reach(kind.files, organisation["path"])
+        record[f"{kind.place}_path"] = organisation["path"]
+    elif existing := kind.begin(case):
+        return dict(existing)
     case.record |= kept(kind, typed, case.record[f"{kind.place}_path"], context)
     kind.then(case)
-    facts = {FIELD: case.facts} if case.facts else {}
-    return rows.add({**case.record, **facts, **command_id_field()}, session)
+    outbox = {FIELD: case.facts} if case.facts else {}
+    return rows.add({**case.record, **outbox, **command_id_field()}, session)
 
 
 def change(
     kind: Kind, key: str, typed: Mapping[str, Any], *, by: Identity, context: Any
 ) -> Document:
-    """Return the case as it is with what is said anew. Raises as ``take``, but nothing of steps."""
+    """Edit a case and return the updated record.
+
+    Raises OutOfScope, or the kind's not-found or already-decided error.
+    """
     rows = rows_of(kind, context)
 
     def write(session: ClientSession) -> Document:
@@ -110,23 +119,25 @@ def change(
         if kind.ended(kind.state_of(before)):
             raise kind.settled
         _check_people(kind, kind.changed, typed, before, by, context)
-        own = kept(kind, typed, path, context, before)
-        case = Case({**before, **typed, **own}, typed, by, context.clock(), context, session, rows)
+        custom_values = kept(kind, typed, path, context, before)
+        case = Case(
+            {**before, **typed, **custom_values}, typed, by, context.clock(), context, session, rows
+        )
         kind.then(case)
         writes = _writes(before, case)
         return (rows.save(before["_id"], writes, session) if writes else None) or before
 
-    done: Document = context.store.transaction(write)
-    return done
+    saved: Document = context.store.transaction(write)
+    return saved
 
 
 def take(
     step: Step, key: str, typed: Mapping[str, Any], *, kind: Kind, by: Identity, context: Any
 ) -> Document:
-    """Return the case as it is after the step.
+    """Apply a state transition and return the updated case.
 
-    Raises ``kind.missing``, OutOfScope, what ``step.never`` names, ``kind.settled``, what a field
-    is missed by, and what ``step.then`` raises.
+    Raises OutOfScope, the kind's not-found or already-decided error, a required field's ``missing``
+    error, and the errors of ``step.never`` and ``step.then``.
     """
     rows = rows_of(kind, context)
 
@@ -137,26 +148,29 @@ def take(
             return before
         if kind.state_of(before) not in kind.since(step):
             raise kind.settled
-        for asked in step.asks:
-            if asked.needed and typed.get(asked.kept) in (None, ""):
-                raise asked.missing(field=asked.name)
+        for definition in step.asks:
+            if definition.needed and typed.get(definition.kept) in (None, ""):
+                raise definition.missing(field=definition.name)
         _check_people(kind, step.asks, typed, {}, by, context)
         case = Case(dict(before), typed, by, context.clock(), context, session, rows)
-        said = {one.kept: typed.get(one.kept, one.blank) for one in step.asks}
-        case.record[step.kept] = {"by": by.volunteer_id, "at": case.at, **said}
+        values = {
+            definition.kept: typed.get(definition.kept, definition.blank)
+            for definition in step.asks
+        }
+        case.record[step.kept] = {"by": by.volunteer_id, "at": case.at, **values}
         case.record["status"] = step.to
         if kind.ended(step.to):
             case.record.pop("standing", None)
         if step.undo:
-            undone = (one.kept for one in kind.steps if one.to == kind.state_of(before))
+            undone = (earlier.kept for earlier in kind.steps if earlier.to == kind.state_of(before))
             case.record |= dict.fromkeys(undone)
         if step.then:
             step.then(case)
         kind.then(case)
         return rows.save(before["_id"], _writes(before, case), session) or before
 
-    done: Document = context.store.transaction(write)
-    return done
+    saved: Document = context.store.transaction(write)
+    return saved
 
 
 def _check_people(
@@ -177,10 +191,10 @@ def _check_people(
 
 
 def _writes(before: Record, case: Case) -> Document:
-    """What has changed."""
-    now = case.record
-    changed = {name: value for name, value in now.items() if before.get(name) != value}
-    gone = dict.fromkeys(set(before) - set(now), "")
-    told = {FIELD: {"$each": case.facts}} if case.facts else {}
-    writes = {"$set": changed, "$unset": gone, "$push": {**told, **push_command_id()}}
-    return {sign: what for sign, what in writes.items() if what}
+    """Build the MongoDB update that saves the changed fields and the new events."""
+    after = case.record
+    changed = {name: value for name, value in after.items() if before.get(name) != value}
+    removed = dict.fromkeys(set(before) - set(after), "")
+    outbox = {FIELD: {"$each": case.facts}} if case.facts else {}
+    writes = {"$set": changed, "$unset": removed, "$push": {**outbox, **push_command_id()}}
+    return {operator: operand for operator, operand in writes.items() if operand}

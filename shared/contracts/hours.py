@@ -1,4 +1,8 @@
-"""Events about credits, star ratings and certificates, published by the hours service."""
+"""Events about credits, star ratings and certificates, published by the hours service.
+
+Classes named ``...Fact`` are bases that hold shared fields. A journal is one transaction in the
+hours ledger: a credit of hours for an attendance, or its reversal.
+"""
 
 from marshmallow import Schema, fields
 

@@ -1,4 +1,9 @@
-"""Events about objections, corrections, wallets and transfers, published by the hours service."""
+"""Events about objections, corrections, wallets and transfers, published by the hours service.
+
+Classes named ``...Fact`` are bases that hold shared fields. A purse is a wallet of time credits,
+and ``journal_id`` identifies a transaction in the hours ledger. Orders 67 and 685 are China's
+national rules on volunteer service records and on volunteer service.
+"""
 
 from marshmallow import fields, validate
 

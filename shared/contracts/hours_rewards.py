@@ -1,4 +1,8 @@
-"""Events about rewards, honours, training and star applications, from the hours service."""
+"""Events about rewards, honours, training and star applications, from the hours service.
+
+Classes named ``...Fact`` are bases that hold shared fields. An offer is a reward that volunteers
+can redeem with time credits.
+"""
 
 from marshmallow import fields, validate
 

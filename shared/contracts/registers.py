@@ -1,4 +1,8 @@
-"""Events published by the registers service."""
+"""Events published by the registers service.
+
+That service manages work plan items ("tasks"), projects and venues ("places"). "Case" is the
+general term for all three.
+"""
 
 from marshmallow import fields, validate
 

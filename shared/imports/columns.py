@@ -28,6 +28,8 @@ class CellMissing(Invalid):
 
 
 class CellUnreadable(Invalid):
+    """Raised when a cell cannot be parsed as its column's type."""
+
     zh, en = "无法识别，应为{zh}。", "This value was not recognised. Enter {en}."
 
 

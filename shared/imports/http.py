@@ -30,6 +30,8 @@ class Multipart(FlaskParser):
 
 
 class Routes(Blueprint):  # type: ignore[misc]
+    """A blueprint that parses arguments from multipart uploads."""
+
     ARGUMENTS_PARSER = Multipart()
 
 
@@ -63,6 +65,8 @@ class Decision(Input):
 
 
 class Format(Input):
+    """The query parameter that selects a download's file format."""
+
     format = fields.String(load_default="xlsx", validate=validate.OneOf(("xlsx", "csv")))
 
 

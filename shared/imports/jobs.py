@@ -52,11 +52,15 @@ INDEXES: Indexes = {
 
 
 class PreviewGone(Conflict):
+    """Raised when confirming a preview that has expired."""
+
     zh = "这份预览已超过一天，文件已删除。请重新上传。"
     en = "This preview is more than a day old and has expired. Upload the file again."
 
 
 class StillExamined(Conflict):
+    """Raised when confirming a preview whose file is still being validated."""
+
     zh, en = "表格正在检查，请稍后再确认。", "The file is still being checked. Try again shortly."
 
 

@@ -42,6 +42,8 @@ class ColumnsMissing(Invalid):
 
 
 class TwinsDiffer(Invalid):
+    """Raised when two columns with the same heading hold different values."""
+
     zh, en = "有两列同名“{name}”，内容不同。", "Two columns named “{name}” have different values."
 
 

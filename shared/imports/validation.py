@@ -17,10 +17,14 @@ BATCH_SIZE = 200
 
 
 class MoreCells(Conflict):
+    """Raised when a row has more cells than the header."""
+
     zh, en = "单元格比表头多，可能有未加引号的逗号。", "This row has more cells than the header."
 
 
 class SameAgain(Conflict):
+    """Raised when a row duplicates an earlier row of the file."""
+
     zh, en = "与第 {row} 行是同一条记录。", "This row duplicates row {row}."
 
 
@@ -31,6 +35,8 @@ class OthersWrong(Conflict):
 
 
 class NearlyEmpty(Invalid):
+    """Raised when a row has only one filled cell, and may be a heading or a note."""
+
     zh = "该行只有一个单元格有内容。如为标题或备注，可忽略。"
     en = "Only one cell is filled in. Ignore this if the row is a heading or a note."
 

@@ -1,4 +1,8 @@
-"""The worker job that records queue status and carries out dead-letter requests."""
+"""The worker job that records queue status and carries out dead-letter requests.
+
+A dead letter is an event that a handler failed to process. An administrator's request (stored as a
+"wish") either resends it or sets it aside, which moves it from the queue to the database.
+"""
 
 import hashlib
 import json

@@ -1,4 +1,8 @@
-"""A service's section of the system status page, with actions for its dead letters."""
+"""A service's section of the system status page, with actions for its dead letters.
+
+A dead letter is an event that a handler failed to process. The form's ``wish`` is the action to
+take: "again" retries the event, and "aside" moves it from the queue to the database.
+"""
 
 from collections.abc import Iterable, Mapping
 
@@ -22,6 +26,8 @@ _CONFIRMATIONS = {
 
 
 class NoSuchWish(Invalid):
+    """Raised when a dead-letter request names an unknown action or handler."""
+
     zh = "不支持该操作。"
     en = "This action is not available for failed messages."
 
@@ -37,6 +43,7 @@ def pages(service: str, title: Both, work: Mapping[str, Both], database: Db) -> 
     @routes.get("/parts/health")
     @allow("coordinator")
     def health() -> Response:
+        """Render the service's workers, queues and dead letters as a page fragment."""
         snapshot, heartbeats, now = (
             store.load_snapshot(database),
             kernel.live_workers(database),
@@ -64,6 +71,7 @@ def pages(service: str, title: Both, work: Mapping[str, Both], database: Db) -> 
     @routes.post("/dead-letters")
     @allow("administrator")
     def decide() -> Response:
+        """Ask the worker to retry or set aside one dead letter, or all those of a handler."""
         if not is_root_administrator(current()):
             raise OutOfScope
         action, handler = request.form.get("wish", ""), request.form.get("handler", "")

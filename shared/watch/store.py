@@ -1,14 +1,17 @@
 """Store queue status snapshots and administrators' dead-letter requests in MongoDB.
 
 Web processes have no broker connection, so they read the worker's snapshot and queue requests.
+A dead letter is an event that a handler failed to process. A request (stored as a "wish") either
+retries it ("again") or moves it from the queue to the database ("aside"). The collections are:
 
 bus_seen       _id "bus"; at: snapshot time, UTC; trouble: str | None, the broker error;
                unsent: int, records with unpublished events (up to MAX_COUNTED);
                queues [{handler, waiting, dead, letters [{key, reason, type, died_at}]}]: counts,
                and the first MAX_LETTERS dead letters of each, without their bodies;
-               _id "lost": deploy/admin/refill.py
+               _id "lost": the lost queues, recorded by deploy/admin/refill.py
 bus_wishes     _id, wish "again" | "aside", handler, key | None (all), by, number, at,
-               state "waiting" | "done" | "failed", count: letters moved, settled_at; three years
+               state "waiting" | "done" | "failed", count: letters moved, settled_at;
+               ``by`` and ``number`` identify the requester; kept for three years
 letters_aside  _id "handler:key", handler, key, reason, type, died_at, body, at, wish: the letters
                that were set aside, with their bodies; kept for 90 days
 """

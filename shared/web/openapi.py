@@ -41,6 +41,8 @@ def sends(routes: Blueprint, *kinds: str) -> Callable[[View], View]:
 
 
 class FieldProblem(Schema):
+    """A validation error in one request field."""
+
     field = fields.String(required=True, metadata={"description": "dotted path of the field"})
     message = fields.String(required=True)
 
