@@ -76,13 +76,13 @@ MIN_PLACES_FOR_LOCATION = 100
 _LATITUDE, _LONGITUDE = 29.45, 119.89
 
 
-def places_of(planned: PlannedActivity, volunteers: int) -> int:
+def places_per_shift(planned: PlannedActivity, volunteers: int) -> int:
     """Return the number of places per shift."""
     places = max(4, round(planned.share * volunteers / 100))
     return max(places, MIN_PLACES_FOR_LOCATION) if planned.special == "location" else places
 
 
-def demand_of(planned: PlannedActivity, volunteers: int) -> int:
+def sign_ups_per_shift(planned: PlannedActivity, volunteers: int) -> int:
     """Return the number of sign-ups per shift."""
     demand = max(4, round(planned.share * volunteers / 100)) * planned.demand
     return min(volunteers, max(3, round(demand)))
@@ -99,7 +99,7 @@ def build_draft(
 
     ``first_day`` is midnight on the season's first day; ``towns`` name the launch event's roles.
     """
-    places = places_of(planned, volunteers)
+    places = places_per_shift(planned, volunteers)
     roles = [{"name": "志愿者", "places": places}]
     if planned.special == LAUNCH:
         each = -(-places // len(towns)) + 2

@@ -2,7 +2,13 @@
 
 from typing import NamedTuple
 
-from deploy.demo.programme import LAUNCH, PROGRAMME, PlannedActivity, build_draft, demand_of
+from deploy.demo.programme import (
+    LAUNCH,
+    PROGRAMME,
+    PlannedActivity,
+    build_draft,
+    sign_ups_per_shift,
+)
 from deploy.demo.state import Actor, DemoActivity, DemoState
 from deploy.demo.waiting import wait_for
 from deploy.verify.idle import are_replicas_current
@@ -77,7 +83,9 @@ def _plan_sign_ups(stage: DemoState, staged: DemoActivity) -> list[PlannedSignUp
     eligible = [actor for actor in stage.actors if actor is not staged.organiser]
     if planned.special == "team":
         eligible = [actor for actor in eligible if actor.town == planned.town]
-    crowd = stage.random.sample(eligible, min(len(eligible), demand_of(planned, stage.volunteers)))
+    crowd = stage.random.sample(
+        eligible, min(len(eligible), sign_ups_per_shift(planned, stage.volunteers))
+    )
     sign_ups = []
     for shift in staged.shifts:
         roles = shift["roles"]

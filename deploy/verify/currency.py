@@ -22,7 +22,7 @@ _BATCH_SIZE = 2_000
 @check("I3")
 def check_earnings(databases: Databases) -> Iterator[str]:
     """Check that each earning comes from credited hours, once, and goes to the right volunteer."""
-    for refers, credit, rows in merge_join(_credits(databases), _earning(databases)):
+    for refers, credit, rows in merge_join(_credits(databases), _earnings_by_credit(databases)):
         for row in rows or ():
             if fault := _find_earning_fault({**row, "refers": refers}, credit):
                 yield f"currency journal {row['_id']} {fault}"
@@ -37,7 +37,7 @@ def _credits(databases: Databases) -> Iterator[tuple[str, Document]]:
         yield row["_id"], row
 
 
-def _earning(databases: Databases) -> Iterator[tuple[str, list[Document]]]:
+def _earnings_by_credit(databases: Databases) -> Iterator[tuple[str, list[Document]]]:
     """Yield earnings and their reversals, grouped by the hours credit they refer to."""
     rows = databases.hours["currency_journals"].find(
         {"kind": {"$in": list(_EARNED)}},

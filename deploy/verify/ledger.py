@@ -33,7 +33,7 @@ def check_no_double_counting(databases: Databases) -> Iterator[str]:
                 yield fault
         active_credits = [credit for chain in chains.values() if (credit := active_credit(chain))]
         yield from _same_interval_twice(volunteer_id, active_credits)
-        yield from _overlapping(volunteer_id, active_credits)
+        yield from _find_overlaps(volunteer_id, active_credits)
 
 
 def _find_sequence_fault(attendance_id: str, chain: list[Document]) -> str | None:
@@ -65,7 +65,7 @@ def _same_interval_twice(volunteer_id: str, active_credits: Iterable[Document]) 
             yield f"{volunteer_id} has {count} credits for {shift_id} from {check_in_at}"
 
 
-def _overlapping(volunteer_id: str, active_credits: Iterable[Document]) -> Iterator[str]:
+def _find_overlaps(volunteer_id: str, active_credits: Iterable[Document]) -> Iterator[str]:
     """Yield a fault where overlapping credits add up to more than the time they cover."""
     begin = end = None
     counted = 0
@@ -107,7 +107,7 @@ def check_balances(databases: Databases) -> Iterator[str]:
     for volunteer_id, account, chains in merge_join(
         _accounts(databases, "volunteer"), journals(databases)
     ):
-        own = _count(chains or {}, issued)
+        own = _recount_totals(chains or {}, issued)
         yield from _differences(f"volunteer:{volunteer_id}", account, own)
     stored = dict(_accounts(databases, "issued"))
     for name in sorted(issued.keys() | stored.keys()):
@@ -122,7 +122,7 @@ def _accounts(databases: Databases, kind: str) -> Iterator[tuple[str, Document]]
         yield row["_id"].removeprefix(f"{kind}:"), row
 
 
-def _count(chains: Chains, issued: defaultdict[str, Counter[str]]) -> Counter[str]:
+def _recount_totals(chains: Chains, issued: defaultdict[str, Counter[str]]) -> Counter[str]:
     """Return a volunteer's totals, and add the organisations' side to ``issued``."""
     own: Counter[str] = Counter()
     attended = set()
@@ -130,20 +130,20 @@ def _count(chains: Chains, issued: defaultdict[str, Counter[str]]) -> Counter[st
         for journal in chain:
             entry, source = journal["lines"]
             own.update(minutes=entry["minutes"], journals=1)
-            issued[_name(source)].update(minutes=source["minutes"], journals=1)
+            issued[_issuer_id(source)].update(minutes=source["minutes"], journals=1)
             if journal.get("checked_in_by") == BACK_ENTRY:
                 own.update(back_minutes=entry["minutes"])
-                issued[_name(source)].update(back_minutes=source["minutes"])
+                issued[_issuer_id(source)].update(back_minutes=source["minutes"])
         credit = active_credit(chain)
         if credit and not credit["void"]:
-            attended.add((_name(credit["lines"][1]), credit["shift_id"], credit["day"]))
+            attended.add((_issuer_id(credit["lines"][1]), credit["shift_id"], credit["day"]))
     for name, _, _ in attended:
         own.update(attendances=1)
         issued[name].update(attendances=1)
     return own
 
 
-def _name(line: Document) -> str:
+def _issuer_id(line: Document) -> str:
     return str(line["account"]).removeprefix("issued:")
 
 

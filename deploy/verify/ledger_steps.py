@@ -22,23 +22,27 @@ class LedgerCheck(NamedTuple):
 
 def ledger_checks(databases: Databases) -> Iterator[LedgerCheck]:
     """Yield the checks of hash chains, signatures, sums, balances and evidence."""
-    yield from _chains(databases, check_heads=True)
-    yield _checks("借贷平衡 sums", databases, ledger.check_zero_sums, currency.check_zero_sums)
-    yield _checks("余额 balances", databases, ledger.check_balances, currency.check_balances)
+    yield from _hash_chain_checks(databases, check_heads=True)
+    yield _combine_checks(
+        "借贷平衡 sums", databases, ledger.check_zero_sums, currency.check_zero_sums
+    )
+    yield _combine_checks(
+        "余额 balances", databases, ledger.check_balances, currency.check_balances
+    )
     evidence = (
         ledger.check_no_double_counting,
         attendance.check_credits_supported,
         currency.check_earnings,
     )
-    yield _checks("凭据 evidence", databases, *evidence)
+    yield _combine_checks("凭据 evidence", databases, *evidence)
 
 
 def pre_rebuild_checks(databases: Databases) -> Iterator[LedgerCheck]:
     """Yield the journal integrity checks that must pass before balances are rebuilt."""
-    yield from _chains(databases, check_heads=False)
+    yield from _hash_chain_checks(databases, check_heads=False)
 
 
-def _chains(databases: Databases, *, check_heads: bool) -> Iterator[LedgerCheck]:
+def _hash_chain_checks(databases: Databases, *, check_heads: bool) -> Iterator[LedgerCheck]:
     def step(name: str, book: Ledger) -> LedgerCheck:
         total = databases.hours[book.journals].estimated_document_count()
         return LedgerCheck(
@@ -52,7 +56,7 @@ def _chains(databases: Databases, *, check_heads: bool) -> Iterator[LedgerCheck]
     yield LedgerCheck("签名 signed checkpoints", None, lambda _: find_seal_faults(databases))
 
 
-def _checks(
+def _combine_checks(
     name: str, databases: Databases, *checks: Callable[[Databases], list[Finding]]
 ) -> LedgerCheck:
     return LedgerCheck(

@@ -8,8 +8,8 @@ from deploy.demo.programme import (
     MIN_PLACES_FOR_LOCATION,
     PROGRAMME,
     build_draft,
-    demand_of,
-    places_of,
+    places_per_shift,
+    sign_ups_per_shift,
 )
 from services.activities.http.inputs import NewActivity
 
@@ -31,14 +31,14 @@ def test_each_draft_is_one_the_api_takes(volunteers: int) -> None:
         body = build_draft(planned, FIRST_DAY, "0" * 24, volunteers, TOWNS)
         assert NewActivity().validate(body) == {}
         places = sum(role["places"] for role in body["shifts"][0]["roles"])
-        assert places >= places_of(planned, volunteers)
+        assert places >= places_per_shift(planned, volunteers)
         if planned.special == "location":
             assert places >= MIN_PLACES_FOR_LOCATION
 
 
 def test_somebody_has_to_wait_where_everybody_wants_to_come() -> None:
     wanted = [one for one in PROGRAMME if one.special == "oversubscribed"]
-    assert all(demand_of(one, 60) > places_of(one, 60) for one in wanted)
+    assert all(sign_ups_per_shift(one, 60) > places_per_shift(one, 60) for one in wanted)
 
 
 def test_the_camp_is_long_enough_for_a_star() -> None:
