@@ -1,8 +1,8 @@
 """Event handlers of the activities service.
 
-They update replicas and apply activity changes, cancellations, approved corrections and credited
-hours. Each compares revisions or stored ids, so duplicate and late events change nothing and no
-inbox is needed.
+They update replicas (local copies of other services' records) and apply activity changes,
+cancellations, approved corrections and credited hours. Each compares revisions or stored ids, so
+duplicate and out-of-order events change nothing.
 """
 
 from functools import partial

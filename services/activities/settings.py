@@ -101,7 +101,7 @@ class ActivitySettings:
         return shift["start"] - early, shift["end"] + late
 
     def offline_deadline(self, shift: Shift) -> datetime:
-        """Return the deadline for uploading a shift's offline taps."""
+        """Return the deadline for uploading check-ins and check-outs recorded offline."""
         end: datetime = shift["end"]
         return end + timedelta(hours=self.offline_hours)
 

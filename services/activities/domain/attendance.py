@@ -1,4 +1,7 @@
-"""Attendance intervals, which open at check-in and close at check-out by the server's clock."""
+"""Attendance intervals, which open at check-in and close at check-out by the server's clock.
+
+An interval is one check-in with its check-out. Intervals are stored on the volunteer's sign-up.
+"""
 
 from collections.abc import Iterable
 from datetime import datetime

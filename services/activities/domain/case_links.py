@@ -1,4 +1,7 @@
-"""Links from an activity to its plan items, projects and venue."""
+"""Links from an activity to its plan items, projects and venue.
+
+"Case" is the common term for these three kinds of record, which another service owns.
+"""
 
 from collections.abc import Iterable, Mapping
 from typing import Any

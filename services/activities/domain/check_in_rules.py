@@ -2,6 +2,8 @@
 
 A row is a stored sign-up. The store enforces the same rules in the filter of one conditional write;
 these functions explain why that write was refused. A test keeps the two consistent.
+
+A "pair" is one check-in with its check-out; their number per day is limited.
 """
 
 from collections.abc import Iterable
@@ -29,6 +31,8 @@ class NotAccepted(Conflict):
 
 
 class ShiftCancelled(Conflict):
+    """Raised when checking in to a cancelled shift."""
+
     zh = "这个场次已取消。"
     en = "This shift was cancelled."
 
@@ -73,7 +77,11 @@ class TooManyTries(TooMany):
 
 @dataclass(frozen=True, slots=True)
 class CheckInRules:
-    """The installation's check-in settings."""
+    """The installation's check-in settings.
+
+    ``pairs_a_day`` is the daily check-in limit. ``tries`` is the number of wrong codes allowed
+    within ``tries_window``.
+    """
 
     zone: ZoneInfo
     pairs_a_day: int

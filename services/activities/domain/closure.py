@@ -14,14 +14,17 @@ def is_recruiting(activity: Activity, now: datetime) -> bool:
 
 
 def cancellation(activity: Activity, now: datetime) -> ActivityChanges:
-    """Return the fields to change when the organisation is closed, if any."""
+    """Return the fields that cancel an activity because its organisation closed, if any."""
     if not is_recruiting(activity, now):
         return {}
     return {"status": "cancelled", "reason": REASON, "cancelled_at": now, "by_closure": True}
 
 
 def restoration(activity: Activity, now: datetime) -> ActivityChanges:
-    """Return the fields to change when it is open again. Shifts missed meanwhile stay cancelled."""
+    """Return the fields that restore an activity after its organisation has reopened.
+
+    Shifts missed meanwhile stay cancelled.
+    """
     is_restorable = activity.get("by_closure") and activity["reason"] == REASON
     if not is_restorable or not _has_shift_ahead(activity, now):
         return {}

@@ -3,6 +3,9 @@
 A correction needs a reason, an author other than the volunteer, and times within the shift's
 check-in window (see Order 67 of 2021, articles 12 and 13). Earlier revisions stay in the interval's
 ``history``.
+
+An interval is one check-in with its check-out. A back-entry is attendance claimed after the event
+instead of by checking in.
 """
 
 from dataclasses import dataclass

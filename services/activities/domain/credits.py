@@ -2,6 +2,9 @@
 
 A credit gives the minutes counted for an attendance. Back-entries are approved in the hours
 service, so their credit is also how the roster learns of the attendance.
+
+A back-entry is attendance claimed after the event instead of by checking in. A journal is one
+posting in the hours ledger.
 """
 
 from dataclasses import dataclass

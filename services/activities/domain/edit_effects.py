@@ -1,4 +1,8 @@
-"""Work out how an edit to an activity affects each of its sign-ups."""
+"""Work out how an edit to an activity affects each of its sign-ups.
+
+``target`` holds the field values that a sign-up should have after the edit. A volunteer's busy
+times are the periods of their accepted shifts, stored to detect clashes.
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime

@@ -1,4 +1,7 @@
-"""Rules for editing a published activity."""
+"""Rules for editing a published activity.
+
+Each role of a shift has a counter that holds its capacity (places) and sign-up counts.
+"""
 
 from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta
@@ -40,6 +43,8 @@ class Fixed(Conflict):
 
 
 class UnknownShift(Invalid):
+    """Raised when an edit refers to a shift or role that the activity does not have."""
+
     zh = "此活动没有这个场次或岗位；新增时不要填写编号。"
     en = "This activity has no such shift or role. To add one, leave out the ID."
 
@@ -66,7 +71,11 @@ def merge(old: Activity, changes: Record, new_id: Callable[[], str]) -> Activity
 
 
 def _with_stored_values(shift: Record, before: Mapping[str, Record]) -> Record:
-    """Fill a submitted shift and its roles with the stored ``origin`` and ``gives`` they omit."""
+    """Fill in the stored values that a submitted shift and its roles omit.
+
+    These are ``origin`` (the id of the original in a weekly series) and ``gives`` (the credit
+    type).
+    """
     old_shift = before.get(shift.get("shift_id", ""), {"roles": ()})
     stored = {
         role["role_id"]: {"gives": role_credits.get_credit_type(role), "origin": role.get("origin")}

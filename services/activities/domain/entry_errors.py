@@ -1,4 +1,4 @@
-"""Errors for lines that an organiser enters from a name list or sign-in sheet."""
+"""Validation errors for the people that an organiser types in from a list or sign-in sheet."""
 
 from shared.refusal import Invalid
 
@@ -14,15 +14,21 @@ class MoreToKnow(Invalid):
 
 
 class UnclearName(Invalid):
+    """Raised when a person's name cannot be reliably read from the line."""
+
     zh = "无法从“{text}”中确定姓名。请每行只写一人，删去备注。"
     en = "“{text}” is not a single name. Write one person per line, without remarks."
 
 
 class NumberOfNewPerson(Invalid):
+    """Raised when a line for a new person includes a volunteer number."""
+
     zh = "编号 {number} 不匹配，请核对；首次登记无需填写编号。"
     en = "Volunteer number {number} does not match. Check it, or leave it out for a new person."
 
 
 class LeftBeforeArrival(Invalid):
+    """Raised when the check-out time is before the check-in time."""
+
     zh = "签退时间早于签到时间。"
     en = "The check-out time is before the check-in time."

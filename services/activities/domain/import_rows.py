@@ -39,11 +39,15 @@ class DayMissing(Invalid):
 
 
 class TimesDiffer(Invalid):
+    """Raised when a row's columns give conflicting dates or times."""
+
     zh = "同一行各列的日期或时间不一致。"
     en = "The columns in this row have conflicting dates or times."
 
 
 class NotArchived(InThePast):
+    """Raised when a past activity is not marked for archiving."""
+
     zh = "只能发布将来的活动。如需导入历史档案，请增加一列“已结束的活动”，填写“归档”。"
     en = (
         "Only future activities can be published. "
@@ -52,6 +56,8 @@ class NotArchived(InThePast):
 
 
 class DurationDiffers(Invalid):
+    """Raised when the stated duration does not match the start and end."""
+
     zh = "起止时间相隔{hours:g}小时，与时长不符。请更正或清空时长；中间休息的请分两行填写。"
     en = (
         "Start and end are {hours:g} hours apart, which is not the duration given. "
@@ -87,11 +93,15 @@ class EndBeforeStart(Invalid):
 
 
 class PlacesMissing(Invalid):
+    """Raised when the number of people needed is missing."""
+
     zh = "请填写所需人数，至少1人。"
     en = "Enter the number of people needed (at least 1)."
 
 
 class RowsDiffer(Invalid):
+    """Raised when an activity's rows disagree on a value that they must share."""
+
     zh = "同一活动的各行在此列内容不一致。"
     en = "This column must have the same value in every row of the activity."
 
@@ -102,6 +112,8 @@ class TooManyShifts(Invalid):
 
 
 class HalfPoint(Invalid):
+    """Raised when the latitude or the longitude is missing or invalid."""
+
     zh = "经度和纬度须同时填写，且在有效范围内。"
     en = "Enter both a valid latitude and a valid longitude."
 

@@ -25,16 +25,22 @@ class TooManyMessages(TooMany):
 
 
 class NobodyToTell(Conflict):
+    """Raised when no recipients match the selection."""
+
     zh = "没有符合条件的报名者，消息没有发出。"
     en = "No volunteers match your selection, so the message was not sent."
 
 
 class TooManyPeople(Conflict):
+    """Raised when a message would exceed the recipient limit."""
+
     zh = "一条消息最多发给{most}人，请按场次分别发送。"
     en = "A message can go to at most {most} people. Send it to one shift at a time."
 
 
 class NoSuchShiftHere(Invalid):
+    """Raised when the selected shift does not belong to the activity."""
+
     zh = "此活动没有这个场次。"
     en = "This activity has no such shift."
 

@@ -7,6 +7,8 @@ LONGEST_SIDE = 2000
 
 
 class PhotosFull(Conflict):
+    """Raised when an activity has reached its photo limit."""
+
     zh = "每个活动最多{most}张照片，请先删除几张。"
     en = "This activity has reached its photo limit ({most}). Delete a photo first."
 

@@ -77,6 +77,8 @@ class UndoSnapshot(TypedDict):
 
 
 class VoidLogEntry(TypedDict):
+    """A record of who voided or restored an activity, when and why."""
+
     action: str  # voided | restored
     reason: str
     by: str
@@ -210,6 +212,8 @@ class TerminationDetails(TypedDict):
 
 
 class FailedAttempts(TypedDict):
+    """The number of wrong check-in codes entered since a given time."""
+
     since: datetime
     count: int
 

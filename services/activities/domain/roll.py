@@ -1,4 +1,8 @@
-"""Roll-call entries, their outcomes and their validation."""
+"""Roll-call entries, their outcomes and their validation.
+
+In a roll call, an organiser checks volunteers in or out on their behalf. A walk-in is a volunteer
+who arrives without an accepted sign-up.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -55,7 +59,7 @@ class RollCallEntry:
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """An entry's result: ``status`` is "done", "repeated" or "refused"."""
+    """An entry's result: "done", "repeated" (already recorded) or "refused" (see ``refusal``)."""
 
     status: str
     attendance: Mapping[str, Any] = field(default_factory=dict)

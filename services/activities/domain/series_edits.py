@@ -3,6 +3,9 @@
 A repeated shift or role stores the id of its original as ``origin``. A repeated week lists
 what was edited in it alone as ``exceptions``. Weeks from earlier releases have neither: their
 shifts are matched by weekday and time, and every difference counts as an exception.
+
+A "week" is one activity of a weekly series, and an "exception" is a value overridden in that week.
+``old`` and ``new`` are the edited week before and after; ``own`` is the later week's value.
 """
 
 from collections.abc import Callable, Hashable, Mapping, Sequence

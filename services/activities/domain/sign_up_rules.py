@@ -3,6 +3,8 @@
 first come          → accepted | waitlisted → accepted (promoted)
 organiser chooses   → applied → accepted | declined
 from any of them    → withdrawn (by the volunteer) | cancelled (with the activity or shift)
+
+A volunteer's busy times are the periods of their accepted shifts, stored to detect clashes.
 """
 
 from collections.abc import Mapping, Sequence
@@ -33,6 +35,8 @@ class WasDeclined(Conflict):
 
 
 class ShiftFull(Conflict):
+    """Raised when the role has no free place."""
+
     zh = "岗位“{role}”已满员。"
     en = "There are no places left for “{role}”."
 
@@ -45,6 +49,8 @@ class NotLive(Conflict):
 
 
 class HasAttendance(Conflict):
+    """Raised when cancelling a sign-up after the volunteer has checked in."""
+
     zh = "已经签到，不能取消报名；请使用签退。"
     en = "A sign-up cannot be cancelled after check-in. Check out instead."
 
@@ -57,6 +63,8 @@ class TooLateToWithdraw(Conflict):
 
 
 class NotAnApplication(Conflict):
+    """Raised when accepting a sign-up that is not awaiting a decision."""
+
     zh = "此报名不需要录取。"
     en = "This sign-up is not awaiting a decision."
 

@@ -58,7 +58,7 @@ class Tap:
 
     ``tap_id`` is the phone's idempotency key and ``at`` is by the phone's clock. The volunteer is
     identified by ``sign_up_id``, ``volunteer_id``, ``number`` or a scanned ``code``. ``walk_in``
-    and ``over_places`` work as in a roll call.
+    signs them up first, and ``over_places`` allows that to exceed the role's capacity.
     """
 
     tap_id: str

@@ -16,8 +16,8 @@ ACTIVITY, SUSPENSION, LEAVING = "activity", "suspension", "leaving"
 class Termination:
     """The details of a sign-up's withdrawal, removal or cancellation.
 
-    ``by`` is one of the event contract's DOERS and ``name`` is the organiser's name. ``reason`` is
-    shown to the volunteer. ``again`` is whether the volunteer may sign up again.
+    ``by`` is the kind of actor or cause, such as "organiser", and ``name`` is the organiser's name.
+    ``reason`` is shown to the volunteer. ``again`` is whether the volunteer may sign up again.
     """
 
     status: str

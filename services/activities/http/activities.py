@@ -114,6 +114,8 @@ def blueprint(context: Context) -> Blueprint:
 
 
 class EffectsArgs(Schema):
+    """Query parameters for previewing the effects of an edit."""
+
     series = Boolean(load_default=False, metadata={"description": "Include the later weeks."})
 
 

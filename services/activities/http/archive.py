@@ -37,7 +37,10 @@ class SummaryInput(Input):
 
 
 class ResultsInput(Input):
-    """An activity's results. Omitted values default to 0."""
+    """An activity's results. Omitted values default to 0.
+
+    ``guests`` is the number of people reached and ``fen`` an amount in hundredths of a yuan.
+    """
 
     guests = WholeNumber(
         load_default=0,
@@ -74,6 +77,8 @@ class PhotoForm(Input):
 
 
 class PhotoAnswer(Schema):
+    """A photo's metadata. ``about`` is its alternative text."""
+
     photo_id = fields.String(required=True, attribute="_id")
     about = fields.String(required=True)
     width = fields.Integer(required=True)

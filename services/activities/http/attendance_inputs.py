@@ -24,6 +24,8 @@ class NoProof(Invalid):
 
 
 class NotSixDigits(Invalid):
+    """Raised when a typed check-in code is not six digits."""
+
     zh = "请输入6位数字。"
     en = "Enter the six-digit code."
 
@@ -39,6 +41,8 @@ class NobodyNamed(Invalid):
 
 
 class NothingCorrected(Invalid):
+    """Raised when a correction does not either change the times or void the attendance."""
+
     zh = "请填写更正后的时间，或作废（void），二者选一。"
     en = "Either change the times or void the attendance."
 
@@ -125,6 +129,8 @@ class CallInput(Input):
 
 
 class RollInput(Input):
+    """A roll call: the volunteers whom an organiser checks in or out."""
+
     rows = fields.List(
         fields.Nested(CallInput()), required=True, validate=validate.Length(1, MAX_ROLL_CALL_ROWS)
     )

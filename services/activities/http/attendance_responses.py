@@ -12,6 +12,8 @@ from shared.web.schemas import Instant
 
 
 class PresenceAnswer(Schema):
+    """A check-in. ``checked_in_by`` is the method used, not a person."""
+
     sign_up_id = fields.String(required=True)
     shift_id = fields.String(required=True)
     attendance_id = fields.String(required=True)
@@ -20,6 +22,8 @@ class PresenceAnswer(Schema):
 
 
 class AttendanceAnswer(PresenceAnswer):
+    """A check-in with its check-out. ``checked_out_by`` is the method used."""
+
     check_out_at = Instant(required=True)
     checked_out_by = fields.String(required=True)
     void = fields.Boolean(required=True)
@@ -27,6 +31,8 @@ class AttendanceAnswer(PresenceAnswer):
 
 
 class CodeAnswer(Schema):
+    """The current check-in code as a URL, QR image and six digits. It changes at ``next_at``."""
+
     url = fields.String(required=True)
     svg = fields.String(required=True, metadata={"description": "The QR code as SVG."})
     digits = fields.String(required=True)
@@ -45,6 +51,8 @@ class CalledAnswer(PresenceAnswer):
 
 
 class OutcomeAnswer(Schema):
+    """The result of one roll call row: the attendance recorded, or the error."""
+
     row = fields.Integer(required=True, metadata={"description": "Zero-based index."})
     outcome = fields.String(required=True, validate=validate.OneOf(("done", "repeated", "refused")))
     attendance = fields.Nested(CalledAnswer(), allow_none=True, required=True)
@@ -53,6 +61,8 @@ class OutcomeAnswer(Schema):
 
 
 class RollAnswer(Schema):
+    """A roll call's results, with totals. ``repeated`` counts rows already recorded."""
+
     done = fields.Integer(required=True)
     repeated = fields.Integer(required=True)
     refused = fields.Integer(required=True)

@@ -73,7 +73,7 @@ def blueprint(context: Context) -> Blueprint:
 
 
 def build_claim(body: JsonDict) -> Claim:
-    """Build the caller's claim from a loaded ``ClaimInput``."""
+    """Build the caller's evidence of being on site (a code or location) from the request."""
     coordinates = {name: body.pop(name, None) for name in ("latitude", "longitude")}
     location = (
         None

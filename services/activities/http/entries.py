@@ -48,6 +48,8 @@ class EntriesInput(Input):
 
 
 class FoundAnswer(Schema):
+    """A matching volunteer. ``identified`` is false until their identity is confirmed."""
+
     volunteer_id = fields.String(required=True)
     name = fields.String(required=True)
     number = fields.String(required=True)
@@ -73,6 +75,8 @@ class EntryAnswer(Schema):
 
 
 class EntriesAnswer(Schema):
+    """The outcomes for all the people submitted, in order."""
+
     rows = fields.List(fields.Nested(EntryAnswer()), required=True)
 
 

@@ -39,6 +39,8 @@ class Degrees(fields.Float):
 
 
 class PointInput(Input):
+    """Coordinates. ``map`` says which map they came from, so that they can be converted."""
+
     latitude = Degrees(90)
     longitude = Degrees(180)
     map = fields.String(validate=validate.OneOf([*MAPS]), metadata={"description": MAP_DESCRIPTION})
@@ -50,11 +52,13 @@ class PointInput(Input):
 
 
 def _minimum_field() -> WholeNumber:
+    """Build the field for a role's minimum head count."""
     text = "Minimum number of people needed. Organisers see which roles fall short."
     return WholeNumber(min=0, max=_MAX_PLACES, allow_none=True, metadata={"description": text})
 
 
 def _gives_field() -> fields.String:
+    """Build the field for what a role earns: service hours, training or nothing."""
     text = "Only service is credited. Defaults to the current value, or service for a new role."
     return fields.String(validate=validate.OneOf([*CREDIT_TYPES]), metadata={"description": text})
 
@@ -110,6 +114,8 @@ class ActivityFields(Input):
 
 
 class NewRole(Input):
+    """A role in a new activity. ``places`` is its capacity and ``gives`` its credit type."""
+
     name = Text(required=True, max=50)
     places = WholeNumber(required=True, min=1, max=_MAX_PLACES)
     minimum = _minimum_field()
@@ -132,6 +138,8 @@ class NewActivity(ActivityFields):
 
 
 class Reason(Input):
+    """A request body with the required reason for an action."""
+
     reason = Prose(required=True, max=500)
 
 

@@ -25,6 +25,8 @@ class LessonAnswer(Schema):
 
 
 class CellAnswer(Schema):
+    """One learner at one lesson. ``standing`` is the attendance status, such as "late"."""
+
     sign_up_id = fields.String(required=True)
     standing = fields.String(
         required=True,
@@ -34,6 +36,8 @@ class CellAnswer(Schema):
 
 
 class LearnerAnswer(Schema):
+    """A learner's row in the attendance sheet, with one cell per lesson."""
+
     volunteer_id = fields.String(required=True)
     number = fields.String(required=True)
     name = fields.String(required=True)
@@ -47,6 +51,8 @@ class LearnerAnswer(Schema):
 
 
 class SheetAnswer(Schema):
+    """A course's attendance sheet: lessons as columns and learners as rows."""
+
     lessons = fields.List(fields.Nested(LessonAnswer()), required=True)
     learners = fields.List(fields.Nested(LearnerAnswer()), required=True)
 

@@ -23,6 +23,8 @@ _ACTIVITY_FIELDS = ("title", "kind", "organisation_id", "address", "place_id", "
 
 
 class HeldInput(Input):
+    """The details and results of an activity that has already been held."""
+
     class Meta(Input.Meta):
         include: ClassVar = {name: input_field(FIELDS_BY_NAME[name]) for name in _ACTIVITY_FIELDS}
 

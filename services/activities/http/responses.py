@@ -10,6 +10,8 @@ from shared.web.schemas import Instant
 
 
 class RoleAnswer(Schema):
+    """A role with its sign-up counts. ``places`` is its capacity, ``gives`` its credit type."""
+
     role_id = fields.String(required=True)
     name = fields.String(required=True)
     places = fields.Integer(required=True)
@@ -36,27 +38,37 @@ class ShiftAnswer(Schema):
 
 
 class PointAnswer(Schema):
+    """The coordinates of an activity's location."""
+
     latitude = fields.Float(required=True)
     longitude = fields.Float(required=True)
 
 
 class CheckInAnswer(Schema):
+    """Whether check-in by location is allowed, and within how many metres."""
+
     location = fields.Boolean(required=True)
     radius = fields.Integer(required=True, allow_none=True)
 
 
 class PersonAnswer(Schema):
+    """The person in charge of an activity."""
+
     volunteer_id = fields.String(required=True)
     name = fields.String(required=True)
 
 
 class ResultsAnswer(Schema):
+    """Results: people reached (``guests``), goods, and money in ``fen`` (0.01 yuan)."""
+
     guests = fields.Integer(required=True)
     goods = fields.Dict(keys=fields.String(), values=fields.Integer(), required=True)
     fen = fields.Integer(required=True)
 
 
 class CourseAnswer(Schema):
+    """Course terms: attending ``share`` per cent earns a qualification valid for ``months``."""
+
     qualification = fields.String(required=True, allow_none=True)
     share = fields.Integer(
         required=True, metadata={"description": ("Percentage of lessons to pass.")}
@@ -65,6 +77,8 @@ class CourseAnswer(Schema):
 
 
 class ActivityAnswer(Schema):
+    """An activity with its shifts. ``take_back_until`` is the deadline to undo the last edit."""
+
     class Meta(Schema.Meta):
         include: ClassVar = {
             field.name: response_field(field)

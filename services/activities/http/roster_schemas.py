@@ -21,6 +21,8 @@ class UnknownStatus(Invalid):
 
 
 class NotATail(Invalid):
+    """Raised when a phone search is not the last 2 to 11 digits of a number."""
+
     zh = "请输入电话号码的最后2到11位数字。"
     en = "Enter the last 2 to 11 digits of the phone number."
 
@@ -37,6 +39,8 @@ class Statuses(Text):
 
 
 class PhoneTail(Text):
+    """The last digits of a phone number, used as a search term."""
+
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
         tail = super()._deserialize(value, attr, data, **kwargs)
         if not (2 <= len(tail) <= 11 and tail.isascii() and tail.isdigit()):
@@ -85,6 +89,8 @@ class ViewInput(Input):
 
 
 class ViewAnswer(Schema):
+    """A saved set of roster filters. ``words`` holds the query parameters."""
+
     view_id = fields.String(attribute="_id", required=True)
     name = fields.String(required=True)
     words = fields.Dict(keys=fields.String(), values=fields.String(), required=True)
@@ -95,6 +101,8 @@ class ViewsAnswer(Schema):
 
 
 class AttendanceLine(Schema):
+    """One check-in and its check-out, within a roster row."""
+
     attendance_id = fields.String(required=True)
     check_in_at = Instant(required=True)
     checked_in_by = fields.String(required=True)
@@ -105,6 +113,8 @@ class AttendanceLine(Schema):
 
 
 class RosterLine(Schema):
+    """A roster row: one volunteer's sign-up and attendance for one shift."""
+
     class Meta(Schema.Meta):
         include: ClassVar = {field.name: response_field(field) for field in EXTRA_FIELDS}
 
@@ -137,6 +147,8 @@ class RosterLine(Schema):
 
 
 class RosterAnswer(Schema):
+    """A page of a roster. ``counted_all`` is false if the counts by status were capped."""
+
     items = fields.List(fields.Nested(RosterLine()), required=True)
     next_cursor = fields.String(required=True, allow_none=True)
     counts = fields.Dict(
@@ -154,11 +166,15 @@ class RosterAnswer(Schema):
 
 
 class LooksArgs(CursorArgs):
+    """Filters for the access log. A "look" is one viewing or export of a roster."""
+
     by = Id(load_default=None)
     since = Instant(data_key="from", load_default=None)
 
 
 class LookLine(Schema):
+    """An access log entry: who viewed or exported which roster, and when."""
+
     id = fields.String(required=True)
     at = Instant(required=True)
     by = fields.String(required=True)
@@ -171,5 +187,7 @@ class LookLine(Schema):
 
 
 class LooksAnswer(Schema):
+    """A page of the access log."""
+
     items = fields.List(fields.Nested(LookLine()), required=True)
     next_cursor = fields.String(required=True, allow_none=True)

@@ -40,6 +40,8 @@ class SignedInput(PersonInput):
 
 
 class SheetInput(Input):
+    """The rows of a completed paper sheet. ``dry_run`` validates them without saving."""
+
     rows = fields.List(
         fields.Nested(SignedInput()), required=True, validate=validate.Length(1, MAX_ROWS)
     )

@@ -39,6 +39,8 @@ from shared.web.schemas import Id, Input
 
 
 class BelongsTo(Input):
+    """The ids of the plan items and projects that an activity counts towards."""
+
     belongs_to = fields.List(Id(), required=True, validate=validate.Length(max=10))
 
 

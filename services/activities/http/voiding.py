@@ -1,4 +1,7 @@
-"""API routes to void and restore an activity."""
+"""API routes to void and restore an activity.
+
+Voiding marks an activity as recorded twice or never held, so that its hours no longer count.
+"""
 
 from typing import Any
 

@@ -1,4 +1,8 @@
-"""Replicate organisations and update the paths on their records when they move in the tree."""
+"""Replicate organisations and update the paths on their records when they move in the tree.
+
+A replica is this service's copy of another service's record, updated by events. A path lists the
+ids from the root organisation down.
+"""
 
 from collections.abc import Mapping, Sequence
 from typing import Any

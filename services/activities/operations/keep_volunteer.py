@@ -2,6 +2,8 @@
 
 A volunteer who is suspended or leaves is withdrawn from their shifts. Lifting a suspension restores
 the sign-ups where places are still free.
+
+A replica is this service's copy of another service's record, updated by events.
 """
 
 from collections import defaultdict

@@ -26,6 +26,7 @@ def pages(context: Context) -> Pages:
     @routes.route("/<string:shift_id>/enter", methods=["GET", "POST"])
     @allow("volunteer")
     def submit_list(shift_id: str) -> Response:
+        """Show the form, preview the pasted list or add the people on it."""
         form = Form()
         shift = get_shift_overview(shift_id, current(), context=context)
         is_preview, pasted = "preview" in request.args, PeopleList()

@@ -1,4 +1,7 @@
-"""The activity archive page, with routes to manage its photos and reopen the activity."""
+"""The activity archive page, with routes to manage its photos and reopen the activity.
+
+The archive is the record of an activity: its summary, photos, attendance totals and messages.
+"""
 
 from typing import Any
 

@@ -1,4 +1,7 @@
-"""HTML fragments about activities for the office's to-do, search and organisation pages."""
+"""HTML fragments about activities for the office's to-do, search and organisation pages.
+
+The office is the staff area of the site. Its pages embed fragments ("parts") from each service.
+"""
 
 from typing import Any
 

@@ -2,6 +2,8 @@
 
 The page contains no names, so the browser may cache it. The script downloads the roster from
 ``prepare`` into the device's storage.
+
+A tap is one check-in or check-out recorded on an organiser's phone while offline.
 """
 
 from collections.abc import Mapping

@@ -99,6 +99,7 @@ def _add_cancellation_routes(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/cancel")
     @allow("organiser")
     def cancel(activity_id: str) -> Any:
+        """Cancel the whole activity."""
         form = Form()
 
         def submit() -> Any:
@@ -177,6 +178,7 @@ def _add_management_routes(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/take-over")
     @allow("organiser")
     def take_over(activity_id: str) -> Any:
+        """Make the caller the activity's person in charge."""
         form, caller = Form(), current()
         revision = get_managed_activity(activity_id, caller, store=context.store)["revision"]
         fields = {"person_in_charge_id": caller.volunteer_id}

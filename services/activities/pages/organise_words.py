@@ -37,7 +37,7 @@ _WEEK_BADGES: Mapping[str, tuple[Both, str]] = {
 
 
 def outcome(one: WeekOutcome) -> dict[str, Any]:
-    """Return the display values for one week of a series."""
+    """Return the display values for ``one``, the result for one week of a weekly series."""
     label, kind = _WEEK_BADGES[one.status]
     if one.status == "done" and one.activity and one.activity["status"] == "published":
         label = STATUS["published"][0]

@@ -38,7 +38,11 @@ class PeopleList:
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """A line on the page. ``options`` are the values and labels of its radio buttons."""
+    """A line on the page. ``options`` are the values and labels of its radio buttons.
+
+    ``entry`` is the outcome of processing the line, and ``understood`` shows the details parsed
+    from it.
+    """
 
     index: int
     text: str

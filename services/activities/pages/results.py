@@ -36,11 +36,15 @@ class Amount(fields.Field[int]):
 
 
 class _Row(Input):
+    """One kind of goods and its quantity."""
+
     name = Text(load_default="", min=0, max=30)
     number = Amount(1, _INVALID_COUNT)
 
 
 class ResultsForm(Input):
+    """Results: people reached (``guests``), goods, and money, loaded as ``fen`` (0.01 yuan)."""
+
     guests = Amount(1, _INVALID_COUNT)
     goods = fields.List(
         fields.Nested(_Row()), load_default=list, validate=validate.Length(max=MAX_GOODS)

@@ -34,6 +34,8 @@ _FILTERS: dict[str, JsonDict] = {
 
 
 class UndoInput(Input):
+    """The sign-up whose last check-in or check-out is to be undone."""
+
     sign_up_id = Id(required=True)
 
 

@@ -1,4 +1,7 @@
-"""The guided tour's instructions, and the activity that it proposes to publish."""
+"""The guided tour's instructions, and the activity that it proposes to publish.
+
+The tour leads a new user through publishing an activity, signing up, and checking in and out.
+"""
 
 from datetime import UTC, datetime
 

@@ -1,4 +1,7 @@
-"""/organise/<id>/void: preview what voiding or restoring an activity affects, then confirm."""
+"""/organise/<id>/void: preview what voiding or restoring an activity affects, then confirm.
+
+Voiding marks an activity as recorded twice or never held, so that its hours no longer count.
+"""
 
 from flask import Response, request
 

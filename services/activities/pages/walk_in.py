@@ -1,4 +1,7 @@
-"""The walk-in page: sign up and check in a volunteer in one step."""
+"""The walk-in page: sign up and check in a volunteer in one step.
+
+A walk-in is a volunteer who arrives without an accepted sign-up.
+"""
 
 from typing import Any
 

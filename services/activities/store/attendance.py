@@ -1,4 +1,7 @@
-"""Attendance stored on sign-ups: open, close and correct intervals, each in a single write."""
+"""Attendance stored on sign-ups: open, close and correct intervals, each in a single write.
+
+An interval is one check-in with its check-out.
+"""
 
 from collections import Counter
 from collections.abc import Iterable, Sequence

@@ -1,4 +1,8 @@
-"""Minutes credited by the hours service, stored on the attendance intervals of sign-ups."""
+"""Minutes credited by the hours service, stored on the attendance intervals of sign-ups.
+
+An interval is one check-in with its check-out. A journal is one posting in the hours ledger; later
+ones have higher ids. A back-entry is attendance claimed after the event instead of by checking in.
+"""
 
 from collections.abc import Collection
 

@@ -1,4 +1,9 @@
-"""Check-in and check-out as conditional updates: a MongoDB filter and change for one sign-up."""
+"""Check-in and check-out as conditional updates: a MongoDB filter and change for one sign-up.
+
+A "move" is any of these updates. ``pairs`` counts a sign-up's check-ins per day, up to
+``pairs_a_day``. ``marks`` are flags shown on the roster. An interval is one check-in with its
+check-out.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime

@@ -177,11 +177,15 @@ class OrganiserQueries:
         return cast(list[SignUp], list(self._rows.find(query, {"shift_id": 1, "name": 1})))
 
     def attendance_totals(self, activity_id: str, now: datetime) -> Document:
-        """Return attendance totals: {held, came, absent, still_in, minutes, credited, stand}.
+        """Return an activity's attendance totals.
 
-        ``held`` counts accepted volunteers, ``absent`` only covers finished shifts, and
-        ``credited`` is the minutes credited by the hours service. Large totals (1,000 or more) are
-        cached for ``stand`` seconds; otherwise ``stand`` is 0.
+        - ``held``: accepted volunteers
+        - ``came``: those who checked in
+        - ``absent``: no-shows, for finished shifts only
+        - ``still_in``: those who have not checked out
+        - ``minutes``: total time checked in
+        - ``credited``: minutes credited by the hours service
+        - ``stand``: seconds for which the totals are cached; 0 below 1,000 people
         """
         totals = self._cache.get_or_compute(activity_id, lambda: self._count(activity_id, now))
         cache_seconds = int(TOTALS_TTL.total_seconds()) if is_large(totals) else 0
@@ -206,10 +210,11 @@ class OrganiserQueries:
     def list_for_review(
         self, activity_id: str, now: datetime, limit: int, *, absent: bool
     ) -> dict[str, list[SignUp]]:
-        """Return the sign-ups to review before closing: {still_in, forgotten, absent}.
+        """Return the sign-ups to review before closing, as three lists.
 
-        Each list is sorted by name and has up to ``limit`` rows. No-shows have no selective index,
-        so they are fetched only if ``absent`` is set.
+        ``still_in`` have not checked out, ``forgotten`` were checked out automatically, and
+        ``absent`` are no-shows. Each list is sorted by name and has up to ``limit`` rows. No-shows
+        have no selective index, so they are fetched only if ``absent`` is set.
         """
         missing: Document = {
             "first_in_at": None,

@@ -1,4 +1,8 @@
-"""Queries for the office overview: activities in its subtrees and those that need attention."""
+"""Queries for the office overview: activities in its subtrees and those that need attention.
+
+The office is the staff area of the site. A subtree is an organisation with all those below it,
+identified by its path.
+"""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta

@@ -1,4 +1,7 @@
-"""Propagate changes of an activity, volunteer or organisation to their sign-ups in bulk."""
+"""Propagate changes of an activity, volunteer or organisation to their sign-ups in bulk.
+
+A "live" sign-up is one that is accepted, waitlisted or pending.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass

@@ -1,6 +1,8 @@
 """The ``sign_ups`` collection: one ``SignUp`` per person and shift, with its outbox.
 
 It holds everything that a check-in needs and a roster shows, so both touch one document.
+
+A "live" sign-up is accepted, waitlisted or pending. The outbox holds events not yet published.
 """
 
 from collections.abc import Iterable, Sequence

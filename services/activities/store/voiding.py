@@ -1,4 +1,7 @@
-"""Queries for voiding and restoring activities."""
+"""Queries for voiding and restoring activities.
+
+Voiding marks an activity as recorded twice or never held, so that its hours no longer count.
+"""
 
 from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime

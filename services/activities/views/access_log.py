@@ -1,4 +1,4 @@
-"""The roster access log, which coordinators can read for their own subtrees."""
+"""The log of who viewed or exported rosters, limited to the coordinator's organisations."""
 
 from datetime import datetime
 from typing import Any

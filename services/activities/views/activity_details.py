@@ -30,7 +30,8 @@ def get_activity_details(
 ) -> JsonDict:
     """Return the serialised activity with the caller's sign-ups.
 
-    Each shift gains ``over``, ``begun`` and ``mine`` (the caller's sign-up, or None).
+    Each shift gains ``over`` (has ended), ``begun`` (has started) and ``mine`` (the caller's
+    sign-up, or None).
     """
     activity = activities.serialise_activity(stored, context.store)
     rows = (

@@ -32,7 +32,10 @@ def get_archive_photo(
 
 
 def load_archive(activity: Activity, *, store: Store, now: datetime) -> dict[str, Any]:
-    """Return {photos, numbers, messages, summary}. The caller must check access first."""
+    """Return the photos, messages, summary and attendance totals (``numbers``).
+
+    The caller must check access first.
+    """
     activity_id = activity["_id"]
     return {
         "photos": store.photos.list_for_activity(activity_id),

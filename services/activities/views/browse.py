@@ -1,8 +1,15 @@
 """Activity browsing for volunteers: upcoming activity cards, the calendar and district filters.
 
-A card is {activity_id, title, kind, address, organisation, start, end, free, places, waiting, more,
-mode, opens_at, closed, series, weekly}. It describes the next shift and its places. ``more`` counts
-the other upcoming shifts; ``opens_at`` is set only before sign-up opens.
+A card summarises an activity for a list. Besides its id, title, kind, address and organisation, it
+has:
+
+- ``start``, ``end``: the times of the next shift
+- ``places``, ``free``, ``waiting``: its capacity, free places and waitlist length
+- ``more``: the number of other upcoming shifts
+- ``mode``: whether places go first come, first served or by the organiser's choice
+- ``opens_at``: when sign-up opens, if that is still ahead
+- ``closed``: whether sign-up has closed
+- ``series``, ``weekly``: the id of its weekly series and the number of other occurrences
 """
 
 from collections import defaultdict

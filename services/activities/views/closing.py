@@ -11,10 +11,12 @@ MAX_REVIEW_ROWS = 200
 
 
 def load_closing_review(activity: Activity, *, store: Store, now: datetime) -> dict[str, Any]:
-    """Return {numbers, still_in, forgotten, absent, photos} for an activity the caller manages.
+    """Return what an organiser reviews before closing an activity that they manage.
 
-    Each list has up to 200 people, sorted by name: {sign_up_id, shift_id, name, number, phone,
-    role, start, end, check_in_at, interval}. ``interval`` is the one closed automatically.
+    The keys are ``numbers`` (attendance totals), ``photos`` and three lists: ``still_in`` (not
+    checked out), ``forgotten`` (checked out automatically) and ``absent`` (no-shows). Each list has
+    up to 200 people, sorted by name. A person's ``interval`` is the attendance that was closed
+    automatically.
     """
     activity_id = activity["_id"]
     totals = store.organiser_queries.attendance_totals(activity_id, now)

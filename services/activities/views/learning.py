@@ -1,4 +1,7 @@
-"""Course views: a learner's progress and the organiser's attendance sheet (出勤簿)."""
+"""Course views: a learner's progress and the organiser's attendance sheet (出勤簿).
+
+``standing`` is a learner's attendance status at a lesson, such as "present" or "excused".
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable

@@ -1,4 +1,7 @@
-"""An organiser's activities grouped by stage, with sign-up counts and outstanding tasks."""
+"""An organiser's activities grouped by stage, with sign-up counts and outstanding tasks.
+
+``all_units`` widens a list from the caller's own activities to all those of their organisations.
+"""
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -19,9 +22,15 @@ _MAX_RECENT = 3
 def my_activities(
     identity: Identity, *, all_units: bool, context: Context, now: datetime
 ) -> dict[str, list[JsonDict]]:
-    """Return the organiser's activities as {drafts, running, coming, to_close, done}.
+    """Return the organiser's activities by stage: drafts, running, coming, to_close and done.
 
-    Each activity has ``numbers``: places, taken, waiting, applied, missing, still_in, forgotten.
+    Each activity has these counts in ``numbers``:
+
+    - ``places``: capacity
+    - ``taken``, ``waiting``, ``applied``: accepted, waitlisted and pending sign-ups
+    - ``missing``: people still needed to reach the roles' minimums
+    - ``still_in``: people not checked out of a finished shift
+    - ``forgotten``: automatic check-outs to review
     """
     owner_filter = _owner_filter(identity, all_units, context.store)
     find = context.store.organiser_queries.list_in_stage

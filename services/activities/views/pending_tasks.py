@@ -13,7 +13,11 @@ _MAX_FLAGGED = 20
 
 @dataclass(frozen=True, slots=True)
 class PendingTasks:
-    """Outstanding tasks within the caller's subtrees."""
+    """Outstanding tasks in the organisations that the caller manages.
+
+    ``without_charge`` counts activities with no active person in charge, and ``to_close`` those
+    that have ended. ``flagged`` lists activities with ineligible people signed up.
+    """
 
     applications: int
     without_charge: int

@@ -16,6 +16,8 @@ from shared.storage.mongo import Document
 
 
 class _DeadlineAndConflict(TypedDict):
+    """A sign-up's cancellation deadline, and the shift that it clashes with, if any."""
+
     withdraw_until: datetime | None
     overlaps: Mapping[str, Any] | None  # the clashing busy time
 

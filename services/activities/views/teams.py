@@ -10,10 +10,10 @@ _MAX_ACTIVITIES, _MAX_MEMBERS = 5, 1000
 
 
 def get_team_overview(team_id: str, *, context: Context, now: datetime) -> dict[str, Any]:
-    """Return a team's upcoming and past activities and qualification gaps: {ahead, over, lacking}.
+    """Return a team's upcoming (``ahead``) and past (``over``) activities and qualification gaps.
 
-    A gap is {name, people, members, course}: ``people`` out of ``members`` lack the qualification,
-    and ``course`` is the next course that awards it.
+    Each gap in ``lacking`` has the qualification's ``name``, how many ``people`` lack it, the total
+    number of ``members``, and the next ``course`` that awards it.
     """
     store = context.store
     upcoming = store.organiser_queries.list_for_team(team_id, now, _MAX_ACTIVITIES, past=False)

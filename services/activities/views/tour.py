@@ -1,4 +1,7 @@
-"""Progress of the guided tour, derived from the records so that it survives any detour."""
+"""Work out a user's progress in the guided tour from their activity and sign-up records.
+
+The tour leads a new user through publishing an activity, signing up, and checking in and out.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -49,6 +52,7 @@ def next_free_start(volunteer_id: str, *, context: Context) -> datetime:
 def tour_progress(
     organiser_id: str, volunteer_id: str, started: datetime, *, context: Context
 ) -> Progress:
+    """Return the stage reached in the tour that began at ``started``."""
     now = context.clock()
     activity = context.store.activities.last_published_by(organiser_id, since=started)
     if activity is None:

@@ -13,6 +13,8 @@ from shared.storage.repeats import is_retry
 
 
 class NotAbsent(Conflict):
+    """Raised when the learner was not absent from the lesson."""
+
     zh = "只能更正缺席该课次的学员。"
     en = "You can only do this for a learner who was absent from a lesson."
 

@@ -1,4 +1,7 @@
-"""Replicate revocations and reinstatements of training records, which affect qualifications."""
+"""Event handler for the office revoking or reinstating a learner's course pass.
+
+The decision is copied to this service because a revoked pass no longer grants its qualification.
+"""
 
 from collections.abc import Sequence
 

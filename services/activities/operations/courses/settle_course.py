@@ -1,4 +1,8 @@
-"""Record who passed a course once it ends, and again after attendance corrections."""
+"""Record who passed a course once it ends, and again after attendance corrections.
+
+A replica is this service's copy of another service's record, updated by events. Raising Hold has
+the event retried later.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Sequence

@@ -1,4 +1,7 @@
-"""Replace a default illustration with an uploaded picture."""
+"""Replace a default illustration with an uploaded picture.
+
+A slot is where the picture appears: the home page banner, or the cards of one kind of activity.
+"""
 
 from services.activities.context import Context
 from services.activities.store.news import FRONT

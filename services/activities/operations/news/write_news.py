@@ -16,7 +16,10 @@ LONGEST_SIDE = 960
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WriteNews:
-    """A news item to save. ``picture`` is an optional upload; ``shown_from`` defaults to now."""
+    """A news item to save. ``picture`` is an optional upload; ``shown_from`` defaults to now.
+
+    ``about`` is the picture's alternative text. ``news_id`` is given when editing.
+    """
 
     title: str
     text: str

@@ -47,6 +47,8 @@ AttendanceWrites = dict[str, CheckInUpdate | CheckOutUpdate]
 
 @dataclass(frozen=True, slots=True)
 class Roll:
+    """A roll call request: the shift, one entry per volunteer (``calls``) and the organiser."""
+
     shift_id: str
     calls: Sequence[RollCallEntry]
     by: Identity

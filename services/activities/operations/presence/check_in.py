@@ -2,6 +2,9 @@
 
 Large events check in thousands within minutes, so the normal path verifies the code in memory and
 puts every rule in the write's filter. The sign-up is read only to explain a refusal.
+
+A claim is the volunteer's evidence of being on site (a code or location); a proof is a claim that
+has been verified.
 """
 
 from datetime import datetime
@@ -39,9 +42,9 @@ def check_in(claim: Claim, *, context: Context) -> dict[str, Any]:
     """Check the volunteer in and return the open attendance.
 
     A retry returns the same result, even after the code expires if it has an idempotency key.
-
-    Raises the errors of prove_presence, and NotSignedUp, NotAccepted, ShiftCancelled, TooEarly,
-    TooLate, PairsUsed, OwnCode, TooManyTries, Busy.
+    Raises PairsUsed at the daily check-in limit, OwnCode if the volunteer displayed the code, and
+    TooManyTries after too many wrong codes. Also raises the errors of prove_presence, NotSignedUp,
+    NotAccepted, ShiftCancelled, TooEarly, TooLate, Busy.
     """
     try:
         return _check_in(claim, context.clock(), context)

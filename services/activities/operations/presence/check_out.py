@@ -1,4 +1,8 @@
-"""Check a volunteer out, closing the interval and storing its outbox event in one write."""
+"""Check a volunteer out, closing the interval and storing its outbox event in one write.
+
+An interval is the time from check-in to check-out. A claim is the volunteer's evidence of being on
+site (a code or location); a proof is a claim that has been verified.
+"""
 
 from datetime import datetime
 from typing import Any, Final

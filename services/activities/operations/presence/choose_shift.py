@@ -24,6 +24,8 @@ class NoShiftNow(Conflict):
 
 @dataclass(frozen=True, slots=True)
 class ChooseShift:
+    """A request to find the shift for the code that a volunteer typed."""
+
     volunteer_id: str
     digits: str
 

@@ -24,6 +24,8 @@ class EnterPeople:
     """A request to add people to a shift.
 
     ``word`` records how they confirmed, such as "by phone". ``here`` also checks them in.
+
+    ``over_places`` allows exceeding the role's capacity. ``dry_run`` previews without saving.
     """
 
     shift_id: str

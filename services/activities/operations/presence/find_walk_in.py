@@ -1,4 +1,7 @@
-"""Search for a volunteer to add as a walk-in, recording the search in the access log."""
+"""Search for a volunteer to add as a walk-in, recording the search in the access log.
+
+A walk-in is a volunteer who arrives without an accepted sign-up.
+"""
 
 from typing import Any
 

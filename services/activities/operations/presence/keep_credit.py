@@ -1,6 +1,10 @@
 """Replicate credited minutes from the hours service onto the roster.
 
 A back-entry's credit also adds the attendance, and a sign-up if the volunteer had none.
+
+A credit is the minutes counted for one attendance; its journal id identifies the ledger posting and
+increases with each update. A back-entry is attendance claimed after the event instead of by
+checking in. Raising Hold has the event retried later.
 """
 
 from collections.abc import Iterable, Sequence

@@ -1,4 +1,9 @@
-"""Apply a visit recorded offline: a check-in, a check-out or both."""
+"""Apply a visit recorded offline: a check-in, a check-out or both.
+
+A tap is one check-in or check-out recorded on an organiser's phone while offline. A visit is one
+tap, or a check-in tap paired with its check-out. LaterRecord is raised if the sign-up already has
+later attendance.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime

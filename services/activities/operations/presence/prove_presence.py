@@ -1,4 +1,8 @@
-"""Verify that a volunteer is on site, by QR token, six-digit code or location."""
+"""Verify that a volunteer is on site, by QR token, six-digit code or location.
+
+A claim is the volunteer's evidence of being on site (a code or location); a proof is a claim that
+has been verified.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta

@@ -2,6 +2,8 @@
 
 Lines are processed like offline check-ins: their times must fall between the sheet's first printing
 and now, and they must be entered before the offline sync deadline.
+
+Each line is converted to "taps", the check-in and check-out records that offline sync uses.
 """
 
 from collections.abc import Sequence
@@ -52,6 +54,8 @@ class SheetLine:
 
 @dataclass(frozen=True, slots=True)
 class RecordSignInSheet:
+    """A request to record a sheet's lines. ``dry_run`` validates them without saving."""
+
     shift_id: str
     rows: Sequence[SheetLine]
     by: Identity

@@ -2,6 +2,8 @@
 
 Each tap is applied as a roll-call entry at its corrected time and has its own outcome. Its
 idempotency key is saved in the same write, so resending it changes nothing.
+
+A visit is one tap, or a check-in tap paired with its check-out.
 """
 
 from collections.abc import Sequence
@@ -70,7 +72,8 @@ class SyncResult:
 def sync_taps(batch: Batch, *, context: Context) -> SyncResult:
     """Apply a batch and return one result per tap, in order.
 
-    Raises NoSuchShift, OutOfScope, NoPreparation, PreparedByAnother, Busy.
+    Raises NoPreparation if the roster token is invalid, PreparedByAnother if another organiser
+    downloaded the roster, and NoSuchShift, OutOfScope, Busy.
     """
     now = context.clock()
     activity = get_managed_activity(batch.shift_id, batch.by, context.store)

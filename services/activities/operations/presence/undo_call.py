@@ -30,6 +30,8 @@ from shared.storage.repeats import is_retry
 
 @dataclass(frozen=True, slots=True)
 class UndoCall:
+    """A request to undo the last roll call action on a sign-up."""
+
     sign_up_id: str
     by: Identity
 

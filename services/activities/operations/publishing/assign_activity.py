@@ -27,7 +27,11 @@ class AssignActivity:
 
 @retry_on_conflict
 def assign_activity(message: AssignActivity, *, context: Context) -> Activity:
-    """Return the updated activity. Raises NoSuchActivity, OutOfScope, WrongStatus, UnknownCase."""
+    """Replace the links and return the activity.
+
+    Raises UnknownCase if a plan item or project is unavailable, and NoSuchActivity, OutOfScope,
+    WrongStatus.
+    """
     old = get_activity_in_scope(message.activity_id, message.by, context.store)
     if is_retry(old):
         return old

@@ -1,4 +1,7 @@
-"""Create a draft activity, from scratch or as a copy. Only organisers can see drafts."""
+"""Create a draft activity, from scratch or as a copy. Only organisers can see drafts.
+
+A "case" is a plan item, project or venue that the activity links to.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace

@@ -34,7 +34,8 @@ class NotHeldYet(Invalid):
 class LogPastActivity:
     """A past activity to log.
 
-    ``results`` is {guests, goods, fen}. Set ``closed`` to False to allow adding photos later.
+    ``results`` holds ``guests`` (people reached), ``goods`` (quantities by name) and ``fen``
+    (money, in 0.01 yuan). Set ``closed`` to False to allow adding photos later.
     """
 
     fields: Mapping[str, Any]

@@ -38,9 +38,11 @@ class Affected:
 
 @dataclass(slots=True)
 class Effects:
-    """The effects of a change: full counts, and up to 50 names in each list.
+    """The effects of an edit: full counts, and up to 50 names in each list.
 
-    ``named`` holds the overlaps: {sign_up_id, name, activity_title, start, end}.
+    ``people`` counts those to notify, who are listed in ``affected``. ``ineligible`` counts those
+    who would no longer meet the requirements. ``overlapping`` counts those who would be
+    double-booked; ``named`` lists them as {sign_up_id, name, activity_title, start, end}.
     """
 
     people: int = 0

@@ -26,9 +26,9 @@ class UndoLastEdit:
 def undo_last_edit(message: UndoLastEdit, *, context: Context) -> Activity:
     """Restore and return the activity.
 
-    Places are reserved immediately; an event handler then restores the sign-ups.
-
-    Raises NoSuchActivity, OutOfScope, NothingToTakeBack, ShiftInUse, PlacesTaken, Changed.
+    Places are reserved immediately; an event handler then restores the sign-ups. Raises
+    NothingToTakeBack if no edit can be undone, ShiftInUse or PlacesTaken if the earlier shifts
+    cannot hold the current sign-ups, Changed on a concurrent edit, and NoSuchActivity, OutOfScope.
     """
 
     def work(session: ClientSession) -> Activity:

@@ -1,4 +1,7 @@
-"""Void an activity or restore it. Sign-ups, hours and registers follow through its event."""
+"""Void an activity or restore it. Sign-ups, hours and registers follow through its event.
+
+Voiding marks an activity as recorded twice or never held, so that its hours no longer count.
+"""
 
 from dataclasses import dataclass
 
@@ -28,7 +31,8 @@ class VoidActivity:
 def void_activity(message: VoidActivity, *, context: Context) -> Activity:
     """Return the voided or restored activity.
 
-    Raises NoSuchActivity, OutOfScope, WrongStatus, StillAhead, NotVoided, CoordinatorNeeded.
+    Raises StillAhead if people may still be planning to attend, CoordinatorNeeded if an organiser
+    would change everyone's hours, and NoSuchActivity, OutOfScope, WrongStatus, NotVoided.
     """
     store, now, key = context.store, context.clock(), message.activity_id
     activity = get_activity_in_scope(key, message.by, store)

@@ -29,9 +29,9 @@ def read_roster_page(
 ) -> dict[str, Any]:
     """Return one page as {items, next_cursor, counts, counted_all}.
 
-    Counts by status come only with the first page and cover at most 10,000 rows.
-
-    Raises NoSuchRoster, ChooseRoster, OutOfScope, TailTooLong, CursorInvalid.
+    Counts by status come only with the first page and cover at most 10,000 rows; ``counted_all`` is
+    False beyond that. Raises ChooseRoster if no roster is specified, TailTooLong if a phone search
+    would reveal masked digits, and NoSuchRoster, OutOfScope, CursorInvalid.
     """
     access = authorise_roster(criteria, identity, store=context.store)
     after = paging.decode(cursor, len(parse_sort(sort)[0])) if cursor else None
@@ -60,7 +60,10 @@ def log_roster_access(
     whole_phones: int,
     context: Context,
 ) -> None:
-    """Write an access-log entry. Call this before returning the data."""
+    """Write an access-log entry. Call this before returning the data.
+
+    ``form`` is the output format. ``whole_phones`` counts the unmasked phone numbers shown.
+    """
     filters = {
         name: value.isoformat() if isinstance(value, datetime) else value
         for name, value in asdict(criteria).items()

@@ -1,6 +1,8 @@
 """Void or restore sign-ups and attendance so that they match their activity.
 
 Only the current state is compared, so interrupted runs resume and redelivery changes nothing.
+
+Voiding marks an activity as recorded twice or never held, so that its hours no longer count.
 """
 
 from collections.abc import Sequence

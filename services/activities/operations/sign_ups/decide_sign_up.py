@@ -32,6 +32,8 @@ from shared.storage.repeats import is_retry
 
 @dataclass(frozen=True, slots=True)
 class Accept:
+    """An organiser's request to accept a sign-up."""
+
     sign_up_id: str
     by: Identity
 

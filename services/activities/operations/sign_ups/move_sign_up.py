@@ -73,8 +73,9 @@ class MoveSignUp:
 def move_sign_up(message: MoveSignUp, *, context: Context) -> SignUp:
     """Move the volunteer and return the sign-up, which is a different one if the shift changes.
 
-    Raises NoSuchSignUp, OutOfScope, NothingToMove, NoSuchShift, NotOpen, ShiftOver, ShiftFull,
-    TimesOverlap, OwnAttendance, GivesOther.
+    Raises GivesOther if a volunteer who has checked in would earn another type of credit,
+    OwnAttendance if the caller would record their own attendance, and NoSuchSignUp, OutOfScope,
+    NothingToMove, NoSuchShift, NotOpen, ShiftOver, ShiftFull, TimesOverlap.
     """
 
     def work(session: ClientSession) -> SignUp:
@@ -128,7 +129,7 @@ def _resolve_target(
 def _reserve_place(
     place_id: str, role: str, message: MoveSignUp, transaction: TransactionContext
 ) -> None:
-    """Raises ShiftFull."""
+    """Take a place on the target role's capacity counter. Raises ShiftFull."""
     if transaction.store.places.take(place_id, transaction.session):
         return
     if not message.over_places:

@@ -12,6 +12,9 @@ class RenewCalendar:
 
 
 def renew_calendar(message: RenewCalendar, *, store: Store) -> None:
-    """Reset the URL. A retry resets it again, which is harmless. Raises PersonNotYet."""
+    """Reset the URL. A retry resets it again, which is harmless.
+
+    Raises PersonNotYet if this service has not yet received the volunteer's profile.
+    """
     if not store.people.rotate_calendar_key(message.volunteer_id):
         raise PersonNotYet()

@@ -2,6 +2,9 @@
 
 Each sign-up stores the ``activity_revision`` it reflects, so an interrupted run resumes and a
 repeated one changes nothing.
+
+A volunteer's busy times are the periods of their accepted shifts, stored to detect clashes. Raising
+Hold has the event retried later.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

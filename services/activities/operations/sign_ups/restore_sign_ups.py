@@ -1,4 +1,8 @@
-"""Restore sign-ups when a suspension is lifted, waitlisting the volunteer if the role is full."""
+"""Restore sign-ups when a suspension is lifted, waitlisting the volunteer if the role is full.
+
+Suspending a volunteer ends their sign-ups. A placement is the status that a sign-up gets back:
+accepted, waitlisted (with a position) or pending.
+"""
 
 from collections.abc import Iterable
 from typing import Any

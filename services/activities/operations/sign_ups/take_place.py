@@ -1,6 +1,10 @@
 """Build a new sign-up, allocate its place and save it.
 
 Call these inside one transaction: writing the capacity counter locks the role.
+
+A place is one unit of a role's capacity. The mode decides how it is allocated: "first_come"
+(accept, or waitlist if full), "waitlist", "organiser_chooses" (pending approval), "walk_in" (on
+site, ahead of the waitlist) or "over_places" (a walk-in who may exceed the capacity).
 """
 
 from dataclasses import dataclass
@@ -24,7 +28,10 @@ PlacementMode = Literal["first_come", "waitlist", "organiser_chooses", "walk_in"
 
 @dataclass(frozen=True, slots=True)
 class Placement:
-    """A new sign-up's status, with its waitlist sort key (``queue``) and 1-based ``position``."""
+    """A new sign-up's status, with its waitlist sort key (``queue``) and 1-based ``position``.
+
+    ``marks`` are the flags shown on the roster, such as "walk_in".
+    """
 
     status: str
     queue: int | None = None

@@ -2,6 +2,9 @@
 
 A volunteer who has a clash or is ineligible is skipped but keeps their position; a periodic job
 checks again. A course is joined for all its remaining lessons or not at all.
+
+Each role of a shift has a counter that holds its capacity (places) and sign-up counts. ``place_id``
+is that counter's id.
 """
 
 from collections.abc import Iterator, Sequence
