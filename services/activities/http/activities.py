@@ -48,7 +48,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("public")
     @routes.arguments(ActivitiesArgs(), location="query")
     @routes.response(200, ActivitiesAnswer())
-    def activities(args: JsonDict) -> JsonDict:
+    def list_activities(args: JsonDict) -> JsonDict:
         """List activities in order of start time."""
         return views.search_activities(
             args, current_or_none(), store=context.store, now=context.clock()
@@ -57,7 +57,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/<string:activity_id>")
     @allow("public")
     @routes.response(200, ActivityAnswer())
-    def activity(activity_id: str) -> Any:
+    def get_activity(activity_id: str) -> Any:
         """Get an activity with its shifts and roles.
 
         Only organisers can see drafts.
@@ -69,7 +69,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("organiser")
     @routes.arguments(NewActivity())
     @routes.response(201, ActivityAnswer())
-    def draft(fields: JsonDict) -> Any:
+    def create_draft(fields: JsonDict) -> Any:
         """Create a draft activity."""
         message = DraftActivity(fields, current())
         return created_response(draft_activity(message, context=context), context.store)
@@ -77,7 +77,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.post("/<string:activity_id>/copy")
     @allow("organiser")
     @routes.response(201, ActivityAnswer())
-    def copy(activity_id: str) -> Any:
+    def create_copy(activity_id: str) -> Any:
         """Copy an activity to a new draft."""
         message = CopyActivity(activity_id, current())
         return created_response(copy_activity(message, context=context), context.store)
@@ -87,7 +87,7 @@ def blueprint(context: Context) -> Blueprint:
     @documents_if_match
     @routes.arguments(ActivityFields())
     @routes.response(200, ActivityAnswer())
-    def change(fields: JsonDict, activity_id: str) -> Any:
+    def update_activity(fields: JsonDict, activity_id: str) -> Any:
         """Update an activity.
 
         A list of shifts replaces the existing shifts. Requires If-Match.
@@ -102,7 +102,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(ActivityFields())
     @routes.arguments(EffectsArgs(), location="query")
     @routes.response(200, EffectsAnswer())
-    def effects(fields: JsonDict, query: JsonDict, activity_id: str) -> Effects:
+    def preview_update(fields: JsonDict, query: JsonDict, activity_id: str) -> Effects:
         """Preview who an update would affect.
 
         Accepts the same body as PATCH and saves nothing.

@@ -114,14 +114,14 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/<string:activity_id>/photos")
     @allow("volunteer")
     @routes.response(200, PhotosAnswer())
-    def listed(activity_id: str) -> JsonDict:
+    def list_photos(activity_id: str) -> JsonDict:
         """List an activity's photos."""
         return {"items": views.list_archive_photos(activity_id, current(), store=context.store)}
 
     @routes.get("/<string:activity_id>/photos/<string:photo_id>")
     @allow("volunteer")
     @sends(routes, "image/jpeg")
-    def one(activity_id: str, photo_id: str) -> Response:
+    def get_photo(activity_id: str, photo_id: str) -> Response:
         """Download a photo."""
         photo = views.get_archive_photo(activity_id, photo_id, current(), store=context.store)
         response = Response(photo["data"], mimetype="image/jpeg")
@@ -131,7 +131,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.delete("/<string:activity_id>/photos/<string:photo_id>")
     @allow("volunteer")
     @routes.response(204)
-    def remove(activity_id: str, photo_id: str) -> None:
+    def delete_photo(activity_id: str, photo_id: str) -> None:
         """Delete a photo from an activity that is not yet closed."""
         remove_photo(activity_id, photo_id, current(), context=context)
 
@@ -140,7 +140,7 @@ def blueprint(context: Context) -> Blueprint:
     @documents_if_match
     @routes.arguments(SummaryInput())
     @routes.response(200, SummaryAnswer())
-    def summary(body: JsonDict, activity_id: str) -> Activity:
+    def update_summary(body: JsonDict, activity_id: str) -> Activity:
         """Save an activity's summary.
 
         Allowed from its start until it is closed. Send If-Match to detect concurrent edits.
@@ -153,7 +153,7 @@ def blueprint(context: Context) -> Blueprint:
     @documents_if_match
     @routes.arguments(ResultsInput())
     @routes.response(200, ActivityAnswer())
-    def results(body: JsonDict, activity_id: str) -> Any:
+    def update_results(body: JsonDict, activity_id: str) -> Any:
         """Save an activity's results.
 
         Allowed from its start, even after closing. Send If-Match to detect concurrent edits.

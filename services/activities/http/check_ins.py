@@ -27,7 +27,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer", provisional=True)
     @routes.arguments(schemas.ClaimInput())
     @routes.response(200, answers.PresenceAnswer())
-    def come(body: JsonDict) -> JsonDict:
+    def create_check_in(body: JsonDict) -> JsonDict:
         """Check in with a QR token, a six-digit code or a location."""
         return check_in(build_claim(body), context=context)
 
@@ -35,7 +35,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer", provisional=True)
     @routes.arguments(schemas.ClaimInput())
     @routes.response(200, answers.AttendanceAnswer())
-    def go(body: JsonDict) -> JsonDict:
+    def create_check_out(body: JsonDict) -> JsonDict:
         """Check out. Hours are credited automatically."""
         return check_out(build_claim(body), context=context)
 
@@ -43,7 +43,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/shifts/<string:shift_id>/code")
     @allow("volunteer")
     @routes.response(200, answers.CodeAnswer())
-    def code(shift_id: str) -> JsonDict:
+    def get_check_in_code(shift_id: str) -> JsonDict:
         """Get a shift's current check-in code.
 
         For the activity's organisers. The code changes at ``next_at``.
@@ -55,7 +55,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(schemas.RollInput())
     @routes.response(200, answers.RollAnswer())
-    def roll(body: JsonDict, shift_id: str) -> JsonDict:
+    def submit_roll_call(body: JsonDict, shift_id: str) -> JsonDict:
         """Check up to 500 people in or out, with an outcome for each."""
         calls = [RollCallEntry(**row) for row in body["rows"]]
         outcomes = call_roll(Roll(shift_id, calls, current()), context=context)
@@ -65,7 +65,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(schemas.CorrectionInput())
     @routes.response(200, answers.AttendanceAnswer())
-    def correct(body: JsonDict, attendance_id: str) -> JsonDict:
+    def submit_correction(body: JsonDict, attendance_id: str) -> JsonDict:
         """Correct or void an attendance, as its organiser."""
         return correct_attendance(attendance_id, Correction(**body), current(), context=context)
 

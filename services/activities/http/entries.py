@@ -88,7 +88,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(EntriesInput())
     @routes.response(200, EntriesAnswer())
-    def enter(body: JsonDict, shift_id: str) -> JsonDict:
+    def add_people_to_shift(body: JsonDict, shift_id: str) -> JsonDict:
         """Add people to a shift, with an outcome for each.
 
         Unregistered people are recorded by name; the office completes their profiles later.

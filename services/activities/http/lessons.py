@@ -64,7 +64,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/activities/<string:activity_id>/lessons")
     @allow("volunteer")
     @routes.response(200, SheetAnswer())
-    def sheet(activity_id: str) -> JsonDict:
+    def get_attendance_sheet(activity_id: str) -> JsonDict:
         """Get a course's attendance sheet, as its organiser."""
         activity = get_managed_activity(activity_id, current(), store=context.store)
         return attendance_sheet(activity, context=context, now=context.clock())
@@ -72,21 +72,21 @@ def blueprint(context: Context) -> Blueprint:
     @routes.post("/sign-ups/<string:sign_up_id>/excuse")
     @allow("volunteer")
     @routes.response(204)
-    def excuse(sign_up_id: str) -> None:
+    def excuse_learner(sign_up_id: str) -> None:
         """Excuse a learner's absence from a lesson."""
         excuse_absence(sign_up_id, current(), context=context)
 
     @routes.post("/sign-ups/<string:sign_up_id>/was-there")
     @allow("volunteer")
     @routes.response(204)
-    def was_there(sign_up_id: str) -> None:
+    def mark_present(sign_up_id: str) -> None:
         """Mark a learner who did not check in as present throughout."""
         mark_learner_present(sign_up_id, current(), context=context)
 
     @routes.post("/activities/<string:activity_id>/sign-ups/withdraw")
     @allow("volunteer", provisional=True)
     @routes.response(200, SignUpsAnswer())
-    def leave(activity_id: str) -> JsonDict:
+    def withdraw_from_course(activity_id: str) -> JsonDict:
         """Leave a course.
 
         Cancels your sign-ups for all lessons whose cancellation deadline has not passed.

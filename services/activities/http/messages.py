@@ -56,7 +56,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(MessageInput())
     @routes.response(201, MessageAnswer())
-    def send(body: JsonDict, activity_id: str) -> JsonDict:
+    def create_message(body: JsonDict, activity_id: str) -> JsonDict:
         """Send a message to the volunteers who signed up.
 
         It goes to their inbox and, if they have chosen so, by email.
@@ -67,7 +67,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/<string:activity_id>/messages")
     @allow("volunteer")
     @routes.response(200, MessagesAnswer())
-    def sent(activity_id: str) -> JsonDict:
+    def list_messages(activity_id: str) -> JsonDict:
         """List an activity's sent messages, newest first."""
         return {"items": views.list_sent_messages(activity_id, current(), store=context.store)}
 

@@ -47,7 +47,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("organiser")
     @routes.arguments(HeldInput())
     @routes.response(201, ActivityAnswer())
-    def record(body: dict[str, Any]) -> Any:
+    def create_past_activity(body: dict[str, Any]) -> Any:
         """Log a past activity that was never published."""
         return created_response(log_from_input(body, context), context.store)
 

@@ -30,7 +30,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(schemas.RosterArgs(), location="query")
     @routes.response(200, schemas.RosterAnswer())
-    def page(args: JsonDict) -> JsonDict:
+    def get_roster_page(args: JsonDict) -> JsonDict:
         """List roster rows. The first page includes counts by status."""
         sort, cursor, limit = args.pop("sort"), args.pop("cursor"), args.pop("limit")
         criteria, caller = Criteria(**args), current()
@@ -40,7 +40,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(schemas.ExportArgs(), location="query")
     @sends(routes, *_CONTENT_TYPES.values())
-    def export(args: JsonDict) -> Response:
+    def download_roster(args: JsonDict) -> Response:
         """Export a roster as XLSX or CSV (UTF-8 with BOM)."""
         sort, file_format = args.pop("sort"), args.pop("format")
         table = export_roster(
@@ -54,14 +54,14 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.arguments(schemas.LooksArgs(), location="query")
     @routes.response(200, schemas.LooksAnswer())
-    def seen(args: JsonDict) -> JsonDict:
+    def get_access_log(args: JsonDict) -> JsonDict:
         """List the roster access log of your organisations, newest first."""
         return list_access_log(current(), store=context.store, **args)
 
     @routes.get("/views")
     @allow("volunteer")
     @routes.response(200, schemas.ViewsAnswer())
-    def views() -> JsonDict:
+    def list_saved_views() -> JsonDict:
         """List your saved views by name."""
         return {"items": context.store.roster_views.list_for_owner(current().volunteer_id)}
 
@@ -69,7 +69,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(schemas.ViewInput())
     @routes.response(200, schemas.ViewAnswer())
-    def save(given: JsonDict) -> JsonDict:
+    def save_view(given: JsonDict) -> JsonDict:
         """Save a view, replacing any with the same name."""
         volunteer_id = current().volunteer_id
         return save_roster_view(given["name"], given["words"], volunteer_id, store=context.store)
@@ -77,7 +77,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.delete("/views/<string:view_id>")
     @allow("volunteer")
     @routes.response(204)
-    def delete(view_id: str) -> None:
+    def delete_view(view_id: str) -> None:
         """Delete a saved view. Safe to repeat."""
         delete_roster_view(view_id, current().volunteer_id, store=context.store)
 

@@ -61,7 +61,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("organiser")
     @routes.arguments(RepeatInput())
     @routes.response(200, WeeksAnswer())
-    def repeat(body: JsonDict, activity_id: str) -> JsonDict:
+    def create_series(body: JsonDict, activity_id: str) -> JsonDict:
         """Repeat an activity weekly, as drafts or published.
 
         Weeks that already exist are not duplicated.
@@ -76,7 +76,7 @@ def blueprint(context: Context) -> Blueprint:
     @documents_if_match
     @routes.arguments(ActivityFields())
     @routes.response(200, WeeksAnswer())
-    def change(body: JsonDict, activity_id: str) -> JsonDict:
+    def update_series(body: JsonDict, activity_id: str) -> JsonDict:
         """Update this and all later activities in the series.
 
         Requires If-Match.
@@ -88,7 +88,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("organiser")
     @routes.arguments(Reason())
     @routes.response(200, WeeksAnswer())
-    def cancel(body: JsonDict, activity_id: str) -> JsonDict:
+    def cancel_remaining_weeks(body: JsonDict, activity_id: str) -> JsonDict:
         """Cancel this and all later activities in the series."""
         message = CancelActivity(activity_id, body["reason"], current())
         return _serialise_weeks(cancel_series(message, context=context))

@@ -55,7 +55,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/<string:shift_id>/sheet")
     @allow("volunteer")
     @sends(routes, "application/pdf")
-    def sheet(shift_id: str) -> Response:
+    def download_sheet(shift_id: str) -> Response:
         """Download a shift's sign-in sheet as a PDF.
 
         A sheet can only be entered after it has been downloaded.
@@ -71,7 +71,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(SheetInput())
     @routes.response(200, EntriesAnswer())
-    def type_back(body: JsonDict, shift_id: str) -> JsonDict:
+    def submit_completed_sheet(body: JsonDict, shift_id: str) -> JsonDict:
         """Enter a completed sign-in sheet, with an outcome for each row.
 
         Allowed until a day after the shift.

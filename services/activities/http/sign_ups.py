@@ -29,7 +29,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer", provisional=True)
     @routes.arguments(SignUpInput())
     @routes.response(201, SignUpAnswer())
-    def enter(body: JsonDict, shift_id: str) -> Any:
+    def create_sign_up(body: JsonDict, shift_id: str) -> Any:
         """Sign up for a shift.
 
         The status is accepted, waitlisted, or applied if the organiser selects volunteers.
@@ -43,7 +43,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(MineArgs(), location="query")
     @routes.response(200, SignUpsAnswer())
-    def mine(args: JsonDict) -> JsonDict:
+    def list_my_sign_ups(args: JsonDict) -> JsonDict:
         """List your upcoming sign-ups, soonest first, or past ones."""
         return views.list_own_sign_ups(
             args, current().volunteer_id, context=context, now=context.clock()
@@ -52,7 +52,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/sign-ups/<string:sign_up_id>")
     @allow("volunteer")
     @routes.response(200, SignUpAnswer())
-    def one(sign_up_id: str) -> views.SignUpView:
+    def get_sign_up(sign_up_id: str) -> views.SignUpView:
         """Get a sign-up, as its volunteer or organiser."""
         return views.get_sign_up_view(sign_up_id, current(), context=context, now=context.clock())
 
@@ -60,7 +60,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer", provisional=True)
     @routes.arguments(OptionalReason())
     @routes.response(200, SignUpAnswer())
-    def give_back(body: JsonDict, sign_up_id: str) -> views.SignUpView:
+    def cancel_sign_up(body: JsonDict, sign_up_id: str) -> views.SignUpView:
         """Cancel a sign-up.
 
         The place goes to the first person on the waitlist. Volunteers can cancel until the
@@ -74,7 +74,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.post("/sign-ups/<string:sign_up_id>/accept")
     @allow("volunteer")
     @routes.response(200, SignUpAnswer())
-    def choose(sign_up_id: str) -> views.SignUpView:
+    def accept_sign_up(sign_up_id: str) -> views.SignUpView:
         """Accept an application."""
         message = Accept(sign_up_id, current())
         row = accept(message, context=context)
@@ -84,7 +84,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(DeclineInput())
     @routes.response(200, SignUpAnswer())
-    def refuse(body: JsonDict, sign_up_id: str) -> views.SignUpView:
+    def decline_sign_up(body: JsonDict, sign_up_id: str) -> views.SignUpView:
         """Decline an application or remove an accepted volunteer.
 
         Accepting the sign-up undoes this.
@@ -97,7 +97,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(MoveInput())
     @routes.response(200, SignUpAnswer())
-    def move(body: JsonDict, sign_up_id: str) -> views.SignUpView:
+    def move_volunteer(body: JsonDict, sign_up_id: str) -> views.SignUpView:
         """Move a volunteer to another role or shift.
 
         Also works after check-in. The volunteer is notified.

@@ -92,7 +92,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("organiser")
     @routes.arguments(Reason())
     @routes.response(200, ActivityAnswer())
-    def drop(body: JsonDict, shift_id: str) -> Any:
+    def cancel_one_shift(body: JsonDict, shift_id: str) -> Any:
         """Cancel a shift. Cancelling the last one cancels the activity."""
         message = CancelShift(shift_id, body["reason"], current())
         return _activity_response(cancel_shift(message, context=context), context.store)
@@ -100,7 +100,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.post("/activities/<string:activity_id>/take-back")
     @allow("organiser")
     @routes.response(200, ActivityAnswer())
-    def undo(activity_id: str) -> Any:
+    def undo_last_change(activity_id: str) -> Any:
         """Undo the last edit or cancellation.
 
         Allowed until ``take_back_until``. Sign-ups are restored and the volunteers are notified.
@@ -113,7 +113,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(BelongsTo())
     @routes.response(200, ActivityAnswer())
     @if_match(lambda key: get_managed_activity(key, current(), store=context.store))
-    def assign(body: JsonDict, activity_id: str) -> Any:
+    def link_to_plans(body: JsonDict, activity_id: str) -> Any:
         """Link an activity to plan items and projects, even after it ends."""
         message = AssignActivity(activity_id, body["belongs_to"], current())
         return _activity_response(assign_activity(message, context=context), context.store)

@@ -56,7 +56,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post("/<string:activity_id>/decide")
     @allow("volunteer")
-    def decide(activity_id: str) -> Any:
+    def decide_selected_sign_ups(activity_id: str) -> Any:
         form = Form()
 
         def apply_decision() -> Any:

@@ -53,7 +53,7 @@ def _add_read_routes(routes: Pages, context: Context) -> None:
 
     @routes.get("/<string:activity_id>/photos/<string:photo_id>")
     @allow("volunteer")
-    def picture(activity_id: str, photo_id: str) -> Response:
+    def serve_photo(activity_id: str, photo_id: str) -> Response:
         photo = views.get_archive_photo(activity_id, photo_id, current(), store=store)
         response = Response(photo["data"], mimetype="image/jpeg")
         # Phones are shared, so the browser must revalidate access before using its cached copy.
@@ -110,14 +110,14 @@ def _read_caption() -> str:
 def _add_edit_routes(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/reopen")
     @allow("organiser")
-    def reopen(activity_id: str) -> Response:
+    def reopen_closed_activity(activity_id: str) -> Response:
         reopen_activity(activity_id, current(), context=context)
         url = f"/organise/{activity_id}/close"
         return done(url, "已撤销结项，改好后请重新结项。", "Reopened. Close it again when done.")
 
     @routes.post("/<string:activity_id>/photos/<string:photo_id>/remove")
     @allow("volunteer")
-    def remove(activity_id: str, photo_id: str) -> Any:
+    def delete_photo(activity_id: str, photo_id: str) -> Any:
         remove_photo(activity_id, photo_id, current(), context=context)
         url = f"/organise/{activity_id}/close#photos"
         return done(url, "照片已删除。", "Photo deleted.")

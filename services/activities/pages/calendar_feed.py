@@ -33,7 +33,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/calendar.ics")
     @allow("public")
-    def feed() -> Response:
+    def serve_feed() -> Response:
         """Serve the feed, authenticated by its key. Returns 304 if unchanged."""
         try:
             person = _get_key_owner(
@@ -70,7 +70,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post("/calendar/renew")
     @allow("volunteer")
-    def renew() -> Any:
+    def reset_feed_url() -> Any:
         renew_calendar(RenewCalendar(current().volunteer_id), store=context.store)
         zh = "订阅链接已重置，旧链接不再有效。请在日历中重新订阅。"
         en = "Your link has been reset and the old one no longer works. Subscribe again."

@@ -115,7 +115,7 @@ def _add_scan_routes(routes: Pages, context: Context) -> None:
 
     @routes.post("/<string(minlength=7):token>/<any('in','out'):way>")
     @allow("volunteer", provisional=True)
-    def move(token: str, way: str) -> Any:
+    def submit_scanned_code(token: str, way: str) -> Any:
         form = Form()
 
         def submit() -> Any:
@@ -166,7 +166,7 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
 def _add_attendance_route(routes: Pages, store: Store) -> None:
     @routes.get("/attendances/<string:sign_up_id>")
     @allow("volunteer")
-    def attendance(sign_up_id: str) -> Response:
+    def show_attendance(sign_up_id: str) -> Response:
         """Show the volunteer's check-in time or completed attendance."""
         sign_up = activity_details.get_own_sign_up(sign_up_id, current().volunteer_id, store=store)
         totals = presence.summarise_attendance(sign_up)

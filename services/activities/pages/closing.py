@@ -102,7 +102,7 @@ def _add_closing_routes(routes: Pages, context: Context) -> None:
 
     @routes.post("/<string:activity_id>/close")
     @allow("volunteer")
-    def close(activity_id: str) -> Any:
+    def submit_closing(activity_id: str) -> Any:
         """Save the results and, unless the user chose only to save, close the activity."""
         form, revision = _submitted_archive_form(activity_id, context)
         save_only = request.form.get("do") == "count"
@@ -163,7 +163,7 @@ def _add_attendance_routes(routes: Pages, context: Context) -> None:
 
     @routes.post("/<string:activity_id>/correct/<string:attendance_id>")
     @allow("volunteer")
-    def correct(activity_id: str, attendance_id: str) -> Any:
+    def submit_correction(activity_id: str, attendance_id: str) -> Any:
         lock_for_edit(attendance_id)
         row, interval = get_managed_interval(attendance_id, current(), store=context.store)
         form = attendance_form(interval)

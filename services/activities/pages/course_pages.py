@@ -50,7 +50,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post("/my/courses/<string:activity_id>/leave")
     @allow("volunteer", provisional=True)
-    def leave(activity_id: str) -> Any:
+    def withdraw_from_course(activity_id: str) -> Any:
         form, volunteer_id = Form(), current().volunteer_id
         if not form.attempt(lambda: leave_course(activity_id, volunteer_id, context=context)):
             return render_page(form)
@@ -86,12 +86,12 @@ def _add_attendance_routes(routes: Pages, context: Context) -> None:
 
     @routes.get("/organise/<string:activity_id>/lessons")
     @allow("volunteer")
-    def lessons(activity_id: str) -> Response:
+    def show_attendance_sheet(activity_id: str) -> Response:
         return render_page(activity_id, Form())
 
     @routes.post("/organise/<string:activity_id>/lessons/<string:sign_up_id>/excuse")
     @allow("volunteer")
-    def excuse(activity_id: str, sign_up_id: str) -> Any:
+    def excuse_learner(activity_id: str, sign_up_id: str) -> Any:
         return apply_correction(
             excuse_absence, activity_id, sign_up_id, "已改为告假。", "Marked as excused."
         )
@@ -124,7 +124,7 @@ def _add_export_routes(routes: Pages, context: Context) -> None:
 
     @routes.get("/organise/<string:activity_id>/learners.xlsx")
     @allow("volunteer")
-    def learners(activity_id: str) -> Response:
+    def download_learner_roster(activity_id: str) -> Response:
         """Export the learner roster with ages and phone numbers, as required for reporting."""
         workbook = export_learners(activity_id, current(), language(), context=context)
         return download_response(

@@ -42,7 +42,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/<string:activity_id>/edit", methods=["GET", "POST"])
     @allow("organiser")
-    def edit(activity_id: str) -> Any:
+    def edit_activity(activity_id: str) -> Any:
         lock_for_edit(activity_id)
         store, caller = context.store, current()
         activity = get_managed_activity(activity_id, caller, store=store)

@@ -34,7 +34,7 @@ def pages(context: Context) -> Pages:
             state=state,
             can_check_in=next_sign_up is not None and can_check_in_or_out(next_sign_up, now),
             picture=None if caller else views.get_banner_picture_id(store=context.store),
-            news=views.list_published_news(store=context.store, now=now, most=_MAX_NEWS),
+            news=views.list_published_news(store=context.store, now=now, limit=_MAX_NEWS),
             **_featured_activities(now, context),
         )
 
@@ -46,10 +46,10 @@ def _featured_activities(now: datetime, context: Context) -> dict[str, Any]:
     store, saturday = context.store, parse_period("saturday", now.astimezone(context.zone))
     begin, end = saturday or (now, now)
     saturday_cards = browse.list_cards_between(
-        begin, end, store=store, now=now, most=_MAX_SATURDAY_CARDS
+        begin, end, store=store, now=now, limit=_MAX_SATURDAY_CARDS
     )
     upcoming = browse.list_upcoming_cards(
-        store=store, now=now, most=_MAX_CARDS + len(saturday_cards)
+        store=store, now=now, limit=_MAX_CARDS + len(saturday_cards)
     )
     saturday_series = {card["series"] for card in saturday_cards}
     others = [card for card in upcoming if card["series"] not in saturday_series][:_MAX_CARDS]

@@ -46,7 +46,7 @@ def pages(context: Context) -> Pages:
 def _add_overview_route(routes: Pages, context: Context) -> None:
     @routes.get("")
     @allow("coordinator")
-    def overview() -> Response:
+    def show_overview() -> Response:
         return _render_overview(Form(), context)
 
 
@@ -59,7 +59,7 @@ def _render_overview(form: Form, context: Context) -> Response:
         title=t("首页和新闻", "Home page and news"),
         status=form.status,
         form=form,
-        news=views.list_all_news(store=store, most=_MAX_NEWS),
+        news=views.list_all_news(store=store, limit=_MAX_NEWS),
         picture_slots=[*places, *((f"kind/{kind}", kind) for kind in kinds)],
         custom_pictures=store.news.picture_ids([FRONT, *(f"kind/{kind}" for kind in kinds)]),
         manages_site=root is not None and current().reaches("coordinator", root["path"]),
@@ -109,7 +109,7 @@ def _add_news_routes(routes: Pages, context: Context) -> None:
 def _add_image_route(routes: Pages, context: Context) -> None:
     @routes.post("/pictures")
     @allow("coordinator")
-    def picture() -> Response:
+    def update_picture() -> Response:
         """Replace an image or restore the default."""
         form = Form()
 

@@ -18,7 +18,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/calendar")
     @allow("public")
-    def month() -> Response:
+    def show_month() -> Response:
         today = context.today
         first = parse_month(request.args.get("month", ""), today)
         name = t(f"{first.year}年{first.month}月", f"{first:%B %Y}")

@@ -24,7 +24,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/<string:shift_id>/move/<string:sign_up_id>", methods=["GET", "POST"])
     @allow("volunteer")
-    def move(shift_id: str, sign_up_id: str) -> Response:
+    def move_volunteer(shift_id: str, sign_up_id: str) -> Response:
         shift = get_shift_overview(shift_id, current(), context=context)
         row = context.store.sign_ups.get(sign_up_id)
         if row is None or row["shift_id"] != shift_id:

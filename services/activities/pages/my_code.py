@@ -16,7 +16,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("")
     @allow("volunteer")
-    def page() -> Response:
+    def show_my_code() -> Response:
         """Show the code with the volunteer's name and number."""
         volunteer = context.store.people.get(current().volunteer_id)
         return show(
@@ -30,7 +30,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/today.svg")
     @allow("volunteer")
-    def picture() -> Response:
+    def serve_qr_image() -> Response:
         """Serve the QR code as SVG."""
         day = context.today
         return qr_response(codes.generate(current().volunteer_id, day))

@@ -15,8 +15,8 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/news")
     @allow("public")
-    def latest() -> Response:
-        items = views.list_published_news(store=store, now=context.clock(), most=_MAX_NEWS)
+    def show_latest_news() -> Response:
+        items = views.list_published_news(store=store, now=context.clock(), limit=_MAX_NEWS)
         return show("activities/news.html", title=t("新闻", "News"), news=items)
 
     @routes.get("/news/<string:news_id>")
@@ -28,7 +28,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/news/pictures/<string:picture_id>.jpg")
     @allow("public")
-    def picture(picture_id: str) -> Response:
+    def serve_picture(picture_id: str) -> Response:
         """Serve an image. It can be cached indefinitely, as a replacement gets a new URL."""
         data = store.news.picture(picture_id)
         if data is None:

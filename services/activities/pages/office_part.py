@@ -26,13 +26,13 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/office")
     @allow("organiser")
-    def office() -> Response:
+    def show_pending_tasks() -> Response:
         pending = count_pending_tasks(current(), store=context.store, now=context.clock())
         return fragment("activities/parts/office.html", pending=pending)
 
     @routes.get("/on-now")
     @allow("organiser")
-    def on_now() -> Response:
+    def show_running_activities() -> Response:
         """Render the activities that are open for check-in."""
         now = context.clock()
         rows = list_running(current(), _MAX_RUNNING + 1, context=context, now=now)
@@ -46,7 +46,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/closure")
     @allow("administrator")
-    def closure() -> Response:
+    def show_closure_effects() -> Response:
         """Render the activities that closing ``?organisation_id=`` would cancel."""
         store, now = context.store, context.clock()
         organisation = store.copies.organisation(request.args.get("organisation_id", ""))
@@ -58,7 +58,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/search")
     @allow("organiser")
-    def search() -> Response:
+    def show_search_results() -> Response:
         """Render the activities that match ``?q=``, upcoming ones first."""
         query, caller, now = request.args.get("q", "").strip()[:50], current(), context.clock()
         matches: list[dict[str, Any]] = []

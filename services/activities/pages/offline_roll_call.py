@@ -120,7 +120,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post("/<string:shift_id>/sync")
     @allow("volunteer")
-    def sync(shift_id: str) -> Response:
+    def upload_taps(shift_id: str) -> Response:
         """Apply check-ins and check-outs recorded offline, returning an outcome for each."""
         body = request.get_json(silent=True)
         if not isinstance(body, dict):
@@ -137,7 +137,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/worker.js")
     @allow("public")
-    def worker() -> Response:
+    def serve_service_worker() -> Response:
         """Serve the service worker here, because its scope is limited to its own path."""
         response = Response(_WORKER.read_bytes(), mimetype="text/javascript")
         response.headers["Cache-Control"] = "no-cache"

@@ -135,7 +135,7 @@ def _add_cancellation_routes(routes: Pages, context: Context) -> None:
 
     @routes.post("/<string:activity_id>/take-back")
     @allow("organiser")
-    def undo(activity_id: str) -> Any:
+    def undo_last_change(activity_id: str) -> Any:
         form, message = Form(), UndoLastEdit(activity_id, current())
         if not form.attempt(lambda: undo_last_edit(message, context=context)):
             return applicants.render_page(activity_id, form, context)
@@ -158,7 +158,7 @@ def _add_management_routes(routes: Pages, context: Context) -> None:
 
     @routes.post("/<string:activity_id>/discard")
     @allow("organiser")
-    def discard(activity_id: str) -> Any:
+    def delete_draft(activity_id: str) -> Any:
         form, message = Form(), DiscardDraft(activity_id, current())
 
         def submit() -> str:

@@ -23,7 +23,7 @@ def pages(store: Store) -> Pages:
 
     @routes.get("/people/<string:volunteer_id>")
     @allow("coordinator")
-    def person(volunteer_id: str) -> Response:
+    def show_volunteer_sign_ups(volunteer_id: str) -> Response:
         volunteer = store.people.get(volunteer_id)
         if volunteer is None or not current().reaches(
             "coordinator", volunteer["organisation_path"]

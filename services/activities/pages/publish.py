@@ -39,7 +39,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/new", methods=["GET", "POST"])
     @allow("organiser")
-    def new() -> Any:
+    def create_activity() -> Any:
         copied = _load_copy_source(request.values.get("from", ""), context)
         form = ActivityForm(_initial_values(copied, context))
         if (

@@ -45,7 +45,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<string:shift_id>/roll")
     @allow("volunteer")
-    def roll(shift_id: str) -> Response:
+    def show_roll_call(shift_id: str) -> Response:
         """Show the roll call, or only its rows if ``?part`` is given."""
         if "part" in request.args:
             return fragment("activities/roll_lines.html", **_load_rows(shift_id, context))
@@ -53,7 +53,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post("/<string:shift_id>/roll")
     @allow("volunteer")
-    def call(shift_id: str) -> Response:
+    def check_in_or_out(shift_id: str) -> Response:
         """Check one volunteer in or out."""
         form = Form()
 
@@ -67,7 +67,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post("/<string:shift_id>/roll/undo")
     @allow("volunteer")
-    def undo(shift_id: str) -> Response:
+    def undo_last_action(shift_id: str) -> Response:
         """Undo a volunteer's last check-in or check-out."""
         form = Form()
         succeeded = form.attempt(

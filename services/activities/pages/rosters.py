@@ -101,7 +101,7 @@ def _midnight(text: str, days: int, settings: ActivitySettings, name: str) -> st
 def _add_search_route(routes: Pages, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
-    def rosters() -> Response:
+    def search_rosters() -> Response:
         filters, caller = read_filters(request.args), current()
         form = Form(filters)
 
@@ -151,7 +151,7 @@ def _saved_views(store: Store) -> list[dict[str, Any]]:
 def _add_export_route(routes: Pages, context: Context) -> None:
     @routes.get("/export.<string:kind>")
     @allow("volunteer")
-    def export(kind: str) -> Response:
+    def download_roster(kind: str) -> Response:
         form = Form()
 
         def work() -> bytes:
@@ -183,7 +183,7 @@ def _add_export_route(routes: Pages, context: Context) -> None:
 def _add_saved_view_routes(routes: Pages, store: Store) -> None:
     @routes.post("/views")
     @allow("volunteer")
-    def save() -> Response:
+    def save_view() -> Response:
         filters, form = read_filters(request.form), Form()
         saved_filters = {
             name: ",".join(v) if isinstance(v, list) else v for name, v in filters.items()
@@ -207,7 +207,7 @@ def _add_saved_view_routes(routes: Pages, store: Store) -> None:
 
     @routes.post("/views/<string:view_id>/delete")
     @allow("volunteer")
-    def delete(view_id: str) -> Response:
+    def delete_view(view_id: str) -> Response:
         delete_roster_view(view_id, current().volunteer_id, store=store)
         return done(BASE_PATH, "查询已删除。", "View deleted.")
 

@@ -29,7 +29,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<string:shift_id>/screen")
     @allow("volunteer")
-    def screen(shift_id: str) -> Response:
+    def show_screen(shift_id: str) -> Response:
         """Show the check-in screen."""
         shift = get_shift_overview(shift_id, current(), context=context)
         code = code_of(shift_id)
@@ -51,7 +51,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<string:shift_id>/screen/code.svg")
     @allow("volunteer")
-    def picture(shift_id: str) -> Response:
+    def serve_qr_image(shift_id: str) -> Response:
         """Serve the current QR code as SVG."""
         return qr_response(code_of(shift_id)["url"])
 

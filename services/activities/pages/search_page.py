@@ -38,7 +38,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/activities")
     @allow("public")
-    def find() -> Response:
+    def show_search_results() -> Response:
         now, caller = context.clock(), current_or_none()
         filters = {name: request.args.get(name, "").strip()[:50] for name in _FILTER_NAMES}
         bounds = parse_period(filters["when"], now.astimezone(context.zone))

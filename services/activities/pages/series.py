@@ -32,7 +32,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/<string:activity_id>/repeat", methods=["GET", "POST"])
     @allow("organiser")
-    def repeat(activity_id: str) -> Response:
+    def repeat_activity(activity_id: str) -> Response:
         activity = get_managed_activity(activity_id, current(), store=context.store)
         times_input = request.values.get("times", str(_DEFAULT_WEEKS))
         form = Form({"times": times_input, "publish": request.args.get("publish") == "1"})
@@ -74,7 +74,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post("/<string:activity_id>/series/cancel")
     @allow("organiser")
-    def cancel(activity_id: str) -> Any:
+    def cancel_remaining_weeks(activity_id: str) -> Any:
         form = Form()
 
         def submit() -> Any:

@@ -47,7 +47,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/onsite/<string:shift_id>/sheet.pdf")
     @allow("volunteer")
-    def sheet(shift_id: str) -> Response:
+    def download_sheet(shift_id: str) -> Response:
         sheet_data = print_sheet(shift_id, current(), context=context)
         return pdf_response(
             sheet_pdf(sheet_data, language(), context.zone),
@@ -57,7 +57,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/onsite/<string:shift_id>/sheet")
     @allow("volunteer")
-    def view(shift_id: str) -> Response:
+    def show_sheet(shift_id: str) -> Response:
         """Show the sign-in sheet as a printable web page."""
         return show(
             "activities/print_sheet.html",
@@ -71,7 +71,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/onsite/<string:shift_id>/paper", methods=["GET", "POST"])
     @allow("volunteer")
-    def paper(shift_id: str) -> Response:
+    def enter_completed_sheet(shift_id: str) -> Response:
         """Enter a completed sheet: who signed, and any times that differ from the defaults."""
         form, pasted, is_preview = Form(), PeopleList(), False
         get_managed_activity(shift_id, current(), store)
@@ -119,7 +119,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/activities/<string:activity_id>/poster.pdf")
     @allow("public")
-    def poster(activity_id: str) -> Response:
+    def download_poster(activity_id: str) -> Response:
         """Serve a PDF poster with a QR code for the activity's public page."""
         activity = views.get_activity_view(activity_id, current_or_none(), store=context.store)
         url = f"{context.url}/activities/{activity_id}"

@@ -15,7 +15,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/teams/<string:team_id>")
     @allow("coordinator")
-    def team(team_id: str) -> Response:
+    def show_team_activities(team_id: str) -> Response:
         record = context.store.copies.teams([team_id]).get(team_id)
         if record is None or not current().reaches("coordinator", record["organisation_path"]):
             raise OutOfScope()  # renders as an empty fragment

@@ -20,7 +20,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/tour")
     @allow("volunteer")
-    def instructions() -> Response:
+    def show_instructions() -> Response:
         """Render the current step, or outside the tour just the code on the check-in page."""
         tour, now = require_tour(), context.clock()
         progress = None

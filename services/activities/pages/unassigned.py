@@ -37,7 +37,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post(f"{_PATH}/<string:activity_id>")
     @allow("organiser")
-    def assign(activity_id: str) -> Any:
+    def link_to_plan_items(activity_id: str) -> Any:
         form = Form()
         if not form.attempt(lambda: _assign(activity_id, form, context)):
             return _render_page(form, context)

@@ -20,7 +20,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/<string:activity_id>/void", methods=["GET", "POST"])
     @allow("organiser")
-    def void(activity_id: str) -> Response:
+    def void_or_restore(activity_id: str) -> Response:
         form, caller, store = Form(), current(), context.store
         undo, back = request.form.get("action") == "restore", f"/organise/{activity_id}"
 

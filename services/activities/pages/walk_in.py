@@ -26,7 +26,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<string:shift_id>/walk-in")
     @allow("volunteer")
-    def find(shift_id: str) -> Response:
+    def search_volunteers(shift_id: str) -> Response:
         """Search for volunteers to add."""
         return _render_page(shift_id, Form(), context)
 

@@ -88,13 +88,15 @@ class Places:
         counters = self.rows.find({"_id": {"$in": [*place_ids]}}, session=session)
         return all(row["taken"] < row["places"] and not row["waiting"] for row in counters)
 
-    def claim(self, place_id: str, session: ClientSession, *, may_take: bool = True) -> Document:
+    def claim(
+        self, place_id: str, session: ClientSession, *, allow_accept: bool = True
+    ) -> Document:
         """Take a place, or the next waitlist number if the role is full or others are waiting.
 
         Returns the updated counter; its ``claimed`` field is True if a place was taken.
         """
         free = {
-            "$and": [may_take, {"$lt": ["$taken", "$places"]}, {"$eq": ["$waiting", 0]}],
+            "$and": [allow_accept, {"$lt": ["$taken", "$places"]}, {"$eq": ["$waiting", 0]}],
         }
         wait = {"$cond": ["$claimed", 0, 1]}
         pipeline: list[dict[str, Any]] = [

@@ -33,7 +33,7 @@ _COUNT_FIELDS: Final = ("free", "places", "waiting")
 _MAX_PER_MONTH = 1000
 
 
-def list_upcoming_cards(*, store: Store, now: datetime, most: int) -> list[JsonDict]:
+def list_upcoming_cards(*, store: Store, now: datetime, limit: int) -> list[JsonDict]:
     """Return cards for upcoming activities with a free place, soonest first.
 
     Looks 5 days ahead, or 40 if that gives too few.
@@ -41,9 +41,9 @@ def list_upcoming_cards(*, store: Store, now: datetime, most: int) -> list[JsonD
     available: list[JsonDict] = []
     for window in _LOOKAHEAD_WINDOWS:
         available = _available_cards(store, now, now + window)
-        if len(available) >= most:
+        if len(available) >= limit:
             break
-    selected = collapse_series(sorted(available, key=lambda entry: entry["start"]))[:most]
+    selected = collapse_series(sorted(available, key=lambda entry: entry["start"]))[:limit]
     return _with_organisation_names(selected, store)
 
 
@@ -56,7 +56,7 @@ def _with_organisation_names(entries: list[JsonDict], store: Store) -> list[Json
 
 
 def list_cards_between(
-    begin: datetime, end: datetime, *, store: Store, now: datetime, most: int
+    begin: datetime, end: datetime, *, store: Store, now: datetime, limit: int
 ) -> list[JsonDict]:
     """Return cards for activities that start in this period and have a place available."""
     rows = store.programme.list_starting_between(begin, end, _MAX_SCANNED, include_ended=False)
@@ -73,7 +73,7 @@ def list_cards_between(
         for entry in build_cards(items, now, (begin, end))
         if entry["free"] and not entry["closed"]
     ]
-    return _with_organisation_names(collapse_series(available)[:most], store)
+    return _with_organisation_names(collapse_series(available)[:limit], store)
 
 
 def empty_list_reason(*, store: Store, now: datetime) -> str:

@@ -30,14 +30,14 @@ def get_banner_picture_id(*, store: Store) -> str | None:
     return store.news.picture_ids([FRONT]).get(FRONT)
 
 
-def list_published_news(*, store: Store, now: datetime, most: int) -> list[JsonDict]:
+def list_published_news(*, store: Store, now: datetime, limit: int) -> list[JsonDict]:
     """Return the published news, newest first."""
-    return _with_pictures(store.news.list_published(now, most), store)
+    return _with_pictures(store.news.list_published(now, limit), store)
 
 
-def list_all_news(*, store: Store, most: int) -> list[JsonDict]:
+def list_all_news(*, store: Store, limit: int) -> list[JsonDict]:
     """Return the news for the office, including scheduled and withdrawn items."""
-    return _with_pictures(store.news.list_latest(most), store)
+    return _with_pictures(store.news.list_latest(limit), store)
 
 
 def get_news_item(news_id: str, *, store: Store, now: datetime) -> JsonDict:

@@ -8,13 +8,13 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.domain import courses, edit_effects, eligibility, sign_up_rules
 from services.activities.domain.records import Activity, SignUp
-from services.activities.operations.sign_ups.sign_up import EVENTS
-from services.activities.operations.sign_ups.take_place import (
+from services.activities.operations.sign_ups.allocate_place import (
     PlacementMode,
+    allocate_place,
     build_sign_up,
     save_sign_up,
-    take_place,
 )
+from services.activities.operations.sign_ups.sign_up import EVENTS
 from services.activities.operations.sign_ups.waitlist import placement_event_data
 from shared.ids import id_from
 from shared.storage.outbox import outbox_entry
@@ -69,7 +69,7 @@ def _enrol_learner(activity_id: str, volunteer_id: str, context: Context) -> Non
         for shift, role in courses.lessons_added_since_enrolment(activity, rows, now):
             row = build_sign_up(None, activity, shift, role, person, None, now, settings)
             row["team_waived"] = any(map(eligibility.is_team_waived, rows))
-            placement = take_place(row, None, mode, store=store, session=session)
+            placement = allocate_place(row, None, mode, store=store, session=session)
             row |= {"status": placement.status, "queue": placement.queue}
             extra: dict[str, Any] = {"done_by": "organiser"}
             extra |= {"position": placement.position} if placement.position else {}

@@ -34,7 +34,7 @@ from services.activities.operations.permissions import (
     organiser_attribution,
     require_activity_manager,
 )
-from services.activities.operations.sign_ups.take_place import build_sign_up, save_sign_up
+from services.activities.operations.sign_ups.allocate_place import build_sign_up, save_sign_up
 from services.activities.operations.sign_ups.waitlist import placement_event_data, promote_next
 from services.activities.store.sign_ups import Change
 from shared.auth import Identity

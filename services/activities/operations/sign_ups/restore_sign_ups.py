@@ -13,8 +13,8 @@ from services.activities.domain.records import SignUp, SignUpChanges, required
 from services.activities.domain.role_credits import TRAINING, get_credit_type
 from services.activities.domain.terminations import ended_by
 from services.activities.operations import TransactionContext
+from services.activities.operations.sign_ups.allocate_place import Placement
 from services.activities.operations.sign_ups.sign_up import EVENTS
-from services.activities.operations.sign_ups.take_place import Placement
 from services.activities.operations.sign_ups.waitlist import placement_event_data
 from services.activities.store.sign_ups import Change
 from shared.refusal import Changed, Refusal
@@ -40,7 +40,10 @@ def restore_sign_ups(
         for row in rows
         if (
             placement := _try_restore(
-                row, cause, transaction, may_take=course_free or get_credit_type(row) != TRAINING
+                row,
+                cause,
+                transaction,
+                allow_accept=course_free or get_credit_type(row) != TRAINING,
             )
         )
     ]
@@ -67,7 +70,7 @@ def restore_sign_ups(
 
 
 def _try_restore(
-    row: SignUp, cause: str, transaction: TransactionContext, *, may_take: bool
+    row: SignUp, cause: str, transaction: TransactionContext, *, allow_accept: bool
 ) -> Placement | None:
     """Return the sign-up's restored placement, or None if it cannot be restored."""
     store, session, now = transaction.store, transaction.session, transaction.now
@@ -85,7 +88,7 @@ def _try_restore(
     if sign_up_rules.find_clash(person["busy"], row):
         return None
     is_eligible = transaction.settings.requirements_of(activity).are_met(person, row)
-    placement = _reclaim_place(row, transaction, may_take=may_take and is_eligible)
+    placement = _reclaim_place(row, transaction, allow_accept=allow_accept and is_eligible)
     busy = person["busy"]
     if placement.status == "accepted":
         busy = sign_up_rules.add_busy_time(busy, row, now)
@@ -93,13 +96,17 @@ def _try_restore(
     return placement
 
 
-def _reclaim_place(row: SignUp, transaction: TransactionContext, *, may_take: bool) -> Placement:
+def _reclaim_place(
+    row: SignUp, transaction: TransactionContext, *, allow_accept: bool
+) -> Placement:
     """Reclaim a place, waitlist position or application."""
     place_id = sign_up_rules.counter_id(row["shift_id"], row["role_id"])
     if required(row["ended"])["was"] == "applied":
         transaction.store.places.adjust_counts(place_id, transaction.session, applied=1)
         return Placement("applied")
-    counter = transaction.store.places.claim(place_id, transaction.session, may_take=may_take)
+    counter = transaction.store.places.claim(
+        place_id, transaction.session, allow_accept=allow_accept
+    )
     if counter["claimed"]:
         return Placement("accepted")
     return Placement("waitlisted", counter["queued"], counter["waiting"])

@@ -18,11 +18,11 @@ from services.activities.domain.lifecycle import find_shift
 from services.activities.domain.not_found import NoSuchShift
 from services.activities.domain.records import Activity, Shift, SignUp
 from services.activities.operations.permissions import organiser_attribution
-from services.activities.operations.sign_ups.take_place import (
+from services.activities.operations.sign_ups.allocate_place import (
     PlacementMode,
+    allocate_place,
     build_sign_up,
     save_sign_up,
-    take_place,
 )
 from services.activities.operations.sign_ups.waitlist import (
     placement_event_data,
@@ -176,7 +176,7 @@ def _prepare_sign_up(
     context.settings.requirements_of(activity).check(person, row)
     sign_up_rules.check_can_sign_up_again(old, walk_in=is_admitted)
     row |= {"shows_code": True} if message.shift_id in person.get("shown", ()) else {}
-    placement = take_place(row, old, mode, store=context.store, session=session)
+    placement = allocate_place(row, old, mode, store=context.store, session=session)
     is_accepted = placement.status == "accepted"
     busy = (
         sign_up_rules.reserve_busy_time(person["busy"], row, now, context.zone)

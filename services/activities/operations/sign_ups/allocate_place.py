@@ -39,7 +39,7 @@ class Placement:
     marks: tuple[str, ...] = ()
 
 
-def take_place(
+def allocate_place(
     row: SignUp,
     old: SignUp | None,
     mode: PlacementMode,
@@ -55,12 +55,12 @@ def take_place(
         case "walk_in" | "over_places":
             return _admit_walk_in(row, old, store, session, over_places=mode == "over_places")
         case "organiser_chooses":
-            return _apply(row, store, session)
+            return _add_application(row, store, session)
         case "first_come" | "waitlist":
-            return _claim(row, store, session, may_take=mode == "first_come")
+            return _claim(row, store, session, allow_accept=mode == "first_come")
 
 
-def _apply(row: SignUp, store: Store, session: ClientSession) -> Placement:
+def _add_application(row: SignUp, store: Store, session: ClientSession) -> Placement:
     """Count an application for the organiser to decide."""
     store.places.adjust_counts(
         sign_up_rules.counter_id(row["shift_id"], row["role_id"]), session, applied=1
@@ -68,10 +68,10 @@ def _apply(row: SignUp, store: Store, session: ClientSession) -> Placement:
     return Placement("applied")
 
 
-def _claim(row: SignUp, store: Store, session: ClientSession, *, may_take: bool) -> Placement:
+def _claim(row: SignUp, store: Store, session: ClientSession, *, allow_accept: bool) -> Placement:
     """Claim a free place or join the waitlist."""
     place_id = sign_up_rules.counter_id(row["shift_id"], row["role_id"])
-    counter = store.places.claim(place_id, session, may_take=may_take)
+    counter = store.places.claim(place_id, session, allow_accept=allow_accept)
     if counter["claimed"]:
         return Placement("accepted")
     return Placement("waitlisted", counter["queued"], counter["waiting"])
