@@ -1,5 +1,7 @@
 """Event handlers of the notifications service.
 
+Handlers named ``keep_*`` update a local replica, and those named ``tell_*`` queue notifications.
+
 The volunteers service supplies contact details; the other services publish the events that
 volunteers and the WeCom group are notified of. No handler needs compensation: a correction is a new
 notification.

@@ -1,4 +1,7 @@
-"""HTTP API for the signed-in user's messages and notification settings."""
+"""HTTP API for the signed-in user's messages and notification settings.
+
+Request schemas end in Input or Args, response schemas in Answer.
+"""
 
 from flask.views import MethodView
 from flask_smorest import Blueprint
@@ -43,6 +46,8 @@ class UnreadAnswer(Schema):
 
 
 class ReadAnswer(Schema):
+    """The number of messages that were marked as read."""
+
     read = fields.Integer(required=True)
 
 
@@ -57,12 +62,16 @@ class PreferencesInput(Input):
 
 
 class ChosenAnswer(Schema):
+    """The notification settings that the user set explicitly."""
+
     language = fields.String(required=True, allow_none=True)
     email = fields.Dict(keys=fields.String(), values=fields.Boolean(), required=True)
     sms = fields.Boolean(required=True, allow_none=True)
 
 
 class PreferencesAnswer(ChosenAnswer):
+    """The effective settings, with the user's explicit choices under ``chosen``."""
+
     chosen = fields.Nested(ChosenAnswer(), required=True)
 
 

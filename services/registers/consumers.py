@@ -1,5 +1,9 @@
 """Event handlers of the registers service.
 
+A fact row (``Line``) is one countable record behind the statistics, such as a session held or an
+attendance. Handlers named ``keep_*`` update a local replica, and those named ``count_*`` update
+fact rows.
+
 Events about volunteers, organisations, activities, attendance and hours become fact rows for the
 statistics. A correction arrives as a later revision and updates its row.
 """
@@ -24,9 +28,11 @@ def handlers(context: Context) -> dict[str, Handler]:
     replicas = context.store.copies.kept
 
     def counting(operation: Callable[..., None]) -> Handler:
+        """Wrap a fact row update as a batch handler."""
         return Handler(lambda batch: operation(batch.events, context=context), gathers=True)
 
     def unit(batch: Batch, what: str) -> None:
+        """Replicate and count organisations or teams, as ``what`` says."""
         replicas[f"{what}s"].keep(event["data"] for event in batch.events)
         count_unit(batch.events, what, context=context)
 

@@ -1,4 +1,8 @@
-"""Event consumers of the volunteers service."""
+"""Event consumers of the volunteers service.
+
+They create profiles for people whom an organiser entered by name, log staff views of volunteers'
+hours, and replicate the email and SMS settings.
+"""
 
 from services.volunteers.context import Context
 from services.volunteers.operations.people.log_hours_read import log_hours_read

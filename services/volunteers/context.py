@@ -1,4 +1,7 @@
-"""The dependencies passed to this service's routes, pages, operations and views."""
+"""The dependencies passed to this service's routes, pages, operations and views.
+
+``Means`` is the shared container for a service's store, settings and clock.
+"""
 
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store

@@ -1,4 +1,8 @@
-"""Delivery channels (email, SMS, WeCom group) and their limits."""
+"""Delivery channels (email, SMS, WeCom group) and their limits.
+
+A delivery is one queued message to one recipient on one channel (email, SMS or the WeCom group
+chat).
+"""
 
 from dataclasses import dataclass
 from datetime import timedelta

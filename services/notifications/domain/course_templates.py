@@ -1,4 +1,8 @@
-"""Notification templates for courses, training records and qualifications."""
+"""Notification templates for courses, training records and qualifications.
+
+Keys are event names; a suffix after a dot selects a variant. ``{because}`` is an optional sentence
+giving the reason.
+"""
 
 from collections.abc import Mapping
 from typing import Any
@@ -79,7 +83,11 @@ COURSE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
 
 
 def course_placeholders(data: Mapping[str, Any], language: str) -> dict[str, str]:
-    """Return the placeholder values for an event that names a qualification."""
+    """Return the placeholder values for an event that names a qualification.
+
+    ``until`` is the expiry date. ``gained`` is a sentence on the qualification earned and
+    ``following`` one on the next course; either may be empty.
+    """
     name, until, course = data["qualification"], data["until"], data.get("next_course")
     gained = following = ""
     if language == "zh":

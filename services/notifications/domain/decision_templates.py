@@ -1,4 +1,8 @@
-"""Notification templates for objections, corrections, back-entries, wallets and transfers."""
+"""Notification templates for objections, corrections, back-entries, wallets and transfers.
+
+Keys are event names, in which "purse" means the time-credit wallet. A back-entry records hours
+after the fact. ``{because}`` is an optional sentence giving the reason.
+"""
 
 from services.notifications.domain.message_template import MessageTemplate
 

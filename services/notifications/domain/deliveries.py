@@ -1,5 +1,8 @@
 """Delivery states, retries and back-off for email, SMS and group messages.
 
+A delivery is one queued message to one recipient on one channel (email, SMS or the WeCom group
+chat). A worker claims deliveries by leasing them, so that no other worker sends them meanwhile.
+
 States: waiting → sent | refused (permanently rejected by the server) | unwanted (the recipient
 opted out, has no address or has left) | expired (not sent within the channel's maximum age).
 """
@@ -10,9 +13,9 @@ from datetime import datetime, timedelta
 from services.notifications.domain.channels import EMAIL
 from services.notifications.domain.messages import Text
 
-FIRST_WAIT = timedelta(minutes=1)
+FIRST_WAIT = timedelta(minutes=1)  # retry delays for one failed delivery
 LONGEST_WAIT = timedelta(hours=1)
-FIRST_PAUSE = timedelta(seconds=5)
+FIRST_PAUSE = timedelta(seconds=5)  # pauses for a whole unavailable server
 LONGEST_PAUSE = timedelta(minutes=5)
 _MAX_DOUBLINGS = 10
 
@@ -32,7 +35,7 @@ class Delivery:
     at: datetime
     texts: dict[str, Text]
     tries: int
-    claim: str
+    claim: str  # the id of the worker's lease
     to: str | None = None
     """A previous email address, or the group. None means the recipient's current address."""
     max_age: timedelta = EMAIL.max_age

@@ -1,4 +1,8 @@
-"""Notification templates for rewards, honours and star ratings."""
+"""Notification templates for rewards, honours and star ratings.
+
+Keys are event names, in which "offer" means a reward bought with time credits. ``{because}`` is an
+optional sentence giving the reason.
+"""
 
 from services.notifications.domain.message_template import MessageTemplate
 

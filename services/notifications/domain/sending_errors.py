@@ -1,4 +1,7 @@
-"""Errors that explain why a test message failed and how to fix the channel's settings."""
+"""Errors that explain why a test message failed and how to fix the channel's settings.
+
+All extend ``NotTaken``, the error for a message that the provider did not accept.
+"""
 
 from services.notifications.domain.refusals import NotTaken
 
@@ -14,11 +17,15 @@ class PortClosed(NotTaken):
 
 
 class NoAnswer(NotTaken):
+    """Raised when the server does not respond."""
+
     zh = "发送失败：服务器没有应答，请检查地址、端口和加密方式。"
     en = "Sending failed: the server did not respond. Check the address, port and encryption."
 
 
 class WrongSecurity(NotTaken):
+    """Raised when the mail server does not support the selected TLS mode."""
+
     zh = "发送失败：服务器不支持这种加密方式，请换一种，或检查端口。"
     en = (
         "Sending failed: the server does not support this encryption. Choose another, or "
@@ -56,16 +63,22 @@ class SenderRefused(NotTaken):
 
 
 class KeysWrong(NotTaken):
+    """Raised when the SMS provider rejects the API credentials."""
+
     zh = "发送失败：SecretId 或 SecretKey 不正确，或没有短信权限。"
     en = "Sending failed: the SecretId or SecretKey is incorrect or has no SMS permission."
 
 
 class ApplicationWrong(NotTaken):
+    """Raised when the SMS application ID is invalid."""
+
     zh = "发送失败：短信应用 ID 不正确。"
     en = "Sending failed: the SMS application ID is incorrect."
 
 
 class SignatureWrong(NotTaken):
+    """Raised when the SMS sender name is unknown or not approved."""
+
     zh = "发送失败：短信签名不正确，或尚未审核通过。"
     en = "Sending failed: the signature is wrong, or not approved yet."
 
@@ -90,11 +103,15 @@ class TemplateTestFailed(NotTaken):
 
 
 class RobotUnknown(NotTaken):
+    """Raised when WeCom does not recognise the bot's webhook key."""
+
     zh = "发送失败：企业微信群机器人不存在，请在群中重新复制 Webhook 地址。"
     en = "Sending failed: the WeCom bot was not found. Copy its webhook URL from the group again."
 
 
 class GroupAway(NotTaken):
+    """Raised when WeCom cannot be reached."""
+
     zh = "发送失败：无法连接企业微信。请稍后再试，或请运维人员检查服务器能否访问外网。"
     en = (
         "Sending failed: WeCom cannot be reached. Try again later, or ask your IT "
@@ -103,5 +120,7 @@ class GroupAway(NotTaken):
 
 
 class NothingLeft(NotTaken):
+    """Raised when the prepaid SMS allowance is used up."""
+
     zh = "发送失败：短信套餐已用完，请到腾讯云购买。"
     en = "Sending failed: your SMS allowance has run out. Buy more from Tencent Cloud."

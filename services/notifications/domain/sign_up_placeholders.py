@@ -1,4 +1,7 @@
-"""Template variants and placeholder values for sign-up notifications."""
+"""Template variants and placeholder values for sign-up notifications.
+
+A variant is an alternative wording of a notification, such as for a sign-up made by the organiser.
+"""
 
 from collections.abc import Mapping
 from datetime import datetime, tzinfo
@@ -28,7 +31,13 @@ def template_variant(kind: str, data: Data) -> str:
 def sign_up_placeholders(
     data: Data, event_time: datetime, language: str, zone: tzinfo
 ) -> dict[str, str]:
-    """Return the placeholder values. All but ``who`` and ``unmet`` are a full sentence or ""."""
+    """Return the placeholder values for a sign-up notification.
+
+    ``who`` names the organiser and ``unmet`` lists unmet requirements. The rest are a sentence or
+    "": ``unless`` (how to cancel), ``lessons`` (the lessons covered), ``clash`` (an overlapping
+    shift), ``again`` (may sign up again), ``bring`` (what to bring), ``left`` (automatic
+    check-out).
+    """
     values = {
         "who": _organiser_phrase(data, language),
         "unless": _cancellation_sentence(data, event_time, language, zone),

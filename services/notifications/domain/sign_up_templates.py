@@ -1,4 +1,8 @@
-"""Notification templates for sign-ups."""
+"""Notification templates for sign-ups.
+
+Keys are event names; a suffix after a dot selects a variant. ``{because}`` is an optional sentence
+giving the reason. The other optional sentences are described in sign_up_placeholders.py.
+"""
 
 from services.notifications.domain.message_template import MessageTemplate
 

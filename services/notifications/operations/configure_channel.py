@@ -1,4 +1,8 @@
-"""Configure a delivery channel: the mail server, the SMS account or the WeCom bot."""
+"""Configure a delivery channel: the mail server, the SMS account or the WeCom bot.
+
+A channel is a way of sending notifications. Its stored record holds the non-secret settings under
+``said``.
+"""
 
 from typing import Any
 
@@ -24,8 +28,9 @@ def configure_channel(
 ) -> None:
     """Save a channel's settings; an empty secret keeps its stored value.
 
-    The caller must be a root administrator. Raises SetOutside, LibraryMissing, SecretWanted,
-    TypeItAgain, Changed.
+    The caller (``by``) must be a root administrator. Raises SetOutside if environment variables
+    configure the channel, LibraryMissing without the SMS SDK, SecretWanted if a secret is missing,
+    TypeItAgain if a changed server needs the password again, and Changed on a concurrent edit.
     """
     sending = context.store.sending
     if sending.from_environment(channel):

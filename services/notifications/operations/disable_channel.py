@@ -1,4 +1,8 @@
-"""Turn off a delivery channel."""
+"""Turn off a delivery channel.
+
+A channel is a way of sending notifications. Its stored record holds the non-secret settings under
+``said``.
+"""
 
 from services.notifications.context import Context
 from services.notifications.domain.channel_config import SetOutside
@@ -10,7 +14,8 @@ from shared.storage.repeats import is_retry
 def disable_channel(channel: Channel, *, by: str, context: Context) -> None:
     """Delete the channel's stored settings and secrets.
 
-    The caller must be a root administrator. Raises SetOutside, Changed.
+    The caller (``by``) must be a root administrator. Raises SetOutside if environment variables
+    configure the channel, and Changed on a concurrent edit.
     """
     sending = context.store.sending
     if sending.from_environment(channel):

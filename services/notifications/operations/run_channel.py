@@ -1,4 +1,8 @@
-"""The periodic job that sends one channel's deliveries using its current settings."""
+"""The periodic job that sends one channel's deliveries using its current settings.
+
+A delivery is one queued message to one recipient on one channel (email, SMS or the WeCom group
+chat).
+"""
 
 from dataclasses import dataclass
 

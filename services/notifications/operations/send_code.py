@@ -1,4 +1,8 @@
-"""Queue password reset codes on the channel that each event names."""
+"""Queue password reset codes on the channel that each event names.
+
+``by`` means the channel (email or SMS): the parameter lists those configured, and the event field
+names the one to use.
+"""
 
 from collections.abc import Collection, Sequence
 

@@ -1,4 +1,9 @@
-"""Send one channel's due deliveries, with retries and back-off."""
+"""Send one channel's due deliveries, with retries and back-off.
+
+A delivery is one queued message to one recipient on one channel (email, SMS or the WeCom group
+chat). A worker claims deliveries by leasing them, so that no other worker sends them meanwhile. A
+notice is any notification other than a password reset code.
+"""
 
 from dataclasses import dataclass, field
 from datetime import timedelta

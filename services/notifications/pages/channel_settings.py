@@ -1,4 +1,8 @@
-"""The page for configuring and testing email, SMS and WeCom (/office/settings/sending)."""
+"""The page for configuring and testing email, SMS and WeCom (/office/settings/sending).
+
+A channel is a way of sending notifications. Its stored record holds the non-secret settings under
+``said``. The URL parameter ``by`` is the channel's name.
+"""
 
 from typing import Any
 
@@ -64,6 +68,7 @@ def pages(context: Context) -> Pages:
     @routes.post(f"{_CHANNEL_PATH}/off")
     @allow("administrator")
     def leave(by: str) -> Response:
+        """Turn the channel off."""
         _require_root_administrator()
         form, user_id = Form(), current().volunteer_id
         if form.attempt(lambda: disable_channel(_CHANNELS[by], by=user_id, context=context)):

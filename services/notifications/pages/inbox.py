@@ -42,6 +42,7 @@ def pages(context: Context) -> Pages:
     @routes.get(f"{HERE}/<string:message_id>")
     @allow("volunteer")
     def one(message_id: str) -> Response:
+        """Show a message and mark it as read."""
         row = mark_read(message_id, current().volunteer_id, context=context)
         message: dict[str, Any] = views.serialise_message(
             row, store=context.store, language=language()
@@ -67,6 +68,7 @@ def pages(context: Context) -> Pages:
     @routes.get("/notifications/parts/unread")
     @allow("volunteer")
     def unread() -> Response:
+        """Render the unread count for the navigation badge."""
         count = context.store.inbox.count_unread(current().volunteer_id, _MAX_BADGE_COUNT + 1)
         return fragment("notifications/parts/unread.html", count=count, limit=_MAX_BADGE_COUNT)
 

@@ -34,6 +34,7 @@ def pages(store: Store) -> Pages:
     @routes.route(HERE, methods=["GET", "POST"])
     @allow("volunteer")
     def preferences() -> Response:
+        """Show and save the caller's notification settings."""
         volunteer_id, sms_enabled = current().volunteer_id, SMS in store.sending.channels()
         lock_for_edit(volunteer_id)
         effective = views.get_preferences(volunteer_id, store=store)

@@ -1,5 +1,8 @@
 """Delivery queues: ``deliveries`` (email), ``deliveries_sms`` and ``deliveries_group``.
 
+A delivery is one queued message to one recipient on one channel (email, SMS or the WeCom group
+chat). A worker claims deliveries by leasing them, so that no other worker sends them meanwhile.
+
 _id = id_from(event, volunteer, channel), volunteer_id, kind, at, texts,
 state (see domain/deliveries), tries, error | None,
 due_at: when it can be claimed; a claim moves it to the lease's end, so a crash releases it,

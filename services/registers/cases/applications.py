@@ -1,4 +1,9 @@
-"""Grant applications (申报) to a call for projects. Signing an approved one starts a project."""
+"""Grant applications (申报) to a call for projects. Signing an approved one starts a project.
+
+The shared case framework builds the forms, pages and API from the ``Kind`` declared here. A case is
+one such record, a ``Step`` is a status transition, and ``then`` runs on every save. ``more``
+supplies extra labelled rows (``Fact``) for the detail page.
+"""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -30,7 +35,9 @@ from shared.web import current
 def _validate(case: Case) -> None:
     """Validate a new or edited application and the caller's right to edit it; skip transitions.
 
-    Raises DaysTurned, budget errors, NoBudget, NoSuchCase, CallOver, OutsideCall, NotAsked, Judged.
+    Raises date and budget errors, NoSuchCase for an unknown call, CallOver or OutsideCall if the
+    call is not open, NotAsked for an ineligible organisation, and Judged if the applicant edits
+    after the review.
     """
     record = case.record
     if "title" not in case.typed:

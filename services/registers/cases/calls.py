@@ -1,4 +1,9 @@
-"""Calls for projects (项目征集): a federation offers grants and social organisations apply."""
+"""Calls for projects (项目征集): a federation offers grants and social organisations apply.
+
+The shared case framework builds the forms, pages and API from the ``Kind`` declared here. A case is
+one such record, a ``Step`` is a status transition, and ``then`` runs on every save. ``more``
+supplies extra labelled rows (``Fact``) for the detail page.
+"""
 
 from typing import Any
 
@@ -27,7 +32,7 @@ _COORDINATOR_STEP: dict[str, Any] = {"role": "coordinator", "never": {}}
 
 
 def _fill_deadlines(case: Case) -> None:
-    """Fill in the default deadlines. Raises CallTurned."""
+    """Fill in the default deadlines. Raises CallTurned if the dates are out of order."""
     case.record |= resolve_deadlines(case.record)
 
 

@@ -1,4 +1,8 @@
-"""Options, transitions and the change event shared by this service's case kinds."""
+"""Options, transitions and the change event shared by this service's case kinds.
+
+A case is an office record with a form and a status workflow, such as a plan item, project or venue;
+its ``Kind`` declares the fields and transitions.
+"""
 
 from typing import Any
 
@@ -9,6 +13,7 @@ from shared.contracts.registers import CaseChanged
 ORGANISATION_FIELD = Field(
     name="organisation_id", zh="所属组织", en="organisation", kind="organisation"
 )
+# ``files`` and ``reads`` are the roles that may create and view the records.
 KIND_DEFAULTS: dict[str, Any] = {
     "files": "organiser",
     "reads": "organiser",

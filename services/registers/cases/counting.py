@@ -1,4 +1,9 @@
-"""Write a case's fact rows for the statistics."""
+"""Write a case's fact rows for the statistics.
+
+A case is an office record with a form and a status workflow, such as a plan item, project or venue;
+its ``Kind`` declares the fields and transitions. A fact row (``Line``) is one countable record
+behind the statistics, such as a session held or an attendance.
+"""
 
 from services.registers.domain.lines.cases import Lines
 from shared.cases import Case

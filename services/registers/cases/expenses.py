@@ -1,4 +1,9 @@
-"""Project expenses with receipt numbers, recorded for statistics rather than accounting."""
+"""Project expenses with receipt numbers, recorded for statistics rather than accounting.
+
+The shared case framework builds the forms, pages and API from the ``Kind`` declared here. A case is
+one such record, a ``Step`` is a status transition, and ``then`` runs on every save. A fact row
+(``Line``) is one countable record behind the statistics, such as a session held or an attendance.
+"""
 
 from collections.abc import Iterable
 

@@ -1,4 +1,9 @@
-"""Per-organisation form settings for each case kind: hidden fields and custom fields."""
+"""Per-organisation form settings for each case kind: hidden fields and custom fields.
+
+A case is an office record with a form and a status workflow, such as a plan item, project or venue;
+its ``Kind`` declares the fields and transitions. Stored settings list hidden fields under
+``without`` and custom fields under ``own``.
+"""
 
 from collections.abc import Mapping, Sequence
 

@@ -1,4 +1,10 @@
-"""Venues (阵地) where activities are held: women's homes, children's homes, service stations."""
+"""Venues (阵地) where activities are held: women's homes, children's homes, service stations.
+
+A venue is a permanent activity site, such as a women's centre; code and URLs call it a place. The
+shared case framework builds the forms, pages and API from the ``Kind`` declared here. A case is one
+such record, a ``Step`` is a status transition, and ``then`` runs on every save. ``more`` supplies
+extra labelled rows (``Fact``) for the detail page.
+"""
 
 from services.registers.cases.common import (
     KIND_DEFAULTS,

@@ -1,4 +1,8 @@
-"""Bulk work plan operations: copy last year's plan, assign an item to lower organisations."""
+"""Bulk work plan operations: copy last year's plan, assign an item to lower organisations.
+
+A plan item (``task`` in storage) is one piece of an organisation's annual work, with numeric
+targets.
+"""
 
 from collections.abc import Sequence
 
@@ -62,8 +66,9 @@ def assign_item(
 ) -> list[Document]:
     """Create a copy of the item, with a share of its targets, in each given lower organisation.
 
-    An organisation that cancelled its copy can be assigned it again. Raises NoSuchCase, OutOfScope,
-    StepTaken, NobodyChosen, NoOrganisation, NotBelow, HandedDown.
+    An organisation that cancelled its copy can be assigned it again. Raises StepTaken if the item
+    is no longer open, NobodyChosen for an empty list, NotBelow for a non-descendant, HandedDown if
+    already assigned, and NoSuchCase, NoOrganisation or OutOfScope.
     """
     if not organisation_ids:
         raise NobodyChosen(field="organisation_ids")

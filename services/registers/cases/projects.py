@@ -1,4 +1,9 @@
-"""Projects and campaigns 项目: activities for one purpose, with a budget and milestones."""
+"""Projects and campaigns 项目: activities for one purpose, with a budget and milestones.
+
+The shared case framework builds the forms, pages and API from the ``Kind`` declared here. A case is
+one such record, a ``Step`` is a status transition, and ``then`` runs on every save. ``more``
+supplies extra labelled rows (``Fact``) for the detail page.
+"""
 
 from services.registers.cases.common import (
     KIND_DEFAULTS,

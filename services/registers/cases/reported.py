@@ -1,4 +1,8 @@
-"""Manually reported figures that cannot be computed from records, with their source documents."""
+"""Manually reported figures that cannot be computed from records, with their source documents.
+
+The shared case framework builds the forms, pages and API from the ``Kind`` declared here. A case is
+one such record, a ``Step`` is a status transition, and ``then`` runs on every save.
+"""
 
 from services.registers.cases.common import reopen_step
 from services.registers.cases.counting import replace_fact_rows

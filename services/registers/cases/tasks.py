@@ -1,4 +1,9 @@
-"""Work plan items (工作事项): an organisation's tasks for a year, with months and targets."""
+"""Work plan items (工作事项): an organisation's tasks for a year, with months and targets.
+
+The shared case framework builds the forms, pages and API from the ``Kind`` declared here. A case is
+one such record, a ``Step`` is a status transition, and ``then`` runs on every save. ``more``
+supplies extra labelled rows (``Fact``) for the detail page.
+"""
 
 from services.registers.cases.common import (
     KIND_DEFAULTS,

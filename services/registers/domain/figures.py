@@ -4,6 +4,11 @@
 ``of``    the field values that rows must match
 ``when``  in: dated within the period · standing: valid on its last day
 ``share`` the name of the denominator if the figure is a percentage, else ""
+
+A fact row (``Line``) is one countable record behind the statistics, such as a session held or an
+attendance. In a fact row, ``what`` is the row type, ``who`` the volunteer, ``path`` the
+organisation, ``ids`` the linked records and ``fen`` money in 0.01 yuan. A rollup holds precomputed
+monthly or half-year totals of fact rows.
 """
 
 from collections.abc import Mapping
@@ -40,6 +45,8 @@ class Period(NamedTuple):
 
 @dataclass(frozen=True)
 class Figure:
+    """The definition of one statistic, such as the number of sessions held."""
+
     take: str = "rows"
     of: Mapping[str, Any] = field(default_factory=dict)
     when: str = "in"

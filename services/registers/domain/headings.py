@@ -1,4 +1,8 @@
-"""Match the headings of an uploaded spreadsheet to a register's columns."""
+"""Match the headings of an uploaded spreadsheet to a register's columns.
+
+A register is a table of an organisation's activities, venues or other records for a period, which
+offices print or export.
+"""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import NamedTuple

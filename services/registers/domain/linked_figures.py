@@ -1,5 +1,9 @@
 """Compute figures for the plan items, projects, venues and teams that activities are linked to.
 
+A figure is a statistic: a count or sum over fact rows, which record each session, attendance,
+honour and so on. In a ``Figure``, ``take`` is the aggregate, ``of`` the row filter and ``share``
+the denominator of a percentage.
+
 The input is each id's fact rows, summed by row type and by past or future: {_id: {what, ahead},
 rows, people, minutes, fen, goods: [one per row], who: distinct people}.
 """
@@ -10,6 +14,7 @@ from typing import Any
 
 from services.registers.domain.figures import Figure
 
+# One group's totals; ``what`` is the row type, ``ahead`` marks future dates.
 Sums = Mapping[str, Any]
 
 

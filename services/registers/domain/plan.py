@@ -51,8 +51,8 @@ class Target(NamedTuple):
     zh: str
     en: str
     unit: str
-    take: str
-    what: str
+    take: str  # the aggregate, such as "rows" (a count) or "sum:people"
+    what: str  # the type of record counted, such as "session"
 
     def figure(self, key: str) -> Figure:
         """Return the figure that measures this target for the given id."""

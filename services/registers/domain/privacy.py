@@ -1,4 +1,8 @@
-"""Privacy rules for statistics: a small count in one village could identify a help seeker."""
+"""Privacy rules for statistics: a small count in one village could identify a help seeker.
+
+A figure is a statistic: a count or sum over fact rows, which record each session, attendance,
+honour and so on. A help seeker is someone who asked the federation for advice or legal aid.
+"""
 
 from services.registers.domain.figures import DENOMINATORS, Figure
 from services.registers.domain.reported import CONFIDENTIAL as CONFIDENTIAL_INDICATORS

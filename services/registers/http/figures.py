@@ -1,4 +1,10 @@
-"""API for a statistical figure and its underlying fact rows (/api/v1/figures)."""
+"""API for a statistical figure and its underlying fact rows (/api/v1/figures).
+
+A figure is a statistic: a count or sum over fact rows, which record each session, attendance,
+honour and so on. In a fact row, ``what`` is the row type, ``who`` the volunteer, ``path`` the
+organisation, ``ids`` the linked records and ``fen`` money in 0.01 yuan. In the query, ``take``
+selects the aggregate.
+"""
 
 import re
 from datetime import date

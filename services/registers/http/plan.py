@@ -15,6 +15,8 @@ from shared.web.schemas import Id, Input, WholeNumber
 
 
 class CopiedPlan(Input):
+    """A request to copy the previous year's plan into ``year``."""
+
     organisation_id = Id(required=True)
     year = WholeNumber(
         required=True, min=2001, max=2100, metadata={"description": "The year to copy into."}
@@ -22,10 +24,14 @@ class CopiedPlan(Input):
 
 
 class HandedTo(Input):
+    """A request naming the lower organisations to assign a plan item to."""
+
     organisation_ids = fields.List(Id(), required=True, validate=validate.Length(min=1, max=200))
 
 
 class MadeItem(Schema):
+    """The identifying fields of a plan item."""
+
     task_id = fields.String(required=True, attribute="_id")
     organisation_id = fields.String(required=True)
     year = fields.Integer(required=True)
@@ -33,6 +39,8 @@ class MadeItem(Schema):
 
 
 class MadeItems(Schema):
+    """The plan items that a copy or assignment created."""
+
     items = fields.List(fields.Nested(MadeItem()), required=True)
 
 
@@ -48,7 +56,7 @@ class TargetAnswer(Schema):
     """
 
     name = fields.String(required=True, validate=validate.OneOf(TARGETS))
-    wanted = fields.Integer(required=True)
+    wanted = fields.Integer(required=True)  # the target value
     reached = fields.Integer(required=True)
     arranged = fields.Integer(required=True)
     behind = fields.Integer(required=True)
@@ -58,6 +66,8 @@ class TargetAnswer(Schema):
 
 
 class PlannedItem(MadeItem):
+    """A plan item with its progress; ``chapter`` is its section, ``unit`` the body responsible."""
+
     chapter = fields.String(required=True)
     first_month = fields.Integer(required=True)
     last_month = fields.Integer(required=True)

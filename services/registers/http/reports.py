@@ -1,4 +1,8 @@
-"""API to read, export, edit, submit and withdraw a work report (/api/v1/reports)."""
+"""API to read, export, edit, submit and withdraw a work report (/api/v1/reports).
+
+The work report is an organisation's annual or half-year summary, written from its statistics and
+submitted to its parent organisations.
+"""
 
 from collections.abc import Callable
 
@@ -27,6 +31,8 @@ _LANGUAGES = ("zh", "en")
 
 
 class WhichArgs(Input):
+    """The query parameters that select a report's organisation and half-year."""
+
     organisation_id = Id(
         load_default=None, metadata={"description": ("Defaults to your organisation.")}
     )
@@ -111,6 +117,7 @@ def blueprint(context: Context) -> Blueprint:
         return load_report(year, args["half"], args["organisation_id"], context)
 
     def after(year: str, args: JsonDict, change: Callable[[Report], None]) -> Tagged:
+        """Apply a change and return the updated report with its ETag."""
         report_args = (year, args["half"], args["organisation_id"], context)
         change(load_report(*report_args))
         report = load_report(*report_args)

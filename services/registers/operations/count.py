@@ -1,5 +1,8 @@
 """Apply a batch of events to the fact rows: read, rewrite, save.
 
+A fact row (``Line``) is one countable record behind the statistics, such as a session held or an
+attendance.
+
 Each batch is one transaction. Batches run one at a time, because attendance and hours events arrive
 together and touch the same rows and rollups. If two workers conflict, the later one retries.
 """

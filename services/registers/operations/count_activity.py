@@ -1,4 +1,8 @@
-"""Update the session and course fact rows from activity events."""
+"""Update the session and course fact rows from activity events.
+
+A fact row (``Line``) is one countable record behind the statistics, such as a session held or an
+attendance.
+"""
 
 from collections.abc import Sequence
 

@@ -1,4 +1,8 @@
-"""Update the fact rows from attendance events."""
+"""Update the fact rows from attendance events.
+
+A fact row (``Line``) is one countable record behind the statistics, such as a session held or an
+attendance.
+"""
 
 from collections.abc import Sequence
 

@@ -1,4 +1,9 @@
-"""Rebuild the fact rows of reported figures, venues and expenses from their cases."""
+"""Rebuild the fact rows of reported figures, venues and expenses from their cases.
+
+A fact row (``Line``) is one countable record behind the statistics, such as a session held or an
+attendance. A case is an office record with a form and a status workflow, such as a plan item,
+project or venue; its ``Kind`` declares the fields and transitions.
+"""
 
 from pymongo.client_session import ClientSession
 

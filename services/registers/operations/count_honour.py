@@ -1,4 +1,8 @@
-"""Update the fact rows from honour events."""
+"""Update the fact rows from honour events.
+
+An honour is an award given to a volunteer. A fact row (``Line``) is one countable record behind the
+statistics, such as a session held or an attendance.
+"""
 
 from collections.abc import Sequence
 

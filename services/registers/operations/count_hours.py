@@ -1,4 +1,8 @@
-"""Add credited minutes to the attendance fact rows."""
+"""Add credited minutes to the attendance fact rows.
+
+A fact row (``Line``) is one countable record behind the statistics, such as a session held or an
+attendance. A back-entry credits hours after the fact, without a check-in.
+"""
 
 from collections.abc import Sequence
 

@@ -1,4 +1,8 @@
-"""Update the fact rows from organisation and team events."""
+"""Update the fact rows from organisation and team events.
+
+"Unit" means an organisation or a team. A fact row (``Line``) is one countable record behind the
+statistics, such as a session held or an attendance.
+"""
 
 from collections.abc import Sequence
 

@@ -1,4 +1,9 @@
-"""Update the paths of fact rows, cases and reports after an organisation moves in the tree."""
+"""Update the paths of fact rows, cases and reports after an organisation moves in the tree.
+
+A path lists the organisation IDs from the root of the tree downwards, as "/id/id/". A fact row
+(``Line``) is one countable record behind the statistics, such as a session held or an attendance.
+Cases are office records such as plan items, projects and venues.
+"""
 
 from pymongo.client_session import ClientSession
 

@@ -1,4 +1,8 @@
-"""The drill-down page that lists the rows behind a figure (/desk/figures)."""
+"""The drill-down page that lists the rows behind a figure (/desk/figures).
+
+A figure is a statistic: a count or sum over fact rows, which record each session, attendance,
+honour and so on.
+"""
 
 from typing import Any
 
@@ -43,6 +47,7 @@ def pages(context: Context) -> Pages:
     @routes.get("")
     @allow("coordinator")
     def figure() -> Response:
+        """Show a figure's value and a page of the records counted in it."""
         try:
             args: dict[str, Any] = FigureArgs().load(form_to_json(FigureArgs(), request.args))
         except ValidationError:

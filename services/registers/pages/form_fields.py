@@ -1,4 +1,7 @@
-"""The form fields page, where coordinators hide or add fields. Read-only for organisers."""
+"""The form fields page, where coordinators hide or add fields. Read-only for organisers.
+
+Each record type (``Kind``), such as projects or venues, has its own form per organisation.
+"""
 
 from flask import Response, request
 from marshmallow import fields, validate
@@ -39,6 +42,7 @@ def pages(path: str, kind: Kind, context: Context) -> Pages:
     @routes.route("/asked", methods=["GET", "POST"])
     @allow("organiser")
     def asked() -> Response:
+        """Show the form's fields, and hide, add or remove fields on POST."""
         home, by = selected_organisation(context), current()
         lock_for_edit(f"{home['_id']}/{path}")
         office_form = form_at(kind, home["path"], context)

@@ -18,6 +18,7 @@ def pages(context: Context) -> Pages:
     @routes.get("/office")
     @allow("coordinator")
     def office() -> Response:
+        """Render the coordinator's reminders, or nothing if there are none."""
         by = current()
         due = due_on(context.today, context.settings.report_days)
         home = resolve_organisation(None, by, context=context)

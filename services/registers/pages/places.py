@@ -1,4 +1,7 @@
-"""Public venue pages (address, opening hours, activities) and the printable entrance sign."""
+"""Public venue pages (address, opening hours, activities) and the printable entrance sign.
+
+A venue is a permanent activity site, such as a women's centre; code and URLs call it a place.
+"""
 
 from datetime import datetime
 from typing import Any

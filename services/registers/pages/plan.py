@@ -32,7 +32,7 @@ class PlanRow(NamedTuple):
 
     item: Document
     progress: list[Progress]
-    unit: str
+    unit: str  # the name of the responsible organisation
     months: str
 
 
@@ -53,6 +53,7 @@ def pages(context: Context) -> Pages:
     @routes.get("/<int(min=2000, max=2100):year>/table")
     @allow("organiser")
     def table(year: int) -> Response:
+        """Show or download the plan as a table."""
         home, lines = selected_organisation(context), _plan_rows(context, year)
         plan_table = _with_custom_columns(_table(lines, year, home["name"]), lines, home, context)
         return table_response(plan_table, f"plan-{year}", _back(year))
@@ -60,6 +61,7 @@ def pages(context: Context) -> Pages:
     @routes.get("/<int(min=2000, max=2100):year>/assessment")
     @allow("organiser")
     def assessment(year: int) -> Response:
+        """Show or download the table that scores each item against its targets."""
         scores = _assessment(
             _plan_rows(context, year), year, selected_organisation(context)["name"]
         )
@@ -72,6 +74,7 @@ def pages(context: Context) -> Pages:
     @routes.route("/items/<string:key>/hand-down", methods=["GET", "POST"])
     @allow("coordinator")
     def handing_down(key: str) -> Response:
+        """Assign a plan item to lower organisations."""
         return _assign_page(context, key)
 
     return routes

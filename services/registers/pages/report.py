@@ -1,4 +1,8 @@
-"""Work report routes (/desk/report): view, edit, submit and download."""
+"""Work report routes (/desk/report): view, edit, submit and download.
+
+The work report is an organisation's annual or half-year summary, written from its statistics and
+submitted to its parent organisations.
+"""
 
 from calendar import month_name
 from datetime import date
@@ -40,6 +44,8 @@ _UNIT_LABELS = {"pieces": "items", "in all": "in total"}
 
 
 class DueArgs(WhichArgs):
+    """The query parameters that select a report; without ``year``, the current one."""
+
     year = QueryNumber(load_default=None, min=2000, max=2099)
 
 
@@ -50,6 +56,7 @@ def pages(context: Context) -> Pages:
     @routes.get("")
     @allow("coordinator")
     def due() -> Response:
+        """Redirect to the selected or current report."""
         args = load_query(DueArgs())
         year, half = default_period(context.today)
         if args["year"]:
@@ -60,6 +67,7 @@ def pages(context: Context) -> Pages:
     @routes.get("/<string:year>")
     @allow("coordinator")
     def report(year: str) -> Response:
+        """Show or download a report."""
         args = load_query(ReportArgs())
         work_report = load_report(year, args["half"], args["organisation_id"], context)
         if args["format"] != "json":
@@ -69,6 +77,7 @@ def pages(context: Context) -> Pages:
     @routes.post("/<string:year>")
     @allow("coordinator")
     def write(year: str) -> Response:
+        """Edit a sentence, or submit or withdraw the report."""
         args = load_query(ReportArgs())
         work_report = load_report(year, args["half"], args["organisation_id"], context)
         lock_for_edit(work_report.key)
@@ -148,6 +157,7 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
 
 
 def sentence_form(sentence: JsonDict, *, sent: bool = False) -> EditForm:
+    """Build a sentence's edit form; its ``left`` box excludes the sentence from the report."""
     return EditForm({"text": sentence["text"], "left": sentence["left"]}, "sentence", sent=sent)
 
 

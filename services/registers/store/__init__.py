@@ -1,4 +1,8 @@
-"""MongoDB access for the registers service, one module per group of collections."""
+"""MongoDB access for the registers service, one module per group of collections.
+
+``copies`` holds replicas of other services' data, ``lines`` the fact rows behind the statistics,
+``cases`` office records such as projects, and ``moves`` updates paths after an organisation moves.
+"""
 
 from collections.abc import Callable
 from typing import TypeVar

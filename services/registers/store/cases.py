@@ -1,5 +1,8 @@
 """The case collections (kinds are defined in services/registers/cases).
 
+A case is an office record with a form and a status workflow, such as a plan item, project or venue;
+its ``Kind`` declares the fields and transitions.
+
 tasks         plan items; ``above``: the items it was assigned from, nearest first;
               ``reminded``: its deadline, once the owner has been reminded
 projects      ``application_id``: the application it came from

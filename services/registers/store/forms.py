@@ -1,5 +1,8 @@
 """The ``forms`` collection: each organisation's hidden and custom fields per case kind.
 
+A case is an office record with a form and a status workflow, such as a plan item, project or venue;
+its ``Kind`` declares the fields and transitions.
+
 _id = derived from organisation and kind; organisation_id, kind: its collection name,
 without [hidden field names; inherited from the parent organisation if absent],
 own [{name, kind: a shared.fields type, choices [text]}]: custom fields, also for descendants

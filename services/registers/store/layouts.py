@@ -1,5 +1,8 @@
 """The ``layouts`` collection: custom column layouts for registers.
 
+A register is a table of an organisation's activities, venues or other records for a period, which
+offices print or export.
+
 _id = derived from organisation, register and name; organisation_id, register, name,
 heads [{head: the custom heading, column: the register's column, or "" if none matches}]
 """

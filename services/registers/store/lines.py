@@ -1,5 +1,10 @@
 """The fact rows (collection ``lines``, see domain/lines) and the rollups written with them.
 
+A fact row (``Line``) is one countable record behind the statistics, such as a session held or an
+attendance. In a fact row, ``what`` is the row type, ``who`` the volunteer, ``path`` the
+organisation, ``ids`` the linked records and ``fen`` money in 0.01 yuan. A figure is a count or sum
+over these rows, and a rollup holds precomputed totals.
+
 months  _id = what|kind|path|day; what, kind, path, day (first of the month), and the sums
         rows, people, minutes, fen
 halves  _id = what|path|day|who; what, path, day (first of the half-year), who, rows;

@@ -1,4 +1,8 @@
-"""Keep stored paths current when an organisation moves in the tree, as the hours service does."""
+"""Keep stored paths current when an organisation moves in the tree, as the hours service does.
+
+A path lists the organisation IDs from the root of the tree downwards, as "/id/id/". A fact row
+(``Line``) is one countable record behind the statistics, such as a session held or an attendance.
+"""
 
 from collections.abc import Iterable, Mapping
 

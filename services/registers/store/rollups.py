@@ -1,4 +1,9 @@
-"""Compute the changes to the monthly and half-year rollups when fact rows are written."""
+"""Compute the changes to the monthly and half-year rollups when fact rows are written.
+
+A fact row (``Line``) is one countable record behind the statistics, such as a session held or an
+attendance. A rollup holds precomputed totals of these rows by type (``what``), organisation and
+period.
+"""
 
 from collections.abc import Iterable
 from typing import Any
@@ -13,7 +18,10 @@ MONTHS, HALVES = "months", "halves"
 def rollup_deltas(
     before: Iterable[Line | None], after: Iterable[Line | None]
 ) -> dict[str, dict[str, Document]]:
-    """Return the deltas from ``before`` to ``after`` as {of, sums}, by collection and id."""
+    """Return the deltas from ``before`` to ``after``, by rollup collection and id.
+
+    Each has ``of``, the fields that identify the rollup row, and ``sums``, the amounts to add.
+    """
     deltas: dict[str, dict[str, Document]] = {MONTHS: {}, HALVES: {}}
     for sign, lines in ((-1, before), (1, after)):
         for line in lines:

@@ -1,5 +1,7 @@
 """Break a report down by month and by organisation, alongside the previous year.
 
+Each row has a ``name``, this period's totals (``now``) and the previous year's (``before``).
+
 Rows are in calendar or tree order and are deliberately not ranked.
 """
 

@@ -1,4 +1,10 @@
-"""Compute figures and list their fact rows, applying the privacy rules."""
+"""Compute figures and list their fact rows, applying the privacy rules.
+
+A figure is a statistic: a count or sum over fact rows, which record each session, attendance,
+honour and so on. In a ``Figure``, ``take`` is the aggregate, ``of`` the row filter and ``share``
+the denominator of a percentage. A linked id is that of a plan item, project, venue or team to which
+activities belong.
+"""
 
 import re
 from collections import defaultdict
@@ -130,7 +136,7 @@ class FigureScope:
     def page(self, figure: Figure, cursor: str | None, limit: int) -> JsonDict:
         """Return the value and a page of the rows that the caller may read, newest first.
 
-        Raises OnlyTheDesk, CursorInvalid.
+        Raises OnlyTheDesk for another organisation's confidential rows, and CursorInvalid.
         """
         if is_confidential(figure) and not self._is_own_organisation():
             raise OnlyTheDesk

@@ -43,6 +43,7 @@ def progress_below(
 def _progress(
     items: Sequence[Document], organisation: Document, year: int, by: Identity, context: Context
 ) -> dict[str, list[Progress]]:
+    """Return each item's progress by id, separating completed from scheduled activities."""
     period, items_by_id = period_of(year), {item["_id"]: item for item in items}
     scope = FigureScope(organisation, period, by, context)
     until_today = replace(scope, period=period.until(context.today.isoformat()))

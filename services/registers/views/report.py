@@ -1,4 +1,9 @@
-"""Assemble an organisation's work report, with a comparison to the previous year."""
+"""Assemble an organisation's work report, with a comparison to the previous year.
+
+The work report is an organisation's annual or half-year summary, written from its statistics and
+submitted to its parent organisations. A sentence is a list of pieces: literal text, or a reference
+to a figure (a computed statistic) whose current value is filled in.
+"""
 
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -57,6 +62,7 @@ class Report:
 
     @cached_property
     def sentences(self) -> list[Sentence]:
+        """Return the sentence templates, including one per plan item and project."""
         items, home = self.context.store.items, self.organisation["_id"]
         plan = list(items.planned(home, self.year))
         goods = self.scope.goods([item["_id"] for item in plan])
@@ -72,14 +78,16 @@ class Report:
 
     @cached_property
     def figures(self) -> dict[str, tuple[Figure, str]]:
+        """Return each statistic's definition and unit, by name."""
         return figures_by_name(self.sentences)
 
     @cached_property
     def numbers(self) -> dict[str, Number]:
+        """Return each statistic's computed value, by name."""
         return self._numbers(self.scope)
 
     def live_sentences(self, language: str) -> list[JsonDict]:
-        """Render all sentences from live data: {name, text, pieces, reworded, left, figures}."""
+        """Render all sentences from live data, with their figures; ``left`` marks excluded ones."""
         threshold, record = self.context.settings.privacy_threshold, self.record
         rendered = render_sentences(self.sentences, self.numbers, record, language, threshold)
         return [

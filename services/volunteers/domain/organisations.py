@@ -1,4 +1,8 @@
-"""Rules for the organisation tree: cities, counties, towns, villages, grids and units."""
+"""Rules for the organisation tree: cities, counties, towns, villages, grids and units.
+
+A grid (网格) is a neighbourhood within a village, and a unit (单位) is a workplace. A path lists
+the organisation IDs from the root of the tree downwards, as "/id/id/".
+"""
 
 import re
 import unicodedata

@@ -45,11 +45,15 @@ class LineRefused(Invalid):
 
 
 class NameUnclear(Invalid):
+    """Raised when a line cannot be read as organisation names and codes."""
+
     zh = "每行请写一个名称（最多100字），后面只能跟一个区划代码或“单位”。"
     en = "Enter one name per line (up to 100 characters), followed only by an area code or “unit”."
 
 
 class LevelUnclear(Invalid):
+    """Raised when a name suggests a different level from its indent."""
+
     zh = "名称与所在层级不符。请检查缩进；如确实如此，请单独添加并选择层级。"
     en = (
         "The name suggests a different level. Check the indent, or add it separately and "
@@ -58,6 +62,8 @@ class LevelUnclear(Invalid):
 
 
 class CodeDiffers(Invalid):
+    """Raised when an existing organisation of that name has another area code."""
+
     zh = "已有同名组织，但区划代码与此不同。请去掉代码，或到该组织的页面修改。"
     en = (
         "This organisation already exists without this area code. Remove the code, or edit "
@@ -71,7 +77,7 @@ class Line(NamedTuple):
     depth: int
     name: str
     code: str | None
-    unit: bool
+    unit: bool  # marked as a workplace (单位) rather than an administrative area
     number: int
 
 

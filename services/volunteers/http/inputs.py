@@ -108,6 +108,8 @@ class RegistrationInput(Entry):
 
 
 class StandingInput(Input):
+    """The optional reason for leaving or being reinstated."""
+
     reason = Prose(load_default=None, allow_none=True, max=500)
 
 
@@ -204,15 +206,21 @@ class RefreshInput(Input):
 
 
 class AskForCodeInput(Input):
+    """A request for a password reset code."""
+
     phone = Phone(required=True, metadata={"description": "Phone or volunteer number."})
 
 
 class OwnCodeInput(AskForCodeInput):
+    """A password reset with a code received by SMS or email."""
+
     code = OneTimeCode(required=True, max=12)
     new_password = Secret(required=True)
 
 
 class CodeInput(Input):
+    """A new password, with the volunteer number and a coordinator's sign-in code."""
+
     number = Text(required=True, validate=validate.Regexp(r"\d{12}\Z"))
     code = Text(required=True, max=40)
     new_password = Secret(required=True)

@@ -1,4 +1,7 @@
-"""API response schemas. None of them exposes an ID number or a secret hash."""
+"""API response schemas. None of them exposes an ID number or a secret hash.
+
+A class ending in Answer describes a response body or part of one.
+"""
 
 from typing import ClassVar
 
@@ -24,6 +27,8 @@ class RoleAnswer(Schema):
 
 
 class RoleStepAnswer(Schema):
+    """A role history entry: a role granted ("given") or revoked ("taken")."""
+
     step = fields.String(required=True, validate=validate.OneOf(("given", "taken")))
     role = _text()
     organisation_id = _text()
@@ -41,6 +46,8 @@ class RegisteredAnswer(Schema):
 
 
 class BriefAnswer(Schema):
+    """A volunteer's summary, as shown in lists."""
+
     volunteer_id = _text()
     number = _text()
     name = _text()
@@ -67,6 +74,8 @@ class ConsentAnswer(Schema):
 
 
 class StandingAnswer(Schema):
+    """A status change: suspended, left or returned."""
+
     step = _text()
     by = _text()
     reason = _text(null=True)
@@ -107,6 +116,8 @@ class VolunteersAnswer(_Page):
 
 
 class AccessAnswer(Schema):
+    """An access to the caller's data: the action (``what``) and who performed it."""
+
     at = Instant(required=True)
     what = _text()
     by = _text(null=True)
@@ -118,11 +129,15 @@ class AccessesAnswer(_Page):
 
 
 class SeenAnswer(Schema):
+    """A volunteer whose data was accessed."""
+
     volunteer_id = _text()
     name = _text()
 
 
 class UseAnswer(Schema):
+    """A data access by a role holder: the action (``what``) and the volunteers concerned."""
+
     at = Instant(required=True)
     what = _text()
     whom = fields.List(fields.Nested(SeenAnswer()), required=True)
@@ -133,6 +148,8 @@ class UseAnswer(Schema):
 
 
 class UsesAnswer(_Page):
+    """A page of a role holder's data accesses."""
+
     items = fields.List(fields.Nested(UseAnswer()), required=True)
 
 
@@ -146,6 +163,8 @@ class TermsAnswer(Schema):
 
 
 class CodeAnswer(Schema):
+    """A single-use sign-in code issued by a coordinator."""
+
     code = _text()
     expires_at = Instant(required=True)
 
@@ -191,6 +210,8 @@ class GrantsAnswer(_Page):
 
 
 class SignedAnswer(Schema):
+    """The tokens issued on sign-in or refresh."""
+
     volunteer_id = fields.String(required=True)
     access_token = fields.String(required=True)
     expires_at = Instant(required=True)

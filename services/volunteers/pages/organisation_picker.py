@@ -18,7 +18,7 @@ _MAX_RESULTS = 50
 @dataclass(frozen=True, slots=True)
 class OrganisationPicker:
     """The picker's state. ``options`` are (ID, label) pairs. If the tree is too large to list,
-    ``searched`` is set and they are the results for the query ``typed``.
+    ``searched`` is set and they are the results for ``query``.
     """
 
     options: list[tuple[str, str]]

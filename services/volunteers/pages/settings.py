@@ -23,7 +23,7 @@ class SitePage(Input):
     welcome_en = Prose(load_default="", min=0, max=300)
     contact = Text(load_default="", min=0, max=100)
     privacy = Prose(load_default="", min=0, max=5000)
-    filing = Text(load_default="", min=0, max=60)
+    filing = Text(load_default="", min=0, max=60)  # the ICP registration number (备案号)
 
 
 def pages(context: Context) -> Pages:
@@ -60,6 +60,7 @@ def pages(context: Context) -> Pages:
     @routes.route("/office/settings", methods=["GET", "POST"])
     @allow("administrator")
     def settings() -> Response:
+        """Show and save the site settings."""
         current().must_reach("administrator", context.store.organisations.root()["path"])
         lock_for_edit("site")
         site = context.store.site.get()

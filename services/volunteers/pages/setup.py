@@ -26,6 +26,8 @@ _LEVELS = ("city", "county", "town", "village", "unit")
 
 
 class AdministratorPage(Input):
+    """The form for the first administrator's account."""
+
     name = Text(required=True, max=60)
     phone = Phone(required=True)
     identity = fields.Nested(DocumentInput(only=("number",)), load_default=None)
@@ -37,6 +39,8 @@ class AdministratorPage(Input):
 
 
 class SetupPage(AdministratorPage):
+    """The administrator form plus the root organisation's name, level and area code."""
+
     federation = Text(required=True, max=40)
     level = fields.String(required=True, validate=validate.OneOf(_LEVELS))
     code = Text(load_default=None, max=20)

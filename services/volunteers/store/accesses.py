@@ -1,4 +1,8 @@
-"""The ``accesses`` collection: an audit log of access to volunteers' data."""
+"""The ``accesses`` collection: an audit log of access to volunteers' data.
+
+Each entry records who acted (``by``), the volunteers concerned (``about``), the action (``what``)
+and the time (``at``).
+"""
 
 from collections.abc import Sequence
 from datetime import datetime

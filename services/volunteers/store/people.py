@@ -297,7 +297,11 @@ class People:
         session: ClientSession | None = None,
         events: Sequence[OutboxEntry] = (),
     ) -> Volunteer:
-        """Save ``changes``, ``events`` and volunteer_changed in one write. Raises Changed."""
+        """Save ``changes``, ``events`` and volunteer_changed in one write.
+
+        ``told`` is the change type that the event reports, such as "details". Raises Changed on a
+        concurrent edit.
+        """
         updates: VolunteerChanges = {**changes, **_derive_search_fields(changes)}
         state = event_payload({**person, **updates, "revision": person["revision"] + 1})
         state |= {"change": told, **status_reason(changes)}

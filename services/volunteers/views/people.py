@@ -48,7 +48,7 @@ class Profile(VolunteerSummary, ProfileFields):
     qualifications: list[str]
     guardian: Guardian | None
     consents: list[Consent]
-    standings: list[StatusChange]
+    standings: list[StatusChange]  # the history of status changes
     created_at: datetime
     revision: int
     identity_kind: str
@@ -57,7 +57,7 @@ class Profile(VolunteerSummary, ProfileFields):
     role_history: list[RoleChange]
     can_sign_in: bool
     second_factor: bool
-    provisional: bool
+    provisional: bool  # the password was set by code and the owner's identity is unconfirmed
 
 
 class SearchResults(TypedDict):

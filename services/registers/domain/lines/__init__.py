@@ -1,5 +1,8 @@
 """Fact rows (流水, ``Line`` in code): the countable events from which statistics are computed.
 
+Among the row types, "presence" is a volunteer's attendance, "place" a venue and "spent" a project
+expense. ``fen`` is money in 0.01 yuan.
+
 what     the row type; a row without one is not counted and only tracks consumed events
 kind     the activity kind, organisation level or reported indicator
 day      the local date it counts on, "2026-11-21"

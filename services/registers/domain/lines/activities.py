@@ -1,4 +1,9 @@
-"""Fact rows for an activity: one session per shift, and one course row for all its lessons."""
+"""Fact rows for an activity: one session per shift, and one course row for all its lessons.
+
+A fact row (``Line``) is one countable record behind the statistics, such as a session held or an
+attendance. In a fact row, ``what`` is the row type, ``who`` the volunteer, ``path`` the
+organisation, ``ids`` the linked records and ``fen`` money in 0.01 yuan.
+"""
 
 from datetime import tzinfo
 from typing import Any
@@ -58,5 +63,6 @@ def linked_ids(activity: EventData) -> list[str]:
 
 
 def _results(activity: EventData) -> dict[str, Any]:
+    """Return the people reached and the goods and money distributed."""
     results = activity.get("results") or {"guests": 0, "goods": {}, "fen": 0}
     return {"people": results["guests"], "goods": dict(results["goods"]), "fen": results["fen"]}

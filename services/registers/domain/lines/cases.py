@@ -1,4 +1,10 @@
-"""Fact rows for reported figures, expenses and venues."""
+"""Fact rows for reported figures, expenses and venues.
+
+A fact row (``Line``) is one countable record behind the statistics, such as a session held or an
+attendance. In a fact row, ``what`` is the row type, ``who`` the volunteer, ``path`` the
+organisation, ``ids`` the linked records and ``fen`` money in 0.01 yuan. A model venue is one
+officially recognised as exemplary.
+"""
 
 from collections.abc import Mapping
 from typing import Any

@@ -1,4 +1,10 @@
-"""The fact row for an honour."""
+"""The fact row for an honour.
+
+An honour is an award given to a volunteer. A fact row (``Line``) is one countable record behind the
+statistics, such as a session held or an attendance. In a fact row, ``what`` is the row type,
+``who`` the volunteer, ``path`` the organisation, ``ids`` the linked records and ``fen`` money in
+0.01 yuan.
+"""
 
 from services.registers.domain.lines import Line
 from shared.contracts.event import Event

@@ -1,5 +1,9 @@
 """Fact rows for attendance (人次): one per volunteer and shift, or per learner and course.
 
+A fact row (``Line``) is one countable record behind the statistics, such as a session held or an
+attendance. A part is one check-in to check-out interval within a row. A back-entry credits hours
+after the fact, without a check-in.
+
 The activities service reports attendance and the hours service reports credited minutes. ``parts``
 stores the latest of both for each attendance interval:
 
@@ -40,7 +44,11 @@ def apply_attendance(line: Line | None, event: Event, zone: tzinfo) -> Line:
 
 
 def apply_credit(line: Line | None, event: Event, zone: tzinfo) -> Line:
-    """Apply ``hours_credited`` or ``hours_corrected`` to the row."""
+    """Apply ``hours_credited`` or ``hours_corrected`` to the row.
+
+    The part's ``journal`` is the ledger transaction id, which orders credits. ``stands`` is false
+    once a correction has reduced the credit to zero.
+    """
     data = event["data"]
     part = {
         "journal": data["journal_id"],
@@ -55,6 +63,7 @@ def apply_credit(line: Line | None, event: Event, zone: tzinfo) -> Line:
 
 
 def _dimensions(what: str, data: EventData, ids: list[str]) -> Line:
+    """Return the fields that statistics filter by; ``for`` is the row's type while it counts."""
     kind, path = data.get("kind", ""), data["organisation_path"]
     return {"for": what, "kind": kind, "path": path, "ids": ids, "who": data["volunteer_id"]}
 
@@ -66,7 +75,10 @@ def _merge_part(
     version_key: str,
     ranked_dimensions: tuple[str, Line],
 ) -> Line:
-    """Merge a part into the row if it is newer. The highest-ranked event sets the dimensions."""
+    """Merge a part into the row if it is newer. The highest-ranked event sets the dimensions.
+
+    Attendance outranks credits, then the later event wins. ``told`` stores the winning rank.
+    """
     line = line or {"parts": {}, "told": ""}
     old = line["parts"].get(attendance_id, {})
     if version_key not in old or old[version_key] < part[version_key]:

@@ -1,4 +1,9 @@
-"""The fact row for an organisation or team, valid from its founding until it closes."""
+"""The fact row for an organisation or team, valid from its founding until it closes.
+
+A fact row (``Line``) is one countable record behind the statistics, such as a session held or an
+attendance. "Unit" means an organisation or a team, and ``what`` says which. ``day`` is its founding
+date and ``until`` its closing date.
+"""
 
 from datetime import tzinfo
 

@@ -4,7 +4,7 @@ import re
 from math import floor, log10
 from typing import NamedTuple
 
-_WAN = 10_000
+_WAN = 10_000  # 万, the Chinese counting unit
 _NEARLY = 0.98
 """A value at or above this fraction of a round number is "nearly" that number."""
 _MIN_APPROXIMATE = 100
@@ -21,7 +21,7 @@ class NumberMention(NamedTuple):
     end: int
     least: float
     most: float
-    about: bool
+    about: bool  # whether the number is approximate
 
 
 def format_exact(value: float, unit: str, language: str) -> str:

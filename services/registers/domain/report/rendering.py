@@ -1,4 +1,8 @@
-"""Render a report's text from sentence templates, figure values and the coordinator's edits."""
+"""Render a report's text from sentence templates, figure values and the coordinator's edits.
+
+A sentence is a list of pieces: literal text, or a reference to a figure (a computed statistic)
+whose current value is filled in.
+"""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -32,10 +36,11 @@ def render_sentences(
     language: str,
     threshold: int,
 ) -> list[JsonDict]:
-    """Render each non-empty sentence as {name, text, pieces[{text, figure}], reworded}.
+    """Render each non-empty sentence with its name, text, pieces and whether it was ``reworded``.
 
-    ``numbers`` is keyed by ``<sentence>.<clause>``. The report's stored edits override the
-    templates.
+    ``numbers`` is keyed by ``<sentence>.<clause>``. In the stored ``record``, ``texts`` overrides
+    the templates and ``own`` names added sentences. A suppressed value reads "fewer than
+    ``threshold``".
     """
     generated = []
     for sentence in sentences:

@@ -1,4 +1,8 @@
-"""Report sentence templates: clauses with one figure each, omitted when the figure is zero."""
+"""Report sentence templates: clauses with one figure each, omitted when the figure is zero.
+
+A sentence is a list of pieces: literal text, or a reference to a figure (a computed statistic)
+whose current value is filled in.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

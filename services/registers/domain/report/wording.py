@@ -1,5 +1,8 @@
 """Convert between plain text and sentences with linked figures.
 
+A sentence is a list of pieces: literal text, or a reference to a figure (a computed statistic)
+whose current value is filled in.
+
 When a coordinator edits a sentence, numbers that match a figure stay linked to it and follow later
 corrections.
 """

@@ -1,4 +1,9 @@
-"""The sentence templates of the work report, in order of appearance."""
+"""The sentence templates of the work report, in order of appearance.
+
+The work report is an organisation's annual or half-year summary, written from its statistics and
+submitted to its parent organisations. Each clause has a name, Chinese and English wording, a unit
+and the figure (statistic) that fills it in.
+"""
 
 from services.registers.domain.figures import Figure
 from services.registers.domain.report.sentences import Clause, Sentence
@@ -7,6 +12,7 @@ from services.registers.domain.report.sentences import Clause, Sentence
 def _figure(
     what: str, take: str = "rows", when: str = "in", share: str = "", **filters: str
 ) -> Figure:
+    """Define a statistic that applies the aggregate ``take`` to records of type ``what``."""
     return Figure(take, {"what": what, **filters}, when, share)
 
 

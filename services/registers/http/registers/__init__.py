@@ -1,4 +1,8 @@
-"""The catalogue of automatically generated registers (台账) and their API (/api/v1/registers)."""
+"""The catalogue of automatically generated registers (台账) and their API (/api/v1/registers).
+
+A register is a table of an organisation's activities, venues or other records for a period, which
+offices print or export.
+"""
 
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields

@@ -1,4 +1,8 @@
-"""The activity and course registers."""
+"""The activity and course registers.
+
+A register is a table of an organisation's activities, venues or other records for a period, which
+offices print or export.
+"""
 
 from services.registers.domain.figures import Figure
 from services.registers.domain.headings import Column
@@ -10,6 +14,7 @@ _TITLE = Column("title", "活动名称", "Activity", ("名称", "主题", "活�
 
 
 def _yuan(fen: int) -> float:
+    """Convert fen (0.01 yuan) to yuan, as an integer if the amount is whole."""
     return fen / 100 if fen % 100 else fen // 100
 
 

@@ -1,4 +1,9 @@
-"""The venue and project registers, whose columns are the fields of their case kinds."""
+"""The venue and project registers, whose columns are the fields of their case kinds.
+
+A register is a table of an organisation's activities, venues or other records for a period, which
+offices print or export. A case is an office record with a form and a status workflow, such as a
+plan item, project or venue; its ``Kind`` declares the fields and transitions.
+"""
 
 from collections.abc import Mapping
 from functools import partial

@@ -1,4 +1,8 @@
-"""Registers of volunteer teams and of honours."""
+"""Registers of volunteer teams and of honours.
+
+A register is a table of an organisation's activities, venues or other records for a period, which
+offices print or export.
+"""
 
 from services.registers.domain.figures import Figure
 from services.registers.domain.headings import Column

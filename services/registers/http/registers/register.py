@@ -1,4 +1,8 @@
-"""The definition of a register (台账), and the columns that registers share."""
+"""The definition of a register (台账), and the columns that registers share.
+
+A register is a table of an organisation's activities, venues or other records for a period, which
+offices print or export.
+"""
 
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple

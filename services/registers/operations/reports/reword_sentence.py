@@ -1,4 +1,9 @@
-"""Edit, exclude or add a sentence of a work report."""
+"""Edit, exclude or add a sentence of a work report.
+
+A sentence is a list of pieces: literal text, or a reference to a figure (a computed statistic)
+whose current value is filled in. The stored report holds edited wording in ``texts``, and the names
+of added and excluded sentences in ``own`` and ``left``.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,4 +1,8 @@
-"""Submit a work report, freezing its content, or withdraw it for editing."""
+"""Submit a work report, freezing its content, or withdraw it for editing.
+
+The work report is an organisation's annual or half-year summary, written from its statistics and
+submitted to its parent organisations. The snapshot is stored under ``sent``.
+"""
 
 from collections.abc import Mapping
 from typing import Any

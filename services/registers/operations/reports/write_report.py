@@ -1,4 +1,8 @@
-"""The permission check, idempotency and transaction shared by all work report changes."""
+"""The permission check, idempotency and transaction shared by all work report changes.
+
+The work report is an organisation's annual or half-year summary, written from its statistics and
+submitted to its parent organisations.
+"""
 
 from collections.abc import Callable
 from dataclasses import dataclass

@@ -1,4 +1,9 @@
-"""Register pages (/desk/registers): view, print, export and define custom column layouts."""
+"""Register pages (/desk/registers): view, print, export and define custom column layouts.
+
+A register is a table of an organisation's activities, venues or other records for a period, which
+offices print or export. A layout is a saved selection of columns; its ``heads`` pair each heading
+with a column.
+"""
 
 from typing import Any
 
@@ -39,6 +44,7 @@ def pages(context: Context) -> Pages:
     @routes.get("")
     @allow("organiser")
     def listed() -> Response:
+        """List the registers and the saved layouts."""
         layouts = _layouts(context, selected_organisation(context))
         return show(
             "registers/registers.html",
@@ -50,11 +56,13 @@ def pages(context: Context) -> Pages:
     @routes.get("/<string:name>")
     @allow("organiser")
     def register(name: str) -> Response:
+        """Show or download one register."""
         return _register_page(context, name)
 
     @routes.route("/<string:name>/columns", methods=["GET", "POST"])
     @allow("organiser")
     def columns(name: str) -> Response:
+        """Create a layout from ticked columns or an uploaded spreadsheet's headings."""
         return _layout_page(context, name)
 
     @routes.post("/layouts/<string:key>/delete")

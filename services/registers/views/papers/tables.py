@@ -1,4 +1,8 @@
-"""Build a work report's supporting tables for the Word and Excel exports."""
+"""Build a work report's supporting tables for the Word and Excel exports.
+
+The work report is an organisation's annual or half-year summary, written from its statistics and
+submitted to its parent organisations.
+"""
 
 from collections.abc import Iterator
 from typing import Any, NamedTuple

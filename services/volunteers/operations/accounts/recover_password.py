@@ -1,4 +1,8 @@
-"""Reset a forgotten password with a code sent by SMS or email."""
+"""Reset a forgotten password with a code sent by SMS or email.
+
+A provisional account is one whose password was set with a code that someone else could have used;
+its roles are inactive until a coordinator confirms the owner's identity.
+"""
 
 import secrets
 from collections.abc import Sequence

@@ -1,5 +1,8 @@
 """Set a password using the current password or a sign-in code from a coordinator.
 
+A provisional account is one whose password was set with a code that someone else could have used;
+its roles are inactive until a coordinator confirms the owner's identity.
+
 Volunteers who have no password or cannot receive a reset code by SMS or email show their ID
 document to a coordinator, who issues a single-use sign-in code.
 """

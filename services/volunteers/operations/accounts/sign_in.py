@@ -1,4 +1,8 @@
-"""Sign in with a phone (or volunteer number) and password."""
+"""Sign in with a phone (or volunteer number) and password.
+
+A provisional account is one whose password was set with a code that someone else could have used;
+its roles are inactive until a coordinator confirms the owner's identity.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
@@ -122,6 +126,7 @@ class _SignInAttempt:
 
     @property
     def place(self) -> str:
+        """Return the keyed hash of the client's IP address."""
         return self.store.vault.hash_ip(self.credentials.address)
 
     def log(self, outcome: str) -> None:

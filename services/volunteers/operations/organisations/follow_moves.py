@@ -1,4 +1,8 @@
-"""Background job that propagates organisation moves to volunteers, teams and roles."""
+"""Background job that propagates organisation moves to volunteers, teams and roles.
+
+A path lists the organisation IDs from the root of the tree downwards, as "/id/id/". Volunteers,
+teams and roles store a copy of the path, which a move makes stale.
+"""
 
 from contextlib import suppress
 from datetime import timedelta

@@ -26,7 +26,10 @@ def join_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Cont
 
 
 def leave_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
-    """Remove a member; anyone may remove themselves. Raises OutOfScope, LeaderStays."""
+    """Remove a member; anyone may remove themselves.
+
+    Raises OutOfScope, and LeaderStays if the member still leads the team.
+    """
 
     def work() -> Volunteer:
         team = context.store.teams.get(team_id)

@@ -1,4 +1,7 @@
-"""Update or correct a volunteer's profile (Order 67, articles 12 and 13)."""
+"""Update or correct a volunteer's profile (Order 67, articles 12 and 13).
+
+Order 67 is the Ministry of Civil Affairs regulation on volunteer service records.
+"""
 
 from collections.abc import Mapping, Sequence
 from typing import Any, Final

@@ -1,5 +1,7 @@
 """Fill in legally required registration fields that can be derived (Order 67, article 5).
 
+Order 67 is the Ministry of Civil Affairs regulation on volunteer service records.
+
 Birth date and sex default to those in the ID number, and the area of residence to the
 organisation's area.
 """

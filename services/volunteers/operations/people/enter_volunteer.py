@@ -1,4 +1,7 @@
-"""Registration by a coordinator, with the volunteer's consent (Order 67, article 6)."""
+"""Registration by a coordinator, with the volunteer's consent (Order 67, article 6).
+
+Order 67 is the Ministry of Civil Affairs regulation on volunteer service records.
+"""
 
 from services.volunteers.context import Context
 from services.volunteers.domain.records import Volunteer

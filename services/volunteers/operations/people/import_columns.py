@@ -1,4 +1,8 @@
-"""Column definitions for the volunteer import and its template (Order 67, article 5)."""
+"""Column definitions for the volunteer import and its template (Order 67, article 5).
+
+Order 67 is the Ministry of Civil Affairs regulation on volunteer service records. ``also`` lists
+alternative headings that are accepted for a column.
+"""
 
 from collections.abc import Sequence
 

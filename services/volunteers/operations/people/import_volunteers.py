@@ -1,4 +1,9 @@
-"""Import volunteers from a spreadsheet, with their consent (Order 67, article 6)."""
+"""Import volunteers from a spreadsheet, with their consent (Order 67, article 6).
+
+Order 67 is the Ministry of Civil Affairs regulation on volunteer service records. Duplicates are
+found by key: a keyed hash of the ID number, or an ID from the source system. A holder is the
+existing volunteer with that key.
+"""
 
 import secrets
 from collections import Counter
@@ -35,6 +40,8 @@ class NoSuchTeam(Invalid):
 
 
 class RegisteredToAnother(Invalid):
+    """Raised when a row's ID is already registered under a different name."""
+
     zh = "此证件号码或原系统编号已登记在另一个姓名下，请核对。"
     en = (
         "This ID number or external ID is already registered under a different name. Check the row."
@@ -42,6 +49,8 @@ class RegisteredToAnother(Invalid):
 
 
 class AlreadyEnteredByName(Invalid):
+    """Raised when a row may duplicate a volunteer who was registered by name only."""
+
     zh = "可能是按姓名登记的 {number}。是同一人，请在其资料中补录证件；不是，请用“代为登记”。"
     en = (
         "This may be volunteer {number}, who was entered by name only. If so, add the "
@@ -136,6 +145,7 @@ class VolunteerImporter:
         return self._store.vault.encrypt_file(data, job_id)
 
     def unseal(self, data: bytes, job_id: str) -> bytes:
+        """Decrypt the uploaded file."""
         return self._store.vault.decrypt_file(data, job_id)
 
     def _check_person(self, person: Volunteer, keys: Sequence[str], job: Document) -> None:

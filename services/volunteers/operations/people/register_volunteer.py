@@ -1,4 +1,7 @@
-"""Validate and store real-name volunteer registrations (Order 67, article 5)."""
+"""Validate and store real-name volunteer registrations (Order 67, article 5).
+
+Order 67 is the Ministry of Civil Affairs regulation on volunteer service records.
+"""
 
 import secrets
 from collections.abc import Mapping, Sequence
