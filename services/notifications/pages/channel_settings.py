@@ -37,7 +37,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route(HERE, methods=["GET", "POST"])
     @allow("administrator", secret=True)
-    def sending() -> Response:
+    def edit_channels() -> Response:
         """Show the channel forms and save the submitted one."""
         _require_root_administrator()
         lock_for_edit("sending")
@@ -53,7 +53,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post(_CHANNEL_PATH)
     @allow("administrator")
-    def test(by: str) -> Response:
+    def send_test_message(by: str) -> Response:
         """Send a test message to the administrator or the group immediately."""
         _require_root_administrator()
         form, user_id = Form(), current().volunteer_id
@@ -67,7 +67,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post(f"{_CHANNEL_PATH}/off")
     @allow("administrator")
-    def leave(by: str) -> Response:
+    def turn_off_channel(by: str) -> Response:
         """Turn the channel off."""
         _require_root_administrator()
         form, user_id = Form(), current().volunteer_id

@@ -25,7 +25,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get(HERE)
     @allow("volunteer")
-    def inbox() -> Response:
+    def show_inbox() -> Response:
         params = {name: request.args[name] for name in ("cursor", "unread") if name in request.args}
         args, volunteer_id = MessagesArgs().load(params), current().volunteer_id
         query = views.InboxQuery(args["unread"], args["cursor"], _PAGE_SIZE)
@@ -41,7 +41,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get(f"{HERE}/<string:message_id>")
     @allow("volunteer")
-    def one(message_id: str) -> Response:
+    def show_message(message_id: str) -> Response:
         """Show a message and mark it as read."""
         row = mark_read(message_id, current().volunteer_id, context=context)
         message: dict[str, Any] = views.serialise_message(
@@ -57,7 +57,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post(f"{HERE}/read-all")
     @allow("volunteer", provisional=True)
-    def read_all() -> Response:
+    def mark_inbox_read() -> Response:
         count = mark_all_read(current().volunteer_id, context=context)
         return done(
             HERE,

@@ -47,7 +47,7 @@ def pages(store: Store) -> Pages:
             }
         )
 
-        def choose() -> None:
+        def save_form() -> None:
             data = form.load(Chosen())
             ticked, default = set(data["email"]), effective["usual_email"]
             email = {
@@ -58,7 +58,7 @@ def pages(store: Store) -> Pages:
             sms = data["sms"] if sms_enabled else overrides["sms"]
             save_preferences(volunteer_id, Preferences(data["language"], email, sms), store=store)
 
-        if form.sent and form.attempt(choose):
+        if form.sent and form.attempt(save_form):
             return done(HERE, "设置已保存。", "Your settings have been saved.")
         return show(
             "notifications/preferences.html",

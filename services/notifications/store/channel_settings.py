@@ -38,8 +38,8 @@ class ChannelSettings:
     def __init__(self, database: Db, settings: NotificationSettings) -> None:
         self._rows = database[COLLECTION]
         self._vault = Vault(settings.keys)
-        self._own = settings
-        self._outside: dict[Channel, ChannelConfig | None] = {
+        self._settings = settings
+        self._env_configs: dict[Channel, ChannelConfig | None] = {
             EMAIL: settings.mail,
             SMS: settings.sms,
             GROUP: settings.group,
@@ -47,7 +47,7 @@ class ChannelSettings:
 
     def from_environment(self, channel: Channel) -> ChannelConfig | None:
         """Return the channel's settings from the environment, if any."""
-        return self._outside[channel]
+        return self._env_configs[channel]
 
     def get_record(self, channel: Channel) -> Document:
         """Return the channel's stored record, or an empty one at revision 0."""
@@ -59,22 +59,24 @@ class ChannelSettings:
             row["_id"] for row in self._rows.find({"said": {"$exists": True}}, {"_id": 1})
         }
         return {
-            channel for channel in CHANNELS if self._outside[channel] or channel.name in configured
+            channel
+            for channel in CHANNELS
+            if self._env_configs[channel] or channel.name in configured
         }
 
     def get_config(self, channel: Channel) -> ChannelConfig | None:
         """Return the channel's effective settings, or None if it is off. Raises KeyMissing."""
-        if env_config := self._outside[channel]:
+        if env_config := self._env_configs[channel]:
             return env_config
         record = self.get_record(channel)
         if "said" not in record:
             return None
         values: dict[str, Any] = {**record["said"], **self.secrets(record)}
         if channel is EMAIL:
-            return Mail(**values, timeout_seconds=self._own.mail_seconds)
+            return Mail(**values, timeout_seconds=self._settings.mail_seconds)
         if channel is SMS:
-            return Sms(**values, address=self._own.sms_address)
-        return Group(**values, address=self._own.group_address)
+            return Sms(**values, address=self._settings.sms_address)
+        return Group(**values, address=self._settings.group_address)
 
     def secrets(self, record: Document) -> Secrets:
         """Decrypt a record's secrets; empty if the channel is off. Raises KeyMissing."""

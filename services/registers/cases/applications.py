@@ -123,7 +123,7 @@ _PROJECT_FIELD_NAMES = (
     "ends",
     "purpose",
 )
-_PANEL: dict[str, Any] = {"may": _require_call_coordinator, "at": "judge"}
+_REVIEW_STEP: dict[str, Any] = {"may": _require_call_coordinator, "at": "judge"}
 _REJECTION_REASON = Field(
     name="reason",
     zh="未入选原因",
@@ -148,13 +148,13 @@ APPLICATIONS = Kind(
         "void": ("已撤回", "Withdrawn"),
     },
     steps=(
-        Step("choose", "评审通过", "Approve", to="judged", **_PANEL),
+        Step("choose", "评审通过", "Approve", to="judged", **_REVIEW_STEP),
         Step(
             "refuse",
             "未入选",
             "Reject",
             to="refused",
-            **_PANEL,
+            **_REVIEW_STEP,
             asks=(_REJECTION_REASON,),
         ),
         Step(

@@ -47,9 +47,9 @@ def _detail_rows(record: Record, context: Context) -> list[Fact]:
         )
         for result in numbers
     ]
-    *_, given, spent = numbers
+    *_, aid, spent = numbers
     if budget := record["yuan"]:
-        remaining = format_exact(budget - given.value - spent.value, "", language())
+        remaining = format_exact(budget - aid.value - spent.value, "", language())
         details.append(Fact(t("预算余额（元）", "Remaining budget (yuan)"), remaining))
     if error := budget_error(record):
         details.append(Fact(t("请核对预算", "Check the budget"), error.text(language())))

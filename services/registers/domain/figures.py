@@ -19,7 +19,7 @@ from typing import Any, NamedTuple
 SUM_FIELDS = ("people", "minutes", "fen")
 SCHEDULED_TYPES = ("session", "course")
 """Row types that exist before they take place, so their figures must stop at today."""
-_IN_SUMS, _LAST_OF_HALVES = {"what", "kind"}, ("06-30", "12-31")
+_ROLLUP_DIMENSIONS, _HALF_YEAR_ENDS = {"what", "kind"}, ("06-30", "12-31")
 
 
 class Period(NamedTuple):
@@ -36,7 +36,7 @@ class Period(NamedTuple):
 
     @property
     def is_whole_half_years(self) -> bool:
-        return self.first[5:] in ("01-01", "07-01") and self.last[5:] in _LAST_OF_HALVES
+        return self.first[5:] in ("01-01", "07-01") and self.last[5:] in _HALF_YEAR_ENDS
 
     @property
     def year_before(self) -> "Period":
@@ -82,7 +82,7 @@ def rollup_for(figure: Figure, period: Period) -> str | None:
     """
     if (
         figure.when != "in"
-        or not figure.of.keys() <= _IN_SUMS
+        or not figure.of.keys() <= _ROLLUP_DIMENSIONS
         or figure.of["what"] in SCHEDULED_TYPES
     ):
         return None

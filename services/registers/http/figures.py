@@ -108,7 +108,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.arguments(FigureArgs(), location="query")
     @routes.response(200, FigureAnswer())
-    def figure(args: JsonDict) -> JsonDict:
+    def get_figure(args: JsonDict) -> JsonDict:
         """Get a figure and its underlying rows, newest first."""
         definition, scope = parse_figure_query(args, current(), context)
         return scope.page(definition, args["cursor"], args["limit"])

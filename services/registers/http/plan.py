@@ -121,7 +121,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.arguments(CopiedPlan())
     @routes.response(201, MadeItems())
-    def post_copies(body: dict[str, Any]) -> dict[str, Any]:
+    def copy_previous_plan(body: dict[str, Any]) -> dict[str, Any]:
         """Copy the previous year's plan items, skipping those already copied."""
         return {"items": copy_plan(**body, by=current(), context=context)}
 
@@ -129,7 +129,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.arguments(HandedTo())
     @routes.response(201, MadeItems())
-    def post_hand_down(body: dict[str, Any], key: str) -> dict[str, Any]:
+    def assign_plan_item(body: dict[str, Any], key: str) -> dict[str, Any]:
         """Assign a plan item to lower organisations, splitting its targets."""
         created = assign_item(key, body["organisation_ids"], by=current(), context=context)
         return {"items": created}

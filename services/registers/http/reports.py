@@ -112,11 +112,11 @@ def blueprint(context: Context) -> Blueprint:
             return as_file(report, args["format"])
         return serialise_report(report), etag(report.record)
 
-    def requested() -> Report:
+    def load_requested_report() -> Report:
         args, year = WhichArgs().load(request.args), (request.view_args or {})["year"]
         return load_report(year, args["half"], args["organisation_id"], context)
 
-    def after(year: str, args: JsonDict, change: Callable[[Report], None]) -> Tagged:
+    def apply_change(year: str, args: JsonDict, change: Callable[[Report], None]) -> Tagged:
         """Apply a change and return the updated report with its ETag."""
         report_args = (year, args["half"], args["organisation_id"], context)
         change(load_report(*report_args))
@@ -128,26 +128,26 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(WhichArgs(), location="query")
     @routes.arguments(SentenceInput())
     @routes.response(200, ReportAnswer())
-    @if_match(lambda _: requested().record, key=lambda: requested().key)
+    @if_match(lambda _: load_requested_report().record, key=lambda: load_requested_report().key)
     def post_sentence(args: JsonDict, body: JsonDict, year: str) -> Tagged:
         """Edit, exclude or add a sentence."""
-        return after(year, args, lambda report: reword(report, body, context))
+        return apply_change(year, args, lambda report: reword(report, body, context))
 
     @routes.post("/<string:year>/send")
     @allow("coordinator")
     @routes.arguments(WhichArgs(), location="query")
     @routes.response(200, ReportAnswer())
-    def post_send(args: JsonDict, year: str) -> Tagged:
+    def post_submission(args: JsonDict, year: str) -> Tagged:
         """Submit the report to parent organisations and freeze its content."""
-        return after(year, args, lambda report: submit(report, context))
+        return apply_change(year, args, lambda report: submit(report, context))
 
     @routes.post("/<string:year>/take-back")
     @allow("coordinator")
     @routes.arguments(WhichArgs(), location="query")
     @routes.response(200, ReportAnswer())
-    def post_take_back(args: JsonDict, year: str) -> Tagged:
+    def post_withdrawal(args: JsonDict, year: str) -> Tagged:
         """Withdraw a submitted report so that it can be edited."""
-        return after(year, args, lambda report: withdraw(report, context))
+        return apply_change(year, args, lambda report: withdraw(report, context))
 
     return routes
 

@@ -41,7 +41,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<string:key>/closing.docx")
     @allow("organiser")
-    def closing(key: str) -> Response:
+    def download_closing_report(key: str) -> Response:
         """Download the project's closing report."""
         by = current()
         project = reading.one(PROJECTS, key, by=by, context=context)

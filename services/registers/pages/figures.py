@@ -46,7 +46,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("")
     @allow("coordinator")
-    def figure() -> Response:
+    def show_figure() -> Response:
         """Show a figure's value and a page of the records counted in it."""
         try:
             args: dict[str, Any] = FigureArgs().load(form_to_json(FigureArgs(), request.args))

@@ -41,7 +41,7 @@ def pages(path: str, kind: Kind, context: Context) -> Pages:
 
     @routes.route("/asked", methods=["GET", "POST"])
     @allow("organiser")
-    def asked() -> Response:
+    def edit_form_fields() -> Response:
         """Show the form's fields, and hide, add or remove fields on POST."""
         home, by = selected_organisation(context), current()
         lock_for_edit(f"{home['_id']}/{path}")

@@ -17,7 +17,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/office")
     @allow("coordinator")
-    def office() -> Response:
+    def show_reminders() -> Response:
         """Render the coordinator's reminders, or nothing if there are none."""
         by = current()
         due = due_on(context.today, context.settings.report_days)

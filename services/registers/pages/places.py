@@ -28,7 +28,7 @@ def public_pages(context: Context) -> Pages:
 
     @routes.get("")
     @allow("public")
-    def places() -> Response:
+    def list_venues() -> Response:
         venues = rows_of(PLACES, context).latest({"status": PLACES.first}, None, _MAX_PLACES)
         return show(
             "registers/places.html",
@@ -60,7 +60,7 @@ def sign_pages(context: Context) -> Pages:
 
     @routes.get("/<string:key>/door")
     @allow("organiser")
-    def sign(key: str) -> Response:
+    def show_entrance_sign(key: str) -> Response:
         venue = reading.one(PLACES, key, by=current(), context=context)
         code = segno.make(f"{context.url}/places/{key}", error="m", micro=False)
         return show(

@@ -42,12 +42,12 @@ def pages(context: Context) -> Pages:
 
     @routes.get("")
     @allow("organiser")
-    def this_year() -> Response:
+    def show_current_plan() -> Response:
         return _plan_page(context, context.today.year)
 
     @routes.route("/<int(min=2000, max=2100):year>", methods=["GET", "POST"])
     @allow("organiser")
-    def plan(year: int) -> Response:
+    def show_plan(year: int) -> Response:
         return _plan_page(context, year)
 
     @routes.get("/<int(min=2000, max=2100):year>/table")
@@ -60,7 +60,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<int(min=2000, max=2100):year>/assessment")
     @allow("organiser")
-    def assessment(year: int) -> Response:
+    def show_assessment(year: int) -> Response:
         """Show or download the table that scores each item against its targets."""
         scores = _assessment(
             _plan_rows(context, year), year, selected_organisation(context)["name"]
@@ -73,7 +73,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/items/<string:key>/hand-down", methods=["GET", "POST"])
     @allow("coordinator")
-    def handing_down(key: str) -> Response:
+    def assign_plan_item(key: str) -> Response:
         """Assign a plan item to lower organisations."""
         return _assign_page(context, key)
 

@@ -55,7 +55,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("")
     @allow("coordinator")
-    def due() -> Response:
+    def redirect_to_report() -> Response:
         """Redirect to the selected or current report."""
         args = load_query(DueArgs())
         year, half = default_period(context.today)
@@ -76,7 +76,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post("/<string:year>")
     @allow("coordinator")
-    def write(year: str) -> Response:
+    def update_report(year: str) -> Response:
         """Edit a sentence, or submit or withdraw the report."""
         args = load_query(ReportArgs())
         work_report = load_report(year, args["half"], args["organisation_id"], context)

@@ -22,7 +22,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/teams/<string:team_id>")
     @allow("coordinator")
-    def team(team_id: str) -> Response:
+    def show_team_statistics(team_id: str) -> Response:
         by, record = current(), context.store.copies.teams([team_id]).get(team_id)
         if record is None or not by.reaches("coordinator", record["organisation_path"]):
             raise OutOfScope  # the fragment then renders empty

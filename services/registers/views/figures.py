@@ -39,7 +39,7 @@ from shared.storage.mongo import Document
 Name = TypeVar("Name")
 LinkedIds = Mapping[str, list[str]]
 """For each id, all ids whose rows count towards it."""
-_SETS = re.compile("sum:goods[.]|different:")
+_NON_NUMERIC_AGGREGATES = re.compile("sum:goods[.]|different:")
 """Aggregates that need more than numeric sums."""
 _ROW_FIELDS = ("what", "kind", "day", "until", "people", "minutes", "fen", "goods", "level")
 
@@ -107,7 +107,9 @@ class FigureScope:
                     SCHEDULED_TYPES if scheduled else tuple({figure.of["what"] for figure in batch})
                 )
                 also = {
-                    "goods" if scheduled else "who" for figure in batch if _SETS.match(figure.take)
+                    "goods" if scheduled else "who"
+                    for figure in batch
+                    if _NON_NUMERIC_AGGREGATES.match(figure.take)
                 }
                 for key, sums in self._sums(
                     row_types, {figure.of["ids"] for figure in batch}, also
@@ -118,7 +120,7 @@ class FigureScope:
     def _sums(
         self, row_types: tuple[str, ...], keys: Iterable[str], also: Iterable[str]
     ) -> Mapping[str, Sequence[Sums]]:
-        belongings = expand_linked_ids(
+        linked_ids = expand_linked_ids(
             Figure(of={"what": row_types, "ids": tuple(keys)}), self.context
         )
         filters = {
@@ -128,7 +130,7 @@ class FigureScope:
                 self.organisation["path"],
                 {key: ids},
             )
-            for key, ids in belongings.items()
+            for key, ids in linked_ids.items()
         }
         today = self.context.today.isoformat()
         return self.context.store.lines.sums_by_key(filters, today, also=also)
@@ -172,8 +174,8 @@ class FigureScope:
         )
 
     def _match(self, figure: Figure) -> Document:
-        belongings = expand_linked_ids(figure, self.context)
-        return build_filter(figure, self.period, self.organisation["path"], belongings)
+        linked_ids = expand_linked_ids(figure, self.context)
+        return build_filter(figure, self.period, self.organisation["path"], linked_ids)
 
     def _serialise_rows(self, lines: list[Document]) -> list[JsonDict]:
         """Serialise fact rows, adding the organisation's name and any activity title."""

@@ -50,8 +50,8 @@ def budget_usage(
     last = min(project["ends"], context.today.isoformat())
     spent = context.store.cases.spending_by_line(project["_id"], project["starts"], last)
     usage = [BudgetUsage(name, yuan, spent.get(name, 0)) for name, yuan in lines.items()]
-    *_, given, paid = numbers
-    used = round(given.value + paid.value - sum(line.used for line in usage), 2)
+    *_, aid, paid = numbers
+    used = round(aid.value + paid.value - sum(line.used for line in usage), 2)
     rest = BudgetUsage("", project["yuan"] - sum(lines.values()), used)
     return [*usage, rest] if rest.planned or rest.used else usage
 

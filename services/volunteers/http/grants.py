@@ -27,7 +27,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.arguments(GrantsArgs(), location="query")
     @routes.response(200, GrantsAnswer())
-    def grants(args: JsonDict) -> RoleHolderPage:
+    def list_grants(args: JsonDict) -> RoleHolderPage:
         """List role holders in your scope or in one organisation."""
         organisation_id = args.pop("organisation_id")
         paths = current().paths("coordinator")
@@ -41,7 +41,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.arguments(CursorArgs(), location="query")
     @routes.response(200, UsesAnswer())
-    def uses(args: JsonDict, volunteer_id: str) -> JsonDict:
+    def list_data_accesses(args: JsonDict, volunteer_id: str) -> JsonDict:
         """List data accessed by a role holder you manage, newest first."""
         actor = current()
         authorise_access_audit(volunteer_id, actor=actor, context=context)
@@ -53,7 +53,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.arguments(GrantInput())
     @routes.response(201, RoleHolderAnswer())
-    def grant(fields: JsonDict) -> RoleHolder:
+    def create_grant(fields: JsonDict) -> RoleHolder:
         """Grant a role. Coordinators can only appoint organisers."""
         person = grant_role(RoleAssignment(**fields), actor=current(), context=context)
         return views.serialise_role_holder(person, [""])
@@ -61,7 +61,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.delete("/<string:volunteer_id>/<string:role>/<string:organisation_id>")
     @allow("organiser")
     @routes.response(204)
-    def withdraw(volunteer_id: str, role: str, organisation_id: str) -> None:
+    def delete_grant(volunteer_id: str, role: str, organisation_id: str) -> None:
         """Revoke a role, or step down from your own."""
         assignment = RoleAssignment(
             volunteer_id=volunteer_id, role=role, organisation_id=organisation_id

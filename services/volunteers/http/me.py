@@ -26,7 +26,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/me")
     @allow("volunteer")
     @routes.response(200, VolunteerAnswer())
-    def me() -> Tagged:
+    def get_profile() -> Tagged:
         """Get your profile."""
         actor = current()
         person = view_volunteer(actor.volunteer_id, actor=actor, context=context)
@@ -39,7 +39,7 @@ def blueprint(context: Context) -> Blueprint:
     @if_match(
         lambda: context.store.people.get(current().volunteer_id), key=lambda: current().volunteer_id
     )
-    def change_me(fields: JsonDict) -> Tagged:
+    def update_profile(fields: JsonDict) -> Tagged:
         """Update your profile."""
         actor = current()
         person = change_details(
@@ -59,7 +59,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(ConsentInput())
     @routes.response(200, VolunteerAnswer())
-    def agree(fields: JsonDict) -> Profile:
+    def accept_privacy_notice(fields: JsonDict) -> Profile:
         """Accept the privacy notice version given by /volunteers/terms."""
         version = fields["consent_version"]
         person = renew_consent(version, actor=current(), context=context)
@@ -69,7 +69,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer", secret=True, provisional=True)
     @routes.arguments(PasswordInput())
     @routes.response(204)
-    def password(fields: JsonDict) -> None:
+    def update_password(fields: JsonDict) -> None:
         """Change your password and sign out of all devices."""
         old, new = fields["old_password"], fields["new_password"]
         change_password(old, new, actor=current(), context=context)

@@ -34,7 +34,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.arguments(VolunteersArgs(), location="query")
     @routes.response(200, VolunteersAnswer())
-    def volunteers(args: JsonDict) -> SearchResults:
+    def list_volunteers(args: JsonDict) -> SearchResults:
         """List volunteers in your scope. Access is logged."""
         actor = current()
         organisation_id = args.pop("organisation_id")
@@ -48,7 +48,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/<string:volunteer_id>")
     @allow("volunteer")
     @routes.response(200, VolunteerAnswer())
-    def volunteer(volunteer_id: str) -> Tagged:
+    def get_volunteer(volunteer_id: str) -> Tagged:
         """Get a volunteer's profile. Access by others is logged."""
         person = view_volunteer(volunteer_id, actor=current(), context=context)
         return views.serialise_profile(person, context.settings, context.clock()), etag(person)
@@ -58,7 +58,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(AllFields())
     @routes.response(200, VolunteerAnswer())
     @if_match(lambda key: view_volunteer(key, actor=current(), context=context))
-    def change(fields: JsonDict, volunteer_id: str) -> Tagged:
+    def update_volunteer(fields: JsonDict, volunteer_id: str) -> Tagged:
         """Update a volunteer's profile."""
         person = change_details(
             volunteer_id, fields, actor=current(), context=context, trust_recent_sign_in=True
@@ -76,12 +76,12 @@ def blueprint(context: Context) -> Blueprint:
     @routes.post("/<string:volunteer_id>/vouch")
     @allow("coordinator")
     @routes.response(200, VolunteerAnswer())
-    def vouch(volunteer_id: str) -> Profile:
+    def confirm_identity(volunteer_id: str) -> Profile:
         """Confirm in person that a password set by code is the volunteer's."""
         person = vouch_for_password(volunteer_id, actor=current(), context=context)
         return views.serialise_profile(person, context.settings, context.clock())
 
-    def step(volunteer_id: str, name: str, fields: JsonDict) -> Profile:
+    def apply_status_change(volunteer_id: str, name: str, fields: JsonDict) -> Profile:
         person = change_status(
             volunteer_id, name, reason=fields["reason"], actor=current(), context=context
         )
@@ -93,7 +93,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, VolunteerAnswer())
     def suspend(fields: JsonDict, volunteer_id: str) -> Profile:
         """Suspend a volunteer, giving a reason."""
-        return step(volunteer_id, "suspended", fields)
+        return apply_status_change(volunteer_id, "suspended", fields)
 
     @routes.post("/<string:volunteer_id>/leave")
     @allow("volunteer")
@@ -101,14 +101,14 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, VolunteerAnswer())
     def leave(fields: JsonDict, volunteer_id: str) -> Profile:
         """Mark yourself or a volunteer as having left. The record is retained."""
-        return step(volunteer_id, "left", fields)
+        return apply_status_change(volunteer_id, "left", fields)
 
     @routes.post("/<string:volunteer_id>/return")
     @allow("coordinator")
     @routes.arguments(StandingInput())
     @routes.response(200, VolunteerAnswer())
-    def return_(fields: JsonDict, volunteer_id: str) -> Profile:
+    def reinstate(fields: JsonDict, volunteer_id: str) -> Profile:
         """Reinstate a suspended or former volunteer."""
-        return step(volunteer_id, "returned", fields)
+        return apply_status_change(volunteer_id, "returned", fields)
 
     return routes

@@ -21,7 +21,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("public", secret=True)
     @routes.arguments(AskForCodeInput())
     @routes.response(204)
-    def ask(fields: JsonDict) -> None:
+    def request_code(fields: JsonDict) -> None:
         """Request a reset code by SMS or email.
 
         The response does not reveal whether the account exists.
@@ -32,7 +32,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("public", secret=True)
     @routes.arguments(OwnCodeInput())
     @routes.response(204)
-    def recover(fields: JsonDict) -> None:
+    def reset_password(fields: JsonDict) -> None:
         """Reset your password with a code and sign out of all devices."""
         phone, code, new = fields["phone"], fields["code"], fields["new_password"]
         recover_password(phone, code, new, address=client_network(), context=context)

@@ -35,7 +35,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator", secret=True)
     @routes.arguments(Entry())
     @routes.response(201, RegisteredAnswer())
-    def enter(fields: JsonDict) -> Profile:
+    def register_on_behalf(fields: JsonDict) -> Profile:
         """Register a volunteer on their behalf, with their consent."""
         registration = Registration(**fields)
         person = enter_volunteer(registration, actor=current(), context=context)

@@ -23,7 +23,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer", secret=True)
     @routes.arguments(PasswordAgainInput())
     @routes.response(201, SecondFactorAnswer())
-    def offer(fields: JsonDict) -> JsonDict:
+    def start_setup(fields: JsonDict) -> JsonDict:
         """Generate an authenticator secret for two-step verification."""
         password = fields.get("password")
         secret, uri = start_second_factor_setup(password, actor=current(), context=context)
@@ -49,7 +49,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.delete("/<string:volunteer_id>/second-factor")
     @allow("coordinator")
     @routes.response(204)
-    def recover(volunteer_id: str) -> None:
+    def reset_for_volunteer(volunteer_id: str) -> None:
         """Reset a volunteer's two-step verification and notify them."""
         reset_second_factor(volunteer_id, actor=current(), context=context)
 

@@ -28,7 +28,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("public", secret=True)
     @routes.arguments(SignInInput())
     @routes.response(201, SignedAnswer())
-    def begin(fields: JsonDict) -> JsonDict:
+    def create_session(fields: JsonDict) -> JsonDict:
         """Sign in with phone (or volunteer number) and password."""
         credentials = SignInRequest(**fields, address=client_network(), device=device())
         return asdict(sign_in(credentials, context=context))
@@ -46,21 +46,21 @@ def blueprint(context: Context) -> Blueprint:
     @allow("public", secret=True)
     @routes.arguments(RefreshInput())
     @routes.response(204)
-    def end(fields: JsonDict) -> None:
+    def end_current_session(fields: JsonDict) -> None:
         """Sign out of the session that this refresh token belongs to."""
         sign_out(fields["refresh_token"], context=context)
 
     @routes.get("")
     @allow("volunteer")
     @routes.response(200, SessionsAnswer())
-    def mine() -> JsonDict:
+    def list_own_sessions() -> JsonDict:
         """List your sessions, most recently used first."""
         return {"items": list_sessions(current(), context.store, context.clock())}
 
     @routes.delete("/<string:session_id>")
     @allow("volunteer", provisional=True)
     @routes.response(204)
-    def end_one(session_id: str) -> None:
+    def end_selected_session(session_id: str) -> None:
         """Sign out of one session."""
         end_session(session_id, actor=current(), context=context)
 

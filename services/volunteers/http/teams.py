@@ -49,7 +49,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.arguments(NewTeamInput())
     @routes.response(201, TeamAnswer())
-    def found(fields: JsonDict) -> TeamView:
+    def add_team(fields: JsonDict) -> TeamView:
         """Create a team. Its leaders become members."""
         new_team = NewTeam(**fields)
         return views.serialise_team(create_team(new_team, actor=current(), context=context))
@@ -59,7 +59,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(TeamInput())
     @routes.response(200, TeamAnswer())
     @if_match(load)
-    def change(fields: TeamChanges, team_id: str) -> Tagged:
+    def update_team(fields: TeamChanges, team_id: str) -> Tagged:
         """Rename a team, change its leaders, or dissolve it."""
         team = change_team(team_id, fields, actor=current(), context=context)
         return views.serialise_team(team), etag(team)
@@ -67,14 +67,14 @@ def blueprint(context: Context) -> Blueprint:
     @routes.put("/<string:team_id>/members/<string:volunteer_id>")
     @allow("volunteer")
     @routes.response(204)
-    def join(team_id: str, volunteer_id: str) -> None:
+    def add_member(team_id: str, volunteer_id: str) -> None:
         """Add a volunteer to a team that you manage or lead."""
         join_team(team_id, volunteer_id, actor=current(), context=context)
 
     @routes.delete("/<string:team_id>/members/<string:volunteer_id>")
     @allow("volunteer")
     @routes.response(204)
-    def leave(team_id: str, volunteer_id: str) -> None:
+    def remove_member(team_id: str, volunteer_id: str) -> None:
         """Remove a member, or leave the team yourself."""
         leave_team(team_id, volunteer_id, actor=current(), context=context)
 

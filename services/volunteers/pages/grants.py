@@ -44,7 +44,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("")
     @allow("coordinator")
-    def every() -> Response:
+    def list_grants() -> Response:
         """List the role holders in the caller's scope."""
         args = parse_query(GrantsArgs(), "organisation_id", "cursor")
         organisation_id = args.pop("organisation_id")
@@ -76,7 +76,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<string:volunteer_id>/uses")
     @allow("coordinator")
-    def uses(volunteer_id: str) -> Response:
+    def list_data_accesses(volunteer_id: str) -> Response:
         """List the volunteer data that a role holder has accessed."""
         actor, args = current(), parse_query(CursorArgs(), "cursor")
         person = authorise_access_audit(volunteer_id, actor=actor, context=context)
@@ -94,7 +94,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/new", methods=["GET", "POST"])
     @allow("coordinator")
-    def new() -> Response:
+    def assign_role() -> Response:
         """Assign a role, effective from the holder's next token (within 15 minutes)."""
         candidates: list[VolunteerSummary] = []
         form = Form({"number": request.args.get("number", ""), "role": "organiser"})
@@ -128,7 +128,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post("/withdraw")
     @allow("organiser")
-    def withdraw() -> Response:
+    def remove_role() -> Response:
         """Remove a volunteer's role or the caller's own."""
         form = Form()
         is_own = request.form.get("volunteer_id") == current().volunteer_id

@@ -61,7 +61,7 @@ def pages(context: Context) -> Pages:
 def _add_read_routes(routes: Pages, load_profile: Callable[[], Profile], context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
-    def record() -> Response:
+    def show_profile() -> Response:
         """Show the caller's profile, without the ID number."""
         person = load_profile()
         codes = access_log.list_code_events(
@@ -98,7 +98,7 @@ def _add_contact_route(
 ) -> None:
     @routes.route("/contact", methods=["GET", "POST"])
     @allow("volunteer", secret=True)
-    def contact() -> Response:
+    def edit_contact_details() -> Response:
         """Edit phone, email, language, skills, service types and area of residence."""
         lock_for_edit(current().volunteer_id)
         form = EditForm(
@@ -149,7 +149,7 @@ def _save_profile(form: Form, schema: Input, context: Context) -> Volunteer:
 def _add_leave_route(routes: Pages, context: Context) -> None:
     @routes.route("/leave", methods=["GET", "POST"])
     @allow("volunteer")
-    def leave() -> Response:
+    def close_account() -> Response:
         """Confirm that the caller wants to stop volunteering, and close the account."""
         form = Form()
         if form.sent and form.attempt(lambda: _leave(form)):

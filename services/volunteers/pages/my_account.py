@@ -53,7 +53,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/sessions")
     @allow("volunteer")
-    def where() -> Response:
+    def list_devices() -> Response:
         """List the caller's sessions and recent sign-in attempts."""
         actor = current()
         return show(
@@ -66,7 +66,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post("/sessions/end")
     @allow("volunteer", secret=True, provisional=True)
-    def end() -> Response:
+    def sign_out_device() -> Response:
         """End the selected session, which may be the current one."""
         actor, session_id = current(), request.form.get("session_id", "")
         end_session(session_id, actor=actor, context=context)
@@ -76,7 +76,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post("/sign-out")
     @allow("volunteer", secret=True, provisional=True)
-    def everywhere() -> Response:
+    def sign_out_all_devices() -> Response:
         """End all of the caller's sessions."""
         sign_out_everywhere(actor=current(), context=context)
         return cookies.clear_session(

@@ -50,7 +50,7 @@ def pages(context: Context) -> Pages:
 def _add_read_routes(routes: Pages, store: Store) -> None:
     @routes.get("")
     @allow("coordinator")
-    def tree() -> Response:
+    def show_tree() -> Response:
         """Show the organisation tree in the caller's scope, or search results."""
         query = request.args.get("q", "").strip()[:100]
         paths = current().paths("coordinator")
@@ -72,7 +72,7 @@ def _add_read_routes(routes: Pages, store: Store) -> None:
 
     @routes.get("/<string:organisation_id>")
     @allow("coordinator")
-    def one(organisation_id: str) -> Response:
+    def show_organisation(organisation_id: str) -> Response:
         """Show an organisation and its direct children."""
         node = views.serialise_organisation(store.organisations.get(organisation_id))
         children = [
@@ -129,7 +129,7 @@ def _add_edit_routes(routes: Pages, store: Store, change: Change) -> None:
 
     @routes.post("/<string:organisation_id>/open")
     @allow("administrator")
-    def open_(organisation_id: str) -> Response:
+    def reopen(organisation_id: str) -> Response:
         """Reopen a closed organisation."""
         change(organisation_id, {"status": "active"})
         return _redirect_after_save(organisation_id)

@@ -57,7 +57,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/<string:organisation_id>/list", methods=["GET", "POST"])
     @allow("administrator")
-    def several(organisation_id: str) -> Response:
+    def add_in_bulk(organisation_id: str) -> Response:
         """Add sub-organisations from a typed or pasted list."""
         parent = get_managed_organisation(organisation_id, context.store)
         form = Form()

@@ -25,7 +25,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/office")
     @allow("coordinator")
-    def office() -> Response:
+    def show_to_do() -> Response:
         """Render the coordinator's to-do items, such as pending imports and identity checks."""
         actor, at = current(), context.clock()
         counts = count_pending(context.store, actor.paths("coordinator"), at)
@@ -48,7 +48,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/first-day")
     @allow("administrator")
-    def first_day() -> Response:
+    def show_getting_started() -> Response:
         """Render the Getting started step for giving a second person a role."""
         holders = context.store.people.count_role_holders(limit=2)
         alone = context.store.people.count(Search(paths=["/"]), limit=2) < 2

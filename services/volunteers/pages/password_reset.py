@@ -32,7 +32,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/sign-in/forgotten", methods=["GET", "POST"])
     @allow("public", secret=True)
-    def ask() -> Response:
+    def request_code() -> Response:
         """Request a reset code. The response does not reveal whether the account exists."""
         form = Form()
 
@@ -46,7 +46,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/sign-in/forgotten/code", methods=["GET", "POST"])
     @allow("public", secret=True)
-    def set_anew() -> Response:
+    def set_new_password() -> Response:
         """Set the new password and sign in, unless two-step verification is on."""
         form = Form()
         if form.sent and form.attempt(lambda: _reset_password(form, context)):

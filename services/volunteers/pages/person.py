@@ -41,7 +41,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<string:volunteer_id>")
     @allow("coordinator")
-    def one(volunteer_id: str) -> Response:
+    def show_volunteer(volunteer_id: str) -> Response:
         """Show a volunteer. Activities and hours are embedded from other services."""
         return render_profile(volunteer_id, Form())
 
@@ -82,7 +82,7 @@ def _add_status_routes(routes: Pages, render_profile: ProfileRenderer, context: 
 
     @routes.post("/<string:volunteer_id>/return")
     @allow("coordinator")
-    def return_(volunteer_id: str) -> Response:
+    def reinstate(volunteer_id: str) -> Response:
         """Reinstate the volunteer."""
         return apply_transition(
             volunteer_id, "returned", StandingInput(), "已恢复。", "Reinstated."
@@ -116,7 +116,7 @@ def _add_sign_in_code_routes(
 
     @routes.post("/<string:volunteer_id>/vouch")
     @allow("coordinator")
-    def vouch(volunteer_id: str) -> Response:
+    def confirm_identity(volunteer_id: str) -> Response:
         """Confirm that a password set with a sign-in code belongs to the volunteer."""
         form = Form()
 

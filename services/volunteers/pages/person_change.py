@@ -36,7 +36,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/<string:volunteer_id>/change", methods=["GET", "POST"])
     @allow("coordinator", secret=True)
-    def details(volunteer_id: str) -> Response:
+    def edit_profile(volunteer_id: str) -> Response:
         """Edit all profile fields except the ID document."""
         lock_for_edit(volunteer_id)
         person = _load_profile(volunteer_id, context)
@@ -67,7 +67,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/<string:volunteer_id>/document", methods=["GET", "POST"])
     @allow("coordinator", secret=True)
-    def document(volunteer_id: str) -> Response:
+    def replace_id_document(volunteer_id: str) -> Response:
         """Replace the ID document. The stored number is never displayed."""
         person = _load_profile(volunteer_id, context)
         form, schema = Form({"identity": {"kind": "resident_card"}}), AllFields(only=("identity",))

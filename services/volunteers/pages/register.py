@@ -77,7 +77,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/office/people/enter", methods=["GET", "POST"])
     @allow("coordinator", secret=True)
-    def enter() -> Response:
+    def register_on_behalf() -> Response:
         """Register a volunteer on their behalf. They set a password with a sign-in code."""
         form = _build_form()
         if organisation_picker.submit_unless_search(form, lambda: _enter(form)):

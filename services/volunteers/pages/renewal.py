@@ -39,7 +39,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/sign-out", methods=["GET", "POST"])
     @allow("public", secret=True)
-    def leave() -> Response:
+    def confirm_sign_out() -> Response:
         """Confirm sign-out, then redirect to the path that receives the refresh cookie."""
         if request.method == "POST":
             return make_response(redirect("/session/end", 307))
@@ -47,7 +47,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post("/session/end")
     @allow("public", secret=True)
-    def end() -> Response:
+    def end_session() -> Response:
         """End the session and clear its cookies."""
         if token := get(RENEWAL):
             sign_out(token, context=context)

@@ -44,13 +44,13 @@ def pages(context: Context) -> Pages:
 def _add_own_routes(routes: Pages, page: Callable[..., Response], context: Context) -> None:
     @routes.get("/me/second-factor")
     @allow("volunteer")
-    def shown() -> Response:
+    def show_status() -> Response:
         """Show whether two-step verification is on and how to set it up."""
         return page(Form())
 
     @routes.post("/me/second-factor")
     @allow("volunteer", secret=True)
-    def offer() -> Response:
+    def start_setup() -> Response:
         """Generate a secret and display it once."""
         form = Form()
         if form.attempt(
@@ -79,7 +79,7 @@ def _add_own_routes(routes: Pages, page: Callable[..., Response], context: Conte
 
     @routes.post("/me/second-factor/off")
     @allow("volunteer", secret=True)
-    def off() -> Response:
+    def turn_off() -> Response:
         """Turn off two-step verification."""
         form = Form()
         if form.attempt(
@@ -96,7 +96,7 @@ def _add_own_routes(routes: Pages, page: Callable[..., Response], context: Conte
 def _add_reset_route(routes: Pages, context: Context) -> None:
     @routes.post("/office/people/<string:volunteer_id>/second-factor")
     @allow("coordinator")
-    def recover(volunteer_id: str) -> Response:
+    def reset_for_volunteer(volunteer_id: str) -> Response:
         """Reset two-step verification for a volunteer who has lost their device."""
         reset_second_factor(volunteer_id, **_operation_kwargs(context))
         url = f"/office/people/{volunteer_id}"

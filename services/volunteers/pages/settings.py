@@ -43,7 +43,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/office/settings/looks")
     @allow("coordinator")
-    def looks() -> Response:
+    def show_style_guide() -> Response:
         """Show the style guide with every UI component."""
         return show(
             "style_guide.html",
@@ -59,7 +59,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/office/settings", methods=["GET", "POST"])
     @allow("administrator")
-    def settings() -> Response:
+    def edit_settings() -> Response:
         """Show and save the site settings."""
         current().must_reach("administrator", context.store.organisations.root()["path"])
         lock_for_edit("site")

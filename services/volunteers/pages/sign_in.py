@@ -51,7 +51,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/sign-in", methods=["GET", "POST"])
     @allow("public", secret=True)
-    def enter() -> Response:
+    def password_sign_in() -> Response:
         """Sign in and redirect to ``next``, which must be a local path."""
         next_url = safe_local_url(request.args.get("next"))
         if request.method == "GET" and (identity := current_or_none()):
@@ -65,7 +65,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/sign-in/code", methods=["GET", "POST"])
     @allow("public", secret=True)
-    def by_code() -> Response:
+    def code_sign_in() -> Response:
         """Set a password with a sign-in code, then sign in."""
         next_url = safe_local_url(request.args.get("next"))
         form = Form()

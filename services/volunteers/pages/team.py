@@ -65,7 +65,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<string:team_id>")
     @allow("coordinator")
-    def one(team_id: str) -> Response:
+    def show_team(team_id: str) -> Response:
         """Show the team and those of its members who are in the caller's scope."""
         return render_page(team_id, Form())
 
@@ -104,7 +104,7 @@ def get_managed_team(team_id: str, store: Store) -> Team:
 def _add_join_route(routes: Pages, actions: TeamActions) -> None:
     @routes.post("/<string:team_id>/add")
     @allow("coordinator")
-    def add(team_id: str) -> Response:
+    def add_member(team_id: str) -> Response:
         """Add a member by number or name, or from a list of matching candidates."""
         form = Form()
         candidates: list[VolunteerSummary] = []
@@ -126,7 +126,7 @@ def _add_join_route(routes: Pages, actions: TeamActions) -> None:
 def _add_remove_route(routes: Pages, actions: TeamActions) -> None:
     @routes.post("/<string:team_id>/remove")
     @allow("coordinator")
-    def remove(team_id: str) -> Response:
+    def remove_member(team_id: str) -> Response:
         """Remove a member."""
         form = Form()
 
@@ -140,7 +140,7 @@ def _add_remove_route(routes: Pages, actions: TeamActions) -> None:
 def _add_leaders_route(routes: Pages, actions: TeamActions) -> None:
     @routes.post("/<string:team_id>/leaders")
     @allow("coordinator")
-    def leaders(team_id: str) -> Response:
+    def update_leaders(team_id: str) -> Response:
         """Appoint or remove a team leader."""
         form = Form()
 

@@ -42,7 +42,7 @@ def pages(context: Context) -> Pages:
 def _add_list_route(routes: Pages, store: Store) -> None:
     @routes.get("")
     @allow("coordinator")
-    def every() -> Response:
+    def list_teams() -> Response:
         """List the teams in the caller's scope, optionally filtered by organisation."""
         args = parse_query(TeamsArgs(), "organisation_id", "cursor", "status")
         paths = current().paths("coordinator")
@@ -75,7 +75,7 @@ def _add_list_route(routes: Pages, store: Store) -> None:
 def _add_create_route(routes: Pages, context: Context) -> None:
     @routes.route("/new", methods=["GET", "POST"])
     @allow("coordinator")
-    def new() -> Response:
+    def add_team() -> Response:
         """Create a team."""
         form = Form({"organisation_id": request.args.get("organisation", "")})
         if organisation_picker.submit_unless_search(form, lambda: _create(form)):

@@ -46,7 +46,7 @@ class Passwords:
 
     def __init__(self, profile: str, workers: int) -> None:
         self._hasher = _PROFILES[profile]
-        self._places = BoundedSemaphore(workers)
+        self._slots = BoundedSemaphore(workers)
         self._dummy_hash = self._hasher.hash("nobody has this password")
 
     def check(self, password: str, *, owner: PersonalData, field: str = "password") -> None:
@@ -83,9 +83,9 @@ class Passwords:
 
     @contextmanager
     def _acquire_slot(self) -> Iterator[None]:
-        if not self._places.acquire(timeout=_SLOT_TIMEOUT_SECONDS):
+        if not self._slots.acquire(timeout=_SLOT_TIMEOUT_SECONDS):
             raise TooMany(seconds=2)
         try:
             yield
         finally:
-            self._places.release()
+            self._slots.release()

@@ -31,11 +31,11 @@ class Sessions:
     storing it.
     """
 
-    def __init__(self, database: Db, days: int, key: str, endings: TokenRevocations) -> None:
+    def __init__(self, database: Db, days: int, key: str, revocations: TokenRevocations) -> None:
         self.collection = database[COLLECTION]
-        self._days = timedelta(days=days)
+        self._lifetime = timedelta(days=days)
         self._key = key.encode()
-        self._endings = endings
+        self._revocations = revocations
 
     def begin(self, volunteer_id: str, device: str, at: datetime) -> str:
         """Create a session and return its first refresh token."""
@@ -49,7 +49,7 @@ class Sessions:
                 "device": device,
                 "began_at": at,
                 "rotated_at": at,
-                "expires_at": at + self._days,
+                "expires_at": at + self._lifetime,
             }
         )
         return f"{session_id}.{secret}"
@@ -97,14 +97,14 @@ class Sessions:
     def end(self, user_session: Document, at: datetime, session: ClientSession) -> None:
         """End a session and its access tokens."""
         self.collection.delete_one({"_id": user_session["_id"]}, session=session)
-        self._endings.revoke(
+        self._revocations.revoke(
             user_session["volunteer_id"], at, session, session_id=user_session["_id"]
         )
 
     def end_all(self, volunteer_id: str, at: datetime, session: ClientSession) -> None:
         """End all of a volunteer's sessions and revoke their access tokens."""
         self.collection.delete_many({"volunteer_id": volunteer_id}, session=session)
-        self._endings.revoke(volunteer_id, at, session)
+        self._revocations.revoke(volunteer_id, at, session)
 
     def end_others(
         self, volunteer_id: str, kept_id: str, at: datetime, session: ClientSession

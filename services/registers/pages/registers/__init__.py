@@ -43,7 +43,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("")
     @allow("organiser")
-    def listed() -> Response:
+    def list_registers() -> Response:
         """List the registers and the saved layouts."""
         layouts = _layouts(context, selected_organisation(context))
         return show(
@@ -55,7 +55,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<string:name>")
     @allow("organiser")
-    def register(name: str) -> Response:
+    def show_register(name: str) -> Response:
         """Show or download one register."""
         return _register_page(context, name)
 
@@ -67,7 +67,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post("/layouts/<string:key>/delete")
     @allow("organiser")
-    def delete(key: str) -> Response:
+    def delete_layout(key: str) -> Response:
         layout = context.store.layouts.get(key)
         if layout:
             home = context.store.copies.known_organisation(layout["organisation_id"])

@@ -41,7 +41,7 @@ def tables_of(report: Report, language: str) -> Iterator[Table]:
 
     Each includes the previous year's values if there are any.
     """
-    side, compared, before = (
+    language_index, compared, before = (
         1 if language == "en" else 0,
         report.has_comparison,
         report.previous_year,
@@ -51,22 +51,26 @@ def tables_of(report: Report, language: str) -> Iterator[Table]:
             sentence["text"] if index == 0 else "",
             figure["value"],
             figure["unit"],
-            SOURCES[figure["source"]][side],
+            SOURCES[figure["source"]][language_index],
             *([before[figure["name"]].value if figure["name"] in before else None] * compared),
         ]
         for sentence in report.included_sentences(language)
         for index, figure in enumerate(sentence["figures"])
     ]
     earlier = EARLIER if report.has_ended else WHOLE_EARLIER
-    yield Table(TABLE[side], [labels[side] for labels in (*HEADS, *([earlier] * compared))], rows)
+    yield Table(
+        TABLE[language_index],
+        [labels[language_index] for labels in (*HEADS, *([earlier] * compared))],
+        rows,
+    )
     for title, head, breakdown in (
         (MONTHS, MONTH, by_month(report)),
         (UNITS, UNIT, by_organisation(report)),
     ):
-        heads = [head[side]]
+        heads = [head[language_index]]
         for labels in _EXPORTED_COLUMNS.values():
-            heads += [labels[side], *([BEFORE[side]] * compared)]
-        yield Table(title[side], heads, [_row_cells(row, compared) for row in breakdown])
+            heads += [labels[language_index], *([BEFORE[language_index]] * compared)]
+        yield Table(title[language_index], heads, [_row_cells(row, compared) for row in breakdown])
 
 
 def _row_cells(row: dict[str, Any], compared: bool) -> list[Cell]:

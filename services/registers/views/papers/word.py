@@ -9,7 +9,7 @@ from services.registers.views.papers.tables import Cell, Table, tables_of
 from services.registers.views.report import Report
 from shared.text import clean_text
 
-_SHORTEST, _LONGEST = 6, 36
+_MIN_COLUMN_CHARS, _MAX_COLUMN_CHARS = 6, 36
 _TITLE_FONT, _BODY_FONT = "SimHei", "FangSong"
 """The fonts for official documents (GB/T 9704). Word substitutes others if they are missing."""
 
@@ -132,5 +132,5 @@ def _widths(rows: Sequence[Sequence[str]], total_width: int) -> list[int]:
         max(sum(1 + (letter > "\u2e7f") for letter in text) for text in column)
         for column in zip(*rows, strict=True)
     ]
-    shares = [min(max(length, _SHORTEST), _LONGEST) for length in longest]
+    shares = [min(max(length, _MIN_COLUMN_CHARS), _MAX_COLUMN_CHARS) for length in longest]
     return [total_width * share // sum(shares) for share in shares]
