@@ -57,6 +57,28 @@ def test_no_reworded_sentence_is_lost(visits: Visits, way: Way) -> None:
         expect(sentences.nth(0)).to_contain_text("今年第一句。")
 
 
+def test_an_unsaved_sentence_survives_a_conflict(visits):
+    def reword(page, number, text):
+        sentence = page.locator("main ol > li").nth(number)
+        sentence.locator("summary").click()
+        sentence.locator("textarea").fill(text)
+        return sentence.get_by_role("button", name="保存")
+
+    with visits.opened("coordinator", language="zh") as page:
+        other = page.context.new_page()
+        page.goto("/desk/report")
+        other.goto("/desk/report")
+        reword(other, 0, "同事写的。").click()
+        expect(other.locator("ol .lead").first).to_have_text("同事写的。")
+        reword(page, 0, "我写的。")
+        save = reword(page, 1, "另一句。")
+        save.click()
+        expect(page.locator(".conflict")).to_contain_text("同事写的。")
+        save.click()
+        expect(page.locator("ol .lead").nth(1)).to_have_text("另一句。")
+        expect(page.locator("ol .lead").first).to_have_text("我写的。")
+
+
 @pytest.mark.needs_script
 def test_what_was_unticked_stays_so_when_a_field_is_added(visits: Visits, way: Way) -> None:
     """They are two forms on one page."""

@@ -3,7 +3,7 @@
   "use strict";
   if (!window.fetch || !window.FormData || !window.Promise) { return; }
   function changed(form) {
-    return [].some.call(form.elements, function (field) {
+    return form.querySelector(".conflict") || [].some.call(form.elements, function (field) {
       return field.type === "checkbox" ? field.checked !== field.defaultChecked
         : field.type === "textarea" && field.value !== field.defaultValue;
     });
