@@ -47,6 +47,7 @@ class Stack:
         preferred_port: int | None = None,
         required_port: int | None = None,
         on_status: TextCallback = lambda _: None,
+        tell: TextCallback | None = None,  # the earlier name of on_status
         prepare: Callable[[], Mapping[str, str]] = dict,
         before_services: TextCallback = lambda _: None,
     ) -> None:
@@ -55,7 +56,7 @@ class Stack:
         self._external_uris = (mongo_uri, amqp_uri)
         self._extra_env = dict(environment or {})
         self._preferred_port, self._required_port = preferred_port, required_port
-        self.on_status = on_status
+        self.on_status = tell or on_status
         self._prepare, self._before_services = prepare, before_services
         self._supervisor: Supervisor | None = None
         self._environments: ServiceEnvironments | None = None
