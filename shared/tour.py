@@ -16,7 +16,6 @@ class TourAccount:
     role: str
     name: str
     volunteer_id: str
-    phone: str
     password: str = field(repr=False)
 
 

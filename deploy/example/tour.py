@@ -28,7 +28,7 @@ def enable(stack: Stack, sign_ins: Sequence[SignIn]) -> None:
     with database.client:
         ids = {person["name"]: person["_id"] for person in database["people"].find({}, ["name"])}
     accounts = [
-        TourAccount(sign_in.role, sign_in.name, ids[sign_in.name], sign_in.phone, sign_in.password)
+        TourAccount(sign_in.role, sign_in.name, ids[sign_in.name], sign_in.password)
         for sign_in in sign_ins
     ]
     write_accounts(stack.folder / _FILE, accounts)

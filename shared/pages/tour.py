@@ -10,7 +10,7 @@ from shared.pages import cookies
 from shared.tour import TourAccount, read_accounts
 
 STARTED_COOKIE = "tour"
-"""Holds the Unix time at which this browser started the tour."""
+"""Holds the Unix time, in milliseconds, at which this browser started the tour."""
 _LOOPBACK = ("127.0.0.1", "::1", "localhost")
 
 
@@ -36,7 +36,7 @@ def current_tour() -> Tour | None:
     return Tour(
         accounts={account.role: account for account in by_id.values()},
         account=by_id[identity.volunteer_id] if identity else None,
-        started=int(started) if started.isdecimal() and len(started) <= 10 else None,
+        started=int(started) if started.isdecimal() and len(started) <= 13 else None,
     )
 
 

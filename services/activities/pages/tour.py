@@ -9,7 +9,7 @@ from flask import Response, request
 
 from services.activities.context import Context
 from services.activities.operations.presence.prove_presence import get_check_in_codes
-from services.activities.views.tour import SHIFT_LENGTH, next_free_start, tour_progress
+from services.activities.views.tour import free_slot, tour_progress
 from shared.pages import Pages, fragment, t
 from shared.pages.tour import current_tour, require_tour
 from shared.web import allow, current
@@ -28,7 +28,7 @@ def pages(context: Context) -> Pages:
             progress = tour_progress(
                 tour.accounts["organiser"].volunteer_id,
                 tour.accounts["volunteer"].volunteer_id,
-                datetime.fromtimestamp(tour.started, UTC),
+                datetime.fromtimestamp(tour.started / 1000, UTC),
                 context=context,
             )
             sign_up = progress.sign_up
@@ -55,7 +55,7 @@ def proposed_activity(context: Context) -> dict[str, object]:
     tour = current_tour()
     if tour is None or not tour.started:
         return {}
-    start = next_free_start(tour.accounts["volunteer"].volunteer_id, context=context)
+    start, end = free_slot(tour.accounts["volunteer"].volunteer_id, context=context)
     return {
         "title": t("帮忙搬运捐赠图书", "Carry in the donated books"),
         "kind": t("社区服务", "Community service"),
@@ -67,5 +67,5 @@ def proposed_activity(context: Context) -> dict[str, object]:
         "risks": t("书箱较重，请量力而行。", "The boxes are heavy. Carry only what you can."),
         "belongs_to": [],
         "shifts.0.start": start,
-        "shifts.0.end": start + SHIFT_LENGTH,
+        "shifts.0.end": end,
     }

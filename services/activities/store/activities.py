@@ -100,10 +100,10 @@ class Activities:
             self.rows.find_one({"shifts.shift_id": shift_id}, {"outbox": 0}, session=session),
         )
 
-    def last_published_by(self, volunteer_id: str, *, since: datetime) -> Activity | None:
-        """Return the newest activity that this person created and that was published since then."""
+    def first_published_by(self, volunteer_id: str, *, since: datetime) -> Activity | None:
+        """Return the first activity that this person created and that was published since then."""
         query = {"created_by": volunteer_id, "published_at": {"$gte": since}}
-        return cast(Activity | None, self.rows.find_one(query, sort=[("published_at", -1)]))
+        return cast(Activity | None, self.rows.find_one(query, sort=[("published_at", 1)]))
 
     def insert(self, activity: Activity, events: Sequence[OutboxEntry] = ()) -> None:
         """Insert an activity. Raises DuplicateKeyError if this command already created it."""

@@ -15,8 +15,8 @@ from services.activities.store.own_sign_ups import LONGEST_SHIFT
 
 # The tour's shift has to start late enough to sign up for, and soon enough for an early arrival
 # to count. It is short so that several tours fit in a row without overlapping.
-SHIFT_LENGTH = timedelta(minutes=5)
-_LEAD_TIME = timedelta(minutes=8)
+_LENGTH_MINUTES = (3, 1)
+_LEAD_MINUTES = (*range(8, 16), *range(7, 1, -1))
 _EARLY_ARRIVAL = timedelta(minutes=15)  # the hours service's default rule "grace_before"
 _MAX_SIGN_UPS = 200
 
@@ -36,17 +36,25 @@ class Progress:
     credited_minutes: int = 0
 
 
-def next_free_start(volunteer_id: str, *, context: Context) -> datetime:
-    """Return the first start for the tour's shift at which the volunteer has no other shift."""
-    now = context.clock()
-    start = _whole_minute(now) + _LEAD_TIME
-    for sign_up in context.store.own_sign_ups.list_since(
+def free_slot(volunteer_id: str, *, context: Context) -> tuple[datetime, datetime]:
+    """Return a start and end for the tour's shift that overlap none of the volunteer's shifts.
+
+    If no slot is free, return the preferred one; signing up then explains the overlap.
+    """
+    now = _whole_minute(context.clock())
+    sign_ups = context.store.own_sign_ups.list_since(
         volunteer_id, now - LONGEST_SHIFT, _MAX_SIGN_UPS
-    ):
-        overlaps = sign_up["start"] < start + SHIFT_LENGTH and start < sign_up["end"]
-        if overlaps and sign_up["status"] in ACTIVE_STATUSES:
-            start = sign_up["end"]
-    return start
+    )
+    booked = [sign_up for sign_up in sign_ups if sign_up["status"] in ACTIVE_STATUSES]
+    slots = [
+        (now + timedelta(minutes=lead), now + timedelta(minutes=lead + length))
+        for length in _LENGTH_MINUTES
+        for lead in _LEAD_MINUTES
+    ]
+    for start, end in slots:
+        if not any(other["start"] < end and start < other["end"] for other in booked):
+            return start, end
+    return slots[0]
 
 
 def tour_progress(
@@ -54,7 +62,7 @@ def tour_progress(
 ) -> Progress:
     """Return the stage reached in the tour that began at ``started``."""
     now = context.clock()
-    activity = context.store.activities.last_published_by(organiser_id, since=started)
+    activity = context.store.activities.first_published_by(organiser_id, since=started)
     if activity is None:
         return Progress("publish")
     shift = activity["shifts"][0]

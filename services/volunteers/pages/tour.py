@@ -29,8 +29,9 @@ def pages(context: Context) -> Pages:
     def switch_account() -> Response:
         """Sign in with the printed password; with ``start``, also restart the tour."""
         account = require_tour().accounts.get(request.form.get("role", "")) or abort(404)
+        number = context.store.people.get(account.volunteer_id)["number"]
         try:
-            session = sign_in_with_password(account.phone, account.password, context)
+            session = sign_in_with_password(number, account.password, context)
         except (NotThisPair, OneTimeCodeNeeded):
             raise AccountInRealUse from None
         if previous := cookies.get(cookies.RENEWAL):
@@ -38,7 +39,7 @@ def pages(context: Context) -> Pages:
         home = "/" if account.role == "volunteer" else "/office"
         response = make_response(redirect(safe_local_url(request.form.get("next") or home), 303))
         if "start" in request.form:
-            cookies.put(response, STARTED_COOKIE, str(int(context.clock().timestamp())))
+            cookies.put(response, STARTED_COOKIE, str(int(context.clock().timestamp() * 1000)))
         return start_session(response, session, context.settings)
 
     @routes.post("/session/tour/end")

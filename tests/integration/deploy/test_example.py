@@ -135,7 +135,7 @@ def test_it_is_made_once_and_exact_though_workers_die(folder: Path) -> None:
             people = client.kindhours_volunteers.people.count_documents({})
             assert people == len(county.RESIDENTS) + len(ACCOUNTS)
         found = json.loads((folder / "run.json").read_text())
-        for language in ("en", "zh"):
+        for language in ("en", "zh") * 3:  # each tour needs a free slot for its shift
             take_tour(found["url"], folder / "clock.json", language)
         assert offers_tour(found["url"])
         for header in ("X-Forwarded-For", "X-Real-IP", "X-Forwarded-Proto", "Forwarded", "Via"):

@@ -16,7 +16,7 @@ ROLES = ("administrator", "coordinator", "organiser", "volunteer")
 def tour_file(house, tmp_path, monkeypatch):
     path, people = tmp_path / "tour.json", {role: house.who(role) for role in ROLES}
     accounts = [
-        TourAccount(role, person["name"], person["_id"], person["phone"], PASSWORD)
+        TourAccount(role, person["name"], person["_id"], PASSWORD)
         for role, person in people.items()
     ]
     write_accounts(path, accounts)
@@ -50,6 +50,12 @@ def test_one_tap_switches_account_and_ends_the_previous_session(house, tour_file
         assert switch(browser, role).status_code == 303
         assert house.who(role)["name"] in browser.get("/me").html.select_one(".tour").text
         assert house.store.sessions.collection.distinct("volunteer_id") == [house.who(role)["_id"]]
+
+
+def test_an_example_account_with_a_new_phone_can_still_be_switched_to(house, tour_file):
+    path = f"/volunteers/{house.who('volunteer')['_id']}"
+    assert house.call("PATCH", path, "root", json={"phone": "13700001111"}).status_code == 200
+    assert switch(browser_at(house), "volunteer").status_code == 303
 
 
 def test_a_production_start_has_no_tour(house):
