@@ -10,6 +10,7 @@ import phonenumbers
 
 from shared.cells import strip_list_marker
 from shared.identity_numbers import IDENTITY_NUMBER, check_character, redact
+from shared.people.emoji import TEXT_EMOJI
 from shared.refusal import Invalid
 from shared.text import clean_text
 
@@ -56,6 +57,18 @@ _AGE = re.compile(
     r"(?<![\d.])(\d{1,3}) ?(?:周?岁|years?(?: old)?)|(?<![^\s|男女])(\d{1,3})(?![^\s|])"
 )
 _SEPARATOR = re.compile(r"[\t\n,;、。!~:/()\[\]【】\"“”@]|[-+](?=\s*\|)|(?<=\|)[-+](?!\d)")
+_OWNER = (
+    "(?:[他她]|孩子)?(?:妈妈?|爸爸?|[父母]亲|父母|家长|监护人|爷爷|奶奶|外[公婆]|姥[姥爷]|儿子|女儿"
+    "|儿媳|女婿|孙[子女]|老[伴公婆]|爱人|丈夫|妻子|哥哥|姐姐|弟弟|妹妹|家[人属里]|邻居|本人)的?"
+    "|(?:m[uo]m|mother|dad|father|parent|guardian|son|daughter|wife|husband)(?:'s)? ?"
+)
+_PHONE_NOTE = re.compile(
+    rf"(?:(?<![a-z{HAN}])|(?<=\d岁))(?:{_OWNER})"
+    rf"(?:(?:联系)?(?:电话|手机)(?:号码?)?|号码?|phone(?: number)?|mobile|number)(?![a-z{HAN}])"
+    rf"|(?<=\d{{4}}) ?\((?:{_OWNER})\)",
+    re.IGNORECASE,
+)
+_COMPANIONS = re.compile(r"[+＋➕]\ufe0f? ?(\d)(?![ (-]*\d{3}|\d|周?岁)")
 _HAN_WORD = re.compile(f"[{HAN}]+")
 
 
@@ -120,7 +133,7 @@ class PersonDetails:
 
 def strip_line_number(line: str) -> str:
     """Normalise a line and remove its list number: "1.", "(2)", "③", a spreadsheet's first cell."""
-    line = clean_text(line).strip()
+    line = TEXT_EMOJI.sub(" ", clean_text(line)).strip()
     if not line.startswith(("(0", "（0")):  # an area code
         line = _EMOJI_NUMBER.sub("", strip_list_marker(line))
     line = unicodedata.normalize("NFKC", line.translate(_SIGN_TABLE))
@@ -131,8 +144,22 @@ def parse_person(line: str, today: date) -> PersonDetails:
     """Read the details in any order. Raises the refusals of this module."""
     if len(line) > MAX_LINE_LENGTH:
         raise LineTooLong(limit=MAX_LINE_LENGTH)
+    text = _COMPANIONS.sub(r",+\1,", strip_line_number(line))
+    text = "".join(" " if _is_emoji(char) else char for char in text)
+    if _PHONE_NOTE.search(text):
+        details = _read_details(_PHONE_NOTE.sub("|", text), today)
+        if details.words and details.phone:  # without a name, the phone would match its owner
+            return details
+    return _read_details(text, today)
+
+
+def count_companions(line: str) -> int:
+    """Count the unnamed people that a line brings along: "戴丽萍+1"."""
+    return sum(map(int, _COMPANIONS.findall(line)))
+
+
+def _read_details(text: str, today: date) -> PersonDetails:
     reader = _Reader(today)
-    text = "".join(" " if _is_emoji(char) else char for char in strip_line_number(line))
     text = _LABEL.sub("|", text)
     text = IDENTITY_NUMBER.sub(reader.read_identity_number, text)
     text = re.sub(rf"(?<=[{HAN}|])\+(?=1[3-9]\d{{9}})", "|", text)  # 姓名+电话, not North America

@@ -41,6 +41,7 @@ FLAG_LABELS = {
     **UNMET_LABELS,
     "forgotten_check_out": ("未签退", "forgot to check out"),
     "walk_in": ("现场登记", "walk-in"),
+    "over_places": ("超员", "over capacity"),
     "by_location": ("定位签到", "checked in by location"),
     "corrected": ("已更正", "corrected"),
     "offline": ("离线点名", "kept without network"),

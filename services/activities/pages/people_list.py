@@ -2,21 +2,29 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from datetime import date
 
 from flask import request
 
 from services.activities.context import Context
+from services.activities.domain.eligibility import age_on
 from services.activities.domain.roster_rows import format_phone
 from services.activities.http.attendance_responses import problem_slug
 from services.activities.http.entries import MAX_PEOPLE
-from services.activities.operations.presence.admission import LineOutcome, PersonLine
+from services.activities.operations.presence.admission import (
+    LineOutcome,
+    PersonLine,
+    check_new_person,
+)
 from shared.pages import Both, t
-from shared.people.details import PersonDetails
+from shared.people.details import PersonDetails, count_companions
 from shared.people.lists import TooManyPeople, split_people
 from shared.people.matching import differences
+from shared.refusal import Refusal
 from shared.storage.mongo import Document
 from shared.web.problems import language
 
+_ADULT_AGE = 18
 _LABELS = {
     "name": Both("姓名", "name"),
     "number": Both("编号", "number"),
@@ -53,6 +61,7 @@ class Row:
     choice: str
     problem: str | None
     reason: str | None
+    notes: list[str]
 
     @property
     def is_accepted(self) -> bool:
@@ -93,11 +102,15 @@ def _build_row(index: int, line: PersonLine, entry: LineOutcome, context: Contex
     if line.volunteer_id and (chosen := context.store.people.get(line.volunteer_id)):
         candidates = [chosen]
     options = [(row["_id"], _describe_person(row, details, context)) for row in candidates]
+    obstacle = _new_person_refusal(details, context.today) if details else None
     if entry.person:
         options.append(("", new_person if entry.is_new else person))
+    elif obstacle or (refusal and not details and not candidates):
+        options.append(("", t("我已修改上面的内容", "I have corrected the line above")))
     elif not entry.candidates:
         options.append(("", t("按上面填写的内容登记", "Use the line above")))
-    if line.new or ((candidates or entry.person) and not entry.is_new):
+    can_be_new = details is not None and obstacle is None
+    if can_be_new and (line.new or ((candidates or entry.person) and not entry.is_new)):
         options.append(("new", new_person))
     return Row(
         index=index,
@@ -106,10 +119,45 @@ def _build_row(index: int, line: PersonLine, entry: LineOutcome, context: Contex
         understood=" · ".join(parts),
         person=person,
         options=[*options, ("skip", t("跳过", "Skip"))],
-        choice="new" if line.new else line.volunteer_id or "",
+        choice="new" if line.new and can_be_new else line.volunteer_id or "",
         problem=problem_slug(refusal) if refusal else None,
         reason=refusal.text(language()) if refusal else None,
+        notes=_notes(line, entry, obstacle, context.today),
     )
+
+
+def _new_person_refusal(details: PersonDetails, today: date) -> Refusal | None:
+    try:
+        check_new_person(details, today)
+    except Refusal as refusal:
+        return refusal
+    return None
+
+
+def _notes(
+    line: PersonLine, entry: LineOutcome, obstacle: Refusal | None, today: date
+) -> list[str]:
+    """List the follow-up that a line needs."""
+    notes = []
+    if count := count_companions(line.written):
+        notes.append(
+            t(
+                f"“+{count}”未登记，同行人员请每人另写一行。",
+                f"“+{count}” is not added. Enter each companion on their own line.",
+            )
+        )
+    elif obstacle and entry.candidates:
+        notes.append(t("如果是新人员：", "If this is someone new: ") + obstacle.text(language()))
+    born = entry.person["birth_date"] if entry.person and entry.is_new else None
+    if born and age_on(date.fromisoformat(born), today) < _ADULT_AGE:
+        notes.append(
+            t(
+                "未成年人：未满规定年龄（默认14周岁）的，须由管理员登记监护人同意。",
+                "Minor: the office must record a guardian's consent for a child "
+                "under the age limit (14 by default).",
+            )
+        )
+    return notes
 
 
 def _describe_details(details: PersonDetails) -> list[str]:

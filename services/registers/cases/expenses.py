@@ -12,7 +12,7 @@ from services.registers.cases.counting import replace_fact_rows
 from services.registers.cases.form_fields import load_form
 from services.registers.cases.projects import PROJECTS
 from services.registers.context import Context
-from services.registers.domain.budget import budget_lines, must_have_line, yuan_to_fen
+from services.registers.domain.budget import budget_lines, line_labels, must_have_line, yuan_to_fen
 from services.registers.domain.lines.cases import expense_rows
 from services.registers.domain.projects import validate_expense_date
 from shared.auth import Identity
@@ -48,10 +48,8 @@ def _project_choices(by: Identity, context: Context) -> list[tuple[str, str]]:
 
 def _budget_line_choices(by: Identity, context: Context) -> list[tuple[str, str]]:
     """List the budget lines of the caller's active projects."""
-    names = {
-        name: name for project in _active_projects(by, context) for name in budget_lines(project)
-    }
-    return [*names.items()]
+    names = [name for project in _active_projects(by, context) for name in budget_lines(project)]
+    return [*line_labels(names).items()]
 
 
 EXPENSES = Kind(

@@ -1,11 +1,13 @@
 """Project budget rules: budget lines (科目), the total and the partner's own funds."""
 
 import re
-from collections.abc import Mapping
+from collections import Counter
+from collections.abc import Iterable, Mapping
 from decimal import Decimal
 from typing import Any
 
 from services.registers.domain.budget_text import read_budget
+from shared.cells import strip_list_marker
 from shared.refusal import Invalid
 
 
@@ -74,6 +76,13 @@ def budget_lines(project: Mapping[str, Any]) -> dict[str, int]:
             yuan = Decimal(item[2].replace(",", "")) * (10_000 if item[3] else 1)
             lines[item[1]] = lines.get(item[1], 0) + int(yuan)
     return lines
+
+
+def line_labels(names: Iterable[str]) -> dict[str, str]:
+    """Map stored line names to labels, keeping a list number only to distinguish two lines."""
+    labels = {name: strip_list_marker(name) or name for name in names}
+    uses = Counter(labels.values())
+    return {name: label if uses[label] == 1 else name for name, label in labels.items()}
 
 
 def budget_error(project: Mapping[str, Any]) -> Invalid | None:

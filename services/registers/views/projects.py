@@ -3,7 +3,7 @@
 from typing import Any, NamedTuple
 
 from services.registers.context import Context
-from services.registers.domain.budget import budget_lines
+from services.registers.domain.budget import budget_lines, line_labels
 from services.registers.domain.figures import Figure, Period
 from services.registers.domain.plan import Target
 from services.registers.domain.projects import FIGURES
@@ -49,7 +49,8 @@ def budget_usage(
         return []
     last = min(project["ends"], context.today.isoformat())
     spent = context.store.cases.spending_by_line(project["_id"], project["starts"], last)
-    usage = [BudgetUsage(name, yuan, spent.get(name, 0)) for name, yuan in lines.items()]
+    labels = line_labels(lines)
+    usage = [BudgetUsage(labels[name], yuan, spent.get(name, 0)) for name, yuan in lines.items()]
     *_, aid, paid = numbers
     used = round(aid.value + paid.value - sum(line.used for line in usage), 2)
     rest = BudgetUsage("", project["yuan"] - sum(lines.values()), used)

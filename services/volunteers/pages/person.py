@@ -34,6 +34,7 @@ def pages(context: Context) -> Pages:
             status=form.status,
             back=("/office/people", t("志愿者", "Volunteers")),
             person=person,
+            by_name_only=document.get("by_name_only", False),
             form=form,
             myself=volunteer_id == current().volunteer_id,
             **profile_context(person, context.store),

@@ -84,3 +84,9 @@ def test_a_closed_activity_is_reopened_and_closes_itself_again_later(office: Off
     close_old(context=office.context)
     activity = office.store.activities.require(key)
     assert (activity["status"], activity["summary"]) == ("closed", "补写的总结")
+
+
+def test_the_default_role_is_translated(office: Office) -> None:
+    activity = office.ask("POST", "/activities/held", talk(office), by=office.organiser()).json
+    page = organiser(office).get(f"/organise/{activity['activity_id']}?lang=en").maybe_follow()
+    assert page.html.select_one(".roles strong").text == "Volunteer"

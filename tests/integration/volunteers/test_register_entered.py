@@ -68,3 +68,12 @@ def test_an_identity_number_in_a_name_is_found_and_corrected_without_a_phone(hou
     form["name"] = "杨梅"
     form.submit(status=303)
     assert find_identity_numbers_in_names(house.store.database) == []
+
+
+@pytest.mark.usefixtures("told")
+def test_an_estimated_birth_date_is_shown_as_such(house: House) -> None:
+    browser = browser_of(house, "coordinator")
+    for by_name_only, shown in ((True, "约2018年（估计）"), (False, "2018-01-01")):
+        stored = {"birth_date": "2018-01-01", "by_name_only": by_name_only}
+        house.store.people.collection.update_one({"_id": HER}, {"$set": stored})
+        assert shown in browser.get(f"/office/people/{HER}").text

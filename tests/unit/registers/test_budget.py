@@ -9,6 +9,7 @@ from services.registers.domain.budget import (
     OwnAboveBudget,
     budget_lines,
     budget_total,
+    line_labels,
 )
 from services.registers.domain.budget_text import NoAmount, TotalDiffers, read_budget
 
@@ -105,3 +106,8 @@ def test_no_item_is_dropped_or_split(budget, form, separator):
         assert read_budget(text) == budget
     except NoAmount:
         assert separator not in [*"\n、，,；。"]
+
+
+def test_labels_omit_list_numbers_unless_two_would_be_the_same():
+    labels = line_labels(read_budget("1.讲师费 500\n2、其他 5\n3、其他 6\n3.8活动 90"))
+    assert list(labels.values()) == ["讲师费", "2、其他", "3、其他", "3.8活动"]

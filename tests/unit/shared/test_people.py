@@ -23,6 +23,13 @@ def details(*words: str, **given: object) -> PersonDetails:
     ("line", "expected"),
     [
         ("王 芳🌹", details("王芳")),
+        ("王芳[玫瑰][Rose]", details("王芳")),
+        ("王芳[请假]", details("王芳", "请假")),
+        ("王芳➕1", details("王芳", "+1")),
+        ("王芳 13800138000（妈妈电话）", details("王芳", phone=PHONE)),
+        ("Mary Li 13800138000 (mum's phone)", details("Mary Li", phone=PHONE)),
+        ("13800138000（妈妈电话）", details("妈妈", phone=PHONE)),
+        ("朵朵妈妈电话13800138000", details("朵朵妈妈", phone=PHONE)),
         ("欧阳 娜娜", details("欧阳娜娜")),
         ("阿依古丽 • 买买提", details("阿依古丽·买买提")),
         ("王桂花，女，1962年", details("王桂花", sex="female", born="1962")),

@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import date, datetime
 
 from pymongo.client_session import ClientSession
 
@@ -69,6 +69,18 @@ class _RollBack(Exception):
 
 class _ConcurrentRegistration(Exception):
     """Raised when another request has just registered the same new person."""
+
+
+def check_new_person(details: PersonDetails, today: date) -> date:
+    """Require the details of a new person, and return their birth date."""
+    born = details.birth_date(today)
+    if details.number:
+        raise NumberOfNewPerson(number=details.number)
+    if details.words and not details.has_clean_name:
+        raise UnclearName(text=" / ".join(details.words))
+    if not (details.words and details.sex and born):
+        raise MoreToKnow()
+    return born
 
 
 class Admission:
@@ -168,13 +180,7 @@ class Admission:
         return Match(match_person(details, self._previewed_people, self._context.today).person)
 
     def _new_person(self, person_id: str, details: PersonDetails) -> Document:
-        born = details.birth_date(self._context.today)
-        if details.number:
-            raise NumberOfNewPerson(number=details.number)
-        if details.words and not details.has_clean_name:
-            raise UnclearName(text=" / ".join(details.words))
-        if not (details.words and details.sex and born):
-            raise MoreToKnow()
+        born = check_new_person(details, self._context.today)
         return {
             "_id": person_id,
             "volunteer_id": person_id,

@@ -64,3 +64,27 @@ def test_somebody_is_moved_by_two_taps(office: Office) -> None:
     again["to"] = f"{site.shift_id}:{cleaner}"
     assert "已调到打扫" in words(again.submit().follow())
     assert office.row(row)["role"] == "打扫"
+
+
+def test_phone_notes_companions_and_duplicates(office: Office) -> None:
+    site = Site(office, people=0, places=9)
+    mother = office.volunteer(name="戴丽萍", phone="+8613805750004")
+    form = organiser(office).get(f"/onsite/{site.shift_id}/enter").forms["people"]
+    form["people"] = "戴丽萍+1\n李朵朵 女 8岁 13805750004（妈妈电话）\n孙兰 女 60\n孙兰 女 60"
+    rows = form.submit().forms["rows"]
+    assert [option[0] for option in rows["who.0"].options] == [mother, "", "skip"]
+    rows["who.0"], rows["who.1"] = mother, "new"
+    result = words(rows.submit())
+    assert "已登记 3 人" in result
+    assert "“+1”未登记" in result
+    assert result.count("监护人同意") == 1
+
+
+def test_people_added_over_capacity_are_flagged(office: Office) -> None:
+    site, browser = Site(office, people=0, places=1), organiser(office)
+    form = browser.get(f"/onsite/{site.shift_id}/enter").forms["people"]
+    form["people"] = "孙兰 女 60\n王桂花 女 62"
+    rows = form.submit().forms["rows"]
+    rows["over_places"] = True
+    rows.submit()
+    assert words(browser.get(f"/organise/{site.activity['activity_id']}")).count("超员") == 1
