@@ -41,8 +41,9 @@ def add_change(blueprint: Pages, kind: Kind, context: Any, href: str) -> None:
         ):
             return done(f"{href}/{key}", "已修改。", "Changes saved.")
         return show(
-            "cases/new.html", title=t(*kind.title), back=(f"{href}/{key}", t(*kind.title)),
-            form=form, status=form.status, button=t("保存", "Save"),
+            "cases/new.html", title=t(*kind.label("修改", "Edit")),
+            back=(f"{href}/{key}", record.get("title") or t(*kind.label())),
+            form=form, status=form.status,
             asked=[(field, options_of(field, kind.files, by, context)) for field in form_fields],
         )  # fmt: skip
 

@@ -39,6 +39,8 @@ class Field(fields.Field):
     missing: type[Invalid] = FieldMissing
     choose: Callable[[Identity, Any], Sequence[tuple[str, str]]] | None = None
     key: str = ""
+    amount: bool = False
+    """Whether pages show the number as an amount (1,200.50), unlike a year, for example."""
     qualifies: str = ""
     """Name of the field that this one explains. Forms require it when that one gets a new value."""
 
@@ -127,6 +129,8 @@ class Kind:
     place: str = "organisation"
     hers: str = "volunteer_id"
     """The field that holds the id of the case's owner."""
+    noun: Words | None = None
+    """The name of one case on pages, if it differs from the Chinese title and ``name``."""
     about: Words = ("", "")
     more: "Callable[[Record, Any], Sequence[Fact]] | None" = None
     form: "Callable[[str, str, Any], OfficeForm] | None" = None
@@ -160,6 +164,11 @@ class Kind:
         return [
             definition for definition in self.asked if definition.kind not in ("organisation", "id")
         ]
+
+    def label(self, zh: str = "", en: str = "") -> Words:
+        """Name one case, after an optional verb: 修改工作事项, Edit plan item."""
+        noun_zh, noun_en = self.noun or (self.title[0], self.name)
+        return zh + noun_zh, f"{en} {noun_en}".strip().capitalize()
 
     def id_of(self, record: Record) -> str:
         """Return the id used for the case in URLs."""

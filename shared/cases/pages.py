@@ -25,6 +25,7 @@ from shared.web.problems import language
 
 ALL = "all"
 _ALL = {ALL: ("全部", "All")}
+_ADD = ("新增", "Add")
 _LINES, _SHOWN = 50, 5
 _NEXT = Both("下面是下一条。", "The next item is shown below.")
 _NONE_LEFT = Both("没有其他待处理事项。", "There are no more pending items.")
@@ -82,7 +83,7 @@ def _add_list(
             form=Form({"state": state, "organisation_id": organisation_id or ""}),
             items=[_line(kind, record, names, href) for record in page["items"]],
             states=[(key, t(*label)) for key, label in {**kind.states, **_ALL}.items()],
-            new=new if by.has(kind.files) else "",
+            new=new if by.has(kind.files) else "", new_label=t(*kind.label(*_ADD)),
             beside=[(key, t(*label)) for key, label in beside.items()],
             next_cursor=page["next_cursor"],
         )  # fmt: skip
@@ -112,7 +113,7 @@ def _add_one(blueprint: Pages, kind: Kind, context: Any, href: str) -> None:
             return _onward(kind, href, key, by, context)
         names = Names(kind, [record], context)
         return show(
-            "cases/one.html", title=record.get("title") or t(*kind.title),
+            "cases/one.html", title=record.get("title") or t(*kind.label()),
             back=(href, t(*kind.title)), form=form,
             more=kind.more(record, context) if kind.more else (),
             status=form.status, facts=facts_of(kind, record, names, context), why_not=why_not,
@@ -134,8 +135,8 @@ def _add_new(blueprint: Pages, kind: Kind, context: Any, href: str) -> None:
         if form.sent and form.attempt(lambda: filing(form, kind, office_form, context)):
             return _filed(kind, form.result, office_form, href, context)
         return show(
-            "cases/new.html", title=t(*kind.title), back=(href, t(*kind.title)), form=form,
-            status=form.status, about=t(*kind.about),
+            "cases/new.html", title=t(*kind.label(*_ADD)), back=(href, t(*kind.title)),
+            form=form, status=form.status, about=t(*kind.about),
             asked=[
                 (field, options_of(field, kind.files, current(), context)) for field in form_fields
             ],

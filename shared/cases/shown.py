@@ -55,16 +55,24 @@ def text_of(definition: Field, value: Any, names: Names) -> str:
         return t(*definition.choices.get(value, (value, value)))
     if definition.kind in ("person", "organisation"):
         return names.person(value) if definition.kind == "person" else names.organisation(value)
+    if definition.amount:
+        return words.amount(value)
     return _WRITTEN.get(definition.kind, str)(value)
+
+
+def _detail_text(definition: Field, value: Any, names: Names) -> str:
+    """Format a value for the detail page, which capitalises Yes and No, unlike exports."""
+    text = text_of(definition, value, names)
+    return text.capitalize() if definition.kind == "yes" else text
 
 
 def short_of(definition: Field, value: Any, names: Names) -> str:
     """Format a value for a list row: label numbers, dates and flags, and truncate long text."""
     if definition.kind == "yes":
-        return t(definition.zh, definition.en) if value else ""
+        return t(*definition.words) if value else ""
     text = text_of(definition, value, names)
-    if definition.kind in ("number", "measure") or (definition.kind == "date" and value):
-        return t(f"{definition.zh} {text}", f"{definition.en} {text}")
+    if text and definition.kind in ("number", "measure", "date"):
+        return t(*definition.words) + t("：", ": ") + text
     return text if len(text) <= _SHORT else f"{text[:_SHORT]}…"
 
 
@@ -93,7 +101,7 @@ def facts_of(kind: Kind, record: Record, names: Names, context: Any) -> list[Fac
     ]
     facts = _said(fields, record, names)
     facts += [
-        Fact(t(*definition.words), text_of(definition, value, names))
+        Fact(t(*definition.words), _detail_text(definition, value, names))
         for definition, value in form.said(record)
     ]
     if f"{kind.place}_id" not in {definition.kept for definition in kind.fields}:
@@ -128,7 +136,7 @@ def options_of(
 def _said(definitions: Iterable[Field], record: Record, names: Names) -> list[Fact]:
     facts = []
     for definition in definitions:
-        if text := text_of(definition, value_of(record, definition.kept), names):
+        if text := _detail_text(definition, value_of(record, definition.kept), names):
             is_link = definition.kind == "person" and current().has("coordinator")
             href = f"/office/people/{value_of(record, definition.kept)}" if is_link else ""
             facts.append(Fact(t(*definition.words), text, href))

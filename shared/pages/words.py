@@ -85,6 +85,11 @@ def dial(phone: str) -> str:
     return "".join(char for char in phone if char in "+0123456789")
 
 
+def amount(value: float) -> str:
+    """Format money or a count: 20,000 or 1,200.50."""
+    return f"{value:,.2f}".removesuffix(".00")
+
+
 def minutes(count: int) -> str:
     """Format a duration: 148 becomes 2小时28分 or 2 h 28 min."""
     hours, rest = divmod(abs(count), 60)

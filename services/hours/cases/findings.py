@@ -63,6 +63,7 @@ FINDINGS = Kind(
     "finding",
     ("异常线索", "Anomalies"),
     "findings",
+    noun=("异常线索", "anomaly"),
     fields=(),
     states={
         "open": ("待处理", "Pending"),

@@ -93,6 +93,7 @@ FREEZES = Kind(
     "freeze",
     ("时间币冻结", "Frozen wallets"),
     "freezes",
+    noun=("时间币冻结", "wallet freeze"),
     fields=(
         Field(name="volunteer_id", zh="志愿者", en="volunteer", kind="person"),
         REASON,

@@ -208,6 +208,7 @@ TRAININGS = Kind(
     "training",
     ("培训", "Training"),
     "trainings",
+    noun=("培训记录", "training record"),
     fields=(
         replace(VOLUNTEER_FIELD, asked=False),
         replace(_TITLE, asked=False),

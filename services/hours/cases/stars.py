@@ -123,6 +123,7 @@ STARS = Kind(
     "application",
     ("星级申请", "Star applications"),
     "star_applications",
+    noun=("星级申请", "star application"),
     fields=(
         Field(name="volunteer_id", zh="志愿者", en="volunteer", kind="person", asked=False),
         Field(name="star", zh="申请的星级", en="star rating", kind="number", asked=False),

@@ -166,6 +166,7 @@ SUCCESSIONS = Kind(
     "succession",
     ("机构合并承接", "Mergers"),
     "custody",
+    noun=("机构合并承接", "merger"),
     fields=(
         *_ORGANISATION_FIELDS,
         Field(name="reason", zh="理由", en="reason", least=2, most=500, key="decision.reason"),

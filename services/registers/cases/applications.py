@@ -94,7 +94,7 @@ def describe_own_share(record: Record, call: Mapping[str, Any]) -> str:
     """Describe the applicant's own funding share and whether it earns priority."""
     share = own_share(record)
     preferred = t("，符合优先条件", ", qualifies for priority") if share >= call["share"] else ""
-    return t(f"自筹{share}%{preferred}", f"{share}% own funds{preferred}")
+    return t(f"自筹{share}%{preferred}", f"{share}% match funding{preferred}")
 
 
 def _detail_rows(record: Record, context: Context) -> list[Fact]:
@@ -104,7 +104,7 @@ def _detail_rows(record: Record, context: Context) -> list[Fact]:
     href = f"/desk/calls/{call['_id']}" if can_view else ""
     details = [
         Fact(t("项目征集", "Call"), call["title"], href),
-        Fact(t("自筹比例", "Own funding share"), describe_own_share(record, call)),
+        Fact(t("自筹比例", "Match funding share"), describe_own_share(record, call)),
     ]
     if key := record.get("project_id"):
         details.append(Fact(t("项目", "Project"), record["title"], f"/desk/projects/{key}"))

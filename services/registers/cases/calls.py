@@ -28,6 +28,11 @@ _DEADLINE_LABELS = {
     "judge_by": ("评审截止日期", "review deadline"),
     "sign_by": ("签约截止日期", "signing deadline"),
 }
+_COUNTED_FROM = {
+    "apply_by": ("开始日期", "start date"),
+    "judge_by": _DEADLINE_LABELS["apply_by"],
+    "sign_by": _DEADLINE_LABELS["judge_by"],
+}
 _COORDINATOR_STEP: dict[str, Any] = {"role": "coordinator", "never": {}}
 
 
@@ -40,12 +45,12 @@ def _detail_rows(record: Record, context: Context) -> list[Fact]:
     """Return detail rows for the granted total, each application and the link to add one."""
     key = record["_id"]
     rows = context.store.cases.applications_to(key)
-    granted = f"{record.get('granted', 0)} / {record['yuan']}"
+    granted = f"{record.get('granted', 0):,} / {record['yuan']:,}"
     details = [Fact(t("已签约资助（元）", "Grants signed (yuan)"), granted)]
     for application in rows:
         parts = (
             application["partner"],
-            t(f"申请{grant_of(application)}元", f"{grant_of(application)} yuan requested"),
+            t(f"申请{grant_of(application):,}元", f"{grant_of(application):,} yuan requested"),
             describe_own_share(application, record),
             state_of(APPLICATIONS, application),
         )
@@ -55,9 +60,7 @@ def _detail_rows(record: Record, context: Context) -> list[Fact]:
         new_url = (
             f"/desk/applications/new?call_id={key}&organisation_id={record['organisation_id']}"
         )
-        details.append(
-            Fact(t("申报", "Applications"), t("新增申报", "Add an application"), new_url)
-        )
+        details.append(Fact(t("申报", "Applications"), t("新增申报", "Add application"), new_url))
     return details
 
 
@@ -65,6 +68,7 @@ CALLS = Kind(
     "call",
     ("项目征集", "Calls for projects"),
     "calls",
+    noun=("项目征集", "call for projects"),
     fields=(
         Field(name="title", zh="征集名称", en="name", least=1, most=100),
         ORGANISATION_FIELD,
@@ -72,6 +76,7 @@ CALLS = Kind(
             name="yuan",
             zh="资助总额（元）",
             en="total funding (yuan)",
+            amount=True,
             kind="number",
             least=1,
             most=1_000_000_000,
@@ -87,21 +92,30 @@ CALLS = Kind(
                 blank=None,
                 filled=True,
                 hint=(
-                    f"默认为前一日期后{DEFAULT_DEADLINE_DAYS[name]}天。",
-                    f"Defaults to {DEFAULT_DEADLINE_DAYS[name]} days after the previous date.",
+                    f"默认为{_COUNTED_FROM[name][0]}后{DEFAULT_DEADLINE_DAYS[name]}天。",
+                    (
+                        f"Defaults to {DEFAULT_DEADLINE_DAYS[name]} days after "
+                        f"the {_COUNTED_FROM[name][1]}."
+                    ),
                 ),
             )
             for name, (zh, en) in _DEADLINE_LABELS.items()
         ),
         Field(
             name="share",
-            zh="优先的自筹比例（%）",
-            en="own funding share for priority (%)",
+            zh="自筹比例优先标准（%）",
+            en="match funding threshold (%)",
             kind="number",
             most=100,
             needed=False,
             blank=OWN_SHARE,
-            hint=(f"默认为{OWN_SHARE}%。", f"Defaults to {OWN_SHARE}%."),
+            hint=(
+                f"自筹资金占预算达到该比例的申报优先考虑。默认为{OWN_SHARE}%。",
+                (
+                    "Applicants who fund at least this share of their budget get priority. "
+                    f"Defaults to {OWN_SHARE}%."
+                ),
+            ),
         ),
         PROJECT_FIELDS["fund"],
         Field(name="purpose", zh="征集方向", en="funding priorities", needed=False, most=1000),

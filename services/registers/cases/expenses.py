@@ -58,7 +58,14 @@ EXPENSES = Kind(
     "expenses",
     fields=(
         Field(name="reason", zh="用途", en="purpose", least=1, most=100),
-        Field(name="yuan", zh="金额（元）", en="amount (yuan)", kind="measure", most=1_000_000_000),
+        Field(
+            name="yuan",
+            zh="金额（元）",
+            en="amount (yuan)",
+            amount=True,
+            kind="measure",
+            most=1_000_000_000,
+        ),
         Field(name="day", zh="日期", en="date", kind="date"),
         Field(name="project_id", zh="项目", en="project", kind="id", choose=_project_choices),
         Field(

@@ -77,7 +77,9 @@ def _detail_rows(record: Record, context: Context) -> list[Fact]:
     usage = venue_usage([key], period_of(year), context=context)[key]
     return [
         *(
-            Fact(t(f"{year}年{target.zh}", f"{target.en} in {year}".capitalize()), str(usage[name]))
+            Fact(
+                t(f"{year}年{target.zh}", f"{target.en} in {year}".capitalize()), f"{usage[name]:,}"
+            )
             for name, target in USAGE_FIGURES.items()
         ),
         Fact(
@@ -95,6 +97,7 @@ PLACES = Kind(
     "place",
     ("阵地", "Venues"),
     "places",
+    noun=("阵地", "venue"),
     fields=(
         Field(name="title", zh="名称", en="name", least=1, most=100),
         Field(

@@ -16,12 +16,12 @@ from services.registers.cases.common import (
 from services.registers.context import Context
 from services.registers.domain.budget import budget_error, budget_total
 from services.registers.domain.projects import validate_project_dates
-from services.registers.domain.report.numbers import format_exact
 from services.registers.views.projects import budget_usage, project_results
 from shared.cases import Case, Field, Kind, Step
 from shared.cases.kind import Record
 from shared.cases.shown import Fact
 from shared.pages import t
+from shared.pages.words import amount
 from shared.web import current
 from shared.web.problems import language
 
@@ -42,21 +42,21 @@ def _detail_rows(record: Record, context: Context) -> list[Fact]:
     details = [
         Fact(
             t(result.target.zh, result.target.en.capitalize()),
-            format_exact(result.value, "", language()),
+            amount(result.value),
             result.lines if can_view else "",
         )
         for result in numbers
     ]
     *_, aid, spent = numbers
     if budget := record["yuan"]:
-        remaining = format_exact(budget - aid.value - spent.value, "", language())
+        remaining = amount(budget - aid.value - spent.value)
         details.append(Fact(t("预算余额（元）", "Remaining budget (yuan)"), remaining))
     if error := budget_error(record):
         details.append(Fact(t("请核对预算", "Check the budget"), error.text(language())))
     for share in budget_usage(record, numbers, context):
-        used = format_exact(share.used, "", language())
+        used = amount(share.used)
         text = t(
-            f"预算{share.planned}元，已用{used}元", f"{share.planned} yuan planned, {used} used"
+            f"预算{share.planned:,}元，已用{used}元", f"{share.planned:,} yuan planned, {used} used"
         )
         details.append(Fact(share.name or t("其他", "Other"), text))
     key = record["_id"]
@@ -91,6 +91,7 @@ PROJECTS = Kind(
             name="yuan",
             zh="预算（元）",
             en="budget (yuan)",
+            amount=True,
             kind="number",
             most=1_000_000_000,
             needed=False,
@@ -99,12 +100,13 @@ PROJECTS = Kind(
         Field(
             name="own_yuan",
             zh="其中自筹（元）",
-            en="own funds included (yuan)",
+            en="match funding (yuan)",
+            amount=True,
             kind="number",
             most=1_000_000_000,
             needed=False,
             blank=None,
-            hint=("合作单位自己承担的部分。", "The part funded by the partner."),
+            hint=("合作单位自己承担的部分。", "The part of the budget funded by the partner."),
         ),
         Field(
             name="budget",

@@ -12,13 +12,14 @@ from services.registers.domain.reported import INDICATORS
 from services.registers.store.cases import reported_read_filter
 from shared.cases import Field, Kind, Step
 
-_VOID = Step("take_back", "作废", "Void figure", to="void", role="coordinator", never={})
+_VOID = Step("take_back", "作废", "Void this entry", to="void", role="coordinator", never={})
 
 
 REPORTED = Kind(
     "reported",
     ("数据填报", "Reported figures"),
     "reported",
+    noun=("填报数据", "reported figure"),
     fields=(
         Field(name="organisation_id", zh="单位", en="organisation", kind="organisation"),
         Field(
@@ -27,7 +28,10 @@ REPORTED = Kind(
             en="indicator",
             kind="choice",
             choices={
-                name: (f"{indicator.zh}（{indicator.unit}）", indicator.en)
+                name: (
+                    f"{indicator.zh}（{indicator.unit}）",
+                    indicator.en[:1].upper() + indicator.en[1:],
+                )
                 for name, indicator in INDICATORS.items()
             },
         ),
@@ -35,6 +39,7 @@ REPORTED = Kind(
             name="number",
             zh="数值",
             en="value",
+            amount=True,
             kind="number",
             least=1,
             most=10**12,

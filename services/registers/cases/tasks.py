@@ -38,7 +38,7 @@ def _detail_rows(record: Record, context: Context) -> list[Fact]:
     details = [
         Fact(
             t(target.zh, target.en[:1].upper() + target.en[1:]),
-            f"{progress.reached} / {progress.wanted}",
+            f"{progress.reached:,} / {progress.wanted:,}",
             figure_page_url(progress.lines)
             if by.reaches("coordinator", record["organisation_path"])
             else "",
@@ -68,8 +68,9 @@ def _assignee_rows(record: Record, context: Context) -> list[Fact]:
             organisations[item["organisation_id"]]["name"],
             t("，", ", ").join(
                 t(
-                    f"{TARGETS[target.name].zh} {target.reached} / {target.wanted}",
-                    f"{TARGETS[target.name].en}: {target.reached} / {target.wanted}",
+                    f"{TARGETS[target.name].zh} {target.reached:,} / {target.wanted:,}",
+                    f"{TARGETS[target.name].en.capitalize()}: "
+                    f"{target.reached:,} / {target.wanted:,}",
                 )
                 for target in progress
             ),
@@ -83,6 +84,7 @@ TASKS = Kind(
     "task",
     ("工作事项", "Plan items"),
     "tasks",
+    noun=("工作事项", "plan item"),
     fields=(
         Field(name="title", zh="工作任务", en="task", least=1, most=100),
         Field(name="chapter", zh="板块", en="section", needed=False, most=50),
@@ -111,6 +113,7 @@ TASKS = Kind(
                 name=name,
                 zh=f"目标：{target.zh}（{target.unit}）",
                 en=f"target: {target.en}",
+                amount=True,
                 kind="number",
                 least=1,
                 most=10_000_000,

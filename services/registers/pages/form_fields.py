@@ -25,7 +25,7 @@ class NewField(Input):
     choices = fields.List(Prose(max=50), load_default=list, validate=validate.Length(max=50))
 
 
-TITLE = Both("登记内容", "Form fields")
+TITLE = Both("表单设置", "Form fields")
 _REMOVED = (
     "字段已移除，已填内容保留。如需恢复，请添加同名字段。",
     "Field removed. Existing values are kept. To restore it, add a field with the same name.",

@@ -4,14 +4,14 @@ The work report is an organisation's annual or half-year summary, written from i
 submitted to its parent organisations.
 """
 
+import re
 from calendar import month_name
 from datetime import date
 
 from flask import Response, redirect, request
 
 from services.registers.context import Context
-from services.registers.domain.report.rendering import inflect_unit
-from services.registers.domain.report.wording import Number
+from services.registers.domain.report.sentences import Clause
 from services.registers.http.reports import (
     MAX_SENTENCE_LENGTH,
     ReportArgs,
@@ -26,11 +26,13 @@ from services.registers.http.reports import (
 from services.registers.views.breakdowns import COLUMNS, by_month, by_organisation
 from services.registers.views.figures import figure_page_url
 from services.registers.views.organisations import resolve_organisation
-from services.registers.views.papers.labels import SOURCES, format_number, title_of
+from services.registers.views.papers.labels import format_number, title_of
 from services.registers.views.report import Report
+from shared.english import agree
 from shared.json_types import JsonDict
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
+from shared.pages.words import amount
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.revisions import lock_for_edit
@@ -39,8 +41,12 @@ from shared.web.schemas import QueryNumber
 _YEARS = 8
 _SAME_PERIOD = ("去年同期", "the same period last year")
 _WHOLE_PERIOD = ("去年整个时段", "the whole period last year")
-_UNIT_LABELS = {"pieces": "items", "in all": "in total"}
-"""Page labels for units that downloads and the API word differently."""
+_SOURCES = {
+    "checked_in": ("来自签到记录：", "From check-ins: "),
+    "counted": ("来自现场清点：", "Counted by organisers: "),
+    "reported": ("来自填报数据：", "From reported figures: "),
+    "recorded": ("来自系统记录：", "From system records: "),
+}
 
 
 class DueArgs(WhichArgs):
@@ -127,6 +133,11 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
     """Render the page; ``form`` is the submitted form, if any."""
     locale, sent = language(), report.record["sent"]
     sentences = report.included_sentences(locale) if sent else report.live_sentences(locale)
+    clauses = {
+        f"{sentence.name}.{clause.name}": clause
+        for sentence in report.sentences
+        for clause in sentence.clauses
+    }
     return show(
         "registers/report.html",
         title=title_of(report, locale),
@@ -144,9 +155,7 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
         earlier=t(*(_SAME_PERIOD if report.has_ended else _WHOLE_PERIOD)),
         here=report_url(report.organisation["_id"], report.year, report.half),
         sentences=[
-            _sentence_view(row, report.previous_year, locale)
-            for row in sentences
-            if not row.get("left")
+            _sentence_view(row, report, clauses) for row in sentences if not row.get("left")
         ],
         left=[row for row in sentences if row.get("left")],
         months=[{**row, "name": _month(row["name"])} for row in by_month(report)],
@@ -178,19 +187,38 @@ def _filter_options(report: Report, context: Context) -> JsonDict:
     }
 
 
-def _sentence_view(sentence: JsonDict, before: dict[str, Number], locale: str) -> JsonDict:
+def _figure_label(value: float | None, clause: Clause | None) -> str:
+    """Say what a figure counts. A submitted report may outlive the clause of a cancelled item."""
+    number = format_number(value)
+    if clause is None:
+        return number
+    if clause.unit == "元" and value is not None:
+        number = amount(value) + t("元", " yuan")
+    return t(clause.zh, agree(clause.en, value or 0)).replace("{}", number, 1)
+
+
+def _pad_money(text: str) -> str:
+    """Show the "1,200.5 yuan" of the API and of submitted reports as "1,200.50 yuan"."""
+    return re.sub(r"(?<=\.\d)(?= yuan$)", "0", text)
+
+
+def _sentence_view(sentence: JsonDict, report: Report, clauses: dict[str, Clause]) -> JsonDict:
     """Add each figure's drill-down link, source label and previous-year value to a sentence."""
+    before = report.previous_year
     figures = {
         figure["name"]: {
             **figure,
-            "unit": inflect_unit(_UNIT_LABELS.get(figure["unit"], figure["unit"]), figure["value"]),
+            "label": _figure_label(figure["value"], clauses.get(figure["name"])),
             "href": figure_page_url(figure["lines"]),
             "before": before[figure["name"]].value if figure["name"] in before else None,
-            "source_label": SOURCES[figure["source"]][1 if locale == "en" else 0],
+            "source_label": t(*_SOURCES[figure["source"]]),
         }
         for figure in sentence["figures"]
     }
-    pieces = [{**piece, "figure": figures.get(piece["figure"])} for piece in sentence["pieces"]]
+    pieces = [
+        {"text": _pad_money(piece["text"]), "figure": figures.get(piece["figure"])}
+        for piece in sentence["pieces"]
+    ]
     return {**sentence, "pieces": pieces, "figures": [*figures.values()]}
 
 

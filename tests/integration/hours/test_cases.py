@@ -147,7 +147,7 @@ def test_a_command_that_comes_again_gets_the_first_answer(ask: Ask, bank: Bank) 
 
 def test_its_pages_file_show_and_decide(app: Flask, visitor: Any) -> None:
     mine = visitor(app, HER, [ORGANISER], language="en")
-    form = mine.get("/office/loans").click("Add record").forms[0]
+    form = mine.get("/office/loans").click("Add loan").forms[0]
     typed = {"title": "<b>帐篷</b>", "pieces": "3", "until": "2026-12-01"}
     typed |= {"organisation_id": TOWN, "way": "fetch"}
     for name, value in {**typed, "keeper_id": "V404"}.items():

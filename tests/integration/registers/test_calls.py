@@ -204,8 +204,8 @@ def test_its_page_lists_who_applied(
     mine = visitor(app, HER, COORDINATOR)
     page = mine.get(f"/desk/calls/{call}")
     text = page.html.text
-    assert "春风社工中心 · 申请40000元 · 自筹20%，符合优先条件 · 已申报" in text
-    assert "0 / 100000" in text
+    assert "春风社工中心 · 申请40,000元 · 自筹20%，符合优先条件 · 已申报" in text
+    assert "0 / 100,000" in text
     form = page.click("新增申报").forms[0]
     assert (form["call_id"].value, form["organisation_id"].value) == (call, TOWN)
     for name, value in {"title": "第二个", "starts": "2026-04-01", "ends": "2026-10-01"}.items():
@@ -225,7 +225,7 @@ def test_its_page_lists_who_applied(
     form["verdict"] = "signed"
     page = form.submit().follow().click("暖心行动")
     assert page.request.path.startswith("/desk/projects/")
-    assert "40000 / 100000" in mine.get(f"/desk/calls/{call}").text
+    assert "40,000 / 100,000" in mine.get(f"/desk/calls/{call}").text
     clock.now = datetime(2026, 3, 6, 4, tzinfo=UTC)
     assert "新增申报" not in mine.get(f"/desk/calls/{call}").text
 
@@ -233,12 +233,12 @@ def test_its_page_lists_who_applied(
 def test_a_village_applies_to_the_town(app: Flask, visitor: Any, call: str) -> None:
     """It chooses the call, whose own page is not open to it."""
     mine = visitor(app, HER, VILLAGER, language="en")
-    form = mine.get("/desk/applications").click("Add record").forms[0]
+    form = mine.get("/desk/applications").click("Add application").forms[0]
     assert "公益创投 (closes Thu 5 Mar)" in form.text
     for name, value in {**APPLICATION, "call_id": call}.items():
         form[name] = str(value)
     page = form.submit().follow()
-    assert "20% own funds, qualifies for priority" in page.text
+    assert "20% match funding, qualifies for priority" in page.text
     assert not page.html.select(f'a[href="/desk/calls/{call}"]')
     assert "公益创投" not in mine.get("/desk/calls").text
 

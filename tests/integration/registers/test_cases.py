@@ -195,14 +195,19 @@ def test_a_repeat_gets_the_first_answer(ask: Ask, store: Store, path: str) -> No
 @pytest.mark.parametrize("path", FILED)
 def test_its_pages(app: Flask, visitor: Any, path: str) -> None:
     mine = visitor(app, HER, [("organiser", PATH)], language="en")
-    form = mine.get(f"/desk/{path}").click("Add record").forms[0]
+    noun = {"tasks": "plan item", "places": "venue", "projects": "project"}[path]
+    page = mine.get(f"/desk/{path}").click(f"Add {noun}")
+    assert page.html.h1.text == f"Add {noun}"
+    form = page.forms[0]
     for name, value in FILED[path][0].items():
         form[name] = value if isinstance(value, bool) else str(value)
     if path == "places":
         form["map"] = "wgs84"  # the form requires the source of new coordinates
     page = form.submit().follow()
     assert FILED[path][0]["title"] in page.html.select_one("dl").text
-    form = page.click("Edit").forms[0]
+    page = page.click("Edit")
+    assert page.html.h1.text == f"Edit {noun}"
+    form = page.forms[0]
     assert form["title"].value == FILED[path][0]["title"]
     form["title"] = "新名称"
     page = form.submit().follow()

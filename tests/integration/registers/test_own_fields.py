@@ -51,7 +51,7 @@ def above(app: Flask, visitor: Any) -> Any:
 @pytest.fixture
 def five(above: Any) -> None:
     """The town asks five things more about a place."""
-    page = above.get("/desk/places").click("登记内容")
+    page = above.get("/desk/places").click("表单设置")
     for name, (kind, choices) in FIELDS.items():
         page = add(page, name, kind, choices).follow()
 
@@ -69,7 +69,7 @@ def body_of(ask: Ask, path: str) -> dict[str, Any]:
 @pytest.mark.parametrize("path", KINDS)
 def test_each_kind_takes_them(app: Flask, visitor: Any, ask: Ask, above: Any, path: str) -> None:
     """For programs by their names; on its page beside the others."""
-    add(above.get(f"/desk/{path}").click("登记内容"), "经办人", "prose").follow()
+    add(above.get(f"/desk/{path}").click("表单设置"), "经办人", "prose").follow()
     made = ask("POST", path, {**body_of(ask, path), "own": {"经办人": "王芳"}}, COORDINATOR)
     assert (made.status_code, made.json["own"]) == (201, {"经办人": "王芳"}), made.text
     key = made.json[f"{KINDS[path].name}_id"]
@@ -194,7 +194,7 @@ def test_last_years_items_keep_what_can_still_be_said(ask: Ask, above: Any) -> N
 
 def test_the_table_of_the_plan_has_them(ask: Ask, above: Any) -> None:
     plan = above.get(f"/desk/plan/2026?organisation_id={VILLAGE}")
-    add(plan.click("登记内容"), "分管领导", "prose")
+    add(plan.click("表单设置"), "分管领导", "prose")
     ask("POST", "tasks", {**TASK, "own": {"分管领导": "王芳"}})
     table = above.get(f"/desk/plan/2026/table?organisation_id={VILLAGE}")
     assert [one.text for one in table.html.select("tr > :last-child")] == ["分管领导", "王芳"]
@@ -248,7 +248,7 @@ def test_an_office_leaves_out_what_it_does_not_need(
 def test_only_a_coordinator_says_what_her_own_asks(app: Flask, visitor: Any) -> None:
     """An organiser reads it."""
     mine = visitor(app, HER, [("organiser", PATH)])
-    page = mine.get("/desk/places").click("登记内容")
+    page = mine.get("/desk/places").click("表单设置")
     assert "有标识牌" in page.text
     assert not {"own", "fields"} & {*page.forms}
     form = mine.get("/desk/places/new").forms[0]

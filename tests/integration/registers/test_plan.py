@@ -63,8 +63,8 @@ def test_it_fills_itself_also_from_below(
     page = visitor(app, HER, COORDINATOR, language="en").get(
         f"/desk/plan/2026?organisation_id={TOWN}"
     )
-    assert "sessions held: 2 of 40, 3 including scheduled, 11 behind schedule" in page.text
-    assert "people reached: 250 of 10000, 3095 behind" in page.text
+    assert "Sessions held: 2 of 40, 3 including scheduled, 11 behind schedule" in page.text
+    assert "People reached: 250 of 10000, 3095 behind" in page.text
     facts = page.click("家教巡回报告").html.select("dl")[1].text
     assert "2 / 40" in facts
 
@@ -166,7 +166,7 @@ def test_its_pages(app: Flask, visitor: Any, item: str, deliver: Deliver) -> Non
     form["organisation_ids"] = [VILLAGE]
     done = form.submit().follow()
     assert "Assigned to 1 organisation." in done.text
-    assert "sessions held: 0 / 40, people reached: 0 / 10000" in done.text
+    assert "Sessions held: 0 / 40, People reached: 0 / 10,000" in done.text
     assert "青禾村" not in done.click("Assign item").text
     plan = mine.get(f"/desk/plan/2026?organisation_id={TOWN}")
     table = plan.click("View as table")

@@ -40,7 +40,7 @@ def test_its_closing_report(app: Flask, visitor: Any, project: str) -> None:
     assert ["开始日期", "2026-01-01"] in [
         [x.text for x in row.cells] for row in paper.tables[0].rows
     ]
-    assert "49200" in page.text
+    assert "49,200" in page.text
 
 
 def test_its_closing_report_in_english(app: Flask, visitor: Any, project: str) -> None:
@@ -95,7 +95,7 @@ def test_a_million_is_written_out(app: Flask, visitor: Any, ask: Ask) -> None:
     key = ask("POST", "projects", {**PROJECT, "yuan": 3_000_000}).json["project_id"]
     ask("POST", "expenses", {**SPENT, "project_id": key, "yuan": 1_234_567})
     page = visitor(app, HER, [("organiser", PATH)]).get(f"/desk/projects/{key}")
-    assert "1234567" in page.text
+    assert "1,234,567" in page.text
     text = "".join(one.text for one in Document(io.BytesIO(page.click("Word").body)).paragraphs)
     assert "支出1234567元。预算3000000元，结余1765433元。" in text
 
@@ -114,8 +114,8 @@ def test_money_by_the_lines_of_the_budget(
     assert answer.json["errors"][0]["field"] == "budget_line"
     mine = visitor(app, HER, [("organiser", PATH)])
     page = mine.get(f"/desk/projects/{key}")
-    assert "预算3000元，已用350元" in page.text
-    assert "预算1000元，已用580元" in page.text
+    assert "预算3,000元，已用350元" in page.text
+    assert "预算1,000元，已用580元" in page.text
     _, budget, _ = Document(io.BytesIO(page.click("Word").body)).tables
     assert [[cell.text for cell in row.cells] for row in budget.rows[1:]] == [
         ["场地", "3,000", "350", "2,650"],
@@ -153,4 +153,4 @@ def test_receipts_have_fen(app: Flask, visitor: Any, ask: Ask, project: str) -> 
         for name, value in {**SPENT, "yuan": yuan}.items():
             form[name] = str(value)
         form.submit().follow()
-    assert "1428.87" in mine.get(f"/desk/projects/{project}").text
+    assert "1,428.87" in mine.get(f"/desk/projects/{project}").text

@@ -63,7 +63,8 @@ def test_it_fills_itself(app: Flask, visitor: Any, name: str, said: list[str]) -
     page = mine.get("/desk/registers").click(REGISTERS[name].title[0])
     [row] = page.html.select("tbody tr")
     cells = [cell.text for cell in row.select("td")]
-    assert [one for one in said if one not in cells] == []
+    money = {"500": "500.00", "50000": "50,000.00"}  # formatted on the page only
+    assert [text for text in said if money.get(text, text) not in cells] == []
     paper = Document(io.BytesIO(page.click("Word").body))
     assert paper.tables[0].rows[1].cells[1].text == cells[1]
     [sheet] = read_sheets("x.xlsx", page.click("Excel").body)

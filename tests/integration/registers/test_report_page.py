@@ -49,6 +49,7 @@ def sentence(page: Any, beginning: str = "开展活动") -> Any:
 def test_each_number_opens_to_its_records(her: Any) -> None:
     page = her.get("/desk/report").follow()
     assert "2026年工作总结" in page.html.h1.text
+    assert "来自系统记录：开展活动1场" in page.text
     guests = page.click("^120$")
     assert "120" in guests.html.find(class_="lead").text
     assert guests.html.find("a", href=lambda to: to.startswith("/organise/"))

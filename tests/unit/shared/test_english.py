@@ -5,7 +5,6 @@ from itertools import pairwise
 import pytest
 
 from services.registers.domain.report import yearly
-from services.registers.domain.report.rendering import UNITS, inflect_unit
 from services.registers.domain.report.sentences import Sentence, compose_sentence
 from services.registers.domain.report.wording import Number, render_text
 from shared.english import agree
@@ -42,12 +41,3 @@ def test_no_sentence_of_a_report_counts_one_as_many(sentence: Sentence) -> None:
     words = [word for word in words if not word.endswith("'s")]  # "1 children's home" counts homes
     after = [word for one, word in pairwise(words) if one == "1"]
     assert not [word for word in after if word.endswith("s") or word in ("people", "women")], said
-
-
-def test_units_go_with_their_number() -> None:
-    assert [inflect_unit(UNITS[one], 1) for one in ("场", "人次", "元")] == [
-        "session",
-        "time",
-        "yuan",
-    ]
-    assert inflect_unit("sessions", 2) == "sessions"

@@ -87,13 +87,6 @@ def unit_of(unit: str, language: str) -> str:
     return UNITS[unit] if language == "en" else unit
 
 
-def inflect_unit(unit: str, value: float | None) -> str:
-    """Make an English unit singular when the value is 1."""
-    if value != 1:
-        return unit
-    return "person" if unit == "people" else unit.removesuffix("s")
-
-
 def _clause_names(sentence: Sentence) -> list[str]:
     return [clause.name for clause in sentence.clauses]
 

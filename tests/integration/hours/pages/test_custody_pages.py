@@ -46,8 +46,8 @@ def test_nobody_answers_her_own_transfer(counter: Counter) -> None:
 
 
 def test_an_administrator_names_a_successor(counter: Counter) -> None:
-    assert "Add record" not in counter.open().get(SUCCESSIONS).text
-    page = counter.open(SECOND, ABOVE).get(SUCCESSIONS).click("Add record")
+    assert "Add merger" not in counter.open().get(SUCCESSIONS).text
+    page = counter.open(SECOND, ABOVE).get(SUCCESSIONS).click("Add merger")
     form = form_of(page, "reason")
     page = sent(form, from_organisation_id=TOWN, to_organisation_id=TOWN, reason="合并")
     assert page.status_int in (409, 422)

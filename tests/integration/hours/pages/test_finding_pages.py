@@ -92,7 +92,7 @@ def test_whom_it_concerns_cannot_settle_it(counter: Counter, finding: str) -> No
 
 
 def test_a_wallet_is_frozen_by_number(counter: Counter) -> None:
-    page = counter.open().get("/office/hours/freezes").click("Add record")
+    page = counter.open().get("/office/hours/freezes").click("Add wallet freeze")
     page = sent(form_of(page, "volunteer_id"), volunteer_id="V000", reason="正在核实")
     assert "No one was found for" in page.html.select_one("#e-volunteer_id").text
     page = sent(form_of(page, "volunteer_id"), volunteer_id="Vaaa")
