@@ -18,15 +18,15 @@ STATES = {
 }
 
 WAITING = {
-    "approvals": Both("超限时长，待审核", "Extra hours to approve"),
-    "objections": Both("公示异议，待处理", "Objections to review"),
-    "back_entries": Both("补录，待审核", "Back-entries to approve"),
-    "checks": Both("更正申请，待核查", "Corrections to check"),
-    "corrections": Both("更正申请，待审核", "Corrections to approve"),
-    "stars": Both("星级申请，待审核", "Star applications to review"),
-    "transfers": Both("转入申请，待审核", "Transfers to review"),
-    "findings": Both("异常线索，待查看", "Anomalies to review"),
-    "rules": Both("规则变更，待确认", "Rule changes to confirm"),
+    "approvals": Both("超限时长，待审核", "request[s] for extra hours to approve"),
+    "objections": Both("公示异议，待处理", "objection[s] to review"),
+    "back_entries": Both("补录，待审核", "back-[entry|entries] to approve"),
+    "checks": Both("更正申请，待核查", "correction[s] to check"),
+    "corrections": Both("更正申请，待审核", "correction[s] to approve"),
+    "stars": Both("星级申请，待审核", "star application[s] to review"),
+    "transfers": Both("转入申请，待审核", "transfer[s] to review"),
+    "findings": Both("异常线索，待查看", "[anomaly|anomalies] to review"),
+    "rules": Both("规则变更，待确认", "rule change[s] to confirm"),
 }
 HREFS = {
     "approvals": "/office/approvals",
