@@ -37,6 +37,8 @@ class Directory:
     paths: Sequence[str]
     today: date
     include_former: bool = False
+    roster_ids: Sequence[str] = ()
+    """People outside ``paths`` whom the caller already sees on a roster."""
 
     def match(self, details: PersonDetails) -> Match:
         """Match the details. Similar names are offered as candidates, never matched."""
@@ -87,6 +89,8 @@ class Directory:
         if not (alternatives and self.paths):
             return []
         scope = subtree_conditions("organisation_path", self.paths)
+        if self.roster_ids:
+            scope = [*scope, {"_id": {"$in": self.roster_ids}}]
         return self._find({"$and": [{"$or": scope}, {"$or": alternatives}]}, limit)
 
     def _find(self, query: Document, limit: int = 0) -> list[Document]:

@@ -79,6 +79,9 @@ class SignUps:
             SignUp | None, self.rows.find_one({"_id": sign_up_id}, {"outbox": 0}, session=session)
         )
 
+    def volunteer_ids_for_shift(self, shift_id: str) -> list[str]:
+        return self.rows.distinct("volunteer_id", {"shift_id": shift_id})
+
     def get_for_shift(self, shift_id: str, volunteer_id: str) -> SignUp | None:
         """Return a volunteer's sign-up for a shift."""
         return self.get(id_from(shift_id, volunteer_id))

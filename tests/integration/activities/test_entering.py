@@ -8,7 +8,7 @@ import pytest
 from deploy.admin.refill import handlers_needing_replay
 from shared.contracts.volunteers import VolunteerRegistered
 from tests.integration.activities.office import Office
-from tests.integration.activities.samples import volunteer_state
+from tests.integration.activities.samples import OTHER, PATHS, volunteer_state
 from tests.integration.activities.site import Site
 
 
@@ -47,6 +47,16 @@ def test_several_at_once_each_found_by_what_is_known(site: Site) -> None:
     held = site.office.rows()
     assert len(held) == 4
     assert {row["word"] for row in held} == {"电话中同意"}
+
+
+def test_a_volunteer_from_elsewhere_is_found_by_name_once_on_the_roster(site):
+    guest = site.office.volunteer(
+        name="邵琳", organisation_id=OTHER, organisation_path=PATHS[OTHER]
+    )
+    assert outcomes(enter(site, "邵琳")) == ["unknown"]
+    assert site.office.sign_up(site.shift_id, guest).status_code == 201
+    assert outcomes(enter(site, "邵琳", "邵琳 女 90")) == ["repeated", "choose"]
+    assert len(site.office.rows()) == 1
 
 
 def test_somebody_without_phone_or_papers_by_her_name(site: Site) -> None:

@@ -87,14 +87,17 @@ class Admission:
     """The state of one list while its lines are processed in order."""
 
     def __init__(
-        self, activity: Activity, by: Identity, context: Context, *, dry_run: bool
+        self, activity: Activity, shift_id: str, by: Identity, context: Context, *, dry_run: bool
     ) -> None:
         self._activity, self._by, self._context, self._dry_run = activity, by, context, dry_run
         self._store = context.store
         paths = by.paths("organiser")
         if not by.reaches("organiser", activity["organisation_path"]):
             paths.append(activity["organisation_path"])  # the caller is the person in charge
-        self._directory = Directory(self._store.people.rows, paths, context.today)
+        roster_ids = self._store.sign_ups.volunteer_ids_for_shift(shift_id)
+        self._directory = Directory(
+            self._store.people.rows, paths, context.today, roster_ids=roster_ids
+        )
         self._unsaved: dict[str, PersonDetails | None] = {}
         self._previewed_people: list[Document] = []
         self._previewed_places: Counter[str] = Counter()

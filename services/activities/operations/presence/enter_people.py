@@ -41,7 +41,7 @@ class EnterPeople:
 def enter_people(message: EnterPeople, *, context: Context) -> list[LineOutcome]:
     """Return one outcome per line, in order. Raises NoSuchShift, OutOfScope."""
     activity = get_managed_activity(message.shift_id, message.by, context.store)
-    admission = Admission(activity, message.by, context, dry_run=message.dry_run)
+    admission = Admission(activity, message.shift_id, message.by, context, dry_run=message.dry_run)
     entered_ids: set[str] = set()
 
     def enter(person: Document) -> str:

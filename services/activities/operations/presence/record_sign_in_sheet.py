@@ -73,7 +73,7 @@ def record_sign_in_sheet(message: RecordSignInSheet, *, context: Context) -> lis
         raise NotPrinted()
     now = context.clock()
     clocks = ClockReadings(printed_at, printed_at, now, now)
-    admission = Admission(activity, message.by, context, dry_run=message.dry_run)
+    admission = Admission(activity, message.shift_id, message.by, context, dry_run=message.dry_run)
 
     def admit(row: SheetLine, person: Document) -> str:
         _check_times(row, clocks)
