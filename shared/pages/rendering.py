@@ -63,6 +63,8 @@ def include_fragment(path: str) -> Markup:
     """Return an SSI directive that makes nginx include another service's fragment at ``path``."""
     if not set(path) <= set(_FRAGMENT_PATH_CHARACTERS):
         raise ValueError(f"invalid fragment path: {path}")
+    if "lang" in request.args:  # the cookie that the fragment would read still has the old language
+        path += f"{'&' if '?' in path else '?'}lang={language()}"
     return Markup(f'<!--# include virtual="{path}" -->')  # noqa: S704 - letters checked above
 
 

@@ -9,6 +9,11 @@ from tests.integration.hours.pages.counter import ORGANISERS, Counter
 from tests.unit.hours.attendances import at
 
 
+def test_fragments_follow_a_language_switch_at_once(counter):
+    page = counter.open().get("/office?lang=zh")
+    assert '<!--# include virtual="/activities/parts/office?lang=zh" -->' in page.text
+
+
 def test_where_nothing_waits_it_says_so(counter: Counter) -> None:
     page = counter.open().get("/office")
     assert "You have no tasks" in page.text
