@@ -67,11 +67,11 @@ MENU = (
         (
             MenuEntry("/office/back-entries", "补录", "Back-entries", "organiser"),
             MenuEntry("/office/corrections", "更正申请", "Corrections", "organiser"),
-            MenuEntry("/office/approvals", "超限时长", "Extra hours"),
+            MenuEntry("/office/approvals", "超限时长", "Hours over the daily limit"),
             MenuEntry("/office/objections", "公示异议", "Objections"),
             MenuEntry("/office/findings", "异常线索", "Anomalies"),
             MenuEntry("/office/hours/freezes", "时间币冻结", "Frozen wallets"),
-            MenuEntry("/office/hours/stars", "星级申请", "Star applications"),
+            MenuEntry("/office/hours/stars", "星级申请", "Star rating applications"),
             MenuEntry("/office/shop", "凭码领取", "Reward collection", "organiser"),
             MenuEntry("/office/shop/offers", "兑换物品", "Rewards", "organiser"),
             MenuEntry("/office/shop/reservations", "兑换记录", "Reservations", "organiser"),

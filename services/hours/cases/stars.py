@@ -121,7 +121,7 @@ REASON = Field(
 _NOT_THE_APPLICANT = {"volunteer_id": OwnApplication}
 STARS = Kind(
     "application",
-    ("星级申请", "Star applications"),
+    ("星级申请", "Star rating applications"),
     "star_applications",
     noun=("星级申请", "star application"),
     fields=(
@@ -168,7 +168,7 @@ STARS = Kind(
     files="volunteer",
     begin=_prepare_application,
     about=(
-        "计时规则规定星级须申请的，达到标准的志愿者提交申请后在此审核。",
+        "在此审核志愿者的星级申请（仅适用于星级须申请的单位）。",
         "Review applications from organisations that do not award stars automatically.",
     ),
     missing=NoSuchApplication,

@@ -25,7 +25,7 @@ def pages(store: Store) -> Pages:
         page = list_volunteer_long_days(current().volunteer_id, cursor(), PAGE_SIZE, store=store)
         return show(
             "hours/long_days.html",
-            title=t("超限时长", "Extra hours"),
+            title=t("超限时长", "Hours over the daily limit"),
             back=("/hours", t("我的时长", "My hours")),
             items=page["items"],
             next_href=next_page_url(HREF, page["next_cursor"]),

@@ -52,7 +52,7 @@ def _detail_rows(record: Record, context: Context) -> list[Fact]:
     if by.reaches("coordinator", record["organisation_path"]) and record["status"] == "open":
         assign_url = f"/desk/plan/items/{key}/hand-down"
         details.append(
-            Fact(t("下级组织", "Lower organisations"), t("下达给下级", "Assign item"), assign_url)
+            Fact(t("下级组织", "Sub-organisations"), t("下达给下级", "Assign item"), assign_url)
         )
     return details
 

@@ -36,7 +36,7 @@ def pages(context: OfficeContext) -> Pages:
     def list_pending_days() -> Response:
         """List the days that the caller can approve."""
         page = list_pending_approvals(current(), **load_query(CursorArgs()), store=context.store)
-        title = t("超限时长", "Extra hours")
+        title = t("超限时长", "Hours over the daily limit")
         return show("hours/office/approvals.html", title=title, **page)
 
     @routes.route("/<string:volunteer_id>/<string:day>", methods=["GET", "POST"])
@@ -57,7 +57,7 @@ def pages(context: OfficeContext) -> Pages:
             form=form,
             denial_reason=_denial_reason(row, context),
             high=min(row["minutes"] + row["held"], row["ceiling"] or 0),
-            back=(HREF, t("超限时长", "Extra hours")),
+            back=(HREF, t("超限时长", "Hours over the daily limit")),
         )
 
     return routes

@@ -39,7 +39,7 @@ class RuleLabel(NamedTuple):
 RULES: dict[str, RuleLabel] = {
     "grace_before": RuleLabel(
         MINUTES,
-        Both("场次前可计时", "Time allowed before a shift"),
+        Both("提前签到计时上限", "Time allowed before a shift"),
         Both(
             "提前到场准备的，场次开始前最多计入的时长。",
             "The most time credited for arriving early to set up.",
@@ -47,7 +47,7 @@ RULES: dict[str, RuleLabel] = {
     ),
     "grace_after": RuleLabel(
         MINUTES,
-        Both("场次后可计时", "Time allowed after a shift"),
+        Both("延后签退计时上限", "Time allowed after a shift"),
         Both(
             "留场整理的，场次结束后最多计入的时长。",
             "The most time credited for staying late to tidy up.",
