@@ -41,7 +41,7 @@ class Killed(BaseException):
 @contextmanager
 def deaths(chance: Callable[[], bool]) -> Iterator[None]:
     """Workers that die before or after they write where they are, by chance."""
-    move, post = Trials.move, work.post_journals
+    move, post = Trials.advance, work.post_journals
 
     def die_at_move(self: Trials, *args: Any) -> bool:
         if chance():
@@ -58,7 +58,7 @@ def deaths(chance: Callable[[], bool]) -> Iterator[None]:
         return found
 
     with (
-        patch.object(Trials, "move", die_at_move),
+        patch.object(Trials, "advance", die_at_move),
         patch.object(work, "post_journals", die_at_post),
     ):
         yield
