@@ -59,6 +59,9 @@ def mongo_uri() -> Iterator[str]:
         yield given
         return
     with temporary_mongo(durable=False) as uri:
+        # The tests' clock is in the past. MongoDB would expire their sessions by the real one.
+        with MongoClient(uri) as client:
+            client.admin.command("setParameter", ttlMonitorEnabled=False)
         yield uri
 
 
