@@ -13,7 +13,7 @@ def test_it_puts_all_together(desk: Any) -> None:
         assert title in page.html.h1.text
         assert page.html.select_one("#version").text.endswith(VERSION)
         for service in ("volunteers", "activities", "hours", "notifications", "registers"):
-            assert f'include virtual="/{service}/parts/health"' in page.text
+            assert f'include virtual="/{service}/parts/health?lang={language}"' in page.text
         assert len(page.html.select(".answer + .no-answer")) == 5
     sheet = page.html.find("link", href=lambda to: "health" in to)
     assert ".answer:empty" in desk.open().get(sheet["href"]).text
