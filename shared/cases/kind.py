@@ -129,8 +129,6 @@ class Kind:
     place: str = "organisation"
     hers: str = "volunteer_id"
     """The field that holds the id of the case's owner."""
-    noun: Words | None = None
-    """The name of one case on pages, if it differs from the Chinese title and ``name``."""
     about: Words = ("", "")
     more: "Callable[[Record, Any], Sequence[Fact]] | None" = None
     form: "Callable[[str, str, Any], OfficeForm] | None" = None
@@ -147,6 +145,8 @@ class Kind:
     """The field that identifies a case in URLs. If several cases match, the newest is used."""
     missing: type[NotFound] = NoSuchCase
     settled: type[Conflict] = StepTaken
+    noun: Words | None = None
+    """The name of one case on pages, if it differs from the Chinese title and ``name``."""
 
     @property
     def first(self) -> str:
