@@ -175,7 +175,7 @@ CREDIT_TYPES = {
     "training": ("培训", "training"),
     "nothing": ("不计时长", "no hours"),
 }
-"""What attendance in a role counts as. Only service is credited as hours."""
+"""The kinds of credit a role gives. Only service is credited as hours."""
 FIELDS_BY_NAME = {field.name: field for field in FIELDS}
 ON_ROSTER = tuple(field for field in FIELDS if field.on_roster)
 _SHIFT_LABELS = {

@@ -65,7 +65,7 @@ class RulesInForce(Schema):
 
 
 class Mark(Schema):
-    """Who confirmed or withdrew a rule change, and when."""
+    """The confirmation or withdrawal of a rule change, with its author and time."""
 
     by = fields.String()
     at = Instant()

@@ -59,7 +59,7 @@ class TableArgs(Input):
 
 
 class Applied(Schema):
-    """Who applied a simulation, when and why, and its effect on hours."""
+    """The application of a simulation: author, time, reason and effect on hours."""
 
     by = fields.String()
     at = Instant()

@@ -67,7 +67,7 @@ class Proof(Schema):
 
 
 class Decision(Schema):
-    """Who approved or rejected a request, when and why."""
+    """A decision on a request, with its author, time and reason."""
 
     by = fields.String()
     reason = fields.String(allow_none=True)

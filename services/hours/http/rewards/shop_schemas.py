@@ -104,14 +104,14 @@ class Offers(Schema):
 
 
 class HandedOver(Schema):
-    """Who handed the reward to the volunteer, and when."""
+    """The collection of a reward, with the staff member and time."""
 
     by = fields.String()
     at = Instant()
 
 
 class GivenBack(Schema):
-    """Who cancelled and refunded the reservation, when and why."""
+    """The refund of a reservation, with its author, time and reason."""
 
     by = fields.String(allow_none=True, metadata={"description": "Null if not collected in time."})
     at = Instant()
