@@ -76,7 +76,7 @@ def plan(store: Store, planted: list[Line]) -> None:
     rows = []
     for number, line in enumerate(held):
         item = items[number % _ITEMS]
-        rows.append({"_id": line["ids"][0], "title": "", "belongings": [item]})
+        rows.append({"_id": line["ids"][0], "title": "", "linked_ids": [item]})
         line["ids"].append(item)
     _insert(store, "activities", rows)
 
@@ -124,7 +124,7 @@ def main(count: int) -> None:
             worst[name] = _milliseconds(lambda one=figure: report().scope.compute(one))
         of_kind = Figure("different:who", {"what": "presence", "kind": KINDS[0]})
         worst["people of a kind"] = _milliseconds(lambda: report().scope.compute(of_kind))
-        listed = Figure(of={"what": "presence"})
+        listed = Figure(filters={"what": "presence"})
         worst["a page of its list"] = _milliseconds(lambda: report().scope.page(listed, None, 50))
         for name, took in sorted(worst.items(), key=lambda one: -one[1])[:5]:
             click.echo(f"{took:7.0f} ms  {name}")

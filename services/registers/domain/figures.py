@@ -1,9 +1,9 @@
 """Figures (指标): aggregate queries over the fact rows. A ``Figure`` has these fields:
 
-``take``  the aggregate: rows (count) · sum:<field> · different:<field> (distinct count)
-``of``    the field values that rows must match
-``when``  in: dated within the period · standing: valid on its last day
-``share`` the name of the denominator if the figure is a percentage, else ""
+``aggregate``   rows (count) · sum:<field> · different:<field> (distinct count)
+``filters``     the field values that rows must match
+``timing``      in: dated within the period · standing: valid on its last day
+``denominator`` a key of DENOMINATORS if the figure is a percentage, else ""
 
 A fact row (``Line``) is one countable record behind the statistics, such as a session held or an
 attendance. In a fact row, ``what`` is the row type, ``who`` the volunteer, ``path`` the
@@ -47,18 +47,18 @@ class Period(NamedTuple):
 class Figure:
     """The definition of one statistic, such as the number of sessions held."""
 
-    take: str = "rows"
-    of: Mapping[str, Any] = field(default_factory=dict)
-    when: str = "in"
-    share: str = ""
+    aggregate: str = "rows"
+    filters: Mapping[str, Any] = field(default_factory=dict)
+    timing: str = "in"
+    denominator: str = ""
 
     def to_display_units(self, value: float) -> float:
         """Convert a raw value to display units: minutes to hours, fen to yuan."""
-        if self.share:
+        if self.denominator:
             return round(value, 2)
-        if self.take == "sum:minutes":
+        if self.aggregate == "sum:minutes":
             return round(value / 60, 1)
-        return value / 100 if self.take == "sum:fen" else value
+        return value / 100 if self.aggregate == "sum:fen" else value
 
 
 def _reported(*kinds: str) -> Figure:
@@ -81,14 +81,14 @@ def rollup_for(figure: Figure, period: Period) -> str | None:
     Rollups use the fact rows' field names; ``day`` is the first day of the month or half-year.
     """
     if (
-        figure.when != "in"
-        or not figure.of.keys() <= _ROLLUP_DIMENSIONS
-        or figure.of["what"] in SCHEDULED_TYPES
+        figure.timing != "in"
+        or not figure.filters.keys() <= _ROLLUP_DIMENSIONS
+        or figure.filters["what"] in SCHEDULED_TYPES
     ):
         return None
-    if figure.take == "different:who":
-        return "halves" if period.is_whole_half_years and "kind" not in figure.of else None
-    if figure.take == "rows" or figure.take.removeprefix("sum:") in SUM_FIELDS:
+    if figure.aggregate == "different:who":
+        return "halves" if period.is_whole_half_years and "kind" not in figure.filters else None
+    if figure.aggregate == "rows" or figure.aggregate.removeprefix("sum:") in SUM_FIELDS:
         after = (date.fromisoformat(period.last) + timedelta(days=1)).isoformat()
         return "months" if period.first.endswith("-01") and after.endswith("-01") else None
     return None

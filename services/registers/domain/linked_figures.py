@@ -1,8 +1,7 @@
 """Compute figures for the plan items, projects, venues and teams that activities are linked to.
 
 A figure is a statistic: a count or sum over fact rows, which record each session, attendance,
-honour and so on. In a ``Figure``, ``take`` is the aggregate, ``of`` the row filter and ``share``
-the denominator of a percentage.
+honour and so on.
 
 The input is each id's fact rows, summed by row type and by past or future: {_id: {what, ahead},
 rows, people, minutes, fen, goods: [one per row], who: distinct people}.
@@ -20,13 +19,13 @@ Sums = Mapping[str, Any]
 
 def is_linked_figure(figure: Figure) -> bool:
     """Check whether the figure can be computed from these per-id sums."""
-    return figure.of.keys() == {"what", "ids"} and figure.when == "in"
+    return figure.filters.keys() == {"what", "ids"} and figure.timing == "in"
 
 
 def value_from_sums(figure: Figure, sums: Iterable[Sums]) -> int:
     """Compute a figure's value from the sums for its id."""
-    sums = [group for group in sums if group["_id"]["what"] == figure.of["what"]]
-    aggregate, _, field = figure.take.partition(":")
+    sums = [group for group in sums if group["_id"]["what"] == figure.filters["what"]]
+    aggregate, _, field = figure.aggregate.partition(":")
     if aggregate == "different":
         return len({volunteer_id for group in sums for volunteer_id in group["who"]})
     name, _, goods_name = field.partition(".")

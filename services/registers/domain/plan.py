@@ -51,12 +51,12 @@ class Target(NamedTuple):
     zh: str
     en: str
     unit: str
-    take: str  # the aggregate, such as "rows" (a count) or "sum:people"
+    aggregate: str  # the aggregate, such as "rows" (a count) or "sum:people"
     what: str  # the type of record counted, such as "session"
 
     def figure(self, key: str) -> Figure:
         """Return the figure that measures this target for the given id."""
-        return Figure(self.take, {"what": self.what, "ids": key})
+        return Figure(self.aggregate, {"what": self.what, "ids": key})
 
 
 TARGETS = {

@@ -14,9 +14,9 @@ _FROM_TOWN_UPWARD = ("city", "county", "town")
 
 def is_confidential(figure: Figure) -> bool:
     """Return whether the figure, or the whole it is a share of, counts confidential rows."""
-    if figure.share and is_confidential(DENOMINATORS[figure.share]):
+    if figure.denominator and is_confidential(DENOMINATORS[figure.denominator]):
         return True
-    what, kind = figure.of["what"], figure.of.get("kind")
+    what, kind = figure.filters["what"], figure.filters.get("kind")
     kinds = {*kind} if isinstance(kind, tuple) else {kind}
     return what in CONFIDENTIAL_TYPES or (
         what == "reported" and bool(kinds & {None, *CONFIDENTIAL_INDICATORS})

@@ -125,7 +125,7 @@ class Lines:
 
     def figure(self, figure: Figure, match: Document, sums: str | None) -> int:
         """Compute a figure, from the rollup collection ``sums`` if one is given."""
-        aggregate, _, field = figure.take.partition(":")
+        aggregate, _, field = figure.aggregate.partition(":")
         rows: Any = field_expression(field) if aggregate == "sum" else "$rows" if sums else 1
         pipeline: list[Document] = [{"$match": match}]
         if aggregate == "different":
@@ -235,19 +235,19 @@ class Lines:
 
 
 def build_filter(
-    figure: Figure, period: Period, path: str, belongings: Mapping[str, list[str]]
+    figure: Figure, period: Period, path: str, linked_ids: Mapping[str, list[str]]
 ) -> dict[str, Any]:
     """Build the MongoDB filter for a figure's fact rows.
 
-    ``belongings`` maps each of the figure's ids to all ids whose rows count towards it.
+    ``linked_ids`` maps each of the figure's ids to all ids whose rows count towards it.
     """
-    conditions = {name: _one_of(value) for name, value in figure.of.items()}
+    conditions = {name: _one_of(value) for name, value in figure.filters.items()}
     if "ids" in conditions:
-        conditions["ids"] = {"$in": sorted({key for keys in belongings.values() for key in keys})}
-    if (field := figure.take.removeprefix("sum:")) in SUM_FIELDS:
+        conditions["ids"] = {"$in": sorted({key for keys in linked_ids.values() for key in keys})}
+    if (field := figure.aggregate.removeprefix("sum:")) in SUM_FIELDS:
         conditions[field] = {"$gt": 0}  # do not list rows that add nothing
     when: dict[str, Any] = {"day": {"$gte": period.first, "$lte": period.last}}
-    if figure.when == "standing":
+    if figure.timing == "standing":
         when = {"day": {"$lte": period.last}, "until": {"$not": {"$lte": period.last}}}
     # "0" sorts directly after "/", so this range is a prefix match.
     return {**conditions, **when, "path": {"$gte": path, "$lt": path[:-1] + "0"}}

@@ -73,7 +73,7 @@ def _totals_by(report: Report, over: str, name_of: Callable[[str], str]) -> dict
 def _rows(report: Report, what: str, period: Period, over: str) -> Iterable[JsonDict]:
     scheduled, today = what in SCHEDULED_TYPES, report.context.today.isoformat()
     period = period.until(today) if scheduled else period
-    match = build_filter(Figure(of={"what": what}), period, report.organisation["path"], {})
+    match = build_filter(Figure(filters={"what": what}), period, report.organisation["path"], {})
     return report.context.store.lines.breakdown(match, over, summed=not scheduled)
 
 

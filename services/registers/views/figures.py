@@ -1,8 +1,9 @@
 """Compute figures and list their fact rows, applying the privacy rules.
 
 A figure is a statistic: a count or sum over fact rows, which record each session, attendance,
-honour and so on. In a ``Figure``, ``take`` is the aggregate, ``of`` the row filter and ``share``
-the denominator of a percentage. A linked id is that of a plan item, project, venue or team to which
+honour and so on.
+
+A linked id is that of a plan item, project, venue or team to which
 activities belong.
 """
 
@@ -64,7 +65,7 @@ class FigureScope:
         return {
             name: self._display_value(
                 figure,
-                value_from_sums(figure, sums[figure.of["ids"]])
+                value_from_sums(figure, sums[figure.filters["ids"]])
                 if name in batched
                 else self._count(figure),
             )
@@ -82,9 +83,9 @@ class FigureScope:
     def _display_value(self, figure: Figure, value: float) -> float | None:
         if self.is_suppressed(figure, value):
             return None
-        if figure.share:
-            denominator = self._count(DENOMINATORS[figure.share])
-            if value and self.is_suppressed(DENOMINATORS[figure.share], denominator):
+        if figure.denominator:
+            denominator = self._count(DENOMINATORS[figure.denominator])
+            if value and self.is_suppressed(DENOMINATORS[figure.denominator], denominator):
                 return None
             value = 100 * value / denominator if denominator else 0
         return figure.to_display_units(value)
@@ -100,19 +101,23 @@ class FigureScope:
         sums_by_id: dict[str, list[Sums]] = defaultdict(list)
         for scheduled in (True, False):
             batch = [
-                figure for figure in figures if (figure.of["what"] in SCHEDULED_TYPES) is scheduled
+                figure
+                for figure in figures
+                if (figure.filters["what"] in SCHEDULED_TYPES) is scheduled
             ]
             if batch:
                 row_types = (
-                    SCHEDULED_TYPES if scheduled else tuple({figure.of["what"] for figure in batch})
+                    SCHEDULED_TYPES
+                    if scheduled
+                    else tuple({figure.filters["what"] for figure in batch})
                 )
                 also = {
                     "goods" if scheduled else "who"
                     for figure in batch
-                    if _NON_NUMERIC_AGGREGATES.match(figure.take)
+                    if _NON_NUMERIC_AGGREGATES.match(figure.aggregate)
                 }
                 for key, sums in self._sums(
-                    row_types, {figure.of["ids"] for figure in batch}, also
+                    row_types, {figure.filters["ids"] for figure in batch}, also
                 ).items():
                     sums_by_id[key] += sums
         return sums_by_id
@@ -121,11 +126,11 @@ class FigureScope:
         self, row_types: tuple[str, ...], keys: Iterable[str], also: Iterable[str]
     ) -> Mapping[str, Sequence[Sums]]:
         linked_ids = expand_linked_ids(
-            Figure(of={"what": row_types, "ids": tuple(keys)}), self.context
+            Figure(filters={"what": row_types, "ids": tuple(keys)}), self.context
         )
         filters = {
             key: build_filter(
-                Figure(of={"what": row_types, "ids": key}),
+                Figure(filters={"what": row_types, "ids": key}),
                 self.period,
                 self.organisation["path"],
                 {key: ids},
@@ -205,7 +210,7 @@ def expand_linked_ids(figure: Figure, context: Context) -> LinkedIds:
 
     Session and course rows carry their links themselves, so they need no activity ids.
     """
-    keys, row_types = (_as_tuple(figure.of.get(name, ())) for name in ("ids", "what"))
+    keys, row_types = (_as_tuple(figure.filters.get(name, ())) for name in ("ids", "what"))
     if not keys:
         return {}
     assigned = context.store.cases.assigned_ids(keys)
@@ -230,8 +235,8 @@ def _as_tuple(value: Any) -> tuple[str, ...]:
 
 def figure_api_url(figure: Figure, scope: FigureScope) -> str:
     """Return the API URL that lists a figure's rows."""
-    params = {"take": figure.take, **figure.of, "when": figure.when}
-    params |= {"share": figure.share} if figure.share else {}
+    params = {"take": figure.aggregate, **figure.filters, "when": figure.timing}
+    params |= {"share": figure.denominator} if figure.denominator else {}
     period = {"first": scope.period.first, "last": max(scope.period)}
     return "/api/v1/figures?" + urlencode(
         {**params, **period, "organisation_id": scope.organisation["_id"]}

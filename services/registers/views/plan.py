@@ -58,7 +58,7 @@ def _progress(
     for (key, name), figure in figures.items():
         past = [group for group in sums[key] if not group["_id"]["ahead"]]
         done = arranged = value_from_sums(figure, past)
-        if figure.take == "rows" and figure.of["what"] in SCHEDULED_TYPES:
+        if figure.aggregate == "rows" and figure.filters["what"] in SCHEDULED_TYPES:
             arranged = value_from_sums(figure, sums[key])
         url = figure_api_url(figure, until_today)
         item = items_by_id[key]

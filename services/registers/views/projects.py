@@ -59,7 +59,7 @@ def budget_usage(
 
 def sessions_of(project: Record, *, by: Identity, context: Context) -> list[dict[str, Any]]:
     """Return the project's latest 500 sessions in date order."""
-    figure = Figure(of={"what": "session", "ids": project["_id"]})
+    figure = Figure(filters={"what": "session", "ids": project["_id"]})
     items: list[dict[str, Any]] = _project_scope(project, by, context).page(
         figure, None, _MAX_SESSIONS
     )["items"]

@@ -126,7 +126,9 @@ class Report:
         if not hidden:
             return sentence
         # A rate would give the hidden numbers away: 66.67 % is two of three.
-        rates = (name for name in values if name in self.figures and self.figures[name][0].share)
+        rates = (
+            name for name in values if name in self.figures and self.figures[name][0].denominator
+        )
         hidden |= {name: Number(None, "%") for name in rates}
         threshold = self.context.settings.privacy_threshold
         pieces = [
@@ -192,7 +194,9 @@ class Report:
     def _numbers(self, scope: FigureScope) -> dict[str, Number]:
         figures = {name: figure for name, (figure, _) in self.figures.items()}
         scheduled = {
-            name: figure for name, figure in figures.items() if figure.of["what"] in SCHEDULED_TYPES
+            name: figure
+            for name, figure in figures.items()
+            if figure.filters["what"] in SCHEDULED_TYPES
         }
         rest = {name: figure for name, figure in figures.items() if name not in scheduled}
         values = {**scope.compute_many(rest), **self._until_today(scope).compute_many(scheduled)}
@@ -212,7 +216,7 @@ class Report:
         ]
 
     def _figure_url(self, figure: Figure) -> str:
-        scheduled = figure.of["what"] in SCHEDULED_TYPES
+        scheduled = figure.filters["what"] in SCHEDULED_TYPES
         return figure_api_url(figure, self._until_today(self.scope) if scheduled else self.scope)
 
     def _with_current_value(self, figure: JsonDict) -> JsonDict:

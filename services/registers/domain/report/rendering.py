@@ -75,11 +75,11 @@ def source_of(figure: Figure) -> str:
     """Return a figure's source: checked_in, counted (by hand at closing), reported (entered from a
     document) or recorded.
     """
-    if figure.of["what"] == "reported":
+    if figure.filters["what"] == "reported":
         return "reported"
-    if figure.of["what"] in _CHECKED_IN:
+    if figure.filters["what"] in _CHECKED_IN:
         return "checked_in"
-    return "counted" if figure.take.startswith("sum:") else "recorded"
+    return "counted" if figure.aggregate.startswith("sum:") else "recorded"
 
 
 def unit_of(unit: str, language: str) -> str:

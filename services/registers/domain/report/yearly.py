@@ -10,10 +10,10 @@ from services.registers.domain.report.sentences import Clause, Sentence
 
 
 def _figure(
-    what: str, take: str = "rows", when: str = "in", share: str = "", **filters: str
+    what: str, aggregate: str = "rows", timing: str = "in", denominator: str = "", **filters: str
 ) -> Figure:
-    """Define a statistic that applies the aggregate ``take`` to records of type ``what``."""
-    return Figure(take, {"what": what, **filters}, when, share)
+    """Define a statistic that applies ``aggregate`` to records of type ``what``."""
+    return Figure(aggregate, {"what": what, **filters}, timing, denominator)
 
 
 def _reported_count(kind: str) -> Figure:
@@ -83,7 +83,7 @@ HELP = Sentence(
             "处理率{}%",
             "{}% handled",
             "%",
-            _figure("reported", "sum:people", share="help", kind="handled"),
+            _figure("reported", "sum:people", denominator="help", kind="handled"),
         ),
     ),
     ("", "Help requests: "),
@@ -142,7 +142,7 @@ PLACES = Sentence(
             "建有儿童之家{}个",
             "{} children's home[s]",
             "个",
-            _figure("place", when="standing", kind="children"),
+            _figure("place", timing="standing", kind="children"),
             "；",
         ),
     ),
@@ -191,7 +191,7 @@ TEAMS = Sentence(
     "teams",
     (
         Clause("founded", "新成立{}支", "{} founded", "支", _figure("team")),
-        Clause("standing", "现有{}支", "{} in total", "支", _figure("team", when="standing")),
+        Clause("standing", "现有{}支", "{} in total", "支", _figure("team", timing="standing")),
     ),
     ("志愿服务队", "Volunteer teams: "),
 )
@@ -210,7 +210,7 @@ UNITS = Sentence(
             "组建率{}%",
             "{}% coverage",
             "%",
-            _figure("organisation", when="standing", share="units", kind="unit"),
+            _figure("organisation", timing="standing", denominator="units", kind="unit"),
         ),
     ),
     ("", "Workplace women's federations: "),

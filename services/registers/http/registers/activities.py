@@ -21,7 +21,7 @@ def _yuan(fen: int) -> float:
 def _activity_rows(scope: FigureScope) -> list[Row]:
     """Return one row per activity and day, merging that day's sessions."""
     rows: dict[tuple[str, str], dict[str, object]] = {}
-    items = scope.page(Figure(of={"what": "session"}), None, MAX_ROWS)["items"]
+    items = scope.page(Figure(filters={"what": "session"}), None, MAX_ROWS)["items"]
     attendances = scope.context.store.lines.attendance_by_day(
         "presence", {item["activity_id"] for item in items if "activity_id" in item}
     )
@@ -38,7 +38,7 @@ def _activity_rows(scope: FigureScope) -> list[Row]:
 
 
 def _course_rows(scope: FigureScope) -> list[Row]:
-    items = scope.page(Figure(of={"what": "course"}), None, MAX_ROWS)["items"]
+    items = scope.page(Figure(filters={"what": "course"}), None, MAX_ROWS)["items"]
     learners: dict[str, int] = {}
     for (key, _), number in scope.context.store.lines.attendance_by_day(
         "learner", {item["id"] for item in items}

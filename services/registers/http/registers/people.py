@@ -22,7 +22,7 @@ _LEVELS = {
 
 def _team_rows(scope: FigureScope) -> list[Row]:
     """Return the teams that exist on the last day of the period."""
-    rows = scope.page(Figure(of={"what": "team"}, when="standing"), None, MAX_ROWS)["items"]
+    rows = scope.page(Figure(filters={"what": "team"}, timing="standing"), None, MAX_ROWS)["items"]
     copies = scope.context.store.copies
     teams = copies.teams(row["id"] for row in rows)
     people = copies.people({key for team in teams.values() for key in team["leader_ids"]})
@@ -40,7 +40,7 @@ def _team_rows(scope: FigureScope) -> list[Row]:
 
 
 def _honour_rows(scope: FigureScope) -> list[Row]:
-    rows = scope.page(Figure(of={"what": "honour"}), None, MAX_ROWS)["items"]
+    rows = scope.page(Figure(filters={"what": "honour"}), None, MAX_ROWS)["items"]
     people = scope.context.store.copies.people({row["volunteer_id"] for row in rows})
     honours = scope.context.store.honours.get_many(row["id"] for row in rows)
     return [
