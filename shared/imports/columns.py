@@ -101,7 +101,8 @@ class Column:
     ``also`` lists alternative headings. ``choices`` maps each allowed value to its accepted labels
     (Chinese, English, others). ``secret`` values are masked in error reports. ``listed`` columns
     appear in the template. A required column may be replaced by one named in ``unless``. 无 and the
-    like count as empty, unless ``keeps_none``.
+    like count as empty, unless ``keeps_none``. The mapping page offers to fill a ``same_for_all``
+    column with one value.
     """
 
     name: str
@@ -118,6 +119,13 @@ class Column:
     also: tuple[str, ...] = ()
     unless: tuple[str, ...] = ()
     keeps_none: bool = False
+    same_for_all: bool = False
+
+    def options(self, language: str) -> list[tuple[str, str]]:
+        """List the (value, label) pairs of a choice or yes/no column."""
+        yes_no = {"yes": ("是", "Yes"), "no": ("否", "No")} if self.parse is parse_yes_no else {}
+        choices = self.choices or yes_no
+        return [(value, labels[language != "zh"]) for value, labels in choices.items()]
 
     @property
     def has_options(self) -> bool:

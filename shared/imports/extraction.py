@@ -6,12 +6,21 @@ from itertools import groupby, zip_longest
 
 from shared.imports.columns import Column, has_text
 from shared.imports.headings import (
+    Header,
     find_header,
     index_headings,
     normalise_heading,
     unique_column_names,
 )
-from shared.imports.mapping import FieldMap, check_header, map_by_headings, read_mapping
+from shared.imports.mapping import (
+    ColumnChoices,
+    FieldMap,
+    check_header,
+    map_by_headings,
+    match_headings,
+    read_choices,
+    read_mapping,
+)
 from shared.imports.rows import (
     ABOVE,
     HIDDEN,
@@ -28,6 +37,22 @@ from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.tables import NotATable, Sheet, read_sheets
 from shared.tables.sheets import MAX_ROWS, too_large
+
+_SAMPLE_ROWS, _SAMPLES, _SAMPLE_LENGTH = 50, 3, 20
+
+
+@dataclass
+class FileColumn:
+    """A column of an uploaded file. ``target`` is the import column it fills, or ""."""
+
+    heading: str
+    target: str
+    samples: list[str]
+    sheets: set[str] = field(default_factory=set)
+
+    @property
+    def label(self) -> str:
+        return mask_long_numbers(self.heading)[:80]
 
 
 @dataclass
@@ -61,7 +86,7 @@ def extract_table(
 
     Raises NotATable, TableTooLarge and, if no sheet is usable, BadMapping or ColumnsMissing.
     """
-    custom_map = read_mapping(mapping, columns) if mapping else None
+    rules = read_choices(mapping, columns) or read_mapping(mapping or b"", columns)
     table, errors, headers = ExtractedTable(), list[Invalid](), 0
     sheets = read_sheets(*file)
     several = sum(bool(sheet.lines) for sheet in sheets) > 1
@@ -70,7 +95,7 @@ def extract_table(
             table.record_skipped(sheet.name, HIDDEN_SHEET)
         elif sheet.lines:
             try:
-                _read_sheet(table, sheet, sheet.name if several else "", columns, custom_map)
+                _read_sheet(table, sheet, sheet.name if several else "", columns, rules)
                 headers += 1
             except Invalid as error:
                 errors.append(error)
@@ -84,29 +109,58 @@ def extract_table(
     return table
 
 
+def list_file_columns(
+    columns: Sequence[Column], choices: ColumnChoices, file: tuple[str, bytes]
+) -> list[FileColumn]:
+    """List the columns of all visible sheets with a few values, in which ID numbers are masked."""
+    by_heading: dict[str, FileColumn] = {}
+    for sheet in read_sheets(*file):
+        if sheet.hidden or not sheet.lines:
+            continue
+        header = _locate_header(sheet, columns, choices)
+        names = unique_column_names(header.titles, sheet)
+        field_map = match_headings(columns, names, choices)
+        targets = {field_map.names(name)[0]: name for name in field_map.fields}
+        lines = sheet.lines[header.last + 1 : header.last + 1 + _SAMPLE_ROWS]
+        rows = [build_row("", line, names, field_map) for line in lines if not line.hidden]
+        for name in names:
+            texts = dict.fromkeys(row.cells[name] for row in rows if has_text(row.cells[name]))
+            samples = [mask_long_numbers(text)[:_SAMPLE_LENGTH] for text in texts][:_SAMPLES]
+            column = by_heading.setdefault(name, FileColumn(name, "", samples))
+            column.target = column.target or targets.get(name, "")
+            column.sheets.add(sheet.name)
+    return list(by_heading.values())
+
+
+def _locate_header(
+    sheet: Sheet, columns: Sequence[Column], rules: FieldMap | ColumnChoices
+) -> Header:
+    headings = index_headings(columns)
+
+    def column_of(title: str) -> str | None:
+        if isinstance(rules, FieldMap):
+            return title if title in rules.used else None
+        return rules.headings.get(title) or headings.get(normalise_heading(title), (0, None))[1]
+
+    return find_header(sheet.lines, column_of)
+
+
 def _read_sheet(
     table: ExtractedTable,
     sheet: Sheet,
     label: str,
     columns: Sequence[Column],
-    custom_map: FieldMap | None,
+    rules: FieldMap | ColumnChoices,
 ) -> None:
     """Add the sheet's rows to ``table``. ``label`` is its name if the file has several sheets.
 
     Raises BadMapping, ColumnsMissing.
     """
-    headings, used = index_headings(columns), custom_map.used if custom_map else set()
-
-    def column_of(title: str) -> str | None:
-        if custom_map:
-            return title if title in used else None
-        return headings.get(normalise_heading(title), (0, None))[1]
-
-    header = find_header(sheet.lines, column_of)
+    header = _locate_header(sheet, columns, rules)
     names = unique_column_names(header.titles, sheet)
-    if custom_map:
-        check_header(custom_map, names)
-    field_map = custom_map or map_by_headings(columns, names)
+    if isinstance(rules, FieldMap):
+        check_header(rules, names)
+    field_map = rules if isinstance(rules, FieldMap) else map_by_headings(columns, names, rules)
     above, below = sheet.lines[: header.first], sheet.lines[header.last + 1 :]
     if above:
         title = next(filter(None, above[0].cells))
@@ -115,14 +169,14 @@ def _read_sheet(
         table.record_skipped(label, HIDDEN, hidden)
     visible = (line for line in below if not line.hidden)
     records, notes = separate_notes([build_row(label, line, names, field_map) for line in visible])
-    if WENJUANXING_MARK in names and not custom_map:
+    if WENJUANXING_MARK in names and isinstance(rules, ColumnChoices):
         _refuse_option_numbers(records, columns, field_map)
     for reason, group in groupby(notes, key=lambda note: note[1]):
         rows = [row for row, _ in group]
         table.record_skipped(label, reason, [row.number for row in rows], rows[0].beginning())
     table.rows += records
     table.ignored += [
-        name
+        mask_long_numbers(name)
         for name, title in zip_longest(names, header.titles[: len(names)])
         if name not in field_map.used and name not in table.ignored
         if title or any(row.cells[name] for row in records)

@@ -42,8 +42,13 @@ def index_headings(columns: Sequence[Column]) -> dict[str, tuple[int, str]]:
 
 
 def find_header(lines: Sequence[Line], column_of: Callable[[str], str | None]) -> Header:
-    """Return the one- or two-line header that matches most columns, or else the first line."""
-    best, best_score = Header(0, 0, lines[0].cells), (0, False)
+    """Return the one- or two-line header that matches most columns.
+
+    Without any match, it is the first line that is more than half as full as the fullest.
+    """
+    widths = [len(set(line.cells) - {""}) for line in lines[:_MAX_HEADER_DEPTH]]
+    first = next((index for index, width in enumerate(widths) if 2 * width > max(widths)), 0)
+    best, best_score = Header(first, first, lines[first].cells), (0, False)
     for index, line in enumerate(lines[:_MAX_HEADER_DEPTH]):
         headers = [Header(index, index, line.cells)]
         if index + 1 < len(lines):

@@ -19,19 +19,22 @@ A job's document:
     left_out           [{zh, en}], skipped sheets, hidden rows and totals
     preview            True for a dry run that awaits confirmation
     kept_until         when the file of an unconfirmed preview is deleted
+    unmapped           True for a preview that lacks required columns until its headings are matched
+    replaced_by        the preview of the same file with other column choices
 """
 
 import zlib
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 
 from pymongo import ASCENDING, DESCENDING, IndexModel, ReturnDocument
 
 from shared.context import request_id
 from shared.ids import command_id
-from shared.imports.extraction import extract_table
+from shared.imports.extraction import ExtractedTable, extract_table
 from shared.imports.importer import Importer
+from shared.imports.mapping import ColumnsMissing
 from shared.refusal import Conflict, NotFound
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
@@ -49,6 +52,18 @@ INDEXES: Indexes = {
     ],
     STAGED: [IndexModel([("job_id", ASCENDING), ("_id", ASCENDING)])],
 }
+
+
+class Upload(NamedTuple):
+    file: tuple[str, bytes]
+    mapping: bytes | None
+
+
+class ColumnsNotChosen(Conflict):
+    """Raised when confirming a preview whose columns are unmatched or were matched again."""
+
+    zh = "各列尚未对应，或对应关系已被修改。请重新打开这次导入。"
+    en = "The columns are not matched yet, or have been matched again. Open the import again."
 
 
 class PreviewGone(Conflict):
@@ -72,13 +87,26 @@ def start(
     *,
     database: Db,
     now: datetime,
+    keep_unmapped: bool = False,
 ) -> Document:
     """Queue a file (name and bytes). ``facts`` holds by, dry_run, accept_valid and the scope.
 
     A retried command returns the original job. An unreadable file is rejected immediately with
-    NotATable, TableTooLarge, BadMapping or ColumnsMissing.
+    NotATable, TableTooLarge, BadMapping or ColumnsMissing. With ``keep_unmapped``, a file that
+    lacks columns is instead stored for ``remap``.
     """
-    table = extract_table(importer.columns, mapping, file)
+    try:
+        table = extract_table(importer.columns, mapping, file)
+    except ColumnsMissing:
+        if not keep_unmapped:
+            raise
+        table = ExtractedTable()
+        facts = {
+            **facts,
+            "state": "refused",
+            "unmapped": True,
+            "kept_until": now + PREVIEW_LIFETIME,
+        }
     job_id = command_id()
     job = {
         "_id": job_id,
@@ -103,6 +131,45 @@ def start(
     return get(database, importer.name, job_id)
 
 
+def read_upload(importer: Importer, job_id: str, *, database: Db, now: datetime) -> Upload:
+    """Return the files of a preview that awaits confirmation. Raises PreviewGone."""
+    query = {"_id": job_id, "name": importer.name, "kept_until": {"$gt": now}}
+    job = database[COLLECTION].find_one(query, ["file", "file_name", "mapping"])
+    if job is None:
+        raise PreviewGone
+    data = zlib.decompress(importer.unseal(job["file"], job_id))
+    return Upload(
+        (job["file_name"], data), job["mapping"] and importer.unseal(job["mapping"], job_id)
+    )
+
+
+def remap(
+    importer: Importer, job: Document, mapping: bytes, by: str, *, database: Db, now: datetime
+) -> Document:
+    """Replace a preview with a new one of the same file. Raises as ``start``, and PreviewGone.
+
+    The new preview has its own id, so that nobody confirms results that they have not seen.
+    """
+    upload = read_upload(importer, job["_id"], database=database, now=now)
+    own_fields = ("_id", "state", "unmapped", "kept_until")
+    facts = {name: value for name, value in job.items() if name not in own_fields} | {"by": by}
+    replacement = start(importer, upload.file, mapping, facts, database=database, now=now)
+    database[COLLECTION].update_one(
+        {"_id": job["_id"], "dry_run": True},
+        {
+            "$set": {"replaced_by": replacement["_id"]},
+            "$unset": {**_WITHOUT_FILES, "kept_until": ""},
+        },
+    )
+    return replacement
+
+
+def pending_names(database: Db, names: Sequence[str]) -> list[str]:
+    """Return the importers among ``names`` that have a job to run."""
+    query = {"name": {"$in": list(names)}, "state": {"$in": ["waiting", "writing"]}}
+    return database[COLLECTION].distinct("name", query)
+
+
 def get(database: Db, name: str, job_id: str) -> Document:
     """Return a job without its file. Raises NotFound."""
     job = database[COLLECTION].find_one({"_id": job_id, "name": name}, _WITHOUT_FILES)
@@ -116,10 +183,11 @@ def confirm_preview(
 ) -> Document:
     """Confirm a preview and queue it for import. Repeating this has no effect.
 
-    Raises NotFound, StillExamined, PreviewGone.
+    Raises NotFound, StillExamined, PreviewGone, ColumnsNotChosen.
     """
     job = database[COLLECTION].find_one_and_update(
-        {"_id": job_id, "name": name, "dry_run": True, "kept_until": {"$gt": now}},
+        {"_id": job_id, "name": name, "dry_run": True, "kept_until": {"$gt": now}}
+        | {"unmapped": None},
         {
             "$set": {"state": "waiting", "dry_run": False, "accept_valid": accept_valid}
             | {"decided_by": by, "request_id": request_id.get(), "finished_at": None}
@@ -130,6 +198,8 @@ def confirm_preview(
         return_document=ReturnDocument.AFTER,
     )
     job = job or get(database, name, job_id)
+    if job.get("unmapped") or job.get("replaced_by"):
+        raise ColumnsNotChosen
     if job["dry_run"]:
         raise StillExamined if job["state"] == "waiting" else PreviewGone
     return job
@@ -137,7 +207,7 @@ def confirm_preview(
 
 def list_recent(database: Db, name: str, scopes: Sequence[str], limit: int = 20) -> list[Document]:
     """Return the newest jobs in these subtrees, without their files and errors."""
-    query = {"name": name, "$or": _subtree_conditions(scopes)}
+    query = {"name": name, "replaced_by": None, "$or": _subtree_conditions(scopes)}
     if not scopes:
         return []
     cursor = database[COLLECTION].find(query, {**_WITHOUT_FILES, "problems": 0}, limit=limit)

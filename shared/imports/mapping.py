@@ -11,13 +11,18 @@ A mapping file is TOML or JSON, with up to four parts::
     address = { in = "PLACE", after = "at ", before = ";" }  # a piece of a cell
     [values.sex]                                # source value = imported value
     F = "female"
+
+The mapping page writes a simpler form, in which the other headings are matched as usual::
+
+    headings = { "队员" = "name", "电话" = "" }     # heading = import column, or "" to leave it out
+    constants = { consent = "yes" }               # for columns that the table lacks
 """
 
 import codecs
 import json
 import re
 import tomllib
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping, Sequence, Set
 from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import chain
@@ -37,14 +42,22 @@ class BadMapping(Invalid):
 
 
 class ColumnsMissing(Invalid):
-    zh = "表格缺少必填列：{zh}。请使用模板，或提供对照文件。"
-    en = "Required columns are missing: {en}. Use the template or upload a mapping file."
+    zh = "表格缺少必填列：{zh}。请使用模板，或指定各列的对应关系。"
+    en = "Required columns are missing: {en}. Use the template or map your columns."
 
 
 class TwinsDiffer(Invalid):
     """Raised when two columns with the same heading hold different values."""
 
     zh, en = "有两列同名“{name}”，内容不同。", "Two columns named “{name}” have different values."
+
+
+@dataclass(frozen=True)
+class ColumnChoices:
+    """Corrections to the automatic matching of headings."""
+
+    headings: Mapping[str, str] = field(default_factory=dict)
+    constants: Mapping[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -57,6 +70,9 @@ class FieldMap:
     where: Mapping[str, Sequence[str]] = field(default_factory=dict)
     repeats: Mapping[str, str] = field(default_factory=dict)
     """Survey questions that repeat an earlier one, each with the heading of that one."""
+    constants: Mapping[str, str] = field(default_factory=dict)
+    chosen: frozenset[str] = frozenset()
+    """Headings that the user decided on. They need not agree with a column of the same name."""
 
     def includes_row(self, cells: Mapping[str, str]) -> bool:
         """Return whether the row passes the ``where`` filter."""
@@ -81,37 +97,74 @@ class FieldMap:
                     raise TwinsDiffer(field=name, name=normalise_heading(heading))
             occurrence = 2
             while (duplicate := f"{heading} ({occurrence})") in cells:
-                if cells[duplicate] != cells[heading]:
+                if cells[duplicate] != cells[heading] and duplicate not in self.chosen:
                     raise TwinsDiffer(field=name, name=heading)
                 occurrence += 1
         texts = (_evaluate_source(source, cells) for source in self.fields.get(name, ()))
-        value = next(filter(None, texts), "")
+        value = next(filter(None, texts), self.constants.get(name, ""))
         return self.values.get(name, {}).get(value.casefold(), value)
 
 
-def map_by_headings(columns: Sequence[Column], header: Sequence[str]) -> FieldMap:
-    """Build a mapping by matching headings in either language, including known synonyms.
+def map_by_headings(
+    columns: Sequence[Column], header: Sequence[str], choices: ColumnChoices | None = None
+) -> FieldMap:
+    """Build a complete mapping from the headings. Raises ColumnsMissing."""
+    field_map = match_headings(columns, header, choices or ColumnChoices())
+    if missing := missing_columns(columns, {*field_map.fields, *field_map.constants}):
+        zh, en = "、".join(c.zh for c in missing), ", ".join(c.en for c in missing)
+        raise ColumnsMissing(field="file", zh=zh, en=en)
+    return field_map
 
-    Raises ColumnsMissing.
-    """
+
+def match_headings(
+    columns: Sequence[Column], header: Sequence[str], choices: ColumnChoices
+) -> FieldMap:
+    """Match headings in either language, including known synonyms. ``choices`` take priority."""
     headings = index_headings(columns)
     matches: dict[str, tuple[int, str]] = {}
     repeats: dict[str, str] = {}
     for title in header:
-        if title == WENJUANXING_CHANNEL and WENJUANXING_MARK in header:
-            continue
         rank, name = headings.get(normalise_heading(title), (0, ""))
+        if title in choices.headings:
+            rank, name = -1, choices.headings[title]
+        elif title == WENJUANXING_CHANNEL and WENJUANXING_MARK in header:
+            continue
         if name and (name not in matches or rank < matches[name][0]):
             matches[name] = (rank, title)
         elif name and rank == matches[name][0] and QUESTION_NUMBER.match(matches[name][1]):
             repeats[title] = matches[name][1]
-    missing = [c for c in columns if c.required and not matches.keys() & {c.name, *c.unless}]
-    if missing:
-        zh, en = "、".join(c.zh for c in missing), ", ".join(c.en for c in missing)
-        raise ColumnsMissing(field="file", zh=zh, en=en)
     return FieldMap(
-        {name: [{"in": title}] for name, (_, title) in matches.items()}, repeats=repeats
+        {name: [{"in": title}] for name, (_, title) in matches.items()},
+        repeats=repeats,
+        constants={name: text for name, text in choices.constants.items() if name not in matches},
+        chosen=frozenset(choices.headings),
     )
+
+
+def missing_columns(columns: Sequence[Column], present: Set[str]) -> list[Column]:
+    """List the required columns for which neither they nor a replacement are present."""
+    return [c for c in columns if c.required and present.isdisjoint({c.name, *c.unless})]
+
+
+def read_choices(data: bytes | None, columns: Sequence[Column]) -> ColumnChoices | None:
+    """Parse the simple form of a mapping; return None for any other file. Raises BadMapping."""
+    if not data:
+        return ColumnChoices()
+    try:
+        config = _load(data)
+    except (ValueError, RecursionError):
+        return None
+    if not config or config.keys() - {"headings", "constants"}:
+        return None
+    for name, part in config.items():
+        if not isinstance(part, dict) or not all(isinstance(text, str) for text in part.values()):
+            raise BadMapping(
+                field="mapping", zh=f"{name} 的值须为文字", en=f"{name} must hold text"
+            )
+    choices = ColumnChoices(**config)
+    names = {*filter(None, choices.headings.values()), *choices.constants}
+    _refuse_unknown(names - {column.name for column in columns})
+    return choices
 
 
 def read_mapping(data: bytes, columns: Sequence[Column]) -> FieldMap:
@@ -125,12 +178,16 @@ def read_mapping(data: bytes, columns: Sequence[Column]) -> FieldMap:
     unknown |= (field_map.fields.keys() - column_names) | (
         field_map.values.keys() - field_map.fields.keys()
     )
+    _refuse_unknown(unknown)
+    return field_map
+
+
+def _refuse_unknown(unknown: Set[str]) -> None:
     if unknown:
         names = ", ".join(sorted(unknown))
         raise BadMapping(
             field="mapping", zh=f"无法识别字段 {names}", en=f"there is no field {names}"
         )
-    return field_map
 
 
 def check_header(field_map: FieldMap, header: Sequence[str]) -> None:
@@ -142,10 +199,14 @@ def check_header(field_map: FieldMap, header: Sequence[str]) -> None:
         )
 
 
+def _load(data: bytes) -> dict[str, Any]:
+    text = data.decode("utf-16" if data[:2] in _UTF_16 else "utf-8-sig")
+    return dict(json.loads(text) if text.lstrip().startswith("{") else tomllib.loads(text))
+
+
 def _parse(data: bytes) -> tuple[FieldMap, set[str]]:
     """Return the mapping and the names of any unknown sections in the file."""
-    text = data.decode("utf-16" if data[:2] in _UTF_16 else "utf-8-sig")
-    config = json.loads(text) if text.lstrip().startswith("{") else tomllib.loads(text)
+    config = _load(data)
     fields, where = (
         {name: value if isinstance(value, list) else [value] for name, value in part.items()}
         for part in (config.pop("fields"), config.pop("where", {}))

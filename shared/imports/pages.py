@@ -4,12 +4,14 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from flask import Response, request
+from flask import Response, make_response, redirect, request
 
 from shared.clock import Clock
-from shared.imports import jobs, sheets
+from shared.imports import column_choices, jobs, sheets
+from shared.imports.extraction import list_file_columns
 from shared.imports.http import file_response, raise_upload_limit
 from shared.imports.importer import Importer
+from shared.imports.mapping import ColumnChoices, missing_columns, read_choices
 from shared.pages.forms import Form
 from shared.pages.rendering import done, show
 from shared.pages.routes import Pages
@@ -51,6 +53,7 @@ class ImportPageConfig:
     organisations: Callable[[], list[tuple[str, str]]]
     database: Db
     clock: Clock
+    about: Both | None = None
 
     def job(self, job_id: str) -> Document:
         """Return the job if it is in the caller's scope. Raises NotFound, OutOfScope."""
@@ -72,6 +75,7 @@ class ImportPageConfig:
             | {"dry_run": True, "accept_valid": False, "preview": True},
             database=self.database,
             now=self.clock(),
+            keep_unmapped=True,
         )
 
 
@@ -102,6 +106,7 @@ def pages(config: ImportPageConfig) -> Pages:
             jobs=latest,
             href=config.href,
             states=STATES,
+            about=config.about,
             back=_back_link(config.back),
         )
 
@@ -112,12 +117,17 @@ def pages(config: ImportPageConfig) -> Pages:
         data = sheets.template(config.importer.columns, language(), kind)
         return file_response(data, config.importer.name, kind)
 
-    @routes.get("/<string:job_id>")
+    @routes.route("/<string:job_id>", methods=["GET", "POST"])
     @allow("coordinator")
     def one(job_id: str) -> Response:
         job = config.job(job_id)
         running = job["state"] in ("waiting", "writing")
         undecided = bool(job.get("kept_until", config.clock()) > config.clock())
+        if replacement := job.get("replaced_by"):
+            return make_response(redirect(f"{config.href}/{replacement}", 303))
+        wants_columns = job.get("unmapped") or "columns" in request.args
+        if request.method == "POST" or (undecided and wants_columns):
+            return _match_columns(config, job)
         view: dict[str, Any] = {"running": running, "undecided": undecided, "states": STATES}
         view |= {
             "mistakes": sheets.group_problems(job["problems"]),
@@ -150,6 +160,36 @@ def pages(config: ImportPageConfig) -> Pages:
         return file_response(data, f"{config.importer.name}-problems", kind)
 
     return routes
+
+
+def _match_columns(config: ImportPageConfig, job: Document) -> Response:
+    """Show the mapping form, and on submission check the file again with the chosen columns."""
+    importer, columns, now = config.importer, config.importer.columns, config.clock()
+    upload = jobs.read_upload(importer, job["_id"], database=config.database, now=now)
+    choices = read_choices(upload.mapping, columns) or ColumnChoices()
+    file_columns = list_file_columns(columns, choices, upload.file)
+    form = column_choices.build_form(file_columns, choices)
+
+    def remap() -> Document:
+        mapping, by = column_choices.read_form(form, file_columns, columns), current().volunteer_id
+        return jobs.remap(importer, job, mapping, by, database=config.database, now=now)
+
+    if form.sent and form.attempt(remap):
+        return done(f"{config.href}/{form.result['_id']}", "已保存。", "Columns saved.")
+    for field in form.errors.keys() & {"file", "mapping"}:
+        form.trouble = " ".join(form.errors.pop(field))
+    present = {*choices.constants, *(column.target for column in file_columns)}
+    return show(
+        "imports/columns.html",
+        title=t("对应各列：", "Match columns: ") + job["file_name"],
+        status=form.status,
+        form=form,
+        file_columns=file_columns,
+        targets=[(c.name, t(c.zh, c.en) + " *" * c.required) for c in columns],
+        constants=[column for column in columns if column.same_for_all],
+        missing=t("、", ", ").join(t(c.zh, c.en) for c in missing_columns(columns, present)),
+        back=_back_link((config.href, config.title)),
+    )
 
 
 def _back_link(link: tuple[str, Both]) -> tuple[str, str]:

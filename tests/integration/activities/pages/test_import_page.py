@@ -73,13 +73,43 @@ def test_a_list_nobody_can_read_is_refused_beside_its_field(browser: Any) -> Non
     form = browser.get(HREF).forms[0]
     page = form.submit(status=422)
     assert "请选择要导入的表格。" in page.html.find(id="e-file").text
-    form["file"] = Upload("list.csv", b"a,b\n1,2\n")
+    form["file"] = Upload("list.csv", HEAD.encode())
     page = form.submit(status=422)
-    assert "活动名称" in page.html.find(id="e-file").text
+    assert "没有数据行" in page.html.find(id="e-file").text
     form["file"] = Upload("list.csv", GOOD.encode())
     form["mapping"] = Upload("map.toml", b"not toml")
     page = form.submit(status=422)
     assert page.html.find(id="e-mapping")
+
+
+def test_unknown_headings_are_matched_on_the_page(office: Office, browser: Any) -> None:
+    text = "历年台账\n做了什么,哪天,地点,{经办}\n敬老,2019-03-05,不详,330603197105011428\n"
+    page = upload(browser, text)
+    assert "活动名称、活动类别、日期" in words(page)
+    assert "3306031971" not in page.text
+    decide, csrf = f"{page.request.path}/decide", {"csrf": browser.cookies["csrf"]}
+    browser.post(decide, csrf, status=409)
+    form = page.forms[0]
+    assert form["column_2"].value == "address"
+    form["column_0"] = form["column_1"] = "title"
+    assert "做了什么" in form.submit(status=422).html.find(id="e-column_1").text
+    form["column_1"], form["column_2"] = "date", ""
+    assert "缺少必填列：活动类别" in words(form.submit(status=422))
+    form["all_kind"] = "{助老}"
+    path = form.submit().follow().request.path
+    assert form.submit().follow().request.path == path
+    work(office)
+    form = browser.get(path).click("对应各列").forms[0]
+    assert (form["column_0"].value, form["all_kind"].value) == ("title", "{助老}")
+    form["all_past"] = "archive"
+    form.submit()
+    browser.post(f"{path}/decide", csrf, status=409)
+    work(office)
+    form_to(browser.get(path).follow(), "/decide").submit()
+    work(office)
+    [activity] = office.store.activities.rows.find()
+    assert (activity["title"], activity["kind"], activity["address"]) == ("敬老", "{助老}", "")
+    assert not office.store.database["imports"].count_documents({"file": {"$exists": True}})
 
 
 def test_a_large_table_may_be_sent(browser: Any) -> None:
