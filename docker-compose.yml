@@ -161,6 +161,7 @@ x-notifications: &notifications
 x-registers: &registers
   <<: *common
   SERVICE: registers
+  CASE_KEYS:
   MONGO_URI: "mongodb://registers:${MONGO_REGISTERS:?}@${MONGO_AT:-mongo:27017/?replicaSet=kindhours&authSource=admin}"
   AMQP_URI: "${BUS_SCHEME:-amqp}://registers:${BUS_REGISTERS:?}@${BUS_AT:-rabbitmq:5672//}"
   FEWEST_PEOPLE:
@@ -290,6 +291,7 @@ services:
       BLIND_INDEX_KEYS: "${BLIND_INDEX_KEYS:?}"
       HOURS_KEYS_MASTER: "${HOURS_KEYS_MASTER:?}"
       SENDING_KEYS: "${SENDING_KEYS:?}"
+      CASE_KEYS:
       CODE_SECRET: "${CODE_SECRET:?}"
       CODE_SECRET_BEFORE:
       TOKEN_PRIVATE_KEY: "${TOKEN_PRIVATE_KEY:?}"

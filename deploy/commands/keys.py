@@ -17,9 +17,7 @@ from deploy.keys.rotation import (
     next_step,
 )
 from deploy.local.discovery import database_of
-from services.hours.store.certificates.keys import MasterKeyMissing
-from services.notifications.store.encryption import KeyMissing
-from services.volunteers.store.encryption import KeyRetired
+from shared.keyring import KeyMissing
 
 
 @click.group("keys", invoke_without_command=True)
@@ -87,17 +85,22 @@ def renew() -> None:
     """Re-encrypt records with the newest keys. Safe to rerun."""
     secret_store.require_services_restarted()
     secrets, done = secret_store.load_secrets(), 0
-    keys = {name: secret_store.get_keys(name, secrets) for name in secret_store.DATA_KEYS}
-    total = sum(usage.left(keys[name]) for name, usage in count_key_usage(database_of).items())
+    uses = count_key_usage(database_of)
+    keys = {
+        name: secret_store.get_keys(name, secrets)
+        for name in secret_store.DATA_KEYS
+        if name in secrets or name != "CASE_KEYS" or uses[name].total  # optional until it is used
+    }
+    total = sum(uses[name].left(versions) for name, versions in keys.items())
     try:
         with (
             interruptible("interrupted: the workers will continue in the background"),
             phase(Console(stderr=True, highlight=False), "re-encrypting") as on_progress,
         ):
-            for count in reencrypt_all(database_of, *keys.values()):
+            for count in reencrypt_all(database_of, keys):
                 done += count
                 on_progress(done, max(done, total))
-    except (KeyRetired, MasterKeyMissing, KeyMissing) as error:
+    except KeyMissing as error:
         raise click.ClickException(f"{error}: restore the key") from None
     click.echo(f"records re-encrypted: {done:,}")
 

@@ -22,7 +22,7 @@ while IFS= read -r line; do
     case $line in
         TOKEN_PRIVATE_KEY=) line=$line$(one_line "$private") ;;
         TOKEN_PUBLIC_KEY=) line=$line$(one_line "$public") ;;
-        IDENTITY_KEYS= | BLIND_INDEX_KEYS= | HOURS_KEYS_MASTER= | SENDING_KEYS= | BACKUP_KEYS=)
+        [A-Z]*_KEYS= | HOURS_KEYS_MASTER=)
             line="${line}1:$(openssl rand -base64 32)"
             ;;
         MONGO_KEY=) line=$line$(openssl rand -base64 96 | tr -d '\n') ;;

@@ -11,11 +11,13 @@ from services.hours.store import Store as HoursStore
 from services.notifications.operations.renew_secrets import renew_secrets
 from services.notifications.settings import NotificationSettings
 from services.notifications.store import Store as NotificationsStore
+from services.registers.store import Store as RegistersStore
 from services.volunteers.operations.people.renew_identity_keys import renew_identity_keys
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store as VolunteersStore
 from shared.imports import jobs
 from shared.settings import Keys
+from shared.storage import data_keys
 
 DatabaseOf = Callable[[str], Db]
 
@@ -61,6 +63,7 @@ def count_key_usage(database_of: DatabaseOf) -> dict[str, KeyUsage]:
     proofs = database_of("hours")["proofs.files"]
     usage["HOURS_KEYS_MASTER"] += _count_optional(proofs, "metadata.sealed.version")
     usage["SENDING_KEYS"] = _count_optional(database_of("notifications")["sending"], "version")
+    usage["CASE_KEYS"] = _count_optional(database_of("registers")[data_keys.COLLECTION], "version")
     for name in ("second_factor", "second_factor_offered"):
         usage["IDENTITY_KEYS"] += _count_optional(people, f"{name}.key_version")
     return usage
@@ -78,23 +81,23 @@ def has_pending_import(database_of: DatabaseOf) -> bool:
     return database_of("volunteers")[jobs.COLLECTION].find_one({"file": {"$ne": None}}) is not None
 
 
-def reencrypt_all(
-    database_of: DatabaseOf, identity: Keys, index: Keys, master: Keys, sending: Keys
-) -> Iterator[int]:
+def reencrypt_all(database_of: DatabaseOf, keys: Mapping[str, Keys]) -> Iterator[int]:
     """Re-encrypt and re-index all records with the newest keys, yielding each batch's size.
 
     Safe to interrupt, and to run while the workers do the same in the background.
     """
-    own = VolunteerSettings("", identity, index)
+    own = VolunteerSettings("", keys["IDENTITY_KEYS"], keys["BLIND_INDEX_KEYS"])
     volunteers = VolunteersStore(database_of("volunteers"), own)
-    hours = HoursStore(database_of("hours"), master)
+    hours = HoursStore(database_of("hours"), keys["HOURS_KEYS_MASTER"])
+    registers = RegistersStore(database_of("registers"), keys.get("CASE_KEYS"))
     notifications = NotificationsStore(
-        database_of("notifications"), NotificationSettings(keys=sending)
+        database_of("notifications"), NotificationSettings(keys=keys["SENDING_KEYS"])
     )
     while done := (
         renew_identity_keys(store=volunteers)
         + renew_signing_keys(store=hours)
         + renew_secrets(store=notifications)
+        + registers.data_keys.renew()
     ):
         yield done
 

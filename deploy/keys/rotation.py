@@ -14,6 +14,7 @@ SETTINGS = {
     "index": "BLIND_INDEX_KEYS",
     "certificates": "HOURS_KEYS_MASTER",
     "sending": "SENDING_KEYS",
+    "cases": "CASE_KEYS",
     "backups": "BACKUP_KEYS",
     "tokens": "TOKEN_PUBLIC_KEY",
     "codes": "CODE_SECRET",

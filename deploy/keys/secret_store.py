@@ -12,8 +12,7 @@ from deploy.local.discovery import STATE
 from shared.settings import Keys, parse_keys
 
 _FILE = STATE / "secrets.json"
-DATA_KEYS = ("IDENTITY_KEYS", "BLIND_INDEX_KEYS", "HOURS_KEYS_MASTER", "SENDING_KEYS")
-"""The keys that encrypt or index stored records."""
+DATA_KEYS = keys.DATA_KEYS
 _SECRET_NAMES = (
     *(*DATA_KEYS, "BACKUP_KEYS", "CODE_SECRET", "CODE_SECRET_BEFORE"),
     *("TOKEN_PRIVATE_KEY", "TOKEN_PUBLIC_KEY", "TOKEN_PRIVATE_KEY_NEXT"),

@@ -12,6 +12,8 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from shared.contracts.catalogue import SERVICES
 
+DATA_KEYS = ("IDENTITY_KEYS", "BLIND_INDEX_KEYS", "HOURS_KEYS_MASTER", "SENDING_KEYS", "CASE_KEYS")
+"""The keys that encrypt or index stored records."""
 FIRST_ROLES = ("administrator", "coordinator", "organiser", "volunteer")
 
 
@@ -49,8 +51,7 @@ def _write_private(path: Path, text: str) -> None:
 
 
 def _names() -> list[str]:
-    shared = ["TOKEN_PRIVATE_KEY", "TOKEN_PUBLIC_KEY", "IDENTITY_KEYS", "BLIND_INDEX_KEYS"]
-    shared += ["HOURS_KEYS_MASTER", "SENDING_KEYS", "CODE_SECRET", "BACKUP_KEYS"]
+    shared = ["TOKEN_PRIVATE_KEY", "TOKEN_PUBLIC_KEY", *DATA_KEYS, "CODE_SECRET", "BACKUP_KEYS"]
     shared += ["MONGO_KEY", "MONGO_ROOT", "BUS_OPERATOR"]
     users = [f"{part}_{name}" for part in ("MONGO", "BUS") for name in SERVICES]
     return [*shared, *users, *(f"FIRST_{role}" for role in FIRST_ROLES)]
@@ -63,8 +64,7 @@ def generate() -> dict[str, str]:
     values |= {
         f"FIRST_{role}": secrets.token_urlsafe(9) for role in FIRST_ROLES
     }  # short, for typing
-    data_keys = ("IDENTITY_KEYS", "BLIND_INDEX_KEYS", "HOURS_KEYS_MASTER", "SENDING_KEYS")
-    for name in (*data_keys, "BACKUP_KEYS"):
+    for name in (*DATA_KEYS, "BACKUP_KEYS"):
         values[name] = "1:" + new_key()
     values["MONGO_KEY"] = base64.b64encode(secrets.token_bytes(96)).decode()
     return values

@@ -12,6 +12,7 @@ OWN_SECRETS = {
     "volunteers": ("TOKEN_PRIVATE_KEY", "IDENTITY_KEYS", "BLIND_INDEX_KEYS"),
     "activities": ("CODE_SECRET", "CODE_SECRET_BEFORE"),
     "hours": ("HOURS_KEYS_MASTER",),
+    "registers": ("CASE_KEYS",),
     "notifications": (
         *("SENDING_KEYS", "SMTP_PASSWORD", "SMS_SECRET_ID", "SMS_SECRET_KEY", "GROUP_KEY"),
     ),

@@ -42,6 +42,7 @@ def handlers(context: Context) -> dict[str, Handler]:
         ),
         "registers.keep_volunteer": replication_handler(replicas["people"].keep),
         "registers.keep_organisation": Handler(partial(unit, what="organisation")),
+        "registers.keep_calendar": replication_handler(context.store.calendar.replica.keep),
         "registers.keep_site": replication_handler(
             site.create_replica(context.store.database).keep
         ),

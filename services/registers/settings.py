@@ -1,11 +1,11 @@
 """Settings specific to the registers service."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 
 from environs import ValidationError, validate
 
-from shared.settings import environment
+from shared.settings import Keys, environment, read_keys
 
 
 @dataclass(frozen=True, slots=True)
@@ -13,11 +13,13 @@ class RegistersSettings:
     """The privacy threshold and report deadlines.
 
     Confidential counts below ``privacy_threshold`` appear as "fewer than …". ``report_days`` holds
-    the half-year and annual deadlines, like "07-10".
+    the half-year and annual deadlines, like "07-10". Without ``case_keys`` no confidential case
+    can be stored.
     """
 
     privacy_threshold: int = 5
     report_days: tuple[str, str] = ("07-10", "01-10")
+    case_keys: Keys = field(default_factory=dict, repr=False)
 
 
 def read() -> RegistersSettings:
@@ -25,8 +27,9 @@ def read() -> RegistersSettings:
     env = environment()
     threshold = env.int("FEWEST_PEOPLE", 5, validate=validate.Range(min=1, max=100))
     days = env.list("REPORT_DAYS", ["07-10", "01-10"], validate=_must_be_two_days)
+    case_keys = read_keys(env, "CASE_KEYS") if env.str("CASE_KEYS", "") else {}
     env.seal()
-    return RegistersSettings(threshold, (days[0], days[1]))
+    return RegistersSettings(threshold, (days[0], days[1]), case_keys)
 
 
 def _must_be_two_days(days: list[str]) -> None:

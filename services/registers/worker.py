@@ -20,7 +20,8 @@ from shared.storage.mongo import connect
 
 def build(general: Settings) -> WorkerConfig:
     """Build the worker's handlers and jobs on one database connection."""
-    context = Context.from_settings(general, Store(connect(general)), settings.read())
+    own = settings.read()
+    context = Context.from_settings(general, Store(connect(general), own.case_keys), own)
     context.store.prepare()
     return WorkerConfig(
         database=context.store.database,
@@ -29,6 +30,7 @@ def build(general: Settings) -> WorkerConfig:
         jobs=(
             Job("remind_of_quiet", 600, lambda: send_reminders(context=context), rest=3600),
             Job("follow_moves", 30, lambda: follow_moves(context=context), rest=30),
+            Job("renew_case_keys", 300, context.store.data_keys.renew, rest=3600),
             Job("count_cases", 3600, lambda: count_cases(context=context)),
         ),
     )

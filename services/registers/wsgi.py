@@ -23,7 +23,8 @@ def create(
     settings: Settings, *, clock: Clock | None = None, own: RegistersSettings | None = None
 ) -> Flask:
     """Create the Flask app. Tests pass a clock and the service's settings."""
-    context = Context.from_settings(settings, Store(connect(settings)), own or read_own(), clock)
+    own = own or read_own()
+    context = Context.from_settings(settings, Store(connect(settings), own.case_keys), own, clock)
     app = create_app(
         settings,
         title="Registers",

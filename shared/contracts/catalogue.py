@@ -139,6 +139,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "registers.end_access": (volunteers.AccessEnded,),
     "registers.keep_volunteer": _VOLUNTEER_EVENTS,
     "registers.keep_organisation": (volunteers.OrganisationChanged,),
+    "registers.keep_calendar": (hours_people.CalendarChanged,),
     "registers.keep_site": (volunteers.SiteChanged,),
     "registers.keep_team": (volunteers.TeamChanged,),
     "registers.count_activity": _ACTIVITY_EVENTS,

@@ -51,6 +51,15 @@ class HoursViewed(Contract):
     volunteer_ids = fields.List(fields.String(), required=True)
 
 
+class CalendarChanged(Contract):
+    """The working-day calendar's overrides changed. Each ISO date maps to whether it is worked."""
+
+    type = "hours.calendar_changed"
+    calendar_id = text()
+    overrides = fields.Dict(keys=fields.String(), values=fields.Boolean(), required=True)
+    revision = integer()
+
+
 class PurseFact(Contract):
     """The fields common to events about a wallet. Freezing does not affect recorded hours."""
 

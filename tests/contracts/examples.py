@@ -138,6 +138,11 @@ EXAMPLES: dict[str, dict[str, Any]] = {
     "hours.credit_held": {**_CREDIT, "minutes": 120},
     "hours.held_credit_decided": {**_CREDIT, "verdict": "dismissed"},
     "hours.hours_viewed": {"reader_id": "v2", "volunteer_ids": ["v1"]},
+    "hours.calendar_changed": {
+        "calendar_id": "published_calendar",
+        "overrides": {"2027-02-08": False},
+        "revision": 1,
+    },
     "hours.purse_frozen": {"volunteer_id": "v1", "reason": "正在核实代签到"},
     "hours.purse_unfrozen": {"volunteer_id": "v1", "reason": "已核实，无误"},
     "hours.correction_filed": _CORRECTION,

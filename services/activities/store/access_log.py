@@ -15,10 +15,10 @@ from typing import Any
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
+from shared.storage.audit import RETENTION_SECONDS, AuditLog
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "looks"
-RETENTION_SECONDS = 1100 * 24 * 3600  # just over three years: PIPL, article 56
 INDEXES = [
     IndexModel([("at", ASCENDING)], expireAfterSeconds=RETENTION_SECONDS),
     IndexModel([("by", ASCENDING), ("_id", DESCENDING)]),
@@ -30,19 +30,16 @@ INDEXES = [
 ]
 
 
-class AccessLog:
-    """The append-only access log. Entries are removed only by expiry."""
+class AccessLog(AuditLog):
+    """The audit log of rosters."""
 
     def __init__(self, database: Db) -> None:
-        self._rows = database[COLLECTION]
-
-    def record(self, entry: Document) -> None:
-        self._rows.insert_one(entry)
+        super().__init__(database, COLLECTION)
 
     def first_accessed_at(self, form: str, shift_id: str) -> datetime | None:
         """Return when a shift's roster was first accessed in this format."""
         query = {"form": form, "filter.shift_id": shift_id}
-        entry = self._rows.find_one(query, {"at": 1}, sort=[("_id", ASCENDING)])
+        entry = self.collection.find_one(query, {"at": 1}, sort=[("_id", ASCENDING)])
         return entry["at"] if entry else None
 
     def page(
@@ -50,10 +47,10 @@ class AccessLog:
         scopes: list[str],
         by: str | None,
         since: datetime | None,
-        before: str | None,
+        cursor: str | None,
         limit: int,
-    ) -> list[Document]:
-        """Return the newest entries in the ``scopes`` subtrees, older than the id ``before``."""
+    ) -> tuple[list[Document], str | None]:
+        """Return the newest entries in the ``scopes`` subtrees, and the next cursor."""
         query: dict[str, Any] = {
             "$or": [{"scope": {"$gte": path, "$lt": path + "\uffff"}} for path in scopes]
         }
@@ -61,6 +58,4 @@ class AccessLog:
             query["by"] = by
         if since:
             query["at"] = {"$gte": since}
-        if before:
-            query["_id"] = {"$lt": before}
-        return list(self._rows.find(query, limit=limit).sort("_id", DESCENDING))
+        return self.newest(query, cursor, limit)

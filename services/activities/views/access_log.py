@@ -4,7 +4,6 @@ from datetime import datetime
 from typing import Any
 
 from services.activities.store import Store
-from shared import paging
 from shared.auth import Identity
 
 
@@ -18,8 +17,7 @@ def list_access_log(
     store: Store,
 ) -> dict[str, Any]:
     """Return a page of the log as {items, next_cursor}, newest first. Raises CursorInvalid."""
-    before = str(paging.decode(cursor, 1)[0]) if cursor else None
-    rows = store.access_log.page(identity.paths("coordinator"), by, since, before, limit + 1)
-    page = rows[:limit]
-    next_cursor = paging.encode([page[-1]["_id"]]) if len(rows) > limit else None
+    page, next_cursor = store.access_log.page(
+        identity.paths("coordinator"), by, since, cursor, limit
+    )
     return {"items": [{"id": row["_id"], **row} for row in page], "next_cursor": next_cursor}

@@ -13,6 +13,7 @@ from pymongo import ASCENDING, IndexModel
 from shared.clock import system_clock
 from shared.contracts.hours_people import HoursViewed
 from shared.ids import id_from
+from shared.storage.audit import AuditLog
 from shared.storage.mongo import Db
 from shared.storage.outbox import FIELD, outbox_entry, outbox_index
 
@@ -21,11 +22,11 @@ INDEXES = [outbox_index(), IndexModel([("gone_at", ASCENDING)], name="gone", exp
 _RETENTION = timedelta(days=90)  # far longer than any broker outage
 
 
-class Reads:
+class Reads(AuditLog):
     """Staff reads of other people's hours."""
 
     def __init__(self, database: Db) -> None:
-        self._rows = database[COLLECTION]
+        super().__init__(database, COLLECTION)
 
     def add(self, reader_id: str, volunteer_ids: Sequence[str], at: datetime) -> None:
         """Record a read, once a minute: a single page reads several parts of an account."""
@@ -35,4 +36,4 @@ class Reads:
             "gone_at": system_clock() + _RETENTION,
             FIELD: [outbox_entry(HoursViewed, key, data, at=at)],
         }
-        self._rows.update_one({"_id": key}, {"$setOnInsert": row}, upsert=True)
+        self.append_once(key, reader_id, at, row)

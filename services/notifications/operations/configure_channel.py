@@ -18,7 +18,7 @@ from services.notifications.domain.channel_config import (
 from services.notifications.domain.channels import EMAIL, SMS, Channel
 from services.notifications.senders.factory import has_sms_library
 from services.notifications.store.channel_settings import ChangeStamp
-from services.notifications.store.encryption import KeyMissing
+from shared.keyring import KeyMissing
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
 

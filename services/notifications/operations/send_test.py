@@ -11,8 +11,8 @@ from services.notifications.domain.sending_errors import PhoneLimitReached, Temp
 from services.notifications.senders import Refused, ServerDown, TemporaryFailure
 from services.notifications.senders.factory import create_sender
 from services.notifications.settings import ChannelConfig, Sms
-from services.notifications.store.encryption import KeyMissing
 from shared.ids import command_id
+from shared.keyring import KeyMissing
 
 _TEST_EMAIL = {
     "zh": ("测试邮件", "收到此邮件，说明网站的邮件设置正确。"),

@@ -21,6 +21,10 @@ from services.registers.store.lines import Lines
 from services.registers.store.moves import Moves
 from services.registers.store.replicas import Replicas
 from services.registers.store.reports import Reports
+from shared.keyring import KeyRing
+from shared.office_calendar import Calendar
+from shared.settings import Keys
+from shared.storage.data_keys import DataKeys
 from shared.storage.format import migrate
 from shared.storage.mongo import Db, transaction
 
@@ -32,8 +36,10 @@ OUTBOXES = cases.OUTBOXES
 class Store:
     """The service's database, by group of collections."""
 
-    def __init__(self, database: Db) -> None:
+    def __init__(self, database: Db, case_keys: Keys | None = None) -> None:
         self.database = database
+        self.data_keys = DataKeys(database, KeyRing("CASE_KEYS", case_keys or {}))
+        self.calendar = Calendar(database)
         self.copies = Replicas(database)
         self.cases = Cases(database)
         self.honours = Honours(database)

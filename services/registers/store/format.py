@@ -4,7 +4,7 @@ See CONTRIBUTING.md for how to add a migration.
 """
 
 from services.registers.store import activities, cases, forms, layouts, lines, replicas, reports
-from shared.storage import kernel
+from shared.storage import data_keys, kernel
 from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
 from shared.watch import store
@@ -13,6 +13,7 @@ STEPS: tuple[Migration, ...] = ()
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,
+        data_keys.INDEXES,
         store.INDEXES,
         replicas.INDEXES,
         activities.INDEXES,

@@ -12,9 +12,7 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.volunteers.domain.records import Volunteer
-from services.volunteers.store.records import fetch_page
-from shared import paging
-from shared.ids import new_id
+from shared.storage.audit import AuditLog
 from shared.storage.indexes import expiry
 from shared.storage.mongo import Db, Document
 
@@ -30,11 +28,11 @@ def indexes(days: int) -> list[IndexModel]:
     ]
 
 
-class AccessLog:
+class AccessLog(AuditLog):
     """The access log. Volunteers' access to their own data is not recorded."""
 
     def __init__(self, database: Db) -> None:
-        self.collection = database[COLLECTION]
+        super().__init__(database, COLLECTION)
 
     def contact_editors(self, person: Volunteer) -> dict[str, str | None]:
         """Return who entered the volunteer's phone ("sms") and email, or None for the owner.
@@ -52,10 +50,7 @@ class AccessLog:
         self, field: Literal["about", "by"], volunteer_id: str, cursor: str | None, limit: int
     ) -> tuple[list[Document], str | None]:
         """Return a page of entries about or by a volunteer, newest first, and the next cursor."""
-        query: Document = {field: volunteer_id}
-        if cursor:
-            query["_id"] = {"$lt": str(paging.decode(cursor, 1)[0])}
-        return fetch_page(self.collection.find(query).sort("_id", DESCENDING), limit, "_id")
+        return self.newest({field: volunteer_id}, cursor, limit)
 
     def list_code_events(self, volunteer_id: str, after: datetime, limit: int) -> list[Document]:
         """Return the latest entries for sign-in codes that were issued, used or confirmed."""
@@ -68,8 +63,7 @@ class AccessLog:
 
     def record_once(self, key: str, by: str, about: Sequence[str], what: str, at: datetime) -> None:
         """Store an entry that another service reported, unless ``key`` is stored already."""
-        entry = {"by": by, "about": list(about), "what": what, "at": at}
-        self.collection.update_one({"_id": key}, {"$setOnInsert": entry}, upsert=True)
+        self.append_once(key, by, at, {"about": list(about), "what": what})
 
     def record(
         self,
@@ -82,7 +76,4 @@ class AccessLog:
         """Record one access to a profile or to a page of a list."""
         others = [volunteer_id for volunteer_id in about if volunteer_id != by]
         if others:
-            self.collection.insert_one(
-                {"_id": new_id(), "by": by, "about": others, "what": what, "at": at},
-                session=session,
-            )
+            self.append(by, at, {"about": others, "what": what}, session)

@@ -1,5 +1,5 @@
 """The import path of ``KeyRetired`` in earlier releases, kept for compatibility."""
 
-from services.volunteers.store.encryption import KeyRetired
+from shared.keyring import KeyMissing as KeyRetired
 
 __all__ = ["KeyRetired"]

@@ -19,6 +19,7 @@ from services.hours.store.certificates.keys import Keys as SigningKeys
 from services.notifications.domain.channels import EMAIL
 from services.notifications.settings import Mail, NotificationSettings
 from services.notifications.store.channel_settings import ChangeStamp, ChannelSettings
+from services.registers.store import Store as RegistersStore
 from services.volunteers.domain.documents import IdentityDocument
 from services.volunteers.store.encryption import Vault
 from shared.auth import Identity
@@ -35,7 +36,7 @@ NOW = datetime(2026, 11, 21, 1, tzinfo=UTC)
 def databases(mongo_uri: str) -> Iterator[MongoClient[dict[str, Any]]]:
     with MongoClient[dict[str, Any]](mongo_uri) as client:
         yield client
-        for service in ("volunteers", "hours", "notifications"):
+        for service in ("volunteers", "hours", "notifications", "registers"):
             client.drop_database(f"kindhours_{service}")
 
 
@@ -76,6 +77,11 @@ def sending_of(client: MongoClient[dict[str, Any]], known: dict[str, str]) -> Ch
     return ChannelSettings(client["kindhours_notifications"], own)
 
 
+def case_key(client, known):
+    store = RegistersStore(client["kindhours_registers"], parse_keys(known["CASE_KEYS"]))
+    return store.data_keys.get_or_create("case")
+
+
 def document_of(person: str) -> IdentityDocument:
     return IdentityDocument("passport", "CN", f"E{person}")
 
@@ -87,6 +93,7 @@ def document_of(person: str) -> IdentityDocument:
         ("index", "BLIND_INDEX_KEYS"),
         ("certificates", "HOURS_KEYS_MASTER"),
         ("sending", "SENDING_KEYS"),
+        ("cases", "CASE_KEYS"),
     ],
 )
 def test_a_key_is_changed_in_two_steps_and_nothing_is_lost(
@@ -96,7 +103,7 @@ def test_a_key_is_changed_in_two_steps_and_nothing_is_lost(
     key: str,
     setting: str,
 ) -> None:
-    first = secrets()[setting]
+    first, first_case_key = secrets()[setting], case_key(databases, secrets())
     register(databases, secrets())
     assert "Restart all services. Then run `kindhours keys renew`" in run("rotate", key).output
     assert secrets()[setting].endswith("," + first)
@@ -116,6 +123,7 @@ def test_a_key_is_changed_in_two_steps_and_nothing_is_lost(
     mail = sending_of(databases, secrets()).get_config(EMAIL)
     assert isinstance(mail, Mail)
     assert mail.password == "letters"
+    assert case_key(databases, secrets()) == first_case_key
 
 
 def test_nothing_is_sealed_with_a_key_that_the_services_do_not_know_yet(
@@ -140,7 +148,8 @@ def test_a_key_that_is_missing_is_told(
     told = run(IDENTITY_KEYS=other)
     assert (told.exit_code, "older versions of IDENTITY_KEYS: restore" in told.output) == (1, True)
     assert (
-        "version 1 is not configured: restore the key" in run("renew", IDENTITY_KEYS=other).output
+        "IDENTITY_KEYS has no version 1: restore the key"
+        in run("renew", IDENTITY_KEYS=other).output
     )
 
 

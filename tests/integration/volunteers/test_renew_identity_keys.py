@@ -9,7 +9,7 @@ from services.volunteers.domain.documents import parse_document
 from services.volunteers.operations.people.renew_identity_keys import renew_identity_keys
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
-from services.volunteers.store.encryption import KeyRetired
+from shared.keyring import KeyMissing
 from tests.integration.volunteers.conftest import House
 from tests.unit.volunteers.samples import card
 
@@ -66,7 +66,7 @@ def test_keys_change_while_people_register(house: House) -> None:
 
 def test_a_key_taken_away_too_early_is_no_loss(house: House) -> None:
     hasty = with_keys(house, {2: A2}, {2: B2})
-    with pytest.raises(KeyRetired):
+    with pytest.raises(KeyMissing):
         renew_identity_keys(store=hasty)
     patient = with_keys(house, {1: A1, 2: A2}, {1: B1, 2: B2})
     assert renew_identity_keys(store=patient) == 6

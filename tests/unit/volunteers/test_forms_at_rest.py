@@ -11,7 +11,7 @@ from environs import ValidationError
 
 from services.volunteers.domain.documents import parse_document
 from services.volunteers.domain.passwords import PasswordTooCommon
-from services.volunteers.store.encryption import KeyRetired, Vault
+from services.volunteers.store.encryption import Vault
 from services.volunteers.store.passwords import Passwords, personal_data
 from services.volunteers.store.phones import (
     PhoneUnreadable,
@@ -20,6 +20,7 @@ from services.volunteers.store.phones import (
     parse_phone,
 )
 from services.volunteers.store.spelling import readings
+from shared.keyring import KeyMissing
 from shared.settings import parse_keys
 from shared.storage.names import normalise_name
 from tests.unit.volunteers.samples import card
@@ -125,7 +126,7 @@ def test_keys_change_in_two_steps() -> None:
     assert between.is_current(renewed)
     assert after.decrypt(renewed, "p") == document
     assert set(after.indexes(document)) < set(renewed["indexes"])
-    with pytest.raises(KeyRetired):
+    with pytest.raises(KeyMissing):
         after.decrypt(sealed, "p")
 
 

@@ -11,7 +11,7 @@ from services.activities.domain.roster_rows import format_phone
 from services.activities.operations.permissions import get_managed_activity
 from shared.auth import Identity
 from shared.identity_numbers import redact
-from shared.ids import id_from, new_id
+from shared.ids import id_from
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 
@@ -70,18 +70,17 @@ def log_search(
     context: Context,
 ) -> None:
     """Write an access-log entry. Call this before returning the results."""
-    context.store.access_log.record(
+    context.store.access_log.append(
+        identity.volunteer_id,
+        context.clock(),
         {
-            "_id": new_id(),
-            "at": context.clock(),
-            "by": identity.volunteer_id,
             "number": identity.number,
             "scope": activity["organisation_path"],
             "filter": {"shift_id": shift_id, "text": redact(query)},
             "form": "walk_in",
             "rows": result_count,
             "whole_phones": 0,
-        }
+        },
     )
 
 

@@ -14,7 +14,6 @@ from services.activities.operations.rosters.authorise_roster import (
 from services.activities.store.rosters import parse_sort
 from shared import paging
 from shared.auth import Identity
-from shared.ids import new_id
 
 
 def read_roster_page(
@@ -69,16 +68,15 @@ def log_roster_access(
         for name, value in asdict(criteria).items()
         if value
     }
-    context.store.access_log.record(
+    context.store.access_log.append(
+        identity.volunteer_id,
+        context.clock(),
         {
-            "_id": new_id(),
-            "at": context.clock(),
-            "by": identity.volunteer_id,
             "number": identity.number,
             "scope": access.scope,
             "filter": filters,
             "form": form,
             "rows": rows,
             "whole_phones": whole_phones,
-        }
+        },
     )

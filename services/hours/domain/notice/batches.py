@@ -12,8 +12,8 @@ from datetime import datetime, time, timedelta, tzinfo
 from typing import Any, TypedDict
 
 from services.hours.domain.journal_types import Journal
-from services.hours.domain.notice.working_days import WorkingDays
 from services.hours.domain.rules import Source
+from shared.working_days import WorkingDays
 
 Batch = dict[str, Any]
 """{_id, organisation_id, organisation_path, at, lines: [{journal_id, volunteer_id, held}]} and the

@@ -12,8 +12,8 @@ from dataclasses import dataclass
 from datetime import date, datetime, tzinfo
 from typing import Any, Self
 
-from services.hours.domain.notice.working_days import WorkingDays
 from services.hours.domain.rules import Source
+from shared.working_days import WorkingDays
 
 CLOSE, APPROVE, CHECK, DECIDE, LONG_DAY, OBJECTION = (
     "close_activity",

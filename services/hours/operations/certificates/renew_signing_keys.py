@@ -6,6 +6,6 @@ from services.hours.store import Store
 def renew_signing_keys(*, store: Store) -> int:
     """Return the number of keys re-encrypted; 0 means older master keys can be removed.
 
-    Safe to rerun. Raises MasterKeyMissing if a required master key is not configured.
+    Safe to rerun. Raises KeyMissing if a required master key is not configured.
     """
     return store.keys.reencrypt() + store.proofs.renew_keys()

@@ -14,7 +14,7 @@ def seal_books(*, context: Context) -> list[Seal]:
     """Seal each chain that has grown, at most once per local day, and return the new seals.
 
     Each seal is also logged, so external logs hold a copy that database access cannot alter. Raises
-    MasterKeyMissing.
+    KeyMissing.
     """
     at = context.clock()
     day = at.astimezone(context.zone).date()

@@ -38,6 +38,7 @@ def finalise_notices(*, context: Context) -> int:
 def _recompute_deadlines(context: Context) -> None:
     """Update open notices after an upgrade or an administrator changed the calendar."""
     store = context.store
+    store.calendar.publish_changes(context.clock())
     days, rules = store.calendar.days(), store.rules.book()
     while batches := store.notices.outdated(days.fingerprint(), _DEADLINES_PER_WRITE):
         store.notices.set_deadlines(

@@ -9,14 +9,13 @@ in_use           True for the current key; absent for retired keys
 """
 
 import hashlib
-import os
 from typing import NamedTuple
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
-from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from pymongo import ASCENDING, IndexModel
 from pymongo.errors import DuplicateKeyError
 
+from shared.keyring import KeyRing
 from shared.settings import Keys as MasterKeys
 from shared.storage.mongo import Db, Document
 
@@ -31,11 +30,6 @@ INDEXES = [
         partialFilterExpression={"in_use": True},
     )
 ]
-_NONCE_BYTES = 12
-
-
-class MasterKeyMissing(Exception):
-    """Raised when the required master key version is not configured."""
 
 
 class Signer(NamedTuple):
@@ -50,12 +44,12 @@ class Keys:
 
     def __init__(self, database: Db, master: MasterKeys) -> None:
         self._rows = database[COLLECTION]
-        self._master = {version: AESGCM(key) for version, key in master.items()}
+        self._master = KeyRing("HOURS_KEYS_MASTER", master)
 
     def signer(self, organisation_id: str) -> Signer:
         """Return the organisation's signing key, generating it on first use.
 
-        Raises MasterKeyMissing, and cryptography's InvalidTag when the record was tampered with.
+        Raises KeyMissing, and cryptography's InvalidTag when the record was tampered with.
         """
         query = {"organisation_id": organisation_id, "in_use": True}
         row = self._rows.find_one(query)
@@ -87,12 +81,12 @@ class Keys:
     def reencrypt(self, limit: int = 500) -> int:
         """Re-encrypt up to ``limit`` keys with the newest master key and return the count.
 
-        0 means older master keys can be removed. Raises MasterKeyMissing.
+        0 means older master keys can be removed. Raises KeyMissing.
         """
-        if not self._master:
+        if not self._master.versions:
             return 0
         done = 0
-        outdated = {"version": {"$ne": max(self._master)}}
+        outdated = {"version": {"$ne": self._master.version}}
         for row in self._rows.find(outdated, limit=limit):
             encrypted = self._encrypt(row["_id"], self._decrypt(row))
             query = {"_id": row["_id"], "version": row["version"]}
@@ -107,19 +101,13 @@ class Keys:
         return {**row, **self._encrypt(key_id, key)}
 
     def _encrypt(self, key_id: str, key: Ed25519PrivateKey) -> Document:
-        if not self._master:
-            raise MasterKeyMissing("HOURS_KEYS_MASTER is not configured")
-        version, nonce = max(self._master), os.urandom(_NONCE_BYTES)
-        associated_data = _associated_data(key_id, version)
-        cipher = self._master[version].encrypt(nonce, key.private_bytes_raw(), associated_data)
-        return {"cipher": nonce + cipher, "version": version}
+        version = self._master.version
+        cipher = self._master.encrypt(key.private_bytes_raw(), _label(key_id, version))
+        return {"cipher": cipher, "version": version}
 
     def _decrypt(self, row: Document) -> Ed25519PrivateKey:
-        version, cipher = row["version"], row["cipher"]
-        if version not in self._master:
-            raise MasterKeyMissing(f"HOURS_KEYS_MASTER has no version {version}")
-        nonce, associated_data = cipher[:_NONCE_BYTES], _associated_data(row["_id"], version)
-        private = self._master[version].decrypt(nonce, cipher[_NONCE_BYTES:], associated_data)
+        version = row["version"]
+        private = self._master.decrypt(row["cipher"], version, _label(row["_id"], version))
         return Ed25519PrivateKey.from_private_bytes(private)
 
 
@@ -128,5 +116,5 @@ def key_id_of(public: bytes) -> str:
     return hashlib.sha256(public).hexdigest()[:16]
 
 
-def _associated_data(key_id: str, version: int) -> bytes:
-    return f"{COLLECTION}/{key_id}/private/{version}".encode()
+def _label(key_id: str, version: int) -> str:
+    return f"{COLLECTION}/{key_id}/private/{version}"

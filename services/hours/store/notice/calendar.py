@@ -1,43 +1,30 @@
-"""The working-day calendar: China's schedule from the ``holidays`` package, plus overrides.
-
-The ``calendar`` collection holds the overrides set by administrators:
+"""The ``calendar`` collection: administrators' overrides of the working-day calendar.
 
 _id        the date, "2027-02-08"
 working    whether it is a working day
 by, at, reason
 """
 
-import time
+from collections.abc import Mapping
 from datetime import date, datetime
-from functools import cache
 
-import holidays
+from pymongo.client_session import ClientSession
 
-from services.hours.domain.notice.working_days import WorkingDays
-from shared.storage.mongo import Db, Document
+from shared import office_calendar
+from shared.contracts.hours_people import CalendarChanged
+from shared.office_calendar import PUBLISHED
+from shared.storage.mongo import Db, Document, transaction
+from shared.storage.outbox import FIELD, outbox_entry
 
 COLLECTION = "calendar"
-_CACHE_SECONDS = 5.0
-_FIRST_YEAR = 2017
-"""The year the Volunteer Service Regulations took effect; earlier schedules are not loaded."""
 
 
-class Calendar:
-    """The cached working-day calendar. An override reaches all processes within seconds."""
+class Calendar(office_calendar.Calendar):
+    """The calendar in the service that owns its overrides."""
 
     def __init__(self, database: Db) -> None:
+        super().__init__(database)
         self._rows = database[COLLECTION]
-        self._cached: tuple[float, WorkingDays] | None = None
-
-    def days(self) -> WorkingDays:
-        cached, now = self._cached, time.monotonic()
-        if cached and now - cached[0] < _CACHE_SECONDS:
-            return cached[1]
-        overrides = {date.fromisoformat(row["_id"]): row["working"] for row in self._rows.find()}
-        free, worked, years = _published_schedule()
-        calendar = WorkingDays(free, worked, years, overrides)
-        self._cached = (now, calendar)
-        return calendar
 
     def set_override(self, day: date, *, working: bool, by: str, at: datetime, reason: str) -> None:
         """Set whether a date is a working day, replacing any earlier override. Idempotent."""
@@ -55,15 +42,19 @@ class Calendar:
         within = {"$gte": f"{year}-", "$lt": f"{year + 1}-"}
         return list(self._rows.find({"_id": within}).sort("_id"))
 
+    def publish_changes(self, at: datetime) -> None:
+        """Publish the overrides if they differ from the last published ones."""
 
-@cache
-def _published_schedule() -> tuple[frozenset[date], frozenset[date], frozenset[int]]:
-    """Return the holidays, the make-up working days and the years with a published schedule.
+        def publish(session: ClientSession) -> None:
+            last = self.replica.get(PUBLISHED, session) or {"revision": 0}
+            state = {"overrides": self._load(session), "revision": last["revision"] + 1}
+            data = {"calendar_id": PUBLISHED, **state}
+            event = outbox_entry(CalendarChanged, PUBLISHED, data, at=at)
+            change = {"$set": state, "$push": {FIELD: event}}
+            self.replica.rows.update_one({"_id": PUBLISHED}, change, upsert=True, session=session)
 
-    The package estimates later years from the lunar calendar; those are ignored.
-    """
-    china = holidays.country_holidays("CN")
-    years = frozenset(year for year in china.special_public_holidays if year >= _FIRST_YEAR)
-    china = holidays.country_holidays("CN", years=sorted(years))
-    worked = frozenset(day for day in china.weekend_workdays if day.year in years)
-    return frozenset(day for day in china if day.year in years), worked, years
+        if self._load() != super()._load():
+            transaction(self._rows.database, publish)
+
+    def _load(self, session: ClientSession | None = None) -> Mapping[str, bool]:
+        return {row["_id"]: row["working"] for row in self._rows.find(session=session)}

@@ -20,11 +20,11 @@ from services.volunteers.domain.records import SignInCode, Volunteer, VolunteerC
 from services.volunteers.domain.unverified import UNVERIFIED
 from services.volunteers.domain.volunteers import StandingUnfit
 from services.volunteers.store import Store
-from services.volunteers.store.encryption import KeyRetired
 from services.volunteers.store.passwords import personal_data
 from services.volunteers.store.records import retry_on_conflict
 from shared.auth import Identity
 from shared.contracts.volunteers import SignInChanged, SignInCodeIssued
+from shared.keyring import KeyMissing
 from shared.refusal import Invalid
 from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import is_retry
@@ -150,7 +150,7 @@ def replace_password(
     person = context.store.people.get(volunteer_id)
     numbers, born = [person["number"]], date.fromisoformat(person["birth_date"])
     if person["identity"]["kind"] != UNVERIFIED:
-        with suppress(KeyRetired, InvalidTag):  # a lost key must not lock the owner out
+        with suppress(KeyMissing, InvalidTag):  # a lost key must not lock the owner out
             numbers.append(context.store.vault.decrypt(person["identity"], volunteer_id).number)
     owner = personal_data(person["name"], person["phone"], born, *numbers)
     context.store.passwords.check(new, owner=owner, field="new_password")

@@ -10,7 +10,7 @@ from services.volunteers.store import Store
 def renew_identity_keys(*, store: Store, limit: int = 2000) -> int:
     """Re-encrypt up to ``limit`` records and return the count. At 0, old keys can be retired.
 
-    Raises KeyRetired if a record needs a key that has been removed.
+    Raises KeyMissing if a record needs a key that has been removed.
     """
     renewed = store.second_factors.renew_keys()
     vault = store.vault

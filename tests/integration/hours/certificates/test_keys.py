@@ -7,8 +7,8 @@ from cryptography.exceptions import InvalidSignature, InvalidTag
 
 from services.hours.operations.certificates.renew_signing_keys import renew_signing_keys
 from services.hours.store import Store
-from services.hours.store.certificates.keys import MasterKeyMissing
 from shared.ids import new_id
+from shared.keyring import KeyMissing
 from tests.integration.hours.conftest import Bank
 
 OLD, NEW = b"o" * 32, b"n" * 32
@@ -77,7 +77,7 @@ def test_the_master_key_changes_in_two_steps(bank: Bank, store: Store) -> None:
     between = Store(bank.database, {1: OLD, 2: NEW})
     after = Store(bank.database, {2: NEW})
     assert between.keys.signer(organisation).key_id == pair.key_id
-    with pytest.raises(MasterKeyMissing):
+    with pytest.raises(KeyMissing):
         after.keys.signer(organisation)
     assert renew_signing_keys(store=between) == 1
     assert renew_signing_keys(store=between) == 0
@@ -85,5 +85,5 @@ def test_the_master_key_changes_in_two_steps(bank: Bank, store: Store) -> None:
 
 
 def test_without_a_master_key_nothing_is_signed(bank: Bank) -> None:
-    with pytest.raises(MasterKeyMissing):
+    with pytest.raises(KeyMissing):
         Store(bank.database).keys.signer(new_id())

@@ -12,6 +12,8 @@ from services.hours.operations.notice.finalise_notices import finalise_notices
 from services.hours.operations.notice.open_notices import open_new_notices
 from services.hours.settings import HoursSettings
 from services.hours.store import Store
+from shared.office_calendar import Calendar
+from shared.storage.outbox import unpack_events
 from tests.conftest import SettableClock
 from tests.contexts import context_of
 from tests.integration.hours.conftest import Bank
@@ -90,6 +92,22 @@ def test_an_open_notice_follows_calendar_changes_but_not_rule_changes(office: Of
     office.store.calendar.delete_override(monday)
     office.settle()
     assert office.wallet() == 148
+
+
+def test_calendar_changes_reach_other_services_in_any_order(office: Office, make_database) -> None:
+    calendar, monday, tuesday = office.store.calendar, date(2026, 5, 11), date(2026, 5, 12)
+    for day in (monday, tuesday):
+        calendar.set_override(day, working=False, by="a", at=office.bank.clock(), reason="台风")
+    office.settle()
+    calendar.delete_override(monday)
+    office.settle()
+    office.settle()
+    outbox = calendar.replica.rows.find_one()["outbox"]
+    states = [event["data"] for event in unpack_events(outbox)]
+    assert len(states) == 2
+    elsewhere = Calendar(make_database("registers"))
+    elsewhere.replica.keep(reversed(states))
+    assert elsewhere.days().overrides == {tuesday: False}
 
 
 def test_a_notice_opened_without_the_2027_schedule_is_extended(office: Office) -> None:

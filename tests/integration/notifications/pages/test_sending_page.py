@@ -11,7 +11,7 @@ from services.notifications.domain.channels import EMAIL, GROUP, SMS
 from services.notifications.senders import factory
 from services.notifications.settings import Group, Mail, Sms
 from services.notifications.store import Store
-from services.notifications.store.encryption import KeyMissing
+from shared.keyring import KeyMissing
 from shared.settings import Settings
 from shared.storage.mongo import connect
 from tests.conftest import SettableClock

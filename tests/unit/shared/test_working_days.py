@@ -4,8 +4,8 @@ from datetime import date
 
 import pytest
 
-from services.hours.domain.notice.working_days import WorkingDays
 from services.hours.store.notice.calendar import _published_schedule
+from shared.working_days import WorkingDays
 
 CHINA = WorkingDays(*_published_schedule())
 

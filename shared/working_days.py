@@ -1,9 +1,7 @@
-"""The Chinese working-day calendar, for public notice and order 67 (articles 10 and 11).
+"""The Chinese working-day calendar, for statutory deadlines and public notices.
 
 The State Council publishes each year's holidays and make-up working days late in the previous year.
 Years without a schedule fall back to Monday to Friday.
-
-Order 67 is China's regulation on volunteer service records and certificates.
 """
 
 from collections.abc import Collection, Mapping

@@ -1,0 +1,56 @@
+"""The working-day calendar: China's schedule from the ``holidays`` package, plus overrides.
+
+Administrators enter overrides in the hours service, which publishes them as ``calendar_changed``.
+"""
+
+import time
+from collections.abc import Mapping
+from datetime import date
+from functools import cache
+
+import holidays
+
+from shared.copies import Replica
+from shared.storage.mongo import Db
+from shared.working_days import WorkingDays
+
+PUBLISHED = "published_calendar"
+"""The collection, and the id of its one document, that holds the last published overrides."""
+_CACHE_SECONDS = 5.0
+_FIRST_YEAR = 2017
+"""The year the Volunteer Service Regulations took effect; earlier schedules are not loaded."""
+
+
+class Calendar:
+    """The cached calendar. An override reaches all processes within seconds."""
+
+    def __init__(self, database: Db) -> None:
+        self.replica = Replica(database, PUBLISHED, "calendar_id", ("overrides",))
+        self._cached: tuple[float, WorkingDays] | None = None
+
+    def days(self) -> WorkingDays:
+        cached, now = self._cached, time.monotonic()
+        if cached and now - cached[0] < _CACHE_SECONDS:
+            return cached[1]
+        overrides = {date.fromisoformat(day): working for day, working in self._load().items()}
+        calendar = WorkingDays(*_official_schedule(), overrides)
+        self._cached = (now, calendar)
+        return calendar
+
+    def _load(self) -> Mapping[str, bool]:
+        """Return whether each overridden ISO date is a working day."""
+        published = self.replica.get(PUBLISHED)
+        return published["overrides"] if published else {}
+
+
+@cache
+def _official_schedule() -> tuple[frozenset[date], frozenset[date], frozenset[int]]:
+    """Return the holidays, the make-up working days and the years with a published schedule.
+
+    The package estimates later years from the lunar calendar; those are ignored.
+    """
+    china = holidays.country_holidays("CN")
+    years = frozenset(year for year in china.special_public_holidays if year >= _FIRST_YEAR)
+    china = holidays.country_holidays("CN", years=sorted(years))
+    worked = frozenset(day for day in china.weekend_workdays if day.year in years)
+    return frozenset(day for day in china if day.year in years), worked, years

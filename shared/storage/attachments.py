@@ -1,0 +1,97 @@
+"""Encrypted files in a GridFS bucket. Each has its own key, wrapped in ``metadata.sealed``.
+
+A file is uploaded in chunks and then linked to its record. A process may crash in between, so the
+file is listed in ``<bucket>.pending`` until it is linked, and its service discards stale ones.
+"""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from datetime import datetime
+
+from bson import ObjectId
+from gridfs import GridFSBucket
+from gridfs.errors import NoFile
+from pymongo import ASCENDING, IndexModel
+from pymongo.client_session import ClientSession
+
+from shared.keyring import KeyRing, decrypt, encrypt, generate_key
+from shared.storage.mongo import Db, Document
+
+_CHUNK_BYTES = 255 * 1024
+
+
+def indexes(bucket: str) -> dict[str, list[IndexModel]]:
+    """Return a bucket's indexes by collection, including those that GridFS would create."""
+    return {
+        f"{bucket}.pending": [IndexModel([("at", ASCENDING)], name="at")],
+        f"{bucket}.files": [IndexModel([("filename", ASCENDING), ("uploadDate", ASCENDING)])],
+        f"{bucket}.chunks": [IndexModel([("files_id", ASCENDING), ("n", ASCENDING)], unique=True)],
+    }
+
+
+class Attachments:
+    """The files of one bucket whose keys ``ring`` protects."""
+
+    def __init__(self, database: Db, bucket: str, ring: KeyRing) -> None:
+        self._database, self._name, self._ring = database, bucket, ring
+        self._files, self._pending = database[f"{bucket}.files"], database[f"{bucket}.pending"]
+
+    def save(self, data: bytes, metadata: Document, at: datetime) -> ObjectId:
+        """Encrypt and store a file as pending. ``metadata`` is not encrypted."""
+        file_id, key = ObjectId(), generate_key()
+        name = str(file_id)
+        metadata = {**metadata, "sealed": self._ring.wrap(key, name)}
+        self._pending.insert_one({"_id": file_id, "at": at})
+        self._bucket().upload_from_stream_with_id(
+            file_id, name, encrypt(key, data, name), metadata=metadata
+        )
+        return file_id
+
+    def mark_linked(
+        self, file_id: ObjectId, old_file_id: ObjectId | None, at: datetime, session: ClientSession
+    ) -> None:
+        """Mark the file as linked, and queue the file it replaces for deletion."""
+        self._pending.delete_one({"_id": file_id}, session=session)
+        if old_file_id:
+            self._pending.insert_one({"_id": old_file_id, "at": at}, session=session)
+
+    def pending_since(self, at: datetime, limit: int) -> list[ObjectId]:
+        """Return the ids of files pending since ``at`` or earlier, oldest first."""
+        rows = self._pending.find({"at": {"$lte": at}}, limit=limit).sort("at", ASCENDING)
+        return [row["_id"] for row in rows]
+
+    def discard(self, file_id: ObjectId) -> None:
+        """Delete a pending file, even a partial one. A linked file stays."""
+        if not self._is_linked(file_id):
+            self.delete(file_id)
+        self._pending.delete_one({"_id": file_id})
+
+    def delete(self, file_id: ObjectId) -> None:
+        with suppress(NoFile):  # orphaned chunks are deleted even then
+            self._bucket().delete(file_id)
+
+    def read(self, file_id: ObjectId) -> Iterator[bytes]:
+        """Yield the decrypted file in chunks. The first release's files have no key."""
+        with self._bucket().open_download_stream(file_id) as stream:
+            data = stream.read()
+            if wrapped := (stream.metadata or {}).get("sealed"):
+                data = decrypt(self._ring.unwrap(wrapped, str(file_id)), data, str(file_id))
+        for start in range(0, len(data), _CHUNK_BYTES):
+            yield data[start : start + _CHUNK_BYTES]
+
+    def renew_keys(self, limit: int = 500) -> int:
+        """Re-encrypt up to ``limit`` file keys with the ring's newest version; return the count."""
+        done = 0
+        outdated = {"metadata.sealed.version": {"$exists": True, "$ne": self._ring.version}}
+        for file in self._files.find(outdated, {"metadata.sealed": 1}, limit=limit):
+            wrapped = file["metadata"]["sealed"]
+            change = {"$set": {"metadata.sealed": self._ring.rewrap(wrapped, str(file["_id"]))}}
+            unchanged = {"_id": file["_id"], "metadata.sealed.version": wrapped["version"]}
+            done += self._files.update_one(unchanged, change).modified_count
+        return done
+
+    def _is_linked(self, file_id: ObjectId) -> bool:
+        return self._pending.find_one({"_id": file_id}) is None
+
+    def _bucket(self) -> GridFSBucket:
+        return GridFSBucket(self._database, bucket_name=self._name)

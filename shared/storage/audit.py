@@ -1,0 +1,49 @@
+"""An append-only audit log: who read or changed personal data, and when.
+
+Each service stores its log in its own database. An entry has ``_id``, which increases with time,
+``by``, the actor's volunteer id, ``at``, and the details that the service adds.
+"""
+
+from collections.abc import Mapping
+from datetime import datetime
+
+from pymongo import DESCENDING
+from pymongo.client_session import ClientSession
+
+from shared import paging
+from shared.ids import new_id
+from shared.storage.mongo import Db, Document
+
+RETENTION_SECONDS = 1100 * 24 * 3600  # just over three years: 个人信息保护法, article 56
+
+
+class AuditLog:
+    """The log in one collection, whose TTL index removes old entries."""
+
+    def __init__(self, database: Db, collection: str) -> None:
+        self.collection = database[collection]
+
+    def append(
+        self,
+        by: str,
+        at: datetime,
+        details: Mapping[str, object],
+        session: ClientSession | None = None,
+    ) -> None:
+        entry = {"_id": new_id(), "by": by, "at": at, **details}
+        self.collection.insert_one(entry, session=session)
+
+    def append_once(self, key: str, by: str, at: datetime, details: Mapping[str, object]) -> None:
+        """Append an entry with the id ``key``, unless it is stored already."""
+        entry = {"by": by, "at": at, **details}
+        self.collection.update_one({"_id": key}, {"$setOnInsert": entry}, upsert=True)
+
+    def newest(
+        self, query: Document, cursor: str | None, limit: int
+    ) -> tuple[list[Document], str | None]:
+        """Return a page of matching entries and the next cursor. Raises CursorInvalid."""
+        if cursor:
+            query = {"$and": [query, {"_id": {"$lt": str(paging.decode(cursor, 1)[0])}}]}
+        rows = list(self.collection.find(query, limit=limit + 1).sort("_id", DESCENDING))
+        page = rows[:limit]
+        return page, paging.encode([page[-1]["_id"]]) if len(rows) > limit else None
