@@ -1,6 +1,6 @@
 """Parse the ids of accounts in the hours ledger."""
 
-OPTIONAL_COUNTERS = ("back_minutes",)
+OPTIONAL_COUNTERS = ("back_minutes", "imported_minutes")
 """Counters that most account documents omit."""
 
 

@@ -63,7 +63,10 @@ def post_journals(
     people = [volunteer_account(entry.volunteer_id) for entry in entries]
     accounts = context.store.accounts.get_many(people, session)
     today = at.astimezone(context.zone).date()
-    thresholds = _star_thresholds(entries, context.settings.stars, today, context.store, session)
+    volunteer_ids = [entry.volunteer_id for entry in entries]
+    thresholds = star_thresholds(
+        volunteer_ids, context.settings.stars, today, context.store, session
+    )
     events += _star_events(entries, changes, accounts, thresholds, at)
     block = context.store.journals.append(journals, accounts, events, at, session)
     context.store.accounts.add(changes, block, session)
@@ -101,8 +104,8 @@ def _sum_by_account(entries: Sequence[Entry], journals: Sequence[Journal]) -> di
     return changes
 
 
-def _star_thresholds(
-    entries: Sequence[Entry],
+def star_thresholds(
+    people: Sequence[str],
     defaults: Sequence[int],
     today: date,
     store: Store,
@@ -112,7 +115,6 @@ def _star_thresholds(
 
     Queries the database only if star rules have been customised.
     """
-    people = [entry.volunteer_id for entry in entries]
     book = store.rules.book()
     if not has_custom_star_rules(book):
         return dict.fromkeys(people, defaults)

@@ -18,6 +18,7 @@ from services.hours.store.findings.credits import DetectorQueries
 from services.hours.store.findings.rows import Findings
 from services.hours.store.findings.traces import Traces
 from services.hours.store.format import FORMAT
+from services.hours.store.imported import ImportedJournals
 from services.hours.store.journals import Journals
 from services.hours.store.ledger.chains import CURRENCY, RECORD, Chain
 from services.hours.store.ledger.currency_journals import CurrencyJournals
@@ -73,6 +74,7 @@ class Store:
         record, currency = Chain(RECORD, partition), Chain(CURRENCY, partition)
         self.database = database
         self.journals = Journals(database, record)
+        self.imported = ImportedJournals(database)
         self.accounts = Accounts(database, record)
         self.currency_journals = CurrencyJournals(database, currency)
         self.wallets = Wallets(database, currency)

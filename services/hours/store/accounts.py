@@ -4,6 +4,8 @@ _id                        "volunteer:<id>" or "issued:<organisation_id>:<YYYY-M
                            "chain:record:<partition>" is a chain head (ledger/chains.py)
 minutes                    sum of the account's journal lines; all accounts sum to 0
 back_minutes               the back-entered part; absent means 0
+imported_minutes           the imported part; absent means 0. Without a month, it is issued
+                           from "issued:<organisation_id>:<YYYY>" or "…:undated"
 journals                   number of lines; changes on every write, so that concurrent
                            transactions on one account always conflict
 attendances                number of attendances (人次)
@@ -45,6 +47,7 @@ class Change:
     journals: int = 0
     attendances: int = 0
     star: int | None = None
+    imported_minutes: int = 0
 
 
 class Accounts:
@@ -79,15 +82,18 @@ class Accounts:
     ) -> list[Document]:
         """Sum the organisations' minutes, back_minutes and attendances over a range of months.
 
-        ``by`` is the field to group on, returned as ``_id``: "month" or "organisation_id".
+        ``by`` is the field to group on, returned as ``_id``: "month" or "organisation_id". Hours
+        imported with only a year count, as the month "2019", if the range covers that whole year.
         """
+        partial_years = [] if last.endswith("-12") else [last[:4]]
+        months = {"$gte": first.removesuffix("-01"), "$lte": last, "$nin": partial_years}
         return list(
             self._rows.aggregate(
                 [
                     {
                         "$match": {
                             "organisation_id": {"$in": list(organisation_ids)},
-                            "month": {"$gte": first, "$lte": last},
+                            "month": months,
                         }
                     },
                     {
@@ -95,6 +101,7 @@ class Accounts:
                             "_id": f"${by}",
                             "minutes": {"$sum": {"$multiply": ["$minutes", -1]}},
                             "back_minutes": {"$sum": {"$multiply": ["$back_minutes", -1]}},
+                            "imported_minutes": {"$sum": {"$multiply": ["$imported_minutes", -1]}},
                             "attendances": {"$sum": "$attendances"},
                         }
                     },
@@ -114,6 +121,8 @@ def _build_update(key: str, change: Change) -> Document:
     }
     if change.back_minutes:
         write["$inc"]["back_minutes"] = change.back_minutes
+    if change.imported_minutes:
+        write["$inc"]["imported_minutes"] = change.imported_minutes
     if change.star is not None:
         write["$set"] = {"star": change.star}
     if id_fields := parse_account_id(key):

@@ -44,6 +44,7 @@ INDEXES = [
     outbox_index(),
 ]
 NO_BLOCK = {"kind": {"$ne": BLOCK}}
+_OF_ATTENDANCES = {"kind": {"$in": ["credit", "reversal"]}}
 _SUMMARY_PROJECTION = dict.fromkeys(
     (
         "kind",
@@ -67,7 +68,7 @@ def journal_collection(database: Db) -> Collection[Journal]:
 class Journals:
     """Repository of hours journals. Each method is one round trip.
 
-    Blocks have no volume or attendance id, so only ``find`` needs to exclude them.
+    Blocks and imported hours (imported.py) have no check-in, so only queries by id exclude them.
     """
 
     def __init__(self, database: Db, chain: Chain) -> None:
@@ -91,7 +92,7 @@ class Journals:
     ) -> list[Journal]:
         """Return all journals of these attendances."""
         ranges = [{"_id": {"$gte": f"{key}-", "$lt": f"{key}."}} for key in attendance_ids]
-        return self._find({"$or": ranges}, None, session)
+        return self._find({"$or": ranges, **_OF_ATTENDANCES}, None, session)
 
     def at_shift(self, record: Mapping[str, Any], session: ClientSession) -> list[Journal]:
         """Return the journals for the volunteer and shift in ``record``."""
@@ -108,7 +109,7 @@ class Journals:
         return self._find(query, None, session)
 
     def find(self, key: str, session: ClientSession | None = None) -> Journal | None:
-        return self._rows.find_one({"_id": key, **NO_BLOCK}, session=session)
+        return self._rows.find_one({"_id": key, **_OF_ATTENDANCES}, session=session)
 
     def services(self, keys: Iterable[str]) -> dict[str, Journal]:
         """Return the activity title and check-in time of these journals, by id."""
@@ -117,7 +118,7 @@ class Journals:
 
     def append(
         self,
-        journals: Sequence[Journal],
+        journals: Sequence[Mapping[str, Any]],
         accounts: Mapping[str, Document],
         events: Sequence[Event],
         at: datetime,

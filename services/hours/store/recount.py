@@ -16,6 +16,7 @@ from pymongo import ASCENDING
 from pymongo.client_session import ClientSession
 
 from services.hours.domain.amendments.evidence import back_minutes_of
+from services.hours.domain.imported import IMPORTED_KINDS
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import volunteer_account
 from services.hours.store import accounts, journals
@@ -39,6 +40,7 @@ class Sums:
     back_minutes: int = 0
     journals: int = 0
     attendances: int = 0
+    imported_minutes: int = 0
 
 
 FIELDS = tuple(sum_field.name for sum_field in fields(Sums))
@@ -124,7 +126,10 @@ class Reconciler:
             for line in journal["lines"]:
                 sums = own if line["account"] == account_id else self._elsewhere[line["account"]]
                 sums.minutes += line["minutes"]
-                sums.back_minutes += back_minutes_of(journal, line["minutes"])
+                if journal["kind"] in IMPORTED_KINDS:
+                    sums.imported_minutes += line["minutes"]
+                else:
+                    sums.back_minutes += back_minutes_of(journal, line["minutes"])
                 sums.journals += 1
             if sum(line["minutes"] for line in journal["lines"]):
                 self.unbalanced.append(journal["_id"])
@@ -151,7 +156,11 @@ def recount(database: Db) -> Recount:
 
 def _attended_sessions(own_journals: Iterable[Journal]) -> set[tuple[tuple[str, ...], str, int]]:
     """Return a volunteer's distinct sessions whose journal chain ends in a non-void credit."""
-    last = {journal["attendance_id"]: journal for journal in own_journals}
+    last = {
+        journal["attendance_id"]: journal
+        for journal in own_journals
+        if journal["kind"] not in IMPORTED_KINDS
+    }
     return {
         (tuple(line["account"] for line in journal["lines"]), journal["shift_id"], journal["day"])
         for journal in last.values()

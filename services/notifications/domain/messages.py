@@ -36,6 +36,7 @@ _VERBATIM_FIELDS = (
     "date",
     "message",
     "sender",
+    "source",
     "number",
     "days",
 )

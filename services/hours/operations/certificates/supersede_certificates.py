@@ -1,6 +1,6 @@
 """Mark certificates as superseded when one of their credits is reversed, and notify the holder.
 
-This consumes the service's own ``hours_corrected`` events, so it adds no cost to crediting.
+This consumes the service's own events about reversals, so it adds no cost to crediting.
 Verification does not depend on it, because that reads the journals directly.
 
 A journal is one hours ledger entry: a credit of minutes or its reversal.
@@ -22,8 +22,9 @@ def supersede_certificates(events: Sequence[Event], *, store: Store) -> None:
     """Supersede each affected certificate once, at the first reversal received. Idempotent."""
     corrections: defaultdict[str, list[tuple[int, Event]]] = defaultdict(list)
     for event in events:
-        attendance, _, entry = event["data"]["journal_id"].rpartition("-")
-        corrections[attendance].append((int(entry), event))
+        for journal in event["data"].get("entries", [event["data"]]):
+            attendance, _, entry = journal["journal_id"].rpartition("-")
+            corrections[attendance].append((int(entry), event))
     for certificate in store.certificates.issued.list_for_attendances(corrections):
         if later := _later_corrections(certificate, corrections):
             first = min(later, key=lambda event: event["time"])

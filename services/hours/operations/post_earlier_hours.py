@@ -1,0 +1,142 @@
+"""Post approved imports of earlier hours to the ledger, and reverse them.
+
+Journal ids derive from the import, the volunteer and the row, so a duplicate event changes nothing.
+A reversal that overtakes its approval posts both journals.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import datetime
+from functools import partial
+from typing import Any, NamedTuple
+
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
+from services.hours.domain.imported import (
+    IMPORT,
+    ImportedJournal,
+    build_import,
+    build_import_reversal,
+    imported_minutes,
+)
+from services.hours.domain.journals import volunteer_account
+from services.hours.domain.stars import star_for_minutes
+from services.hours.operations.post_journals import star_thresholds
+from services.hours.store.accounts import Change
+from shared.contracts.catalogue import CONTRACTS
+from shared.contracts.earlier_hours import EarlierHoursCredited, EarlierHoursReversed
+from shared.contracts.envelope import Event, new_event
+from shared.ids import id_from, new_id
+
+_ROWS_PER_TRANSACTION = 500  # check-outs are credited in between
+
+
+class ImportPosting(NamedTuple):
+    """Journals of one kind, import and volunteer, which make one message."""
+
+    journals: list[ImportedJournal]
+    source: str
+    request_id: str
+
+
+def post_earlier_hours(events: Sequence[Event], *, context: Context) -> None:
+    """Apply ``earlier_hours_decided`` events. Each event's rows are posted atomically."""
+    for batch in _split(events):
+        context.store.transaction(partial(_apply_decisions, batch, context))
+
+
+def entry_id_of(decision: Mapping[str, Any], row: Mapping[str, Any]) -> str:
+    return id_from(decision["import_id"], decision["volunteer_id"], row["key"])
+
+
+def _split(events: Sequence[Event]) -> Iterator[Sequence[Event]]:
+    start = rows = 0
+    for end, event in enumerate(events, 1):
+        rows += len(event["data"]["rows"])
+        if rows >= _ROWS_PER_TRANSACTION or end == len(events):
+            yield events[start:end]
+            start, rows = end, 0
+
+
+def _apply_decisions(events: Sequence[Event], context: Context, session: ClientSession) -> None:
+    at, postings = context.clock(), []
+    last = context.store.imported.last_of(
+        (entry_id_of(event["data"], row) for event in events for row in event["data"]["rows"]),
+        session,
+    )
+    for event in events:
+        decision, credited, reversals = event["data"], [], []
+        for row in decision["rows"]:
+            entry_id = entry_id_of(decision, row)
+            if entry_id not in last:
+                last[entry_id] = build_import(entry_id, decision, row, at)
+                credited.append(last[entry_id])
+            if decision["reason"] is not None and last[entry_id]["kind"] == IMPORT:
+                last[entry_id] = build_import_reversal(last[entry_id], decision["reason"], at)
+                reversals.append(last[entry_id])
+        postings += [
+            ImportPosting(journals, decision["source"], event["requestid"])
+            for journals in (credited, reversals)
+            if journals
+        ]
+    if postings:
+        _write(postings, context, session, at)
+
+
+def _write(
+    postings: Sequence[ImportPosting], context: Context, session: ClientSession, at: datetime
+) -> None:
+    """Append the journals with their events, and update balances and star ratings."""
+    store = context.store
+    journals = [journal for posting in postings for journal in posting.journals]
+    changes: defaultdict[str, Change] = defaultdict(Change)
+    for line in (line for journal in journals for line in journal["lines"]):
+        change = changes[line["account"]]
+        change.minutes += line["minutes"]
+        change.imported_minutes += line["minutes"]
+        change.journals += 1
+    people = list({journal["volunteer_id"] for journal in journals})
+    accounts = store.accounts.get_many([volunteer_account(person) for person in people], session)
+    thresholds = star_thresholds(people, context.settings.stars, context.today, store, session)
+    new_stars: dict[str, int] = {}
+    for person in filter(thresholds.get, people):
+        account = accounts.get(volunteer_account(person), {})
+        change, announced = changes[volunteer_account(person)], account.get("star", 0)
+        reached = star_for_minutes(account.get("minutes", 0) + change.minutes, thresholds[person])
+        if change.minutes > 0 and reached > announced:
+            change.star = new_stars[person] = reached
+        elif change.minutes < 0 and reached < announced:
+            change.star = reached  # so that it is announced when it is really earned
+    events = [_build_event(posting, new_stars, at) for posting in postings]
+    block = store.journals.append(journals, accounts, events, at, session)
+    store.accounts.add(changes, block, session)
+
+
+def _build_event(posting: ImportPosting, new_stars: Mapping[str, int], at: datetime) -> Event:
+    first = posting.journals[0]
+    person = first["volunteer_id"]
+    data: dict[str, object] = {
+        "import_id": first["import_id"],
+        "volunteer_id": person,
+        "organisation_id": first["organisation_id"],
+        "organisation_path": first["organisation_path"],
+        "source": posting.source,
+        "minutes": abs(sum(map(imported_minutes, posting.journals))),
+        "entries": [
+            {
+                "journal_id": journal["_id"],
+                "date": journal["date"],
+                "title": journal["title"],
+                "minutes": max(0, imported_minutes(journal)),
+            }
+            for journal in posting.journals
+        ],
+    }
+    if first["kind"] == IMPORT:
+        contract, data["star"] = CONTRACTS[EarlierHoursCredited.type], new_stars.get(person)
+    else:
+        contract, data["reason"] = CONTRACTS[EarlierHoursReversed.type], first["reason"]
+    return new_event(
+        contract, person, data, event_id=new_id(), at=at, request_id=posting.request_id
+    )
