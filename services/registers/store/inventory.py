@@ -1,0 +1,25 @@
+"""The collections of the registers service, by the personal data they hold."""
+
+from shared.storage.inventory import Inventory, Personal, derived
+
+INVENTORY = Inventory(
+    personal=(
+        Personal("lines", "统计明细", "Statistics entries", "pseudonymous", owner=("who",)),
+        derived("people", "_id"),
+        derived("halves", "who"),
+        derived("tasks", "owner_id"),
+        derived("places", "keeper_id"),
+        derived("teams", "leader_ids"),
+    ),
+    office=(
+        "activities",
+        "applications",
+        "calls",
+        "expenses",
+        "honours",
+        "projects",
+        "reported",
+        "reports",
+    ),
+    exempt=("forms", "layouts", "months"),
+)

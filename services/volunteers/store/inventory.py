@@ -1,0 +1,32 @@
+"""The collections of the volunteers service, by the personal data they hold."""
+
+from shared.storage.inventory import Inventory, Personal, derived
+
+_SECRETS = ("identity", "password_hash", "sign_in_code", "second_factor", "second_factor_offered")
+_SEARCH_FIELDS = ("sort_name", "name_pieces", "phone_reversed", "ancestors")
+
+INVENTORY = Inventory(
+    personal=(
+        Personal(
+            "people",
+            "个人资料",
+            "Profile",
+            "pseudonymous",
+            owner=("_id",),
+            hidden=(*_SECRETS, *_SEARCH_FIELDS),
+        ),
+        Personal("sessions", "登录设备", "Signed-in devices", "delete", hidden=("_id", "secret")),
+        Personal("sign_ins", "登录记录", "Sign-ins", "delete", hidden=("place",)),
+        Personal(
+            "accesses",
+            "访问记录",
+            "Access log",
+            "pseudonymous",
+            owner=("about",),
+            hidden=("about",),
+        ),
+        derived("own_codes", "volunteer_ids", erasure="delete"),
+        derived("teams", "leader_ids"),
+    ),
+    exempt=("sending", "setup", "throttles", "trees"),
+)

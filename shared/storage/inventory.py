@@ -1,0 +1,81 @@
+"""The declaration of which collections hold or refer to a person.
+
+Each service lists all its collections in ``store/inventory.py``. Data downloads, erasure and
+merging work from that list, and tests/architecture/test_inventory.py finds undeclared ones.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import KW_ONLY, dataclass, field
+from typing import Literal
+
+from shared.storage.mongo import Document
+
+Erasure = Literal["delete", "retain", "pseudonymous"]
+
+
+@dataclass(frozen=True, slots=True)
+class Personal:
+    """A collection of documents about people, with its title in a data download.
+
+    erasure    "delete" the person's documents, "retain" them as part of the service record, or
+               leave them "pseudonymous", for totals and audit trails
+    owner      dotted paths that hold the person's id, after ``prefix``
+    clear      fields to overwrite in the documents that stay, with their empty values
+    hidden     fields to leave out of a download: secrets and other people's data
+    exported   False if the documents only repeat what another collection holds
+    immutable  True if the documents are signed or hash-chained and must never be edited
+    """
+
+    collection: str
+    zh: str
+    en: str
+    erasure: Erasure
+    _: KW_ONLY
+    owner: tuple[str, ...] = ("volunteer_id",)
+    prefix: str = ""
+    clear: Mapping[str, object] = field(default_factory=dict)
+    hidden: tuple[str, ...] = ()
+    exported: bool = True
+    immutable: bool = False
+
+    def query(self, volunteer_ids: Sequence[str]) -> Document:
+        """Build the filter for these people's documents."""
+        keys = [self.prefix + volunteer_id for volunteer_id in volunteer_ids]
+        return {"$or": [{path: {"$in": keys}} for path in self.owner]}
+
+
+def derived(
+    collection: str, *owner: str, erasure: Erasure = "pseudonymous", prefix: str = ""
+) -> Personal:
+    """Declare a replica, total or other internal collection, which downloads leave out."""
+    paths = owner or ("volunteer_id",)
+    return Personal(collection, "", "", erasure, owner=paths, prefix=prefix, exported=False)
+
+
+# Collections of the shared machinery. Erasure has its own steps for the first group; the second
+# holds at most ids, or files that are encrypted and expire within minutes.
+INFRASTRUCTURE = (
+    *("outbox_history", "idempotency", "letters_aside", "imports", "imports_staged"),
+    *("bus_seen", "bus_wishes", "downloads", "endings", "format", "leases", "worker_beats"),
+    *("data_replies", "organisations", "site"),
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Inventory:
+    """All collections of one service.
+
+    ``office`` records are about something else, but name the staff who acted or hold free text;
+    erasure removes the person's contact details from that text. Erasure never reads the ``exempt``
+    ones: settings, counters, keys and file contents.
+    """
+
+    personal: tuple[Personal, ...]
+    office: tuple[str, ...] = ()
+    exempt: tuple[str, ...] = ()
+
+    @property
+    def collections(self) -> set[str]:
+        """The names of all declared collections."""
+        personal = (entry.collection for entry in self.personal)
+        return {*personal, *self.office, *self.exempt, *INFRASTRUCTURE}
