@@ -36,7 +36,7 @@ from shared.imports.surveys import WENJUANXING_MARK, AnswersAreNumbers
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.tables import NotATable, Sheet, read_sheets
-from shared.tables.sheets import MAX_ROWS, too_large
+from shared.tables.sheets import MAX_ROWS, check_area, too_long
 
 _SAMPLE_ROWS, _SAMPLES, _SAMPLE_LENGTH = 50, 3, 20
 
@@ -80,7 +80,10 @@ class ExtractedTable:
 
 
 def extract_table(
-    columns: Sequence[Column], mapping: bytes | None, file: tuple[str, bytes]
+    columns: Sequence[Column],
+    mapping: bytes | None,
+    file: tuple[str, bytes],
+    max_rows: int = MAX_ROWS,
 ) -> ExtractedTable:
     """Read the rows of every sheet that has the required columns.
 
@@ -88,20 +91,21 @@ def extract_table(
     """
     rules = read_choices(mapping, columns) or read_mapping(mapping or b"", columns)
     table, errors, headers = ExtractedTable(), list[Invalid](), 0
-    sheets = read_sheets(*file)
+    sheets = read_sheets(*file, max_rows)
     several = sum(bool(sheet.lines) for sheet in sheets) > 1
     for sheet in sheets:
         if sheet.hidden:
             table.record_skipped(sheet.name, HIDDEN_SHEET)
         elif sheet.lines:
+            check_area(len(sheet.lines), max(len(line.cells) for line in sheet.lines))
             try:
                 _read_sheet(table, sheet, sheet.name if several else "", columns, rules)
                 headers += 1
             except Invalid as error:
                 errors.append(error)
                 table.record_skipped(sheet.name, (error.text("zh"), error.text("en")))
-    if len(table.rows) > MAX_ROWS:
-        raise too_large(zh=f"超过 {MAX_ROWS} 行", en=f"it has more than {MAX_ROWS:,} rows")
+    if len(table.rows) > max_rows:
+        raise too_long(max_rows)
     if errors and not headers:
         raise min(errors, key=lambda error: len(str(error)))  # the closest sheet
     if not table.rows:
@@ -110,11 +114,14 @@ def extract_table(
 
 
 def list_file_columns(
-    columns: Sequence[Column], choices: ColumnChoices, file: tuple[str, bytes]
+    columns: Sequence[Column],
+    choices: ColumnChoices,
+    file: tuple[str, bytes],
+    max_rows: int = MAX_ROWS,
 ) -> list[FileColumn]:
     """List the columns of all visible sheets with a few values, in which ID numbers are masked."""
     by_heading: dict[str, FileColumn] = {}
-    for sheet in read_sheets(*file):
+    for sheet in read_sheets(*file, max_rows):
         if sheet.hidden or not sheet.lines:
             continue
         header = _locate_header(sheet, columns, choices)

@@ -13,7 +13,7 @@ from shared.tables import Line, Sheet
 
 _MAX_HEADER_DEPTH = 50  # lines searched for the header
 _REMARK = re.compile(
-    r"\((?:必填|选填|可不填|必填项|可选|required|optional|\d+位.*|如.*|例.*|格式.*|单位.*|"
+    r"\((?:必填|选填|可不填|必填项|可选|required|optional|\d+位.*|如.*|例.*|格式.*|单位(?!.*分).*|"
     r"e\.?g\.?.*|[yYmMdD年月日/.\-]+|[^()]{1,4}/[^()]{1,4}|小时|人|hours)\)"
 )
 

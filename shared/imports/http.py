@@ -104,7 +104,15 @@ class Job(Input):
     kept_until = Instant(metadata={"description": "deadline for confirming a preview"})
 
 
-def blueprint(importer: Importer, scope_of: ScopeOf, *, database: Db, clock: Clock) -> Blueprint:
+def blueprint(
+    importer: Importer,
+    scope_of: ScopeOf,
+    *,
+    database: Db,
+    clock: Clock,
+    upload_schema: type[List] = List,
+    job_schema: type[Job] = Job,
+) -> Blueprint:
     """Build the routes. ``scope_of`` returns an organisation's path or raises NotFound."""
     name = importer.name
     routes = Routes(f"imports_{name}", __name__, url_prefix=f"/api/v1/imports/{name}")
@@ -121,7 +129,7 @@ def blueprint(importer: Importer, scope_of: ScopeOf, *, database: Db, clock: Clo
 
     @routes.get("/<job_id>")
     @allow("coordinator")
-    @routes.response(200, Job())
+    @routes.response(200, job_schema())
     def one(job_id: str) -> Document:
         """Get the progress and result of an import."""
         return _get_authorised_job(database, importer.name, job_id)
@@ -138,8 +146,8 @@ def blueprint(importer: Importer, scope_of: ScopeOf, *, database: Db, clock: Clo
 
     @routes.post("")
     @allow("coordinator")
-    @routes.arguments(List(), location="files", unknown=None)
-    @routes.response(202, Job())
+    @routes.arguments(upload_schema(), location="files", unknown=None)
+    @routes.response(202, job_schema())
     def begin(args: dict[str, Any]) -> Document:
         """Queue an import and return a job to poll."""
         path, caller = scope_of(args["organisation_id"]), current()
@@ -158,7 +166,7 @@ def blueprint(importer: Importer, scope_of: ScopeOf, *, database: Db, clock: Clo
     @routes.post("/<job_id>/decision")
     @allow("coordinator")
     @routes.arguments(Decision())
-    @routes.response(202, Job())
+    @routes.response(202, job_schema())
     def decide(args: dict[str, bool], job_id: str) -> Document:
         """Confirm a previewed import. Repeating this has no effect."""
         _get_authorised_job(database, name, job_id)

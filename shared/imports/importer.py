@@ -1,12 +1,13 @@
 """The interface that a service implements to import records from tables."""
 
-from collections.abc import Mapping, Sequence
-from typing import Any, NamedTuple, Protocol
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any, NamedTuple, Protocol, runtime_checkable
 
 from pymongo.client_session import ClientSession
 
 from shared.imports.columns import Column
 from shared.storage.mongo import Document
+from shared.tables.sheets import MAX_ROWS
 
 
 class ParsedRow(NamedTuple):
@@ -14,6 +15,9 @@ class ParsedRow(NamedTuple):
 
     number: int
     values: Mapping[str, Any]
+    sheet: str = ""
+    present: Collection[str] = ()
+    """The columns that the row's sheet has."""
 
 
 class Entry(NamedTuple):
@@ -42,8 +46,8 @@ class Importer(Protocol):
     def look_up(self, rows: Sequence[ParsedRow]) -> None:
         """Prefetch the data needed to build the entries for these rows."""
 
-    def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
-        """Build the record for these rows. Raises a Refusal whose field names a column."""
+    def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry | None:
+        """Build the rows' record, or None to skip them. Raises a Refusal that names a column."""
 
     def known(self, keys: Sequence[str]) -> set[str]:
         """Return the keys that belong to records already stored."""
@@ -56,3 +60,16 @@ class Importer(Protocol):
 
     def unseal(self, data: bytes, job_id: str) -> bytes:
         """Restore the original bytes of a stored file."""
+
+
+@runtime_checkable
+class SummarisingImporter(Protocol):
+    """An importer that adds its own totals and warnings to the job."""
+
+    def summary(self) -> Mapping[str, Any]:
+        """Summarise the entries built so far."""
+
+
+def row_limit(importer: Importer) -> int:
+    """Return the most rows per file. An importer of small records may declare ``max_rows``."""
+    return getattr(importer, "max_rows", MAX_ROWS)

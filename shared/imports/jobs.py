@@ -33,7 +33,7 @@ from pymongo import ASCENDING, DESCENDING, IndexModel, ReturnDocument
 from shared.context import request_id
 from shared.ids import command_id
 from shared.imports.extraction import ExtractedTable, extract_table
-from shared.imports.importer import Importer
+from shared.imports.importer import Importer, row_limit
 from shared.imports.mapping import ColumnsMissing
 from shared.refusal import Conflict, NotFound
 from shared.storage.indexes import Indexes
@@ -96,7 +96,7 @@ def start(
     lacks columns is instead stored for ``remap``.
     """
     try:
-        table = extract_table(importer.columns, mapping, file)
+        table = extract_table(importer.columns, mapping, file, row_limit(importer))
     except ColumnsMissing:
         if not keep_unmapped:
             raise
@@ -151,7 +151,7 @@ def remap(
     The new preview has its own id, so that nobody confirms results that they have not seen.
     """
     upload = read_upload(importer, job["_id"], database=database, now=now)
-    own_fields = ("_id", "state", "unmapped", "kept_until")
+    own_fields = ("_id", "state", "unmapped", "kept_until", "summary")
     facts = {name: value for name, value in job.items() if name not in own_fields} | {"by": by}
     replacement = start(importer, upload.file, mapping, facts, database=database, now=now)
     database[COLLECTION].update_one(

@@ -10,7 +10,7 @@ from shared.clock import Clock
 from shared.imports import column_choices, jobs, sheets
 from shared.imports.extraction import list_file_columns
 from shared.imports.http import file_response, raise_upload_limit
-from shared.imports.importer import Importer
+from shared.imports.importer import Importer, row_limit
 from shared.imports.mapping import ColumnChoices, missing_columns, read_choices
 from shared.pages.forms import Form
 from shared.pages.rendering import done, show
@@ -54,6 +54,9 @@ class ImportPageConfig:
     database: Db
     clock: Clock
     about: Both | None = None
+    form_schema: type[Begin] = Begin
+    templates: str = "imports"
+    """The folder of begin.html and job.html, which may extend the shared ones."""
 
     def job(self, job_id: str) -> Document:
         """Return the job if it is in the caller's scope. Raises NotFound, OutOfScope."""
@@ -63,7 +66,7 @@ class ImportPageConfig:
 
     def start_preview(self, form: Form) -> Document:
         """Queue a preview of the uploaded file. Raises Invalid if the file is unreadable."""
-        values = form.load(Begin())
+        values = form.load(self.form_schema())
         path, caller = self.scope_of(values["organisation_id"]), current()
         caller.must_reach("coordinator", path)
         upload, mapping = request.files.get("file"), request.files.get("mapping")
@@ -98,7 +101,7 @@ def pages(config: ImportPageConfig) -> Pages:
             config.database, config.importer.name, current().paths("coordinator")
         )
         return show(
-            "imports/begin.html",
+            f"{config.templates}/begin.html",
             title=str(config.title),
             status=form.status,
             form=form,
@@ -135,7 +138,7 @@ def pages(config: ImportPageConfig) -> Pages:
             "href": config.href,
         }
         title, back = f"{config.title}：{job['file_name']}", _back_link((config.href, config.title))
-        return show("imports/job.html", title=title, back=back, **view)
+        return show(f"{config.templates}/job.html", title=title, back=back, **view)
 
     @routes.post("/<string:job_id>/decide")
     @allow("coordinator")
@@ -167,7 +170,7 @@ def _match_columns(config: ImportPageConfig, job: Document) -> Response:
     importer, columns, now = config.importer, config.importer.columns, config.clock()
     upload = jobs.read_upload(importer, job["_id"], database=config.database, now=now)
     choices = read_choices(upload.mapping, columns) or ColumnChoices()
-    file_columns = list_file_columns(columns, choices, upload.file)
+    file_columns = list_file_columns(columns, choices, upload.file, row_limit(importer))
     form = column_choices.build_form(file_columns, choices)
 
     def remap() -> Document:

@@ -20,7 +20,7 @@ from shared.clock import Clock
 from shared.context import request_id
 from shared.ids import new_id
 from shared.imports.extraction import extract_table
-from shared.imports.importer import Entry, Importer
+from shared.imports.importer import Entry, Importer, row_limit
 from shared.imports.jobs import COLLECTION, PREVIEW_LIFETIME, STAGED, expire_previews
 from shared.imports.validation import ImportValidation
 from shared.storage.faults import is_data_error
@@ -78,10 +78,9 @@ def _validate_file(importer: Importer, job: Document, database: Db) -> ImportVal
     data = zlib.decompress(importer.unseal(job["file"], job["_id"]))
     mapping = job["mapping"] and importer.unseal(job["mapping"], job["_id"])
     validation = ImportValidation(importer, job)
-    for row in extract_table(importer.columns, mapping, (job["file_name"], data)).rows:
-        validation.read(row)
+    table = extract_table(importer.columns, mapping, (job["file_name"], data), row_limit(importer))
     jobs, job_filter = database[COLLECTION], {"_id": job["_id"]}
-    validation.close(lambda done: jobs.update_one(job_filter, {"$set": {"done": done}}))
+    validation.run(table.rows, lambda done: jobs.update_one(job_filter, {"$set": {"done": done}}))
     return validation
 
 

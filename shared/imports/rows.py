@@ -1,6 +1,7 @@
 """Separate the data rows of an imported table from totals, notes and signature lines."""
 
 import re
+import time
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from itertools import zip_longest
@@ -12,6 +13,8 @@ from shared.tables import Line
 _TOTAL = re.compile(
     r"(合计|总计|小计|共计|总数|(sub|grand )?total\b|sum\b)\s*([:：\d(（].*)?", re.I
 )
+_TOTAL_CELL = re.compile(r"(\d{4}年度?|个人|本页)?\s*[合总小]\s*计[:：]?")
+_PHONE_OR_ID = re.compile(r"(?:\d[ -]?){11}")
 _NARROW_TABLE_COLUMNS = 3
 _LONG_NUMBER = re.compile(r"\d[\dxX \-]{10,}(?=[\dxX]{2})")
 _LABEL = re.compile(r"注|备注|说明|note\b|[^:：\d]{1,20}[:：]|.*(签字|签名|盖章|公章)[)）]?$", re.I)
@@ -83,6 +86,8 @@ def separate_notes(rows: Sequence[Row]) -> tuple[list[Row], list[tuple[Row, Reas
     notes: list[tuple[Row, Reason]] = []
     records: list[Row] = []
     for row in rows:
+        if row.number % 1_000 == 0:
+            time.sleep(0)  # yield to a worker's other green threads
         if reason := _skip_reason(row):
             notes.append((row, reason))
         elif any(map(has_text, row.cells.values())):
@@ -102,7 +107,9 @@ def _skip_reason(row: Row) -> Reason | None:
         )
     if _TOTAL.fullmatch(next(iter(filled.values()))):
         return _SUM
-    return _REPEATED_HEADER if all(name == text for name, text in filled.items()) else None
+    if all(name == text for name, text in filled.items()):
+        return _REPEATED_HEADER
+    return _SUM if any(map(_TOTAL_CELL.fullmatch, row.cells.values())) else None
 
 
 def _is_note(row: Row, first: Row) -> bool:
@@ -111,6 +118,8 @@ def _is_note(row: Row, first: Row) -> bool:
     It is compared with the ``first`` row, not the header, as most template columns are left empty.
     """
     values = [text for text in row.said().values() if not _LABEL.match(text)]
+    if 1 < len(values) == len(row.said()) and any(map(_PHONE_OR_ID.search, values)):
+        return False  # a person with few entries in a wide table
     return row.nearly_empty() or 4 * len(values) <= len(first.said())
 
 

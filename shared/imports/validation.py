@@ -3,10 +3,13 @@
 import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Any
 
+import bson
+
 from shared.imports.columns import Column
-from shared.imports.importer import Entry, Importer, ParsedRow
+from shared.imports.importer import Entry, Importer, ParsedRow, SummarisingImporter
 from shared.imports.rows import Row, mask_long_numbers
 from shared.logs import logger
 from shared.refusal import Conflict, Invalid, Refusal
@@ -14,6 +17,7 @@ from shared.storage.mongo import Document
 
 MAX_PROBLEMS = 20_000
 BATCH_SIZE = 200
+_MAX_JOB_BYTES = 15_000_000  # the file and its errors share one MongoDB document
 
 
 class MoreCells(Conflict):
@@ -52,7 +56,7 @@ Group = list[tuple[Row, ParsedRow | None]]
 
 @dataclass
 class ImportValidation:
-    """The validation state of one import. Call ``read`` for each row, then ``close``."""
+    """The validation state of one import. Call ``run``, then ``outcome``."""
 
     importer: Importer
     job: Document
@@ -62,19 +66,49 @@ class ImportValidation:
     repeated: int = 0
     skipped: int = 0
     _groups: dict[str, Group] = field(default_factory=dict)
-    _order: dict[tuple[str, int], int] = field(default_factory=dict)
+    _sheets: dict[str, list[Column]] = field(default_factory=dict)
+    """The columns to parse, by sheet in file order."""
+    _row_by_key: dict[str, str] = field(default_factory=dict)
+    _done: int = 0
+    _problem_bytes: int = 0
 
-    def read(self, row: Row) -> None:
+    def run(self, rows: list[Row], progress: Callable[[int], object]) -> None:
+        """Validate the rows, emptying the list so that a long file is not held twice.
+
+        ``progress`` is called with the number of processed rows after each batch of groups.
+        """
+        rows.reverse()
+        while rows:
+            self._read(rows.pop())
+            if not self.importer.group_by and len(self._groups) == BATCH_SIZE:
+                self._build_entries(progress)
+        self._build_entries(progress)
+        entries, existing = self.entries, self.importer.known(list(self._row_by_key))
+        self.entries = [entry for entry in entries if existing.isdisjoint(entry.keys)]
+        self.repeated = sum(entry.rows for entry in entries) - sum(e.rows for e in self.entries)
+
+    @cached_property
+    def _blank_values(self) -> dict[str, Any]:
+        return {column.name: None for column in self.importer.columns}
+
+    def _read(self, row: Row) -> None:
         """Parse one row, first yielding to other green threads."""
         time.sleep(0)
         field_map = row.field_map
-        self._order[row.key] = len(self._order)
+        if row.sheet not in self._sheets:
+            present = {*field_map.fields, *field_map.constants}
+            self._sheets[row.sheet] = [
+                column
+                for column in self.importer.columns
+                if column.name in present or column.required
+            ]
         if not field_map.includes_row(row.cells):
             self.skipped += 1
+            self._done += 1
             return
-        values: dict[str, Any] = {}
+        values = self._blank_values.copy()
         errors: list[Refusal] = [MoreCells()] if "" in row.cells else []
-        for column in self.importer.columns:
+        for column in self._sheets[row.sheet]:
             try:
                 values[column.name] = column.value(
                     field_map.text(column.name, row.cells), field_map.dates
@@ -85,41 +119,36 @@ class ImportValidation:
             errors = [NearlyEmpty()]
         for reason in errors:
             self._reject_row(row, reason)
-        parsed = None if errors else ParsedRow(row.number, values)
+        parsed = None if errors else ParsedRow(row.number, values, row.sheet, field_map.fields)
         group = values.get(self.importer.group_by or "")
         key = f"row {row.place}" if group is None else f"of {group}"
         self._groups.setdefault(key, []).append((row, parsed))
 
-    def close(self, progress: Callable[[int], object]) -> None:
-        """Build the records and separate new ones from those already stored.
-
-        ``progress`` is called with the number of processed rows after each batch of groups.
-        """
-        entries: list[Entry] = []
-        row_by_key: dict[str, str] = {}
-        groups, done = list(self._groups.values()), self.skipped
+    def _build_entries(self, progress: Callable[[int], object]) -> None:
+        """Build the records of the groups read so far."""
+        groups, self._groups = list(self._groups.values()), {}
         for start in range(0, len(groups), BATCH_SIZE):
             batch = groups[start : start + BATCH_SIZE]
             self.importer.look_up([parsed for group in batch for _, parsed in group if parsed])
             for group in batch:
-                self._build_entry(group, entries, row_by_key)
-            done += sum(map(len, batch))
-            progress(done)
-        existing = self.importer.known(list(row_by_key))
-        self.entries = [entry for entry in entries if existing.isdisjoint(entry.keys)]
-        self.repeated = sum(entry.rows for entry in entries) - sum(e.rows for e in self.entries)
+                self._build_entry(group)
+            self._done += sum(map(len, batch))
+            progress(self._done)
 
-    def _build_entry(self, group: Group, entries: list[Entry], row_by_key: dict[str, str]) -> None:
+    def _build_entry(self, group: Group) -> None:
         """Append the group's record to ``entries``, or reject all of the group's rows."""
         time.sleep(0)
         rows, (first, _) = [parsed for _, parsed in group if parsed], group[0]
         try:
             if len(rows) == len(group):
                 entry = self.importer.entry(rows, self.job)
-                for duplicate in filter(row_by_key.__contains__, entry.keys):
-                    raise SameAgain(row=row_by_key[duplicate])
-                row_by_key |= dict.fromkeys(entry.keys, first.place)
-                entries.append(entry)
+                if entry is None:
+                    self.skipped += len(rows)
+                    return
+                for duplicate in filter(self._row_by_key.__contains__, entry.keys):
+                    raise SameAgain(row=self._row_by_key[duplicate])
+                self._row_by_key |= dict.fromkeys(entry.keys, first.place)
+                self.entries.append(entry)
                 return
         except Refusal as error:
             self._reject_row(first, error)
@@ -133,11 +162,15 @@ class ImportValidation:
 
     def outcome(self) -> Document:
         """Return the counts and errors to store in the job document."""
+        order, importer = {sheet: index for index, sheet in enumerate(self._sheets)}, self.importer
 
-        def place(problem: Document) -> int:
-            return self._order[problem.get("sheet", ""), problem["row"]]
+        def place(problem: Document) -> tuple[int, int]:
+            return order[problem.get("sheet", "")], problem["row"]
 
         return {
+            **(
+                {"summary": importer.summary()} if isinstance(importer, SummarisingImporter) else {}
+            ),
             "accepted": sum(entry.rows for entry in self.entries),
             "repeated": self.repeated,
             "skipped": self.skipped,
@@ -147,7 +180,8 @@ class ImportValidation:
 
     def _reject_row(self, row: Row, error: Refusal) -> None:
         self.refused.add(row.key)
-        if len(self.problems) >= MAX_PROBLEMS:
+        room = _MAX_JOB_BYTES - len(self.job.get("file", b"")) - len(self.job.get("mapping") or b"")
+        if len(self.problems) >= MAX_PROBLEMS or self._problem_bytes > room:
             return
         column = self._column((error.field or "").replace(".", "_"))
         headings = row.field_map.names(column.name) if column else []
@@ -160,6 +194,7 @@ class ImportValidation:
         self.problems.append(
             {"row": row.number, "column": title, "value": mask_long_numbers(value), **details}
         )
+        self._problem_bytes += len(bson.encode(self.problems[-1]))
 
     def _column(self, name: str) -> Column | None:
         """Find the column of an error by prefix: "guardian" matches guardian_name."""

@@ -16,7 +16,7 @@ _SAMPLE_LENGTH = 50_000
 _BINARY = re.compile("[\x00-\x06\x0e-\x19\x1b-\x1d]")
 
 
-def read_csv(data: bytes, make_error: ErrorFactory) -> list[Sheet]:
+def read_csv(data: bytes, make_error: ErrorFactory, max_rows: int) -> list[Sheet]:
     """Read a CSV file as one sheet. Raises NotATable (built by ``make_error``), TableTooLarge."""
     text = _decode(data, make_error)
     if _BINARY.search(text):
@@ -30,7 +30,7 @@ def read_csv(data: bytes, make_error: ErrorFactory) -> list[Sheet]:
     for number, cells in enumerate(_split(text, separator, make_error), 1):
         if any(cells):
             check_width(len(cells))
-            check_length(len(lines))
+            check_length(len(lines), max_rows)
             lines.append(Line(number, cells))
     return [Sheet("", lines)]
 

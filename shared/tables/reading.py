@@ -4,7 +4,7 @@ import io
 import zipfile
 
 from shared.tables.csv_text import read_csv
-from shared.tables.sheets import MAX_BYTES, NotATable, Sheet, too_large
+from shared.tables.sheets import MAX_BYTES, MAX_ROWS, NotATable, Sheet, too_large
 from shared.tables.workbook import read_workbook
 
 _ZIP, _OLE = b"PK\x03\x04", b"\xd0\xcf\x11\xe0"
@@ -21,7 +21,7 @@ _UNSUPPORTED_FORMATS = (
 )
 
 
-def read_sheets(name: str, data: bytes) -> list[Sheet]:
+def read_sheets(name: str, data: bytes, max_rows: int = MAX_ROWS) -> list[Sheet]:
     """Read all sheets of a file, detecting the format from its content, not its name.
 
     Raises NotATable and TableTooLarge.
@@ -35,14 +35,14 @@ def read_sheets(name: str, data: bytes) -> list[Sheet]:
     if data.startswith(_ZIP):
         if (reason := _explain_other_zip(data)) is not None:
             raise make_error(*reason)
-        return read_workbook(data, make_error)
+        return read_workbook(data, make_error, max_rows)
     if data.startswith(_OLE):
         raise make_error(*_explain_ole_file(data))
     beginning = data[:100].lstrip(b"\xef\xbb\xbf \t\r\n")
     for signature, zh, en in _UNSUPPORTED_FORMATS:
         if beginning.startswith(signature):
             raise make_error(zh.format(_AS_XLSX[0]), en.format(_AS_XLSX[1]))
-    return read_csv(data, make_error)
+    return read_csv(data, make_error, max_rows)
 
 
 def _explain_ole_file(data: bytes) -> tuple[str, str]:

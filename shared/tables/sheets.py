@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from typing import Any
 
 from shared import refusal
 from shared.refusal import Invalid
@@ -23,11 +24,14 @@ ErrorFactory = Callable[[str, str], NotATable]
 
 
 class TableTooLarge(refusal.TooLarge):
-    zh = "表格太大（{zh}）。最多 10 MB、10000 行、300 列、解压后 50 MB：请分成几个文件。"
+    zh = "表格太大（{zh}）。最多 10 MB、{rows} 行、300 列、解压后 50 MB：请分成几个文件。"
     en = (
-        "The file is too large: {en}. The limits are 10 MB, 10,000 rows, 300 columns "
+        "The file is too large: {en}. The limits are 10 MB, {rows:,} rows, 300 columns "
         "and 50 MB uncompressed. Split it into smaller files."
     )
+
+    def __init__(self, *, rows: int = MAX_ROWS, **details: Any) -> None:
+        super().__init__(rows=rows, **details)
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,10 +57,25 @@ def too_large(*, zh: str, en: str) -> TableTooLarge:
     return TableTooLarge(field="file", zh=zh, en=en)
 
 
-def check_length(lines: int) -> None:
+def too_long(max_rows: int) -> TableTooLarge:
+    return TableTooLarge(
+        field="file",
+        zh=f"超过 {max_rows} 行",
+        en=f"it has more than {max_rows:,} rows",
+        rows=max_rows,
+    )
+
+
+def check_area(lines: int, columns: int) -> None:
+    """Raise TableTooLarge for a long table with more cells than the largest ordinary one."""
+    if lines * columns > (MAX_ROWS + _EXTRA_LINES + 1) * MAX_COLUMNS:
+        raise too_large(zh="超过 300 万个单元格", en="it has more than 3 million cells")
+
+
+def check_length(lines: int, max_rows: int = MAX_ROWS) -> None:
     """Raise TableTooLarge if there are too many lines."""
-    if lines > MAX_ROWS + _EXTRA_LINES:
-        raise too_large(zh=f"超过 {MAX_ROWS} 行", en=f"it has more than {MAX_ROWS:,} rows")
+    if lines > max_rows + _EXTRA_LINES:
+        raise too_long(max_rows)
 
 
 def check_width(columns: int) -> None:

@@ -21,15 +21,17 @@ from shared.tables.sheets import (
 from shared.tables.workbook_scan import SheetFlags, WorkbookScanner
 
 
-def read_workbook(data: bytes, make_error: ErrorFactory) -> list[Sheet]:
+def read_workbook(data: bytes, make_error: ErrorFactory, max_rows: int) -> list[Sheet]:
     """Read all sheets. Raises NotATable (built by ``make_error``) and TableTooLarge."""
     try:
-        unpacked, scanner = _decompress(data)
+        unpacked, scanner = _decompress(data, max_rows)
         with load_workbook(unpacked) as book:
             return [
                 Sheet(
                     sheet.name,
-                    _read_lines(book.get_sheet_by_name(sheet.name), scanner.marks(sheet.name)),
+                    _read_lines(
+                        book.get_sheet_by_name(sheet.name), scanner.marks(sheet.name), max_rows
+                    ),
                 )
                 if sheet.visible == SheetVisibleEnum.Visible
                 else Sheet(sheet.name, [], hidden=True)
@@ -43,9 +45,9 @@ def read_workbook(data: bytes, make_error: ErrorFactory) -> list[Sheet]:
         raise make_error("工作簿已损坏", "the workbook is damaged") from error
 
 
-def _decompress(data: bytes) -> tuple[io.BytesIO, WorkbookScanner]:
+def _decompress(data: bytes, max_rows: int) -> tuple[io.BytesIO, WorkbookScanner]:
     """Decompress and scan the workbook's XML. Raises TableTooLarge."""
-    book, scanner, remaining = io.BytesIO(), WorkbookScanner(), MAX_UNCOMPRESSED
+    book, scanner, remaining = io.BytesIO(), WorkbookScanner(max_rows), MAX_UNCOMPRESSED
     with zipfile.ZipFile(io.BytesIO(data)) as packed, zipfile.ZipFile(book, "w") as unpacked:
         for entry in (e for e in packed.infolist() if e.filename.endswith((".xml", ".rels"))):
             remaining -= entry.file_size
@@ -67,7 +69,7 @@ def _too_large_uncompressed() -> TableTooLarge:
     return too_large(zh="解压后超过 50 MB", en="it is larger than 50 MB uncompressed")
 
 
-def _read_lines(sheet: CalamineSheet, flags: SheetFlags) -> list[Line]:
+def _read_lines(sheet: CalamineSheet, flags: SheetFlags, max_rows: int) -> list[Line]:
     rows: list[list[object]] = [[*row] for row in sheet.to_python(skip_empty_area=False)]
     for (row, column), error in flags.errors.items():  # the reader returns these cells empty
         rows[row][column] = error
@@ -75,9 +77,10 @@ def _read_lines(sheet: CalamineSheet, flags: SheetFlags) -> list[Line]:
     lines: list[Line] = []
     for index, values in enumerate(rows):
         cells = [_cell_text(value) for value in values]
+        values.clear()  # a long sheet is not held twice
         if any(cells):
             check_width(len(cells))
-            check_length(len(lines))
+            check_length(len(lines), max_rows)
             lines.append(Line(index + 1, cells, hidden=index in flags.hidden))
     return lines
 

@@ -1,13 +1,14 @@
 """Pre-scan XLSX XML for its expanded size, hidden rows and formula errors."""
 
 import posixpath
+import time
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 from xml.parsers import expat
 
 from xlsxwriter.utility import xl_cell_to_rowcol
 
-from shared.tables.sheets import MAX_ROWS, check_length, check_width
+from shared.tables.sheets import MAX_ROWS, check_area, check_length, check_width
 
 
 @dataclass
@@ -25,7 +26,8 @@ class WorkbookScanner:
     in the farthest corner makes the reader allocate half a terabyte and crash.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, max_rows: int) -> None:
+        self._max_rows = max_rows
         self._lengths: list[int] = []
         self._uses: Counter[int] = Counter()
         self._marks: dict[str, SheetFlags] = defaultdict(SheetFlags)
@@ -49,7 +51,9 @@ class WorkbookScanner:
         self._parser, self._here = parser, self._marks[name]
         self._place, self._kind = (-1, -1), ""
         parser.StartElementHandler = self._start
+        self._last_row = self._last_column = 0
         parser.Parse(part, True)
+        check_area(self._last_row - MAX_ROWS, self._last_column + 1)
 
     def _start(self, tag: str, attributes: dict[str, str]) -> None:
         reference, text_handler = attributes.get("r", ""), None
@@ -59,8 +63,7 @@ class WorkbookScanner:
                 self._place = xl_cell_to_rowcol(reference) if reference else (last[0], last[1] + 1)
                 self._kind = attributes.get("t", "")
             case "v" | "is":
-                check_width(self._place[1] + 1)
-                check_length(self._place[0] - MAX_ROWS)  # allow as many empty rows as filled ones
+                self._extend_to(*self._place)
                 text_handler = {"s": self._on_shared_string, "e": self._on_formula_error}.get(
                     self._kind
                 )
@@ -79,6 +82,16 @@ class WorkbookScanner:
             case "Relationship":
                 self._targets[attributes.get("Id", "")] = attributes.get("Target", "")
         self._parser.CharacterDataHandler = text_handler
+
+    def _extend_to(self, row: int, column: int) -> None:
+        if column > self._last_column:
+            check_width(column + 1)
+            self._last_column = column
+        if row > self._last_row:
+            check_length(row - MAX_ROWS, self._max_rows)  # allow for empty rows
+            self._last_row = row
+            if row % 1_000 == 0:
+                time.sleep(0)  # yield to a worker's other green threads
 
     def _on_shared_string(self, number: str) -> None:
         if number.strip():

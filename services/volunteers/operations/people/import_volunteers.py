@@ -163,7 +163,7 @@ class VolunteerImporter:
     def _load_holders(self, job: Document) -> None:
         """Load the volunteers matching the current batch's documents and IDs in one query."""
         keys: list[str] = []
-        for _, values in self._batch:
+        for values in (row.values for row in self._batch):
             with suppress(Invalid):  # reported when the row itself is read
                 document = documents.parse_document(
                     values["identity_kind"] or documents.RESIDENT_CARD,
