@@ -1,10 +1,11 @@
 """Event consumers of the volunteers service.
 
 They create profiles for people whom an organiser entered by name, log staff views of volunteers'
-hours, and replicate the email and SMS settings.
+hours, and replicate credits, course passes and the email and SMS settings.
 """
 
 from services.volunteers.context import Context
+from services.volunteers.operations.directory.replicate_service import replicate_service
 from services.volunteers.operations.people.log_hours_read import log_hours_read
 from services.volunteers.operations.people.register_entered import register_entered
 from shared.copies import replication_handler
@@ -25,6 +26,9 @@ def handlers(context: Context) -> dict[str, Handler]:
         "volunteers.register_entered": Handler(register_batch),
         "volunteers.log_hours_read": Handler(
             lambda batch: log_hours_read(batch.events, context=context)
+        ),
+        "volunteers.replicate_service": Handler(
+            lambda batch: replicate_service(batch.events, context=context)
         ),
         "volunteers.keep_sending": replication_handler(context.store.channels.keep),
     }

@@ -7,6 +7,7 @@ its log field and its metric label.
 from shared.contracts import (
     activities,
     activities_courses,
+    activities_invitations,
     activities_sign_ups,
     hours,
     hours_people,
@@ -95,6 +96,12 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "volunteers.register_entered": (activities.PersonEntered,),
     "volunteers.log_hours_read": (hours_people.HoursViewed,),
     "volunteers.keep_sending": (notifications.SendingChanged,),
+    "volunteers.replicate_service": (
+        hours.HoursCredited,
+        hours.HoursCorrected,
+        activities_courses.CoursePassed,
+        *_TRAINING_EVENTS,
+    ),
     "activities.keep_volunteer": _VOLUNTEER_EVENTS,
     "activities.end_access": (volunteers.AccessEnded,),
     "activities.keep_organisation": (volunteers.OrganisationChanged,),
@@ -135,6 +142,8 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         *_RECORD_EVENTS,
         *_REWARD_EVENTS,
         *_OFFICE_EVENTS,
+        volunteers.OfficeMessageSent,
+        activities_invitations.InvitationSent,
     ),
     "registers.end_access": (volunteers.AccessEnded,),
     "registers.keep_volunteer": _VOLUNTEER_EVENTS,
@@ -151,6 +160,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
 # Handlers added after the first release that need earlier events. ``kindhours migrate`` replays the
 # history to each one that has not run yet.
 REPLAY_HANDLERS = (
+    "volunteers.replicate_service",
     "activities.keep_credit",
     "notifications.keep_phone",
     "registers.keep_volunteer",

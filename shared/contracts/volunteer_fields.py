@@ -36,3 +36,24 @@ FIELDS = (
     ),
 )
 ON_ROSTER = tuple(field for field in FIELDS if field.on_roster)
+
+WEEKDAYS = {
+    "mon": ("周一", "Monday"),
+    "tue": ("周二", "Tuesday"),
+    "wed": ("周三", "Wednesday"),
+    "thu": ("周四", "Thursday"),
+    "fri": ("周五", "Friday"),
+    "sat": ("周六", "Saturday"),
+    "sun": ("周日", "Sunday"),
+}
+DAY_PARTS = {
+    "morning": ("上午", "morning"),
+    "afternoon": ("下午", "afternoon"),
+    "evening": ("晚上", "evening"),
+}
+WEEKLY_SLOTS = {
+    f"{day}_{part}": (day_zh + part_zh, f"{day_en} {part_en}")
+    for day, (day_zh, day_en) in WEEKDAYS.items()
+    for part, (part_zh, part_en) in DAY_PARTS.items()
+}
+"""The values of a volunteer's weekly availability. Afternoon is from 12:00 to 18:00."""

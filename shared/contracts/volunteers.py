@@ -2,7 +2,7 @@
 
 from typing import ClassVar
 
-from marshmallow import fields, validate
+from marshmallow import Schema, fields, validate
 
 from shared.contracts.envelope import Contract, Instant, integer, text
 from shared.contracts.volunteer_fields import ON_ROSTER
@@ -11,6 +11,11 @@ LANGUAGES = ("zh", "en")
 STATUSES = ("active", "suspended", "left")
 COLOURS = ("red", "plum", "green", "blue")
 LEVELS = ("city", "county", "town", "village", "grid", "unit")
+
+
+class QualificationExpiry(Schema):
+    name = text()
+    until = text(metadata={"description": "Last day of validity, YYYY-MM-DD."})
 
 
 class VolunteerState(Contract):
@@ -36,6 +41,14 @@ class VolunteerState(Contract):
     organisation_path = text(metadata={"description": "/id/id/…/ from the root, slash at the end"})
     team_ids = fields.List(fields.String(), required=True)
     qualifications = fields.List(fields.String(), required=True)
+    qualification_expiry = fields.List(
+        fields.Nested(QualificationExpiry()),
+        metadata={"description": "A qualification that is not listed here never expires."},
+    )
+    availability = fields.List(
+        fields.String(), metadata={"description": "Such as sat_morning; empty if not stated."}
+    )
+    accepts_invitations = fields.Boolean(metadata={"description": "True if absent."})
     identified = fields.Boolean(
         metadata={
             "description": (
@@ -68,6 +81,17 @@ class VolunteerChanged(VolunteerState):
             "description": "The reason for a status change, if given. Shown to the volunteer."
         }
     )
+
+
+class OfficeMessageSent(Contract):
+    """A coordinator wrote to people found in the directory. Published once per recipient."""
+
+    type = "volunteers.office_message_sent"
+    message_id = text()
+    volunteer_id = text()
+    title = text()
+    message = text(metadata={"description": "The coordinator's text, untranslated."})
+    organisation = text(metadata={"description": "The name of the sender's organisation."})
 
 
 class SignInCodeIssued(Contract):

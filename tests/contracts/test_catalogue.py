@@ -8,6 +8,7 @@ import pytest
 from shared.contracts import (
     activities,
     activities_courses,
+    activities_invitations,
     activities_sign_ups,
     catalogue,
     hours,
@@ -25,6 +26,7 @@ PAST = ("ed", "withdrawn", "moved_up", "sent", "held", "frozen", "due")
 
 
 FILES = (
+    activities_invitations,
     volunteers,
     activities,
     activities_courses,

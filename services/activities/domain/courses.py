@@ -234,9 +234,11 @@ def valid_passes(person: Record) -> list[dict[str, Any]]:
 
 
 def qualifications_on(person: Record, day: date) -> set[str]:
-    """Return the volunteer's attested qualifications and those from courses valid on ``day``."""
+    """Return the volunteer's attested and earned qualifications that are valid on ``day``."""
     earned = (entry for entry in valid_passes(person) if entry["qualification"])
     valid = {
         entry["qualification"] for entry in earned if (entry["until"] or "9") >= day.isoformat()
     }
-    return valid | set(person["qualifications"])
+    expiry = person.get("qualification_expiry", ())
+    expired = {entry["name"] for entry in expiry if entry["until"] < day.isoformat()}
+    return valid | (set(person["qualifications"]) - expired)

@@ -76,7 +76,11 @@ class Learners:
             "$ne": None
         }  # older entries may expire without a qualification
         query = {"earned.until": {"$gte": first}, "earned": {"$elemMatch": expiring}}
-        return list(self._people.find(query, {"earned": 1, "qualifications": 1}, limit=limit))
+        return list(
+            self._people.find(
+                query, ["earned", "qualifications", "qualification_expiry"], limit=limit
+            )
+        )
 
     def next_course(self, qualification: str, now: datetime) -> Activity | None:
         """Return the next course that awards the qualification."""

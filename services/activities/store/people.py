@@ -5,6 +5,7 @@ Replicated from the volunteers service's events:
     _id                volunteer id
     number, name, pinyin, sex, birth_date, phone, status, organisation_id, organisation_path,
     team_ids, qualifications, revision
+    qualification_expiry, availability, accepts_invitations   absent in older records
     identified         bool, False while only the name is known; absent in older records
 
 Owned by this service:
@@ -49,6 +50,9 @@ _FIELDS = (
     "organisation_path",
     "team_ids",
     "qualifications",
+    "qualification_expiry",
+    "availability",
+    "accepts_invitations",
     "identified",
     *(field.name for field in ON_ROSTER),
 )
@@ -72,7 +76,9 @@ class People(Replica):
     def list_team_members(self, team_id: str, limit: int) -> list[Document]:
         """Return a team's active members with their qualifications and course results."""
         query = {"team_ids": team_id, "status": "active"}
-        return list(self.rows.find(query, {"qualifications": 1, "earned": 1}, limit=limit))
+        return list(
+            self.rows.find(query, ["qualifications", "qualification_expiry", "earned"], limit=limit)
+        )
 
     def contacts_by_activity(self, activities: Iterable[Activity]) -> dict[str, dict[str, str]]:
         """Return the name and phone of each activity's person in charge, by activity id.

@@ -30,6 +30,21 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "{sender}, organiser of “{activity}” ({when}):\n{message}",
         ),
     },
+    "office_message_sent": {
+        "zh": MessageTemplate("通知：{title}", "来自{organisation}：\n{message}"),
+        "en": MessageTemplate("From the office: {title}", "Sent by {organisation}:\n{message}"),
+    },
+    "invitation_sent": {
+        "zh": MessageTemplate(
+            "活动邀请：{activity}",
+            "邀请您参加「{activity}」（{when}），地点：{address}。可在“我的报名”中答复。\n{message}",
+        ),
+        "en": MessageTemplate(
+            "Invitation: {activity}",
+            "You are invited to “{activity}” ({when}) at {address}. You can reply under My "
+            "shifts.\n{message}",
+        ),
+    },
     "hours_credited": {
         "zh": MessageTemplate(
             "爱心计时 {hours}：{activity}",

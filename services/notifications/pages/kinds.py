@@ -18,6 +18,8 @@ class Kind:
 
 _ACTIVITY = ("/activities/{activity_id}", Both("查看活动", "View activity"))
 _SHIFT = ("/my/shifts/{sign_up_id}", Both("查看我的报名", "View my shift"))
+_INVITATIONS = ("/my/shifts", Both("答复邀请", "Reply to invitation"))
+_AVAILABILITY = ("/me/availability", Both("设置是否接收", "Choose what you receive"))
 _HOURS = ("/hours", Both("查看我的时长", "View my hours"))
 _CORRECTIONS = ("/my/corrections", Both("查看我的更正申请", "View my requests"))
 _TO_CHECK = ("/office/corrections", Both("查看更正申请", "View requests"))
@@ -54,6 +56,7 @@ CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
             "sign_up_cancelled": _kind("活动取消", "Activity cancelled", _ACTIVITY),
             "sign_up_reminded": _kind("活动提醒", "Reminders", _SHIFT),
             "message_sent": _kind("负责人留言", "Messages from the organiser", _ACTIVITY),
+            "invitation_sent": _kind("活动邀请", "Invitations", _INVITATIONS),
             "no_show_marked": _kind("未签到", "Marked as a no-show", _SHIFT),
         },
     ),
@@ -108,6 +111,7 @@ CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
     "account": (
         Both("我的账号", "My account"),
         {
+            "office_message_sent": _kind("群发通知", "Messages from the office", _AVAILABILITY),
             "sign_in_code_issued": _kind("登录码已开具", "Sign-in code issued", _ME),
             "sign_in_changed": _kind("联系方式或密码已更改", "Contact or password changed", _ME),
             "renewal_reused": _kind("设备已下线", "Signed out on a device", _ME),

@@ -80,6 +80,24 @@ class ImportOrigin(TypedDict):
     job_id: str
 
 
+class QualificationExpiry(TypedDict):
+    name: str
+    until: str | None  # the last valid day
+
+
+class ServiceTotals(TypedDict):
+    """A volunteer's credited minutes, replicated from the hours ledger."""
+
+    minutes: int
+    last: str | None  # the latest day of service, or its month or year if only that is known
+    periods: dict[str, int]  # minutes by year, month and day: "2026", "2026-05", "2026-05-04"
+
+
+class DailyCount(TypedDict):
+    day: str
+    count: int
+
+
 class ProfileFields(TypedDict, total=False):
     """Descriptive fields, which are defined in shared.contracts.volunteer_fields."""
 
@@ -103,7 +121,14 @@ class AccountState(SearchFields):
     status: str  # one of volunteers.STATUSES
     standings: list[StatusChange]  # oldest first
     team_ids: list[str]
-    qualifications: list[str]
+    qualifications: list[str]  # attested by a coordinator
+    qualification_expiry: NotRequired[list[QualificationExpiry]]  # of the attested ones that expire
+    earned: NotRequired[list[QualificationExpiry]]  # derived from course passes
+    service: NotRequired[ServiceTotals]  # derived from credits; absent without any
+    availability: NotRequired[list[str]]  # keys of WEEKLY_SLOTS; empty if not stated
+    accepts_invitations: NotRequired[bool]  # True if absent
+    accepts_messages: NotRequired[bool]  # True if absent
+    messaged: NotRequired[DailyCount]  # office messages received
     grants: list[RoleGrant]
     password_hash: str | None
     sign_in_code: SignInCode | None
@@ -160,6 +185,10 @@ class VolunteerChanges(ProfileFields, SearchFields, total=False):
     standings: list[StatusChange]
     team_ids: list[str]
     qualifications: list[str]
+    qualification_expiry: list[QualificationExpiry]
+    availability: list[str]
+    accepts_invitations: bool
+    accepts_messages: bool
     grants: list[RoleGrant]
     role_history: list[RoleChange]
     password_hash: str | None

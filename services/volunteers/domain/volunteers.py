@@ -178,5 +178,8 @@ def event_payload(person: Volunteer) -> dict[str, Any]:
         "volunteer_id": person["_id"],
         **{key: person[key] for key in _PUBLISHED_FIELDS},
         **field_values(ON_ROSTER, person),
+        "qualification_expiry": person.get("qualification_expiry", []),
+        "availability": person.get("availability", []),
+        "accepts_invitations": person.get("accepts_invitations", True),
         "identified": not person.get("by_name_only"),
     }

@@ -6,8 +6,8 @@ from marshmallow import ValidationError, fields, validate
 
 from services.volunteers.domain import documents, roles, volunteers
 from services.volunteers.domain.organisations import LEVELS
-from shared.contracts.volunteer_fields import FIELDS
-from shared.web.schema_fields import input_field, patch_field
+from shared.contracts.volunteer_fields import FIELDS, WEEKLY_SLOTS
+from shared.web.schema_fields import Day, input_field, patch_field
 from shared.web.schemas import CursorArgs, Id, Input, Prose, Text, YesNo
 
 _MAX_LIST_LENGTH = validate.Length(max=50)
@@ -49,6 +49,23 @@ class GuardianInput(Input):
     accompanies = YesNo(load_default=False)
 
 
+class CalendarDay(Day):
+    """A date from 1900 to 2199."""
+
+    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> Any:
+        day = super()._deserialize(value, attr, data, **kwargs)
+        if not "1900" < day < "2200":
+            raise self.make_error("invalid", input=value, obj_type=self.OBJ_TYPE)
+        return day
+
+
+class QualificationInput(Input):
+    """An attested qualification and its last valid day, which is null if it never expires."""
+
+    name = Text(required=True, max=40)
+    until = CalendarDay(load_default=None, allow_none=True)
+
+
 class OwnFields(Input):
     """Profile fields that volunteers can edit themselves."""
 
@@ -68,6 +85,11 @@ class OwnFields(Input):
     language = fields.String(validate=validate.OneOf(volunteers.LANGUAGES))
     residence_code = Text(max=20)
     organisation_id = Id()
+    availability = fields.List(
+        fields.String(validate=validate.OneOf(tuple(WEEKLY_SLOTS))), validate=_MAX_LIST_LENGTH
+    )
+    accepts_invitations = YesNo()
+    accepts_messages = YesNo(metadata={"description": "Group messages from the office."})
 
 
 class AllFields(OwnFields):
@@ -79,6 +101,9 @@ class AllFields(OwnFields):
     identity = fields.Nested(DocumentInput())
     guardian = fields.Nested(GuardianInput(), allow_none=True)
     qualifications = fields.List(Text(max=40), validate=_MAX_LIST_LENGTH)
+    qualification_expiry = fields.List(
+        fields.Nested(QualificationInput()), validate=_MAX_LIST_LENGTH
+    )
 
 
 class Entry(Input):

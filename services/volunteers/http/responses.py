@@ -82,6 +82,14 @@ class StandingAnswer(Schema):
     at = Instant(required=True)
 
 
+class QualificationAnswer(Schema):
+    """A qualification. ``until`` is its last valid day, which may have passed."""
+
+    name = _text()
+    until = _text(null=True)
+    source = fields.String(required=True, validate=validate.OneOf(("attested", "course")))
+
+
 class VolunteerAnswer(BriefAnswer):
     class Meta(Schema.Meta):
         include: ClassVar = {field.name: response_field(field) for field in FIELDS}
@@ -93,6 +101,10 @@ class VolunteerAnswer(BriefAnswer):
     wants_email = fields.Boolean(required=True)
     language = _text()
     qualifications = _texts()
+    all_qualifications = fields.List(fields.Nested(QualificationAnswer()), required=True)
+    availability = _texts()
+    accepts_invitations = fields.Boolean(required=True)
+    accepts_messages = fields.Boolean(required=True)
     guardian = fields.Nested(GuardianAnswer(), required=True, allow_none=True)
     consents = fields.List(fields.Nested(ConsentAnswer()), required=True)
     standings = fields.List(fields.Nested(StandingAnswer()), required=True)

@@ -17,6 +17,7 @@ from services.volunteers.store.passwords import Passwords
 from services.volunteers.store.people import People
 from services.volunteers.store.reset_codes import ResetCodes
 from services.volunteers.store.second_factors import SecondFactors
+from services.volunteers.store.service_records import ServiceRecords
 from services.volunteers.store.sessions import Sessions
 from services.volunteers.store.setup import Setup
 from services.volunteers.store.sign_ins import SignIns
@@ -42,6 +43,7 @@ class Store:
         self.people = People(database)
         self.import_lookups = ImportLookups(database)
         self.organisations = Organisations(database)
+        self.service_records = ServiceRecords(database)
         self.teams = Teams(database)
         self.site = SiteSettings(database)
         self.setup = Setup(database)

@@ -8,6 +8,7 @@ from services.volunteers.store import (
     organisations,
     people,
     reset_codes,
+    service_records,
     sessions,
     sign_ins,
     site,
@@ -28,6 +29,7 @@ def build_format(accesses_days: int) -> Format:
     collections = (people, organisations, teams, site, sessions, sign_ins, throttles, reset_codes)
     indexes = {module.COLLECTION: module.INDEXES for module in collections}
     indexes[accesses.COLLECTION] = accesses.indexes(accesses_days)
+    indexes |= service_records.INDEXES
     return Format(merge_indexes(kernel.INDEXES, store.INDEXES, jobs.INDEXES, indexes), STEPS)
 
 

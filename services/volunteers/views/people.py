@@ -5,6 +5,7 @@ from typing import TypedDict
 from zoneinfo import ZoneInfo
 
 from services.volunteers.domain.ages import AgeLimits, must_be_accompanied
+from services.volunteers.domain.qualifications import Qualification, list_qualifications
 from services.volunteers.domain.records import (
     Consent,
     Guardian,
@@ -46,6 +47,10 @@ class Profile(VolunteerSummary, ProfileFields):
     wants_email: bool
     language: str
     qualifications: list[str]
+    all_qualifications: list[Qualification]
+    availability: list[str]
+    accepts_invitations: bool
+    accepts_messages: bool
     guardian: Guardian | None
     consents: list[Consent]
     standings: list[StatusChange]  # the history of status changes
@@ -87,6 +92,10 @@ def serialise_profile(person: Volunteer, settings: VolunteerSettings, at: dateti
         "wants_email": person["wants_email"],
         "language": person["language"],
         "qualifications": person["qualifications"],
+        "all_qualifications": list_qualifications(person),
+        "availability": person.get("availability", []),
+        "accepts_invitations": person.get("accepts_invitations", True),
+        "accepts_messages": person.get("accepts_messages", True),
         "guardian": person["guardian"],
         "consents": person["consents"],
         "standings": person["standings"],

@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 from services.activities.context import Context
-from services.activities.domain.courses import valid_passes
+from services.activities.domain.courses import qualifications_on, valid_passes
 from services.activities.domain.records import required
 from shared.contracts.activities_courses import QualificationDue
 from shared.storage.outbox import outbox_entry
@@ -22,11 +22,7 @@ def remind_of_end(*, context: Context) -> None:
             expires_soon = entry["until"] and today.isoformat() <= entry["until"] <= cutoff
             if not (name and expires_soon) or entry.get("reminded"):
                 continue
-            same_qualification = [
-                other for other in valid_passes(person) if other["qualification"] == name
-            ]
-            renewed = any((other["until"] or "9") > cutoff for other in same_qualification)
-            renewed = renewed or name in person["qualifications"]
+            renewed = name in qualifications_on(person, today + timedelta(days=_NOTICE_DAYS + 1))
             next_course = context.store.learners.next_course(name, now)
             data = {
                 "volunteer_id": person["_id"],

@@ -9,7 +9,7 @@ from typing import Any, Final
 from pymongo.errors import DuplicateKeyError
 
 from services.volunteers.context import Context
-from services.volunteers.domain import documents, names, roles, volunteers
+from services.volunteers.domain import documents, names, qualifications, roles, volunteers
 from services.volunteers.domain.ages import AgeLimits, check_age
 from services.volunteers.domain.dates import parse_date
 from services.volunteers.domain.organisations import parse_residence_code
@@ -22,9 +22,18 @@ from services.volunteers.store.districts import is_district
 from services.volunteers.store.phones import parse_phone
 from services.volunteers.store.records import changed_fields, retry_on_conflict
 from shared.auth import Identity
+from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.storage.outbox import OutboxEntry
 
-_VERBATIM_FIELDS: Final = ("sex", "email", "wants_email", "language")
+_VERBATIM_FIELDS: Final = (
+    "sex",
+    "email",
+    "wants_email",
+    "language",
+    "accepts_invitations",
+    "accepts_messages",
+)
+_QUALIFICATION_FIELDS = {"qualifications", "qualification_expiry"}
 
 
 def change_details(
@@ -44,7 +53,7 @@ def change_details(
     Raises OutOfScope, RanksAbove, OwnQualification, AlreadyRegistered, StandingUnfit and field
     errors; for the caller's own phone or email also PasswordNeeded and PasswordDiffers.
     """
-    if actor.volunteer_id == volunteer_id and "qualifications" in patch:
+    if actor.volunteer_id == volunteer_id and patch.keys() & _QUALIFICATION_FIELDS:
         raise volunteers.OwnQualification(field="qualifications")
 
     def work() -> Volunteer:
@@ -91,7 +100,7 @@ def _contact_editor_changes(
 def _save(
     person: Volunteer, changes: VolunteerChanges, events: Sequence[OutboxEntry], context: Context
 ) -> Volunteer:
-    change_type = "qualifications" if set(changes) == {"qualifications"} else "details"
+    change_type = "qualifications" if set(changes) <= _QUALIFICATION_FIELDS else "details"
     if "reached_by" in changes:
         context.store.reset_codes.invalidate(person["_id"])
     try:
@@ -115,10 +124,7 @@ def _parse_patch(person: Volunteer, patch: Mapping[str, Any], context: Context) 
         if key in patch:
             updates[key] = patch[key]
     updates = {**updates, **volunteers.extract_profile_fields(patch)}
-    if "qualifications" in patch:
-        updates["qualifications"] = volunteers.clean_tags(
-            patch["qualifications"], field="qualifications"
-        )
+    updates |= _parse_directory_fields(person, patch)
     if "name" in patch:
         updates["name"] = names.parse_name(patch["name"])
     if "phone" in patch:
@@ -139,6 +145,17 @@ def _parse_patch(person: Volunteer, patch: Mapping[str, Any], context: Context) 
         updates |= _parse_identity_fields(person, patch, context)
     merged: Volunteer = {**person, **updates}
     volunteers.check_mail(merged["email"], merged["wants_email"])
+    return updates
+
+
+def _parse_directory_fields(person: Volunteer, patch: Mapping[str, Any]) -> VolunteerChanges:
+    updates: VolunteerChanges = {}
+    if patch.keys() & _QUALIFICATION_FIELDS:
+        attested = patch.get("qualifications", person["qualifications"])
+        expiry = patch.get("qualification_expiry")
+        updates |= qualifications.replace_attested(person, attested, expiry)
+    if "availability" in patch:
+        updates["availability"] = [slot for slot in WEEKLY_SLOTS if slot in patch["availability"]]
     return updates
 
 

@@ -1,0 +1,1 @@
+"""Use cases of the volunteer directory: search, export and group messages."""

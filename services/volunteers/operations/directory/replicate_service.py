@@ -1,0 +1,44 @@
+"""Replicate credited hours and course passes for the directory."""
+
+from collections.abc import Sequence
+from datetime import datetime, tzinfo
+from functools import partial
+
+from services.volunteers.context import Context
+from services.volunteers.domain.service_totals import Credit
+from shared.contracts.activities_courses import CoursePassed
+from shared.contracts.envelope import Event
+from shared.contracts.hours_rewards import TrainingReinstated, TrainingRevoked
+
+_CREDITS_PER_TRANSACTION = 200
+
+
+def replicate_service(events: Sequence[Event], *, context: Context) -> None:
+    """Apply the events. The latest state wins, so order and duplicates do not matter."""
+    store, records = context.store, context.store.service_records
+    states = []
+    for event in events:
+        if event["type"] == CoursePassed.type:
+            store.transaction(partial(records.save_pass, event["data"]))
+        elif event["type"] in (TrainingRevoked.type, TrainingReinstated.type):
+            revoked = event["type"] == TrainingRevoked.type
+            store.transaction(partial(records.save_decision, event["data"], revoked=revoked))
+        else:
+            states.append(_attendance_credit(event, context.zone))
+    for start in range(0, len(states), _CREDITS_PER_TRANSACTION):
+        batch = states[start : start + _CREDITS_PER_TRANSACTION]
+        store.transaction(partial(records.save_credits, batch))
+
+
+def _attendance_credit(event: Event, zone: tzinfo) -> Credit:
+    """Date the credit by its local check-in day, as certificates do."""
+    data = event["data"]
+    day = datetime.fromisoformat(data["check_in_at"]).astimezone(zone).date()
+    return {
+        "_id": data["attendance_id"],
+        "volunteer_id": data["volunteer_id"],
+        "journal_id": data["journal_id"],
+        "day": day.isoformat(),
+        "minutes": data["minutes"],
+        "imported": False,
+    }

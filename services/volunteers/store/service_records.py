@@ -1,0 +1,101 @@
+"""Replicas of credits and course passes, and their summaries on each volunteer's record.
+
+credits         see Credit in domain/service_totals.py
+course_passes   {_id, volunteer_id, revision, qualification, until, void}, and the office's last
+                ``decision``: {number, revoked}
+
+The summaries, ``service`` and ``earned``, are recomputed in the transaction that changes a replica.
+They leave the volunteer's revision alone, so that a check-out does not invalidate an open form.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+
+from pymongo import IndexModel, ReplaceOne, UpdateOne
+from pymongo.client_session import ClientSession
+
+from services.volunteers.domain.service_totals import Credit, sum_credits
+from services.volunteers.store import people
+from shared.json_types import JsonDict
+from shared.storage.mongo import Db, Document
+
+CREDITS, PASSES = "credits", "course_passes"
+INDEXES = {name: [IndexModel("volunteer_id")] for name in (CREDITS, PASSES)}
+_PASS_FIELDS = ("volunteer_id", "revision", "qualification", "until", "void")
+
+
+class ServiceRecords:
+    """The repository of the service history by which the directory filters."""
+
+    def __init__(self, database: Db) -> None:
+        self._credits, self._passes = database[CREDITS], database[PASSES]
+        self._people = database[people.COLLECTION]
+
+    def save_credits(self, states: Sequence[Credit], session: ClientSession) -> None:
+        """Store the latest state of each credit and update its owner's totals."""
+        ordered = sorted(states, key=lambda state: state["journal_id"])
+        latest = {state["_id"]: state for state in ordered}
+        owners = set()
+        for stored in self._credits.find({"_id": {"$in": list(latest)}}, session=session):
+            if stored["journal_id"] >= latest[stored["_id"]]["journal_id"]:
+                del latest[stored["_id"]]
+            else:
+                owners.add(stored["volunteer_id"])
+        writes = [
+            ReplaceOne({"_id": key}, dict(state), upsert=True) for key, state in latest.items()
+        ]
+        owners |= {state["volunteer_id"] for state in latest.values()}
+        if writes:
+            self._credits.bulk_write(writes, session=session)
+            self._refresh_totals(owners, session)
+
+    def save_pass(self, state: JsonDict, session: ClientSession) -> None:
+        """Store a CoursePassed payload unless a later revision is stored."""
+        key = {"_id": state["pass_id"]}
+        stored = self._passes.find_one(key, session=session) or {}
+        if state["revision"] > stored.get("revision", -1):
+            values = {name: state[name] for name in _PASS_FIELDS}
+            self._passes.update_one(key, {"$set": values}, upsert=True, session=session)
+            self.refresh([state["volunteer_id"]], session)
+
+    def save_decision(self, state: JsonDict, session: ClientSession, *, revoked: bool) -> None:
+        """Store the office's latest decision on a pass, which may arrive before the pass."""
+        update = {
+            "$max": {"decision": {"number": state["decision"], "revoked": revoked}},
+            "$setOnInsert": {"volunteer_id": state["volunteer_id"]},
+        }
+        self._passes.update_one({"_id": state["training_id"]}, update, upsert=True, session=session)
+        self.refresh([state["volunteer_id"]], session)
+
+    def refresh(self, volunteer_ids: Collection[str], session: ClientSession) -> None:
+        """Recompute the earned qualifications of these people."""
+        for volunteer_id in volunteer_ids:
+            query = {
+                "volunteer_id": volunteer_id,
+                "qualification": {"$ne": None},
+                "void": False,
+                "decision.revoked": {"$ne": True},
+            }
+            passes = self._passes.find(query, session=session)
+            by_expiry = sorted(passes, key=lambda row: row["until"] or "9")
+            longest = {row["qualification"]: row["until"] for row in by_expiry}
+            earned = [{"name": name, "until": longest[name]} for name in sorted(longest)]
+            self._people.bulk_write(
+                [_summary_write(volunteer_id, "earned", earned)], session=session
+            )
+
+    def _refresh_totals(self, volunteer_ids: Collection[str], session: ClientSession) -> None:
+        entries: defaultdict[str, list[tuple[str | None, int]]] = defaultdict(list)
+        query = {"volunteer_id": {"$in": list(volunteer_ids)}}
+        for row in self._credits.find(query, ["volunteer_id", "day", "minutes"], session=session):
+            entries[row["volunteer_id"]].append((row["day"], row["minutes"]))
+        writes = [
+            _summary_write(key, "service", sum_credits(entries[key])) for key in volunteer_ids
+        ]
+        self._people.bulk_write(writes, session=session)
+
+
+def _summary_write(volunteer_id: str, field: str, value: object) -> UpdateOne:
+    """Set or remove a summary. The counter makes concurrent recomputations conflict and retry."""
+    update: Document = {"$set": {field: value}} if value else {"$unset": {field: ""}}
+    return UpdateOne({"_id": volunteer_id}, update | {"$inc": {"summary_writes": 1}})
