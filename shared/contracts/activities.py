@@ -59,6 +59,13 @@ class Results(Schema):
     fen = integer(metadata={"description": "Money distributed, in fen (0.01 yuan)."})
 
 
+class HeadCount(Schema):
+    """The number of volunteers that an imported register gives for a session."""
+
+    start = Instant(required=True)
+    count = integer()
+
+
 class ActivityState(Contract):
     """The public state of an activity. The highest ``revision`` is current."""
 
@@ -93,6 +100,7 @@ class ActivityState(Contract):
         metadata={"description": "Null unless it is a course, whose shifts are its lessons."},
     )
     results = fields.Nested(Results(), allow_none=True)
+    head_counts = fields.List(fields.Nested(HeadCount()))
     voided = fields.Boolean(
         metadata={"description": "True: no shift counts, even past ones. False: just restored."}
     )

@@ -8,11 +8,12 @@ from typing import Any
 
 from shared.cells import split_list
 from shared.imports.surveys import option_text
-from shared.numbers import number_in
+from shared.numbers import HOURS, number_in
 from shared.refusal import Invalid
 from shared.text import clean_text
 
 Parse = Callable[[str, Sequence[str]], Any]
+OWN_SOURCE = "Kindhours"  # the source of rows that another installation exported
 _MAX_COUNT = 100_000
 _YES = ("yes", "y", "true", "1", "是", "有", "同意", "已同意", "已签", "√", "✓", "✔", "☑")
 _NO = ("no", "n", "false", "0", "否", "无", "不同意", "未同意", "未签", "×", "x", "✗", "☐")
@@ -164,6 +165,18 @@ def parse_number(text: str, _formats: Sequence[str] = ()) -> float:
     if match is None:
         raise CellUnreadable(zh="数字，如 2.5", en="a number such as 2.5")
     return float(f"{match[1]}.{match[2] or match[3] or 0}e{match[4] or 0}")
+
+
+def parse_hours(text: str, _formats: Sequence[str] = ()) -> float:
+    """Parse 2.5, 2:30, 2小时30分 or 90 min into hours. Raises CellUnreadable."""
+    if clock := re.fullmatch(r"(\d{1,3})[:：]([0-5]\d)(?::00)?", text):
+        return int(clock[1]) + int(clock[2]) / 60
+    if "," not in text and (hours := number_in(text, HOURS)) is not None:
+        return float(hours)
+    try:
+        return parse_number(text)  # decimal comma, as in 2,5
+    except CellUnreadable:
+        raise CellUnreadable(zh="时长，如 2.5", en="a duration such as 2.5") from None
 
 
 def parse_count(text: str, _formats: Sequence[str] = ()) -> int:

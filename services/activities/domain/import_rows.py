@@ -48,10 +48,14 @@ class TimesDiffer(Invalid):
 class NotArchived(InThePast):
     """Raised when a past activity is not marked for archiving."""
 
-    zh = "只能发布将来的活动。如需导入历史档案，请增加一列“已结束的活动”，填写“归档”。"
+    zh = (
+        "只能发布将来的活动。如需导入历史档案，"
+        "请在“对应各列”中或增加一列，把“已结束的活动”填为“归档”。"
+    )
     en = (
         "Only future activities can be published. "
-        "To import past ones, add a column “past” with the value “archive”."
+        "To import past ones, "
+        "set “Past activities” to “archive”, in a column or under Match columns."
     )
 
 
@@ -129,7 +133,7 @@ def activity_from_rows(rows: Sequence[Values], zone: tzinfo, now: datetime) -> d
     zone = rows[0]["timezone"] or zone
     fields["point"] = _parse_point(fields.pop("latitude"), fields.pop("longitude"))
     first, last = _date_range(rows, zone)
-    archived = rows[0]["past"] == ARCHIVE and last <= now
+    archived = rows[0]["past"] == ARCHIVE and (last <= now or _have_ended(rows, zone, now))
     if last <= now and not archived:
         raise NotArchived(field="date")
     timed = [row for row in rows if row["times"] or not archived]
@@ -143,7 +147,20 @@ def activity_from_rows(rows: Sequence[Values], zone: tzinfo, now: datetime) -> d
     if not archived:
         return fields | {"status": "draft"}
     ends = max((shift["end"] for shift in fields["shifts"]), default=last)
+    if counts := [
+        {
+            "start": _shift_times(row, zone)[0] if row["times"] else starts,
+            "count": row["volunteers"],
+        }
+        for row in rows
+        if row.get("volunteers")
+    ]:
+        fields["head_counts"] = counts
     return fields | {"status": "closed", "starts_at": starts, "ends_at": ends, "ended_at": ends}
+
+
+def _have_ended(rows: Sequence[Values], zone: tzinfo, now: datetime) -> bool:
+    return all(row["times"] and _shift_times(row, zone)[1] <= now for row in rows)
 
 
 def _parse_schedule(row: Values) -> dict[str, Any]:
@@ -211,10 +228,11 @@ def _build_shifts(rows: Sequence[Values], zone: tzinfo, archived: bool) -> list[
     shifts: dict[Times, dict[str, Any]] = {}
     for row in rows:
         start, end = _shift_times(row, zone)
-        if not row["places"] and not archived:
+        places = row["places"] or row.get("volunteers") or 0
+        if not places and not archived:
             raise PlacesMissing(field="places")
         shift = shifts.setdefault((start, end), {"start": start, "end": end, "roles": []})
-        role = {"name": row["role"] or _DEFAULT_ROLE, "places": row["places"] or 0}
+        role = {"name": row["role"] or _DEFAULT_ROLE, "places": places}
         shift["roles"].append(role | role_credits.credit_type_field(row))
     return list(shifts.values())
 

@@ -106,6 +106,8 @@ def sign_up_data(row: SignUp, **extra: Any) -> dict[str, Any]:
 
 def activity_data(activity: Activity, **extra: Any) -> dict[str, Any]:
     """Build an activity event payload (ActivityState) from the activity about to be saved."""
+    if counts := activity.get("head_counts"):
+        extra["head_counts"] = [{**row, "start": format_timestamp(row["start"])} for row in counts]
     credit_types = role_credits.credit_types_by_shift(activity["shifts"])
     return {
         "activity_id": activity["_id"],

@@ -85,6 +85,13 @@ class VoidLogEntry(TypedDict):
     at: datetime
 
 
+class HeadCount(TypedDict):
+    """The number of volunteers that an imported register gives for a session."""
+
+    start: datetime
+    count: int
+
+
 class ActivityBase(TypedDict, total=False):
     """The keys that a stored activity and its view share."""
 
@@ -140,6 +147,7 @@ class ActivityBase(TypedDict, total=False):
     before_series_edit: "ActivityChanges"  # previous values, for a retry of that command
     drafted_under: str  # id of the command that created it as one of several
     imported: dict[str, str | None]  # {source, id, job_id}
+    head_counts: list[HeadCount]
     void_log: list[VoidLogEntry]
     commands: list[str]  # latest idempotency ids; see shared/storage/repeats.py
 

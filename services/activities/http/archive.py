@@ -9,6 +9,7 @@ from werkzeug.datastructures import FileStorage
 
 from services.activities.context import Context
 from services.activities.domain.records import Activity
+from services.activities.domain.results import MAX_GOODS, MAX_QUANTITY
 from services.activities.http.activities import optional_revision
 from services.activities.http.responses import ActivityAnswer
 from services.activities.operations.publishing.add_photo import AddPhoto, add_photo
@@ -28,9 +29,6 @@ from shared.web.openapi import documents_if_match
 from shared.web.revisions import etag
 from shared.web.schemas import Input, Instant, Prose, Text, WholeNumber
 
-MAX_GOODS = 20
-_MAX_QUANTITY = 100_000_000
-
 
 class SummaryInput(Input):
     summary = Prose(required=True, max=5000, min=0)
@@ -45,12 +43,12 @@ class ResultsInput(Input):
     guests = WholeNumber(
         load_default=0,
         min=0,
-        max=_MAX_QUANTITY,
+        max=MAX_QUANTITY,
         metadata={"description": ("People reached, without a sign-up.")},
     )
     goods = fields.Dict(
         keys=Text(max=30),
-        values=WholeNumber(min=0, max=_MAX_QUANTITY),
+        values=WholeNumber(min=0, max=MAX_QUANTITY),
         load_default=dict,
         validate=validate.Length(max=MAX_GOODS),
         metadata={"description": "Quantities of goods distributed, by name."},
@@ -58,7 +56,7 @@ class ResultsInput(Input):
     fen = WholeNumber(
         load_default=0,
         min=0,
-        max=100 * _MAX_QUANTITY,
+        max=100 * MAX_QUANTITY,
         metadata={"description": "Amount in fen (分)."},
     )
 

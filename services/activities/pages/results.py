@@ -5,7 +5,8 @@ from typing import Any
 
 from marshmallow import ValidationError, fields, validate
 
-from services.activities.http.archive import MAX_GOODS, ResultsInput
+from services.activities.domain.results import MAX_GOODS
+from services.activities.http.archive import ResultsInput
 from shared.json_types import JsonDict
 from shared.numbers import COUNT, YUAN, number_in
 from shared.pages import Both, Form

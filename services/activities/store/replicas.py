@@ -9,7 +9,6 @@ Case (a plan item, project or venue that activities link to): {_id, kind (task |
 title, year (of a task), organisation_id, organisation_path, status, address, place, revision}.
 """
 
-import re
 from collections.abc import Iterable
 
 from pymongo import ASCENDING, IndexModel
@@ -39,12 +38,6 @@ class Replicas(copies.Replicas):
         super().__init__(database, organisations=(*ORGANISATION_FIELDS, "moving"))
         self.kept["cases"] = Replica(database, "cases", "case_id", _CASE_FIELDS)
         self._organisations = self.kept["organisations"].rows
-
-    def find_organisations(self, text: str, scope: str) -> list[Document]:
-        """Return the organisations in the subtree ``scope`` with this name, area code or id."""
-        alternatives: list[Document] = [{"_id": text}, {"name": text}, {"code": text}]
-        inside = {"path": {"$regex": f"^{re.escape(scope)}"}}
-        return list(self._organisations.find({**inside, "$or": alternatives}))
 
     def organisations_within(self, paths: Iterable[str], limit: int) -> list[Document]:
         """Return the active organisations of these subtrees in tree order.

@@ -41,5 +41,6 @@ def load_archive(activity: Activity, *, store: Store, now: datetime) -> dict[str
         "photos": store.photos.list_for_activity(activity_id),
         "numbers": store.organiser_queries.attendance_totals(activity_id, now),
         "messages": store.messages.list_for_activity(activity_id, _MAX_MESSAGES),
+        "head_count": sum(session["count"] for session in activity.get("head_counts", ())),
         "summary": activity.get("summary", ""),
     }

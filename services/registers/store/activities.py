@@ -1,6 +1,7 @@
 """The ``activities`` collection: a replica of the activity fields that statistics need.
 
 _id = activity_id, title, status, shifts [{shift_id, start, end}], revision,
+head_counts [{start, count}] (imported activities only),
 belongings: ids of the linked plan items, projects, venue and teams
 """
 
@@ -50,6 +51,8 @@ class Activities:
                 "_id": state["activity_id"],
                 **{name: state[name] for name in _REPLICATED_FIELDS},
             }
+            if "head_counts" in state:
+                row["head_counts"] = state["head_counts"]
             writes.append(ReplaceOne({"_id": row["_id"]}, {**row, "belongings": belongings}, True))
         if writes:
             self._rows.bulk_write(writes, ordered=False, session=session)

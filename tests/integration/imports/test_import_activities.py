@@ -57,6 +57,25 @@ def test_wrong_rows_keep_all_out_and_the_sheet_names_row_column_and_reason(
     assert activities.store.activities.rows.count_documents({}) == 2
 
 
+def test_an_archive_keeps_its_figures(activities: Office) -> None:
+    head = "编号,日期,名称,类型,What is over,时间,志愿者人数,受益人数,发放物资,慰问金\n"
+    rows = [
+        ("1", "09:00-11:00,12人,80人次,大米20袋、N95口罩×50,1.2万元"),
+        ("1", "14:00-16:00,5,,,"),
+        ("2", ",,80余人,,"),
+        ("3", ",,,大米若干,"),
+        ("4", "09:00-11:00,,30,,"),
+        ("4", "14:00-16:00,,30,,"),
+    ]
+    text = head + "".join(f"{key},2019-03-05,敬老,助老,归档,{cells}\n" for key, cells in rows)
+    job = activities.bring(text, accept_valid="true")
+    assert [row["column"] for row in job["problems"]] == ["受益人数", "发放物资", "受益人数", ""]
+    [activity] = activities.store.activities.rows.find()
+    data = unpack_events(activity["outbox"])[0]["data"]
+    assert data["results"] == {"guests": 80, "goods": {"大米": 20, "N95口罩": 50}, "fen": 1_200_000}
+    assert [session["count"] for session in data["head_counts"]] == [12, 5]
+
+
 def test_an_archive_comes_in_closed_and_says_so(activities: Office) -> None:
     mapping = """
         dates = ["%B %d %Y"]

@@ -14,14 +14,17 @@ from services.activities.context import Context
 from services.activities.domain import drafting, payloads
 from services.activities.domain.import_rows import activity_from_rows
 from services.activities.domain.records import Activity
-from services.activities.operations.publishing.draft_activity import UnknownOrganisation, as_point
+from services.activities.operations.publishing.draft_activity import as_point
 from services.activities.operations.publishing.import_columns import COLUMNS
+from services.activities.operations.publishing.import_figures import read_results
 from services.activities.store.titles import title_search_keys
 from shared.contracts.activities import ActivityClosed
 from shared.contracts.activity_fields import with_defaults
 from shared.coordinates import to_wgs84
 from shared.ids import id_from, new_id
+from shared.imports.columns import OWN_SOURCE
 from shared.imports.importer import Entry, ParsedRow
+from shared.imports.organisations import OrganisationNames
 from shared.imports.processing import run_next
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
@@ -45,7 +48,7 @@ class ImportActivities:
 
     def __init__(self, context: Context) -> None:
         self._store, self._clock, self._settings = context.store, context.clock, context.settings
-        self._units: dict[str, Document] = {}
+        self._names: OrganisationNames[Document] | None = None
 
     def look_up(self, rows: Sequence[ParsedRow]) -> None:
         """Prefetch nothing: organisations are few and are cached on first use."""
@@ -57,8 +60,13 @@ class ImportActivities:
         system = fields.pop("map", None)
         if point := fields.get("point"):
             point["latitude"], point["longitude"] = to_wgs84(**point, system=system)
-        organisation = self._cached_organisation(values[0]["organisation"] or "", job)
+        self._names = self._names or OrganisationNames(
+            self._store.copies.within([job["organisation_path"]]), job["organisation_id"]
+        )
+        organisation = self._names.find(values[0]["organisation"])
         activity = self._build_activity(with_defaults(fields))
+        if activity["status"] == "closed":
+            activity |= read_results(values)
         external_id = values[0]["external_id"]
         key = external_id or f"{activity['title']}|{activity['starts_at']:%Y-%m-%dT%H:%M%z}"
         source = values[0]["source"] or ""
@@ -78,11 +86,15 @@ class ImportActivities:
             "imported": {"source": source, "id": external_id, "job_id": job["_id"]},
             "revision": 1,
         }
-        return Entry([activity["_id"]], dict(activity), rows=len(rows))
+        keys = [activity["_id"]]
+        if source == OWN_SOURCE and external_id:  # an export adds nothing to its own installation
+            keys.append(external_id)
+        return Entry(keys, dict(activity), rows=len(rows))
 
     def known(self, keys: Sequence[str]) -> set[str]:
-        """Return the ids that already exist."""
-        return self._store.activities.existing_ids(keys)
+        """Return the keys whose activity exists. An exported id may be followed by "/part"."""
+        stored = self._store.activities.existing_ids([key.partition("/")[0] for key in keys])
+        return {key for key in keys if key.partition("/")[0] in stored}
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         """Insert the activities, with an ActivityClosed event for each archived one."""
@@ -116,28 +128,6 @@ class ImportActivities:
             error.field = column if (error.field or "").startswith("shifts") else error.field
             raise
         return activity
-
-    def _cached_organisation(self, text: str, job: Document) -> Document:
-        if text not in self._units:
-            self._units[text] = self._find_organisation(text, job)
-        return self._units[text]
-
-    def _find_organisation(self, text: str, job: Document) -> Document:
-        """Find the named organisation within the job's scope. Raises UnknownOrganisation."""
-        replicas, scope = self._store.copies, job["organisation_path"]
-        matches = (
-            replicas.find_organisations(text, scope)
-            if text
-            else [replicas.organisation(job["organisation_id"])]
-        )
-        active = [
-            organisation
-            for organisation in matches
-            if organisation and organisation["status"] == "active"
-        ]
-        if len(active) != 1:
-            raise UnknownOrganisation(field="organisation")
-        return active[0]
 
 
 def _events(activity: Activity, now: datetime) -> list[OutboxEntry]:

@@ -12,11 +12,11 @@ from shared.imports.columns import (
     normalise_code,
     parse_code,
     parse_count,
+    parse_hours,
     parse_number,
     text_up_to,
 )
 from shared.imports.dates import MIDNIGHT, fits_format, parse_date_prefix, resolve_date
-from shared.numbers import HOURS, number_in
 
 _WITH_OFFSET = re.compile(r"(?:t\d\d:\d\d|t?\d\d:\d\d:\d\d(?:\.\d+)?)(?:z|[+-]\d\d:?\d\d)")
 _DAY_FIRST = re.compile(r"\d{2,4} ?年|\d{4} ?[-/.] ?\d\d? ?[-/.]|\d\d?[-/.]\d\d?[-/.]\d{4}")
@@ -52,18 +52,7 @@ def parse_time_cell(text: str, formats: Sequence[str] = ()) -> Moment:
     return None, text
 
 
-def parse_hours(text: str, _formats: Sequence[str] = ()) -> float:
-    """Parse 2.5, 2:30, 2小时30分 or 90 min into hours. Raises CellUnreadable."""
-    if clock := re.fullmatch(r"(\d{1,3})[:：]([0-5]\d)(?::00)?", text):
-        return int(clock[1]) + int(clock[2]) / 60
-    if "," not in text and (hours := number_in(text, HOURS)) is not None:
-        return float(hours)
-    try:
-        return parse_number(text)  # decimal comma, as in 2,5
-    except CellUnreadable:
-        raise CellUnreadable(zh="时长，如 2.5", en="a duration such as 2.5") from None
-
-
+_TOTAL_HELP = ("已结束的活动：合计数，只填一行。", "For past activities: the total, in one row.")
 COLUMNS = (
     Column(
         "external_id", "编号", "Id",
@@ -117,7 +106,7 @@ COLUMNS = (
            parse=text_up_to(50), example="引导员", also=("志愿岗位", "岗位名称")),
     Column("places", "人数", "Places", "该岗位需要的人数。", "Number of people needed.",
            parse=parse_count, example="12",
-           also=("招募人数", "需要人数", "需求人数", "计划人数", "志愿者人数", "名额")),
+           also=("招募人数", "需要人数", "需求人数", "计划人数", "名额")),
     Column("gives", "所得", "Gives", "服务计入服务时长；培训和不计的没有时长。空白为服务。",
            "Only “service” (the default) earns hours; “training” and “nothing” do not.",
            example="服务", keeps_none=True, also=("岗位性质", "性质"),
@@ -139,7 +128,18 @@ COLUMNS = (
            "IANA name. Defaults to this site's time zone.", parse=parse_timezone, listed=False,
            example="Europe/London"),
     Column("past", "已结束的活动", "Past activities", "往年的活动请填“归档”，作为档案导入。",
-           "Enter “archive” to import activities that have ended.", listed=False,
+           "Enter “archive” to import activities that have ended.",
            also=("What is over",), same_for_all=True,
            choices={"refuse": ("拒绝", "refuse"), ARCHIVE: ("归档", "archive")}),
+    Column("volunteers", "志愿者人数", "Volunteers", "已结束的活动：实际参加的人数，不产生时长。",
+           "For past activities: how many served. This credits no hours.", parse=parse_count,
+           example="12", also=("志愿者人次", "参与志愿者", "参加志愿者人数", "参与志愿者人数")),
+    Column("guests", "受益人数", "People reached", *_TOTAL_HELP, example="80",
+           also=("受益人次", "受益群众", "受益群众人数", "服务群众人数", "服务群众人次")),
+    Column("goods", "发放物资", "Goods distributed", *_TOTAL_HELP, parse=text_up_to(1000),
+           example="大米×20、宣传册×300", also=("Handed out",)),
+    Column("money", "发放金额（元）", "Aid distributed (yuan)", *_TOTAL_HELP, example="500",
+           also=("发放金额", "慰问金", "Given (yuan)")),
+    Column("summary", "活动总结", "Closing summary", "已结束的活动。", "For past activities.",
+           parse=text_up_to(5000), also=("总结", "活动小结")),
 )  # fmt: skip

@@ -4,8 +4,11 @@ A register is a table of an organisation's activities, venues or other records f
 offices print or export.
 """
 
+from collections import Counter
+
 from services.registers.domain.figures import Figure
 from services.registers.domain.headings import Column
+from services.registers.domain.lines import day_of
 from services.registers.http.registers.register import DAY, MAX_ROWS, UNIT, Register, Row
 from services.registers.views.figures import FigureScope
 from shared.pages import t
@@ -25,16 +28,26 @@ def _activity_rows(scope: FigureScope) -> list[Row]:
     attendances = scope.context.store.lines.attendance_by_day(
         "presence", {item["activity_id"] for item in items if "activity_id" in item}
     )
+    imported = _imported_head_counts({item.get("activity_id", item["id"]) for item in items}, scope)
     for item in items:
         key = (item.get("activity_id", item["id"]), item["day"])
         row = rows.setdefault(key, {**item, "sessions": 0, "people": 0, "yuan": 0, "goods": ""})
-        row["volunteers"] = attendances.get(key, 0)
+        row["volunteers"] = max(attendances.get(key, 0), imported[key])  # the same people
         row["sessions"] = int(str(row["sessions"])) + 1
         if item.get("people") or item.get("fen") or item.get("goods"):
             row |= {"people": item.get("people", 0), "yuan": _yuan(item.get("fen", 0))}
             goods = (f"{name}{number}" for name, number in item.get("goods", {}).items())
             row["goods"] = t("、", ", ").join(goods)
     return [*rows.values()]
+
+
+def _imported_head_counts(activity_ids: set[str], scope: FigureScope) -> Counter[tuple[str, str]]:
+    """Sum the volunteers that imported registers give, by activity and day."""
+    counts: Counter[tuple[str, str]] = Counter()
+    for activity_id, activity in scope.context.store.activities.get_many(activity_ids).items():
+        for session in activity.get("head_counts", ()):
+            counts[activity_id, day_of(session["start"], scope.context.zone)] += session["count"]
+    return counts
 
 
 def _course_rows(scope: FigureScope) -> list[Row]:

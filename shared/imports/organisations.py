@@ -1,0 +1,88 @@
+"""Name organisations in spreadsheets, where several villages may share a name."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+from typing import Any, Generic, TypeVar
+
+from shared.imports.columns import Column, normalise_code, parse_code
+from shared.refusal import Invalid
+
+Node = TypeVar("Node", bound=Mapping[str, Any])
+SELECTED = "本级"
+"""The word for the organisation that a file is imported into or exported from."""
+
+ORGANISATION = Column(
+    "organisation",
+    "所属组织",
+    "Organisation",
+    "名称或区划代码，同名的写作“幸福镇/和平村”；空白为所选组织。",
+    "Name or area code; write Town/Village if names repeat. Defaults to the selected organisation.",
+    parse=parse_code,
+    also=("所属单位", "所属妇联", "所在村社区"),
+)
+
+
+class OrganisationNotListed(Invalid):
+    zh = "所选组织内没有该组织，或该组织已关闭。"
+    en = "There is no such active organisation within the selected one."
+
+
+class OrganisationUnclear(Invalid):
+    zh = "有多个同名组织，请改填其中之一：{names}。"
+    en = "Several organisations have this name. Enter one of these: {names}."
+
+
+def name_key(text: str) -> str:
+    """Normalise a name for comparison: width, case and spaces are ignored."""
+    return "".join(normalise_code(text).casefold().split())
+
+
+class OrganisationNames(Generic[Node]):
+    """The active organisations of one subtree, by id, area code, name and "parent/name"."""
+
+    def __init__(self, nodes: Iterable[Node], root_id: str) -> None:
+        self._root_id = root_id
+        self._by_id: dict[str, Node] = {}
+        self._by_text: dict[str, list[Node]] = defaultdict(list)
+        for node in sorted(nodes, key=lambda node: node["path"]):
+            if node["status"] == "active":
+                self.add(node)
+
+    def add(self, node: Node) -> None:
+        """Add an organisation after its parent."""
+        if node["_id"] not in self._by_id:
+            self._by_id[node["_id"]] = node
+            texts = filter(None, (node["_id"], node["code"], *self._spellings(node)))
+            for key in set(map(name_key, texts)):
+                self._by_text[key].append(node)
+
+    def find(self, text: str | None, field: str = "organisation") -> Node:
+        """Return the organisation in a cell. Raises OrganisationNotListed, OrganisationUnclear."""
+        matches = self._by_text.get(name_key(text or self._root_id))
+        if not matches:
+            raise OrganisationNotListed(field=field)
+        if len(matches) > 1:
+            names = ", ".join(self.label(node["path"]) for node in matches[:5])
+            raise OrganisationUnclear(field=field, names=names)
+        return matches[0]
+
+    def descendants(self) -> list[Node]:
+        """List the organisations below the selected one, each after its parent."""
+        return [node for key, node in self._by_id.items() if key != self._root_id]
+
+    def label(self, path: str) -> str:
+        """Return the shortest unique name. A closed organisation gets its active ancestor's."""
+        nodes = self._nodes_on(path)
+        if len(nodes) <= 1:
+            return SELECTED
+        spellings = self._spellings(nodes[-1])
+        unique = (text for text in spellings if len(self._by_text[name_key(text)]) == 1)
+        return next(unique, spellings[-1])
+
+    def _nodes_on(self, path: str) -> list[Node]:
+        return [self._by_id[key] for key in path.split("/") if key in self._by_id]
+
+    def _spellings(self, node: Node) -> list[str]:
+        root, *below = (ancestor["name"] for ancestor in self._nodes_on(node["path"]))
+        suffixes = ["/".join(below[start:]) for start in reversed(range(len(below)))]
+        return [*suffixes, "/".join([SELECTED, *below]), "/".join([root, *below])]
