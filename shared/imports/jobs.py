@@ -29,6 +29,7 @@ from datetime import datetime, timedelta
 from typing import Any, NamedTuple
 
 from pymongo import ASCENDING, DESCENDING, IndexModel, ReturnDocument
+from pymongo.client_session import ClientSession
 
 from shared.context import request_id
 from shared.ids import command_id
@@ -162,6 +163,16 @@ def remap(
         },
     )
     return replacement
+
+
+def record_outdated(database: Db, job_id: str, subject: str, session: ClientSession) -> None:
+    """Report a valid row that cannot be written because its records changed after the check."""
+    note = {
+        "zh": f"“{subject}”未导入：相关记录在导入期间被修改，请重新上传。",
+        "en": f"“{subject}” was not imported: its records changed meanwhile. Upload it again.",
+    }
+    update = {"$inc": {"accepted": -1, "refused": 1}, "$push": {"left_out": note}}
+    database[COLLECTION].update_one({"_id": job_id}, update, session=session)
 
 
 def pending_names(database: Db, names: Sequence[str]) -> list[str]:

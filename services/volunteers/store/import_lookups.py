@@ -1,21 +1,32 @@
-"""Batch queries on the ``people`` collection, used by the volunteer import."""
+"""Batch queries used by the imports of this service."""
 
 from collections.abc import Iterable, Sequence
+from datetime import date
 from typing import cast
 
-from services.volunteers.domain.records import Volunteer
+from pymongo.client_session import ClientSession
+
+from services.volunteers.domain.records import Organisation, Team, Volunteer
 from services.volunteers.domain.unverified import UNVERIFIED
+from services.volunteers.store import organisations, teams
 from services.volunteers.store.people import COLLECTION
+from services.volunteers.store.records import WITHOUT_OUTBOX, starts_with
+from shared.imports.organisations import OrganisationNames
+from shared.people.directory import Directory
 from shared.storage.mongo import Db
 
 _MATCHED_FIELDS = ("name", "number", "sex", "birth_date", "phone", "by_name_only")
 
 
 class ImportLookups:
-    """Batch lookups for detecting duplicates in an import. Only the compared fields are loaded."""
+    """Batch lookups for detecting duplicates in an import."""
 
     def __init__(self, database: Db) -> None:
         self._people = database[COLLECTION]
+        self._organisations, self._teams = (
+            database[organisations.COLLECTION],
+            database[teams.COLLECTION],
+        )
 
     def imported(self, keys: Sequence[str]) -> set[str]:
         """Return the external keys that have already been imported."""
@@ -23,13 +34,17 @@ class ImportLookups:
         return {row["imported"]["key"] for row in self._people.find(query, {"imported": 1})}
 
     def holders(self, keys: Sequence[str]) -> dict[str, Volunteer]:
-        """Map document indexes and other systems' ids to the people who hold them."""
-        fields = ("identity.indexes", "imported.key")
+        """Map document indexes, numbers and other systems' ids to the people who hold them."""
+        fields = ("identity.indexes", "imported.key", "number")
         query = {"$or": [{field: {"$in": list(keys)}} for field in fields]}
         return {
             key: cast(Volunteer, row)
             for row in self._people.find(query, [*fields, *_MATCHED_FIELDS])
-            for key in (*row["identity"]["indexes"], *row.get("imported", {}).values())
+            for key in (
+                row["number"],
+                *row["identity"]["indexes"],
+                *row.get("imported", {}).values(),
+            )
         }
 
     def entered_by_name(self, organisation_id: str) -> list[Volunteer]:
@@ -49,3 +64,38 @@ class ImportLookups:
         """Return the volunteer numbers that are already in use."""
         rows = self._people.find({"number": {"$in": list(numbers)}}, {"number": 1})
         return {row["number"] for row in rows}
+
+    def directory(self, path: str, today: date) -> Directory:
+        return Directory(self._people, [path], today, include_former=True)
+
+    def people(self, ids: Sequence[str], session: ClientSession | None = None) -> list[Volunteer]:
+        rows = self._people.find({"_id": {"$in": list(ids)}}, WITHOUT_OUTBOX, session=session)
+        return cast(list[Volunteer], list(rows))
+
+    def team(
+        self, organisation_id: str, name: str, session: ClientSession | None = None
+    ) -> Team | None:
+        """Return the organisation's own active team of this name."""
+        query = {"organisation_id": organisation_id, "name": name, "status": "active"}
+        return cast(Team | None, self._teams.find_one(query, WITHOUT_OUTBOX, session=session))
+
+    def organisation_names(self, root_id: str) -> OrganisationNames[Organisation]:
+        """Load an organisation and its descendants."""
+        root = self._organisations.find_one({"_id": root_id}, ["path"])
+        rows = (
+            self._organisations.find({"path": starts_with(root["path"])}, WITHOUT_OUTBOX)
+            if root
+            else ()
+        )
+        return OrganisationNames(cast(Iterable[Organisation], rows), root_id)
+
+    def organisation_keys(self, keys: Sequence[str]) -> set[str]:
+        """Return the area codes and "<parent id>|<name>" keys that active organisations have."""
+        parents = list({key.partition("|")[0] for key in keys})
+        alternatives = [
+            {"parent_id": {"$in": parents}},
+            {"code": {"$in": list(keys), "$type": "string"}},
+        ]
+        rows = self._organisations.find({"status": "active", "$or": alternatives}, WITHOUT_OUTBOX)
+        stored = {key for row in rows for key in (row["code"], f"{row['parent_id']}|{row['name']}")}
+        return stored.intersection(keys)

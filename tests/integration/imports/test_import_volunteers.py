@@ -48,6 +48,12 @@ def test_people_come_in_once_entered_by_the_coordinator_with_consent(volunteers:
     assert [event["type"] for event in first["outbox"]] == ["volunteers.volunteer_registered"]
 
 
+def test_people_without_a_phone_are_imported(volunteers: Office) -> None:
+    rows = [line(2 * index, 手机号=blank) for index, blank in enumerate(("", "无", "/") * 3, 1)]
+    assert counts(volunteers.bring(write_csv(HEAD, rows))) == ("done", 9, 0, 0)
+    assert {person["phone"] for person in people(volunteers)} == {None}
+
+
 def test_a_known_document_under_another_name_is_refused(volunteers: Office) -> None:
     volunteers.bring(write_csv(HEAD, [line(2)]))
     [problem] = volunteers.bring(write_csv(HEAD, [line(2, 姓名="王小雨")]))["problems"]
@@ -106,7 +112,6 @@ WRONG: list[tuple[Mapping[str, str], str, str]] = [
     ({"证件号码": ""}, "证件号码", "证件号码"),
     ({"居住区域代码": "999999"}, "居住区域代码", "区划代码"),
     ({"手机号": "12345"}, "手机号", "电话号码"),
-    ({"手机号": ""}, "手机号", "必填"),
     ({"本人同意": "否"}, "本人同意", "同意"),
     ({"本人同意": ""}, "本人同意", "必填"),
 ]

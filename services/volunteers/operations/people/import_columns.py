@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from marshmallow import ValidationError, validate
 
 from services.volunteers.domain.documents import KINDS
+from services.volunteers.domain.numbers import is_volunteer_number
 from shared.imports.columns import (
     CellUnreadable,
     Column,
@@ -38,6 +39,13 @@ def parse_email(text: str, _formats: Sequence[str] = ()) -> str:
         raise CellUnreadable(zh="邮箱地址", en="an email address") from None
 
 
+def _parse_number(text: str, _formats: Sequence[str] = ()) -> str:
+    if not is_volunteer_number(number := parse_code(text)):
+        raise CellUnreadable(zh="12位志愿者编号", en="a 12-digit volunteer number")
+    return number
+
+
+_MOVED = ("由“数据迁出”填写。", "Filled in by Move out.")
 COLUMNS = (
     Column("name", "姓名", "Name", "证件上的真实姓名。", "As on the ID document.", required=True,
            example="王小芳", also=("志愿者姓名", "真实姓名", "名字", "Full name")),
@@ -64,8 +72,9 @@ COLUMNS = (
            "Area code (GB/T 2260): 6 digits for a district, 9 for a town, 12 for a "
            "village. Defaults to the organisation's area.", parse=parse_code,
            example="310101", also=("居住地代码", "居住地区划代码", "区划代码", "行政区划代码")),
-    Column("phone", "手机号", "Phone", "境外号码以+和国家代码开头。",
-           "Start foreign numbers with + and the country code.", required=True, parse=parse_code,
+    Column("phone", "手机号", "Phone", "没有手机可不填。境外号码以+和国家代码开头。",
+           "Leave blank if there is none. Start foreign numbers with + and the country code.",
+           parse=parse_code,
            example="13800138000",
            also=("手机号码", "手机", "移动电话", "联系电话", "电话号码", "电话", "联系方式",
                  "Phone number", "Mobile")),
@@ -84,7 +93,7 @@ COLUMNS = (
     Column("consent", "本人同意", "Consent",
            "志愿者本人已阅读并同意个人信息处理说明（记录办法第六条）。",
            "The volunteer has read and accepted the privacy notice (Order 67, article 6).",
-           required=True, parse=parse_yes_no, example="是",
+           required=True, parse=parse_yes_no, example="是", same_for_all=True,
            also=("是否同意", "本人是否同意", "知情同意", "同意", "是否同意个人信息处理说明",
                  "是否已阅读并同意个人信息处理说明", "我已阅读并同意个人信息处理说明",
                  "本人已阅读并同意个人信息处理说明")),
@@ -93,7 +102,7 @@ COLUMNS = (
            "Name, area code or ID within the selected organisation, which is the default.",
            parse=parse_code, also=("所属单位", "所属妇联")),
     Column("team", "志愿服务队", "Team", "服务队名称，须在所选组织之内。",
-           "Name of a team in the selected organisation.", parse=parse_code,
+           "Name of a team in the selected organisation.",
            also=("所属队伍", "所在队伍", "志愿者队伍", "服务队", "队伍")),
     Column("guardian_name", "监护人姓名", "Guardian", "未满14周岁须填写。", "For children.",
            also=("监护人",)),
@@ -110,5 +119,12 @@ COLUMNS = (
     Column("external_id", "编号", "Id", "在原系统中的编号。", "The ID in the source system.",
            parse=parse_code, listed=False),
     Column("source", "来源", "Source", "名单出自哪个系统。", "The system the list is from.",
-           parse=text_up_to(60), listed=False),
+           parse=text_up_to(60), listed=False, same_for_all=True),
+    Column("number", "爱心计时编号", "Kindhours number", *_MOVED, parse=_parse_number,
+           listed=False),
+    Column("status", "迁出时状态", "Status when exported", *_MOVED, listed=False,
+           choices={"active": ("正常", "Active"), "suspended": ("已暂停", "Suspended"),
+                    "left": ("已退出", "Left")}),
+    Column("by_name_only", "仅按姓名登记", "Entered by name only", *_MOVED, parse=parse_yes_no,
+           listed=False),
 )  # fmt: skip

@@ -7,14 +7,14 @@ existing volunteer with that key.
 
 import secrets
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from typing import Any
 
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.domain import documents, numbers, teams
-from services.volunteers.domain.organisations import OrganisationClosed
 from services.volunteers.domain.records import Organisation, Volunteer
 from services.volunteers.domain.unverified import build_external_key
 from services.volunteers.domain.volunteers import PhoneOverused
@@ -22,10 +22,11 @@ from services.volunteers.operations.people.complete_registration import find_are
 from services.volunteers.operations.people.import_columns import COLUMNS
 from services.volunteers.operations.people.parse_import_row import parse_import_row
 from services.volunteers.operations.people.register_volunteer import build_person
-from services.volunteers.store.organisations import NoSuchOrganisation
 from services.volunteers.store.phones import PhoneUnreadable, parse_phone
 from shared.ids import id_from, new_id
+from shared.imports.columns import OWN_SOURCE, normalise_code
 from shared.imports.importer import Entry, ParsedRow
+from shared.imports.organisations import OrganisationNames
 from shared.imports.processing import run_next
 from shared.people.details import PersonDetails
 from shared.people.matching import differences
@@ -48,6 +49,16 @@ class RegisteredToAnother(Invalid):
     )
 
 
+class RegisteredUnderOtherNumber(Invalid):
+    """Raised when an exported volunteer has meanwhile registered in this installation."""
+
+    zh = "此人已在本系统注册，编号不同。请清空该行的证件号码后导入，再合并两份资料。"
+    en = (
+        "This person has registered here under another number. Import the row without its ID "
+        "number, then merge the two profiles."
+    )
+
+
 class AlreadyEnteredByName(Invalid):
     """Raised when a row may duplicate a volunteer who was registered by name only."""
 
@@ -56,6 +67,13 @@ class AlreadyEnteredByName(Invalid):
         "This may be volunteer {number}, who was entered by name only. If so, add the "
         "ID document to their profile. Otherwise use “Add volunteer”."
     )
+
+
+def _restore_exported_state(person: Volunteer, values: Mapping[str, Any]) -> None:
+    """Apply the columns that only an export from another installation has."""
+    person["number"], person["status"] = values["number"], values["status"] or "active"
+    if values["by_name_only"] and not values["identity_number"]:
+        person["by_name_only"] = True
 
 
 def import_volunteers(*, context: Context) -> None:
@@ -77,7 +95,7 @@ class VolunteerImporter:
         self._context, self._store = context, context.store
         self._phones: Counter[str] = Counter()
         self._pending_by_phone: dict[str, list[Sequence[str]]] = {}
-        self._organisations: dict[str, Organisation] = {}
+        self._names: OrganisationNames[Organisation] | None = None
         self._areas: dict[str, str | None] = {}
         self._batch: Sequence[ParsedRow] = ()
         self._holders: dict[str, Volunteer] = {}
@@ -93,10 +111,15 @@ class VolunteerImporter:
         """Build a volunteer from a row. Raises registration errors and NobodyKnown."""
         values, now = rows[0].values, self._context.clock()
         source, external_id = values["source"], values["external_id"]
+        if values["number"]:
+            source, external_id = OWN_SOURCE, values["number"]
         external_key = None  # an ID without a source is only a row number
         if not values["identity_number"] or (source and external_id):
             external_key = build_external_key(job["organisation_id"], source, external_id)
-        organisation = self._organisation(values["organisation"] or "", job)
+        self._names = self._names or self._store.import_lookups.organisation_names(
+            job["organisation_id"]
+        )
+        organisation = self._names.find(values["organisation"])
         registration = parse_import_row(
             values,
             external_key,
@@ -116,17 +139,20 @@ class VolunteerImporter:
         if external_key:
             keys.append(id_from("listed person", external_key))
             person["imported"] = {"key": keys[-1], "source": source, "job_id": job["_id"]}
+        if values["number"]:
+            _restore_exported_state(person, values)
+            keys.append(person["number"])
         self._check_person(person, keys, job)
-        if person["phone"]:
+        if person["phone"] and person["status"] != "left":
             self._check_phone(person["phone"], keys)
         person["team_ids"] = self._teams(values["team"], person, job)
         return Entry(keys, dict(person))
 
     def known(self, keys: Sequence[str]) -> set[str]:
-        """Return the ID document and external keys that are already registered."""
-        return set(
-            self._store.people.find_by_blind_indexes(keys)
-        ) | self._store.import_lookups.imported(keys)
+        """Return the ID documents, external keys and volunteer numbers that are registered."""
+        lookups = self._store.import_lookups
+        taken = lookups.numbers_taken(list(filter(numbers.is_volunteer_number, keys)))
+        return {*self._store.people.find_by_blind_indexes(keys), *lookups.imported(keys), *taken}
 
     def write(self, records: Sequence[Volunteer], job: Document, session: ClientSession) -> None:
         """Insert the volunteers with unique numbers and their registration events."""
@@ -155,6 +181,11 @@ class VolunteerImporter:
         holders = [self._holders[key] for key in keys if key in self._holders]
         if any(differences(PersonDetails(name), dict(holder), today) for holder in holders):
             raise RegisteredToAnother(field="name")
+        if person["number"] in keys:  # the other exported files refer to this number
+            for holder in holders:
+                if holder["number"] != person["number"]:
+                    raise RegisteredUnderOtherNumber(field="number")
+            return
         details = PersonDetails(name, sex=person["sex"], born=person["birth_date"])
         for namesake in [] if holders else self._namesakes(person["name"], job):
             if not differences(details, dict(namesake), today):
@@ -171,6 +202,8 @@ class VolunteerImporter:
                     values["identity_country"] or "",
                 )
                 keys += self._store.vault.indexes(document)
+            if values["number"]:
+                keys.append(values["number"])
             if values["source"] and values["external_id"]:
                 external_key = build_external_key(
                     job["organisation_id"], values["source"], values["external_id"]
@@ -207,27 +240,11 @@ class VolunteerImporter:
                 raise PhoneOverused(field="phone", most=limit)
         pending.append(keys)
 
-    def _organisation(self, text: str, job: Document) -> Organisation:
-        if text not in self._organisations:
-            self._organisations[text] = self._find_organisation(text, job)
-        return self._organisations[text]
-
-    def _find_organisation(self, text: str, job: Document) -> Organisation:
-        """Return the active organisation named in a row, within the job's scope."""
-        organisations, scope = self._store.organisations, job["organisation_path"]
-        if not text:
-            return organisations.get_active(job["organisation_id"], field="organisation")
-        matches = organisations.find_matching(text, scope)
-        if len(matches) != 1:
-            raise NoSuchOrganisation(field="organisation")
-        if matches[0]["status"] != "active":
-            raise OrganisationClosed(field="organisation")
-        return matches[0]
-
     def _teams(self, name: str | None, person: Volunteer, job: Document) -> list[str]:
         if not name:
             return []
-        matches = self._store.teams.find_by_name(name, job["organisation_path"])
+        find, scope = self._store.teams.find_by_name, job["organisation_path"]
+        matches = find(name, scope) or find(normalise_code(name), scope)
         if len(matches) != 1:
             raise NoSuchTeam(field="team")
         return teams.join(matches[0], person)

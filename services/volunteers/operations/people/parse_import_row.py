@@ -55,6 +55,7 @@ def parse_import_row(
         wants_email=bool(values["wants_email"]),
         language=values["language"] or "zh",
         **{field.name: values[field.name] for field in FIELDS if values.get(field.name)},
+        has_phone=bool(values["phone"]),
         guardian=_parse_guardian(values),
     )
 

@@ -50,6 +50,7 @@ class Registration:
     password: str | None = field(default=None, repr=False)
     document: documents.IdentityDocument | None = field(default=None, repr=False)
     """A parsed or placeholder document to use instead of ``identity``."""
+    has_phone: bool = True
 
 
 def register_volunteer(
@@ -106,7 +107,7 @@ def build_person(
     volunteers.check_mail(registration.email, registration.wants_email)
     name, phone = (
         names.parse_name(registration.name),
-        parse_phone(registration.phone, settings.phone_region),
+        parse_phone(registration.phone, settings.phone_region) if registration.has_phone else None,
     )
     if registration.password is not None:
         identity_number = "" if document.kind == UNVERIFIED else document.number
