@@ -2,6 +2,8 @@
 .DEFAULT_GOAL := help
 .PHONY: help setup run demo test system browser faults compose-test lint bench pictures clean
 PYTHON := .venv/bin/python
+# Otherwise each of the many processes that commands and tests start would compile the source again.
+unexport PYTHONDONTWRITEBYTECODE
 ARGS ?=
 WITHOUT_BROWSER ?= skip
 PARALLEL := -n 2 --dist loadfile --no-loadscope-reorder

@@ -3,6 +3,7 @@
 ``KINDHOURS_TEST_MONGO_URI`` and ``KINDHOURS_TEST_AMQP_URI`` name running ones instead.
 """
 
+import gc
 import os
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack
@@ -35,6 +36,12 @@ from tests.side_by_side import Pieces, astray, needs_whole, place_of
 revocation_cache.RELOAD_SECONDS = (
     0.0  # whose access ended is known at the next request, not after seconds
 )
+
+
+def pytest_collection_finish() -> None:
+    """Keep the garbage collector from rescanning the imported modules and collected tests."""
+    gc.freeze()
+    gc.set_threshold(20_000)
 
 
 class SettableClock:

@@ -41,10 +41,17 @@ class Standing:
         return self.app
 
 
+def find_everywhere(database: Any, *stages: Plain) -> list[Plain]:
+    """Run ``stages`` on all data collections, in one query, adding ``collection``."""
+    ours = {"name": {"$not": {"$regex": "^system|^format$"}}}
+    unions = [
+        {"$unionWith": {"coll": name, "pipeline": [*stages, {"$set": {"collection": name}}]}}
+        for name in database.list_collection_names(filter=ours)
+    ]
+    return list(database["none"].aggregate(unions))
+
+
 def emptied(database: Any) -> None:
-    """Delete all documents but that of the format; what is empty is not asked twice."""
-    kept = {"name": {"$not": {"$regex": "^system|^format$"}}}
-    names = database.list_collection_names(filter=kept)
-    for name in names:
-        if database[name].estimated_document_count():
-            database[name].delete_many({})
+    """Delete all documents but that of the format."""
+    for row in find_everywhere(database, {"$limit": 1}, {"$project": {"_id": 1}}):
+        database[row["collection"]].delete_many({})

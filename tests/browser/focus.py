@@ -105,6 +105,7 @@ const wrong = (one) => {
 # Whatever stands in a menu is looked at too: the menus are opened first.
 _BEGIN = f"""() => {{ {_TOOLS}
   for (const one of document.querySelectorAll('details')) one.open = true;
+  for (const link of document.querySelectorAll('[data-checked]')) link.inert = true;
   document.activeElement.blur();
   getSelection().removeAllRanges();
   scrollTo(0, 0);

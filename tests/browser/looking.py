@@ -53,6 +53,31 @@ _WORDS = """() => {
   }
   return [...found];
 }"""
+# Sending axe to the page and its whole report back would take longer than the checks.
+_AXE_SOURCE = Axe().axe_script
+_RUN_AXE = """async (source) => {
+  if (location.origin !== 'null') {
+    if (source) sessionStorage.axe = source;
+    source = sessionStorage.axe;
+  }
+  if (!source) return null;
+  (0, eval)(source);
+  axe.configure({rules: [{id: 'color-contrast', selector: '*:not([data-checked])'}]});
+  const {violations} = await axe.run({resultTypes: ['violations'], selectors: false});
+  return violations.flatMap((rule) => rule.nodes.slice(0, 3).map(
+    (node) => `axe ${rule.id}: ${node.html.slice(0, 110)}`));
+}"""
+_MARK_CHECKED = """() => {
+  const root = document.documentElement;
+  const checked = new Set(JSON.parse(sessionStorage.links || '[]'));
+  for (const link of document.querySelectorAll('header.top a, footer.bottom a, nav a')) {
+    const place = link.closest('header, footer, nav').cloneNode().outerHTML;
+    const key = [innerWidth, root.className, place, link.checkVisibility(), link.outerHTML].join();
+    link.toggleAttribute('data-checked', checked.has(key));
+    checked.add(key);
+  }
+  sessionStorage.links = JSON.stringify([...checked]);
+}"""
 _HAN = re.compile(r"[\u3400-\u9fff]")
 
 
@@ -98,12 +123,14 @@ def _without(text: str, data: Iterable[str]) -> str:
 
 def axe(page: Page) -> list[str]:
     """Violations of the rules of axe, all of them; the sign-in bar and all else included."""
-    response = Axe().run(page).response
-    return [
-        f"axe {one['id']}: {node['html'][:110]}"
-        for one in response["violations"]
-        for node in one["nodes"][:3]
-    ]
+    violations = page.evaluate(_RUN_AXE, None)
+    return page.evaluate(_RUN_AXE, _AXE_SOURCE) if violations is None else violations
+
+
+def mark_checked_links(page: Page) -> None:
+    """Mark the menu links that this tab has already shown with the same markup, width and text
+    size. Their contrast and focus are not checked again."""
+    page.evaluate(_MARK_CHECKED)
 
 
 def headers(told: dict[str, str]) -> list[str]:

@@ -102,6 +102,7 @@ def _in_chinese(page: Page, address: Address, scene: Scene) -> list[str]:
     found = _open(page, address, "zh", PHONE, scene)
     found += [f"(phone) {line}" for line in looking.layout(page)]
     page.evaluate(_LARGE.format("true"))
+    looking.mark_checked_links(page)
     found += [f"(phone, large) {line}" for line in [*looking.layout(page), *looking.axe(page)]]
     page.set_viewport_size({"width": DESK, "height": _TALL})
     found += [f"(desk, large) {line}" for line in looking.layout(page)]
@@ -112,6 +113,7 @@ def _in_chinese(page: Page, address: Address, scene: Scene) -> list[str]:
 def _in_english(page: Page, address: Address, scene: Scene, data: list[str]) -> list[str]:
     found = _open(page, address, "en", DESK, scene)
     found += looking.chinese(page, data)
+    looking.mark_checked_links(page)
     found += [f"(desk) {line}" for line in [*looking.layout(page), *looking.axe(page)]]
     found += [f"(by keyboard) {line}" for line in focus.by_keyboard(page)]
     page.set_viewport_size({"width": PHONE, "height": _TALL})

@@ -24,7 +24,7 @@ from shared.ids import id_from
 from shared.pages import cookies
 from shared.storage.mongo import Db
 from shared.storage.outbox import unpack_events
-from tests.standing import emptied
+from tests.standing import emptied, find_everywhere
 
 Plain = dict[str, Any]
 COUNTY, TOWN, ELSEWHERE = "c" * 24, "d" * 24, "e" * 24
@@ -107,10 +107,9 @@ def kept(known: Any, found: Any) -> bool:
 
 
 def _events(database: Db) -> Iterator[Any]:
-    for name in database.list_collection_names():
-        for row in database[name].find({"outbox.id": {"$exists": True}}):
-            for event in unpack_events(row["outbox"]):
-                yield [event["type"], event["subject"], event["data"]]
+    for row in find_everywhere(database, {"$match": {"outbox.id": {"$exists": True}}}):
+        for event in unpack_events(row["outbox"]):
+            yield [event["type"], event["subject"], event["data"]]
 
 
 def released(release: Path) -> dict[str, Plain]:
