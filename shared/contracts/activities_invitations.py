@@ -4,6 +4,9 @@ from marshmallow import fields
 
 from shared.contracts.envelope import Contract, Instant, text
 
+MAX_INVITEES = 500
+"""The limit per request, which the directory also applies before handing over a result."""
+
 
 class InvitationSent(Contract):
     """An organiser invited a volunteer to a shift. An invitation does not reserve a place."""

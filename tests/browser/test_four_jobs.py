@@ -97,7 +97,7 @@ def test_a_coordinator_sees_who_served_last_month_in_two_presses(visits: Visits)
         she.press(page.locator(".ways a.part", has_text="人员"))
         town = page.locator("main tr", has_text="青禾镇妇联")
         she.press(town.get_by_role("link", name="上月参加服务"))
-        expect(page.locator("main")).to_contain_text("青禾镇妇联 · 已到场")
+        expect(page.locator("main")).to_contain_text("青禾镇妇联 · 统计期间：上月")
     assert she.sum == (2, 0)
 
 

@@ -23,6 +23,11 @@ from shared.refusal import Conflict, Forbidden, Invalid
 SEXES = ("female", "male")
 LANGUAGES = ("zh", "en")
 STATUSES = ("active", "suspended", "left")
+STATUS_LABELS = {
+    "active": ("正常", "Active"),
+    "suspended": ("已停用", "Suspended"),
+    "left": ("已退出", "Left"),
+}
 RELATIONS = ("father", "mother", "grandparent", "sibling", "other")
 MAX_TAGS = 20
 

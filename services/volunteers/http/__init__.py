@@ -4,6 +4,7 @@ from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
 from services.volunteers.http import (
+    directory,
     grants,
     imports,
     me,
@@ -22,6 +23,7 @@ def blueprints(context: Context) -> list[Blueprint]:
     return [
         registration.blueprint(context),
         me.blueprint(context),
+        directory.blueprint(context),
         people.blueprint(context),
         recovery.blueprint(context),
         sessions.blueprint(context),

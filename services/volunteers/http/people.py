@@ -3,24 +3,24 @@
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
+from services.volunteers.http.directory_schemas import DirectoryArgs
 from services.volunteers.http.inputs import (
     AllFields,
     StandingInput,
     SuspensionInput,
-    VolunteersArgs,
 )
 from services.volunteers.http.responses import CodeAnswer, VolunteerAnswer, VolunteersAnswer
 from services.volunteers.operations.accounts.set_password import issue_sign_in_code
 from services.volunteers.operations.accounts.vouch_for_password import vouch_for_password
+from services.volunteers.operations.directory.search_directory import search_directory
 from services.volunteers.operations.people.change_details import change_details
 from services.volunteers.operations.people.change_status import change_status
 from services.volunteers.operations.people.view_volunteer import (
-    log_list_access,
     view_volunteer,
 )
-from services.volunteers.store.people import Search
 from services.volunteers.views import people as views
-from services.volunteers.views.people import Profile, SearchResults
+from services.volunteers.views.directory import DirectoryPage, build_search
+from services.volunteers.views.people import Profile
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
@@ -32,18 +32,12 @@ def blueprint(context: Context) -> Blueprint:
 
     @routes.get("")
     @allow("coordinator")
-    @routes.arguments(VolunteersArgs(), location="query")
+    @routes.arguments(DirectoryArgs(), location="query")
     @routes.response(200, VolunteersAnswer())
-    def list_volunteers(args: JsonDict) -> SearchResults:
-        """List volunteers in your scope. Access is logged."""
-        actor = current()
-        organisation_id = args.pop("organisation_id")
-        path = context.store.organisations.get(organisation_id)["path"] if organisation_id else None
-        query = Search(paths=actor.paths("coordinator"), organisation_path=path, **args)
-        page = views.search(query, context.store)
-        volunteer_ids = [item["volunteer_id"] for item in page["items"]]
-        log_list_access(volunteer_ids, actor=actor, context=context)
-        return page
+    def list_volunteers(args: JsonDict) -> DirectoryPage:
+        """Search the directory of volunteers in your scope. Access is logged."""
+        filters = build_search(args, current(), context)
+        return search_directory(filters, actor=current(), context=context)
 
     @routes.get("/<string:volunteer_id>")
     @allow("volunteer")

@@ -45,8 +45,8 @@ class RegisteredAnswer(Schema):
     must_be_accompanied = fields.Boolean(required=True)
 
 
-class BriefAnswer(Schema):
-    """A volunteer's summary, as shown in lists."""
+class _Person(Schema):
+    """The fields common to a directory row and a profile."""
 
     volunteer_id = _text()
     number = _text()
@@ -90,7 +90,21 @@ class QualificationAnswer(Schema):
     source = fields.String(required=True, validate=validate.OneOf(("attested", "course")))
 
 
-class VolunteerAnswer(BriefAnswer):
+class BriefAnswer(_Person):
+    """A directory row. Imported service may be dated by only a month or year."""
+
+    age = fields.Integer(required=True)
+    organisation = fields.String(required=True)
+    teams = fields.List(fields.String(), required=True)
+    skills = fields.List(fields.String(), required=True)
+    all_qualifications = fields.List(fields.Nested(QualificationAnswer()), required=True)
+    availability = fields.List(fields.String(), required=True)
+    minutes = fields.Integer(required=True)
+    period_minutes = fields.Integer(required=True, allow_none=True)
+    last_service = fields.String(required=True, allow_none=True)
+
+
+class VolunteerAnswer(_Person):
     class Meta(Schema.Meta):
         include: ClassVar = {field.name: response_field(field) for field in FIELDS}
 

@@ -2,6 +2,7 @@
 
 from services.volunteers.context import Context
 from services.volunteers.pages import (
+    availability,
     consent,
     grants,
     health,
@@ -13,8 +14,10 @@ from services.volunteers.pages import (
     parts,
     password_reset,
     people,
+    people_actions,
     person,
     person_change,
+    qualifications,
     register,
     renewal,
     second_factor,
@@ -42,6 +45,9 @@ def blueprints(context: Context) -> list[Pages]:
         my_account.pages(context),
         second_factor.pages(context),
         people.pages(context),
+        people_actions.pages(context),
+        availability.pages(context),
+        qualifications.pages(context),
         person.pages(context),
         person_change.pages(context),
         teams.pages(context),

@@ -2,14 +2,13 @@
 
 from collections.abc import Iterable, Mapping
 
+from services.volunteers.domain.volunteers import STATUS_LABELS
+from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.pages import Both
 
 SEXES = {"female": Both("女", "Female"), "male": Both("男", "Male")}
-STATUSES = {
-    "active": Both("正常", "Active"),
-    "suspended": Both("已停用", "Suspended"),
-    "left": Both("已退出", "Left"),
-}
+STATUSES = {status: Both(*names) for status, names in STATUS_LABELS.items()}
+SLOTS = {slot: Both(*names) for slot, names in WEEKLY_SLOTS.items()}
 STATUS_CHANGES = {
     "suspended": Both("停用", "Suspended"),
     "left": Both("退出", "Left"),
@@ -54,6 +53,8 @@ COLOURS = {
     "blue": Both("青蓝", "Blue"),
 }
 ACCESS_LOG_ACTIONS = {
+    "list_export": Both("导出了包含您的名单", "Exported a list that includes you"),
+    "message": Both("向您发送了群发通知", "Sent you a group message"),
     "hours": Both("查看了您的服务时长", "Viewed your hours"),
     "list": Both("查看了包含您的名单", "Viewed a list that includes you"),
     "details": Both("查看了您的资料", "Viewed your profile"),
@@ -65,6 +66,8 @@ ACCESS_LOG_ACTIONS = {
 }
 
 AUDIT_ACTIONS = {
+    "list_export": Both("导出名单", "Exported a list"),
+    "message": Both("群发通知", "Sent a group message"),
     "hours": Both("查看服务时长", "Viewed hours"),
     "list": Both("查看名单", "Viewed a list"),
     "details": Both("查看资料", "Viewed a profile"),

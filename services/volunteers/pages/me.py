@@ -204,6 +204,7 @@ def profile_context(person: Profile, store: Store) -> dict[str, Any]:
         ],
         "document": labels.document_label(person["identity_kind"]),
         "profile_fields": FIELDS,
+        "slots": labels.SLOTS,
         "sexes": labels.SEXES,
         "statuses": labels.STATUSES,
         "steps": labels.STATUS_CHANGES,

@@ -7,9 +7,9 @@ from services.volunteers.domain.roles import is_second_factor_overdue
 from services.volunteers.domain.unverified import UNVERIFIED
 from services.volunteers.http.inputs import VolunteersArgs
 from services.volunteers.operations.people.view_volunteer import log_list_access
-from services.volunteers.pages.people import parse_search_term
+from services.volunteers.pages.directory_filters import parse_search_term
 from services.volunteers.pages.queries import parse_query
-from services.volunteers.store.people import Search
+from services.volunteers.store.search import Search
 from services.volunteers.views import organisations, people, teams
 from services.volunteers.views.pending import count_pending
 from shared.pages import Pages, fragment

@@ -16,7 +16,7 @@ from services.volunteers.operations.people.view_volunteer import log_list_access
 from services.volunteers.pages.queries import parse_query
 from services.volunteers.pages.volunteer_lookup import find_volunteer_id
 from services.volunteers.store import Store
-from services.volunteers.store.people import Search
+from services.volunteers.store.search import Search
 from services.volunteers.views import organisations, people
 from services.volunteers.views.people import SearchResults, VolunteerSummary
 from shared.pages import Form, Pages, done, show, t

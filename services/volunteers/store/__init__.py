@@ -6,7 +6,7 @@ from typing import TypeVar
 from pymongo.client_session import ClientSession
 
 from services.volunteers.settings import VolunteerSettings
-from services.volunteers.store import organisations, people, site, teams
+from services.volunteers.store import office_messages, organisations, people, site, teams
 from services.volunteers.store.accesses import AccessLog
 from services.volunteers.store.channels import ChannelReplica
 from services.volunteers.store.encryption import Vault
@@ -27,10 +27,17 @@ from services.volunteers.store.throttles import Throttles
 from services.volunteers.store.token_revocations import TokenRevocations
 from shared.storage.format import migrate
 from shared.storage.mongo import Db, transaction
+from shared.storage.saved_views import SavedViews
 
 Result = TypeVar("Result")
 
-OUTBOXES = (people.COLLECTION, organisations.COLLECTION, teams.COLLECTION, site.COLLECTION)
+OUTBOXES = (
+    office_messages.COLLECTION,
+    people.COLLECTION,
+    organisations.COLLECTION,
+    teams.COLLECTION,
+    site.COLLECTION,
+)
 
 
 class Store:
@@ -44,6 +51,8 @@ class Store:
         self.import_lookups = ImportLookups(database)
         self.organisations = Organisations(database)
         self.service_records = ServiceRecords(database)
+        self.office_messages = office_messages.OfficeMessages(database)
+        self.saved_searches = SavedViews(database, "saved_searches", "search")
         self.teams = Teams(database)
         self.site = SiteSettings(database)
         self.setup = Setup(database)

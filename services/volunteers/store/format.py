@@ -5,6 +5,7 @@ See CONTRIBUTING.md for how to add a migration.
 
 from services.volunteers.store import (
     accesses,
+    office_messages,
     organisations,
     people,
     reset_codes,
@@ -16,7 +17,7 @@ from services.volunteers.store import (
     throttles,
 )
 from shared.imports import jobs
-from shared.storage import kernel
+from shared.storage import kernel, saved_views
 from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
 from shared.watch import store
@@ -30,6 +31,8 @@ def build_format(accesses_days: int) -> Format:
     indexes = {module.COLLECTION: module.INDEXES for module in collections}
     indexes[accesses.COLLECTION] = accesses.indexes(accesses_days)
     indexes |= service_records.INDEXES
+    indexes[office_messages.COLLECTION] = office_messages.INDEXES
+    indexes["saved_searches"] = saved_views.INDEXES
     return Format(merge_indexes(kernel.INDEXES, store.INDEXES, jobs.INDEXES, indexes), STEPS)
 
 

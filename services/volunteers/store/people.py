@@ -1,16 +1,14 @@
 """The ``people`` collection: one document per volunteer, each with an embedded outbox."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from datetime import date, datetime
-from typing import Any, cast
+from typing import cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 from pymongo.errors import DuplicateKeyError
 
-from services.volunteers.domain.names import is_han, normalise_query
 from services.volunteers.domain.organisations import split_path
 from services.volunteers.domain.records import (
     EncryptedIdentity,
@@ -21,6 +19,7 @@ from services.volunteers.domain.records import (
 from services.volunteers.domain.roles import RoleNotYours
 from services.volunteers.domain.unverified import UNVERIFIED
 from services.volunteers.domain.volunteers import AlreadyRegistered, event_payload, status_reason
+from services.volunteers.store import search
 from services.volunteers.store.phones import national_digits
 from services.volunteers.store.records import (
     WITHOUT_OUTBOX,
@@ -28,22 +27,20 @@ from services.volunteers.store.records import (
     save,
     starts_with,
     with_event,
-    within,
 )
+from services.volunteers.store.search import Search
 from services.volunteers.store.spelling import name_search_fields
 from shared import paging
 from shared.contracts.volunteers import VolunteerChanged, VolunteerRegistered
 from shared.people.directory import Directory
 from shared.refusal import NotFound
 from shared.storage.mongo import Db, Document
-from shared.storage.names import normalise_name
 from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
 from shared.storage.repeats import push_command_id
 
 __all__ = ["COLLECTION", "INDEXES", "People"]
 
 COLLECTION = "people"
-_PROVISIONAL = {"provisional_by": {"$type": "string"}}
 INDEXES = [
     IndexModel([("identity.indexes", ASCENDING)], name="one_document_one_person", unique=True),
     IndexModel([("number", ASCENDING)], name="number", unique=True),
@@ -72,34 +69,16 @@ INDEXES = [
     IndexModel([("identity.key_version", ASCENDING)], name="key_version"),
     IndexModel([("second_factor.key_version", ASCENDING)], sparse=True),
     IndexModel([("second_factor_offered.key_version", ASCENDING)], sparse=True),
-    IndexModel([("provisional_by", ASCENDING)], partialFilterExpression=_PROVISIONAL),
+    IndexModel([("provisional_by", ASCENDING)], partialFilterExpression=search.PROVISIONAL),
     IndexModel(
         [("imported.key", ASCENDING)],
         name="imported_once",
         unique=True,
         partialFilterExpression={"imported.key": {"$exists": True}},
     ),
+    *search.INDEXES,
     outbox_index(),
 ]
-_SORTS = {"name": ("sort_name", 1), "newest": ("created_at", -1)}
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Search:
-    """Volunteer search filters. ``paths`` are the subtrees that the caller may see."""
-
-    paths: Sequence[str]
-    organisation_path: str | None = None
-    q: str | None = None
-    phone_tail: str | None = None
-    number: str | None = None
-    status: str | None = None
-    team_id: str | None = None
-    unverified: bool = False
-    provisional: bool = False
-    sort: str = "name"
-    cursor: str | None = None
-    limit: int = 50
 
 
 class UnknownVolunteer(NotFound):
@@ -129,6 +108,7 @@ class People:
 
     def __init__(self, database: Db) -> None:
         self.collection = cast(Collection[Volunteer], database[COLLECTION])
+        self._documents = database[COLLECTION]
 
     def get(self, volunteer_id: str, session: ClientSession | None = None) -> Volunteer:
         """Return the volunteer without the outbox. Raises UnknownVolunteer."""
@@ -163,21 +143,29 @@ class People:
         return list(self.collection.find({"_id": {"$in": list(set(ids))}}, fields))
 
     def search(self, filters: Search) -> tuple[list[Volunteer], str | None]:
-        """Return a page of matching volunteers and the next cursor. Raises CursorInvalid."""
-        conditions = _build_conditions(filters)
-        field, direction = _SORTS[filters.sort]
-        if filters.cursor:
-            conditions.append(_cursor_condition(paging.decode(filters.cursor, 2), field, direction))
-        order = [(field, direction), ("_id", direction)]
-        results = self.collection.find({"$and": conditions}, WITHOUT_OUTBOX, sort=order)
-        return fetch_page(results, filters.limit, field, "_id")
+        """Return a page of matches (list fields only) and the next cursor. Raises CursorInvalid."""
+        rows = list(self._documents.aggregate(search.page_pipeline(filters)))
+        has_more, rows = len(rows) > filters.limit, rows[: filters.limit]
+        cursor = paging.encode([rows[-1].get("key"), rows[-1]["_id"]]) if has_more else None
+        return cast(list[Volunteer], rows), cursor
 
     def count(self, filters: Search, limit: int | None = None) -> int:
         """Count the matching volunteers on all pages, stopping at ``limit``."""
-        query = {"$and": _build_conditions(filters)}
-        if limit is None:
-            return self.collection.count_documents(query)
-        return self.collection.count_documents(query, limit=limit)
+        query: Document = {"$and": search.build_conditions(filters)}
+        count = self.collection.count_documents
+        if limit is not None:
+            return count(query | {"$nor": [search.UNLISTED]}, limit=limit)
+        if filters.status not in (None, "left"):
+            return count(query)
+        # Subtracting lets the large count be answered from an index alone.
+        return count(query) - count(query | search.UNLISTED, hint=search.LEFT_INDEX)
+
+    def qualification_names(self) -> list[str]:
+        """Return the name of every qualification that somebody holds or held."""
+        fields = ("qualifications", "earned.name")
+        return sorted(
+            {name for field in fields for name in self.collection.distinct(field) if name}
+        )
 
     def match_text(
         self, text: str, paths: Sequence[str], today: date, *, field: str
@@ -354,40 +342,3 @@ def _derive_search_fields(fields: Volunteer | VolunteerChanges) -> SearchFields:
     if "organisation_path" in fields:
         result["ancestors"] = split_path(fields["organisation_path"])
     return result
-
-
-def _build_conditions(filters: Search) -> list[Document]:
-    """Build the query conditions, using only exact and prefix matches so that indexes apply."""
-    conditions = [within(filters.paths)]
-    if filters.organisation_path:
-        conditions.append({"ancestors": split_path(filters.organisation_path)[-1]})
-    if filters.q:
-        conditions.append(_name_condition(filters.q))
-    if filters.phone_tail:
-        conditions.append({"phone_reversed": starts_with(filters.phone_tail[::-1])})
-    if filters.unverified:
-        conditions.append({"identity.kind": UNVERIFIED})
-    if filters.provisional:
-        conditions.append(_PROVISIONAL)
-    exact = {"number": filters.number, "status": filters.status, "team_ids": filters.team_id}
-    conditions += [{key: value} for key, value in exact.items() if value is not None]
-    return conditions
-
-
-def _name_condition(q: str) -> Document:
-    """Build the name condition. Digits are dropped, so an ID number never reaches the database."""
-    term = normalise_query(q)
-    if not term:
-        return {"_id": None}
-    folded = normalise_name(term) or term
-    alternatives = [
-        {"name_pieces": starts_with(prefix)} for prefix in dict.fromkeys((term, folded))
-    ]
-    if not any(is_han(letter) for letter in term):
-        alternatives.append({"pinyin": starts_with(folded)})
-    return {"$or": alternatives}
-
-
-def _cursor_condition(last: list[Any], field: str, direction: int) -> Document:
-    operator = "$gt" if direction == 1 else "$lt"
-    return {"$or": [{field: {operator: last[0]}}, {field: last[0], "_id": {operator: last[1]}}]}

@@ -7,7 +7,7 @@ from services.volunteers.domain.organisations import split_path
 from services.volunteers.domain.records import Organisation
 from services.volunteers.store import Store
 from services.volunteers.store.organisations import OrganisationFilter
-from services.volunteers.store.people import Search
+from services.volunteers.store.search import Search
 
 
 class OrganisationView(TypedDict):

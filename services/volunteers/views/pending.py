@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 
 from services.volunteers.store import Store
-from services.volunteers.store.people import Search
+from services.volunteers.store.search import Search
 from shared.imports import jobs
 
 _MAX_COUNT = 1000

@@ -20,8 +20,8 @@ from services.volunteers.domain.roles import history
 from services.volunteers.domain.volunteers import get_profile_fields
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
-from services.volunteers.store.people import Search
 from services.volunteers.store.phones import mask_phone
+from services.volunteers.store.search import Search
 
 
 class VolunteerSummary(TypedDict):

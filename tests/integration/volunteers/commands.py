@@ -29,6 +29,21 @@ def enter(scene: Scene) -> Send:
     return sending(scene, "POST", "/volunteers/enter", "coordinator", json=body)
 
 
+def save_search(scene: Scene) -> Send:
+    path = "/volunteers/searches?min_age=60"
+    return sending(scene, "POST", path, "coordinator", json={"name": "长者"})
+
+
+def delete_search(scene: Scene) -> Send:
+    search_id = save_search(scene)({}).get_json()["search_id"]
+    return sending(scene, "DELETE", f"/volunteers/searches/{search_id}", "coordinator")
+
+
+def send_message(scene: Scene) -> Send:
+    body = {"title": "通知", "text": "周六开会"}
+    return sending(scene, "POST", "/volunteers/messages", "coordinator", json=body)
+
+
 def change_me(scene: Scene) -> Send:
     body = {"phone": "13912341234", "skills": ["急救"], "language": "en"}
     return sending(scene, "PATCH", "/volunteers/me", "volunteer", json=body)
@@ -274,6 +289,9 @@ COMMANDS: dict[str, Bears] = {
     "PATCH /organisations/<organisation_id>": Bears(
         THE_SAME, [move_organisation, close_organisation], noted=LOCK
     ),
+    "POST /volunteers/searches": Bears(THE_SAME, [save_search]),
+    "DELETE /volunteers/searches/<search_id>": Bears(THE_SAME, [delete_search]),
+    "POST /volunteers/messages": Bears("id", [send_message]),
     "POST /teams": Bears("id", [found_team]),
     "PATCH /teams/<team_id>": Bears("mark", [change_team, dissolve_team]),
     "PUT /teams/<team_id>/members/<volunteer_id>": Bears(THE_SAME, [join_team]),

@@ -192,6 +192,16 @@ ROUTES: dict[str, Entry] = {
         sent("/volunteers/forgotten-password", phone="1390000000", code="1", new_password=PASSWORD),
     ),
     "GET /volunteers": Entry(ANY_COORDINATOR, get("/volunteers?limit=200"), hides=True),
+    "GET /volunteers/export": Entry(ANY_COORDINATOR, get("/volunteers/export?format=csv")),
+    "GET /volunteers/searches": Entry(ANY_COORDINATOR, get("/volunteers/searches")),
+    "POST /volunteers/searches": Entry(ANY_COORDINATOR, sent("/volunteers/searches", name="全部")),
+    "DELETE /volunteers/searches/<string:search_id>": Entry(
+        ANY_COORDINATOR, get("/volunteers/searches/0")
+    ),
+    "GET /volunteers/messages": Entry(ANY_COORDINATOR, get("/volunteers/messages")),
+    "POST /volunteers/messages": Entry(
+        ANY_COORDINATOR, sent("/volunteers/messages", title="通知", text="周六开会")
+    ),
     f"GET /volunteers/{ONE}": Entry(COORDINATORS, on_person()),
     f"PATCH /volunteers/{ONE}": Entry(COORDINATORS, on_person(name="王大芳")),
     f"POST /volunteers/{ONE}/sign-in-code": Entry(COORDINATORS, on_person("/sign-in-code")),

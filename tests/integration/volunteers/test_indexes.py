@@ -7,7 +7,7 @@ import pytest
 
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
-from services.volunteers.store.people import Search
+from services.volunteers.store.search import Search
 from services.volunteers.views.pending import count_pending
 from services.volunteers.views.people import search
 from shared.storage.mongo import Db

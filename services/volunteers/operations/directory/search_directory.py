@@ -1,0 +1,34 @@
+"""Read the directory, recording each access in the log of the people listed."""
+
+from dataclasses import replace
+
+from services.volunteers.context import Context
+from services.volunteers.domain.directory import TooManyResults
+from services.volunteers.operations.people.view_volunteer import log_list_access
+from services.volunteers.store.search import Search
+from services.volunteers.views.directory import DirectoryPage, DirectoryRow, serialise_rows
+from shared.auth import Identity
+
+
+def search_directory(filters: Search, *, actor: Identity, context: Context) -> DirectoryPage:
+    """Return a page of results and their exact number. Raises CursorInvalid."""
+    people, next_cursor = context.store.people.search(filters)
+    log_list_access([person["_id"] for person in people], actor=actor, context=context)
+    is_only_page = not (next_cursor or filters.cursor)
+    return {
+        "items": serialise_rows(people, filters.period, context),
+        "next_cursor": next_cursor,
+        "total": len(people) if is_only_page else context.store.people.count(filters),
+    }
+
+
+def list_all_results(
+    filters: Search, limit: int, action: str, *, actor: Identity, context: Context
+) -> list[DirectoryRow]:
+    """Return the whole result and log it as ``action``. Raises TooManyResults."""
+    if context.store.people.count(filters, limit + 1) > limit:
+        raise TooManyResults(most=limit)
+    people, _ = context.store.people.search(replace(filters, cursor=None, limit=limit))
+    ids = [person["_id"] for person in people]
+    context.store.accesses.record(actor.volunteer_id, ids, action, context.clock())
+    return serialise_rows(people, filters.period, context)
