@@ -1,16 +1,24 @@
-"""Office pages to list and review back-entries (hours of volunteers who could not check in)."""
+"""Office pages to add, list and review back-entries (hours without a check-in)."""
 
+from datetime import datetime, timedelta
 from typing import Any
 
-from flask import Response
+from flask import Response, request
 from marshmallow import fields, validate
 
 from services.hours.domain.amendments.guards import must_be_second_person
+from services.hours.domain.amendments.presence import Presence
 from services.hours.http.amendments.schemas import ApproveBody, DeclineBody
 from services.hours.operations.amendments.approve_back_entry import approve_back_entry
 from services.hours.operations.amendments.decline_back_entry import decline_back_entry
+from services.hours.operations.amendments.file_back_entry import file_back_entry
 from services.hours.operations.amendments.withdraw_submission import withdraw_submission
-from services.hours.pages.office.common import OfficeContext, get_denial_message, redirect_to_next
+from services.hours.pages.office.common import (
+    OfficeContext,
+    get_denial_message,
+    redirect_to_next,
+    rename_error_fields,
+)
 from services.hours.pages.office.labels import STATES
 from services.hours.pages.office.proofs import add_proof_pages
 from services.hours.views.amendments.submissions import (
@@ -20,12 +28,15 @@ from services.hours.views.amendments.submissions import (
 )
 from shared.pages import Both, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
+from shared.pages.words import clock, day
 from shared.web import allow, current
-from shared.web.schemas import CursorArgs, Id
+from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text
 
 HREF = "/office/back-entries"
 WAITING, ALL = "waiting", "all"
 _STATES = ("filed", "approved", "declined", "withdrawn")
+_LOOK_BACK = timedelta(days=62)
+_MAX_ACTIVITIES = 200
 
 
 class ListArgs(CursorArgs):
@@ -33,6 +44,17 @@ class ListArgs(CursorArgs):
 
     organisation_id = Id(load_default=None)
     state = fields.String(load_default=WAITING, validate=validate.OneOf((WAITING, ALL, *_STATES)))
+
+
+class BackEntryForm(Input):
+    """The back-entry form: BackEntryBody with the volunteer's number in place of their id."""
+
+    shift_id = Id(required=True)
+    number = Text(required=True, max=40)
+    check_in_at = Instant(required=True)
+    check_out_at = Instant(required=True)
+    role = Text(load_default="", min=0, max=100)
+    reason = Prose(required=True, min=2, max=500)
 
 
 def pages(context: OfficeContext) -> Pages:
@@ -100,6 +122,7 @@ def pages(context: OfficeContext) -> Pages:
         return done(f"{HREF}/{key}", "已撤回。", "Back-entry withdrawn.")
 
     add_proof_pages(routes, context.store.back_entries, context)
+    _add_create_route(routes, context)
     return routes
 
 
@@ -135,3 +158,72 @@ def _denial_reason(entry: Any, context: OfficeContext) -> str | None:
         must_be_second_person(current().volunteer_id, entry, entry["filed_by"])
 
     return get_denial_message(check)
+
+
+def _add_create_route(routes: Pages, context: OfficeContext) -> None:
+    @routes.route("/new", methods=["GET", "POST"])
+    @allow("organiser")
+    def add_back_entry() -> Response:
+        shifts = _shift_choices(context)
+        form = Form(_initial_values(shifts))
+        if form.sent and form.attempt(lambda: _submit_back_entry(form, context)):
+            message = (
+                "已提交。请上传证明，并由其他管理员审核。",
+                "Back-entry saved. Upload evidence so that someone else can approve it.",
+            )
+            return done(f"{HREF}/{form.result['_id']}", *message)
+        options = [(shift["shift_id"], shift["label"]) for shift in shifts]
+        return show(
+            "hours/office/new_back_entry.html",
+            title=t("补录时长", "Add a back-entry"),
+            status=form.status,
+            form=form,
+            shifts=options,
+            back=(HREF, t("补录", "Back-entries")),
+        )
+
+
+def _submit_back_entry(form: Form, context: OfficeContext) -> Any:
+    body = form.load(BackEntryForm())
+    reason = body.pop("reason")
+    volunteer_id = context.directory(current()).require(body.pop("number"), "number")["_id"]
+    with rename_error_fields(volunteer_id="number"):
+        return file_back_entry(
+            Presence(volunteer_id=volunteer_id, **body), reason, by=current(), context=context
+        )
+
+
+def _shift_choices(context: OfficeContext) -> list[dict[str, Any]]:
+    """Return the shifts of the last two months, plus any named in the query string."""
+    now = context.clock()
+    paths = current().paths("organiser")
+    activities = context.store.copies.ended_activities(
+        paths, now - _LOOK_BACK, now, _MAX_ACTIVITIES
+    )
+    shift_id = request.args.get("shift_id", "")
+    requested = context.store.copies.activity_for_shift(shift_id) if shift_id else None
+    if requested and requested["_id"] not in {activity["_id"] for activity in activities}:
+        activities.insert(0, requested)
+    return [
+        {**shift, "label": _shift_label(activity["title"], shift["start"], shift["end"])}
+        for activity in activities
+        for shift in activity["shifts"]
+    ]
+
+
+def _shift_label(title: str, start: datetime, end: datetime) -> str:
+    return f"{day(start)} {clock(start)}–{clock(end)} {title}"
+
+
+def _initial_values(shifts: list[dict[str, Any]]) -> dict[str, Any]:
+    """Return the form's initial values, including the times of the requested shift."""
+    values: dict[str, Any] = {"number": request.args.get("number", "")[:40]}
+    shift_id = request.args.get("shift_id", "")
+    for shift in shifts:
+        if shift["shift_id"] == shift_id:
+            values |= {
+                "shift_id": shift_id,
+                "check_in_at": shift["start"],
+                "check_out_at": shift["end"],
+            }
+    return values

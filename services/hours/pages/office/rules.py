@@ -1,4 +1,4 @@
-"""Office pages to view an organisation's hour rules and propose changes for a second approver."""
+"""Office pages to view hour rules, and to propose, confirm or withdraw a change."""
 
 from datetime import date
 from typing import Any
@@ -6,16 +6,21 @@ from typing import Any
 from flask import Response, request
 from marshmallow import fields
 
+from services.hours.domain.rules.refusals import RuleInForce, SamePersonTwice
+from services.hours.operations.rules.confirm_rules import confirm_rules
 from services.hours.operations.rules.set_rules import set_rules
-from services.hours.pages.office.common import OfficeContext
+from services.hours.operations.rules.withdraw_rules import withdraw_rules
+from services.hours.pages.office.common import OfficeContext, redirect_to_next
 from services.hours.pages.office.rule_forms import parse_rule_form
 from services.hours.pages.office.rule_labels import RULES, format_rule_value
+from services.hours.views.office.details import read_rule_change
 from services.hours.views.office.lists import rules_to_confirm, with_people
 from services.hours.views.rules.rules_in_force import rules_history, rules_in_force
 from shared.auth import Identity
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import Both, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.web import allow, current
+from shared.web.problems import language
 from shared.web.schemas import CursorArgs, Id, Input
 
 HREF = "/office/rules"
@@ -107,6 +112,7 @@ def pages(context: OfficeContext) -> Pages:
             back=(f"{HREF}?organisation_id={selected_id}", t("计时规则", "Hour rules")),
         )
 
+    _add_review_routes(routes, context)
     return routes
 
 
@@ -149,3 +155,55 @@ def _history(
 
 def _tomorrow(today: date) -> str:
     return date.fromordinal(today.toordinal() + 1).isoformat()
+
+
+def _add_review_routes(routes: Pages, context: OfficeContext) -> None:
+    @routes.route("/rows/<string:key>", methods=["GET", "POST"])
+    @allow("coordinator")
+    def review_rule_change(key: str) -> Response:
+        """Show a rule change, and confirm or withdraw it."""
+        by = current()
+        row = read_rule_change(key, by=by, store=context.store)
+        forms = {name: Form(name=name) for name in ("confirm", "take_back")}
+        kwargs: dict[str, Any] = {"by": by, "context": context}
+        confirm, withdraw = forms["confirm"], forms["take_back"]
+        if confirm.sent and confirm.attempt(lambda: confirm_rules(key, **kwargs)):
+            remaining = rules_to_confirm(by, context.today, 2, store=context.store)
+            return redirect_to_next(
+                remaining, href, f"{HREF}/waiting", Both("已确认。", "Rule change confirmed.")
+            )
+        if withdraw.sent and withdraw.attempt(lambda: withdraw_rules(key, **kwargs)):
+            return done(f"{HREF}/rows/{key}", "已撤回。", "Rule change withdrawn.")
+        in_force = rules_in_force(row["organisation_id"], context.today, store=context.store)[
+            "items"
+        ]
+        return show(
+            "hours/office/rules_row.html",
+            title=t("规则变更详情", "Rule change"),
+            row=row,
+            forms=forms,
+            status=max(form.status for form in forms.values()),
+            words=RULES,
+            format_value=format_rule_value,
+            now={rule["key"]: rule["value"] for rule in in_force},
+            denial_reason=_denial_reason(row, context),
+            open=_is_open(row, context),
+            back=(f"{HREF}?organisation_id={row['organisation_id']}", t("计时规则", "Hour rules")),
+        )
+
+
+def href(row: Any) -> str:
+    """Return the URL of a rule change's page."""
+    return f"{HREF}/rows/{row['_id']}"
+
+
+def _is_open(row: Any, context: OfficeContext) -> bool:
+    """Return whether the change can still be confirmed or withdrawn."""
+    return bool(row["from"] > context.today.isoformat() and not row.get("taken_back"))
+
+
+def _denial_reason(row: Any, context: OfficeContext) -> str | None:
+    """Return the reason the caller cannot confirm the change, or None if they can."""
+    if row["by"] == current().volunteer_id:
+        return SamePersonTwice().text(language())
+    return None if _is_open(row, context) else RuleInForce().text(language())

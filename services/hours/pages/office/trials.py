@@ -1,16 +1,22 @@
-"""Office pages to list and start rule simulations (dry runs on a past period).
+"""Office pages to start a rule simulation on a past period, view its results and apply it."""
 
-A simulation is called a trial in storage and in the API.
-"""
-
+from datetime import timedelta
 from typing import Any
 
 from flask import Response, request
 from marshmallow import fields
 
+from services.hours.domain.rules.refusals import TrialTooOld
 from services.hours.domain.rules.trials import COUNTING_RULES as KEYS
+from services.hours.http.trials import ApplyBody
+from services.hours.operations.rules.apply_rules import (
+    MAX_TRIAL_AGE_DAYS,
+    apply_rules,
+    authorise_apply,
+)
 from services.hours.operations.rules.simulate_rules import simulate_rules
-from services.hours.pages.office.common import OfficeContext
+from services.hours.pages.office.common import OfficeContext, get_denial_message
+from services.hours.pages.office.downloads import download
 from services.hours.pages.office.labels import TRIALS
 from services.hours.pages.office.rule_forms import parse_rule_form
 from services.hours.pages.office.rule_labels import RULES, format_rule_value
@@ -21,14 +27,23 @@ from services.hours.pages.office.rules import (
     chosen_keys,
     load_rule_form_options,
 )
-from services.hours.views.office.lists import with_people
-from services.hours.views.rules.trials import list_simulations
+from services.hours.store.rules.trials import APPLYING, COUNTING
+from services.hours.views.office.lists import with_organisations, with_people
+from services.hours.views.rules.trials import (
+    export_simulation_results,
+    list_simulation_results,
+    list_simulations,
+    read_simulation,
+)
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.web import allow, current
+from shared.web.problems import language
+from shared.web.schemas import CursorArgs
 
 HREF = f"{ALL_RULES}/trials"
 _SIMULATED_RULES = tuple(key for key in RULES if key in KEYS)
+_REFRESH_SECONDS = 3
 
 
 class SimulationForm(RuleChangeForm):
@@ -87,6 +102,7 @@ def pages(context: OfficeContext) -> Pages:
             back=(HREF, t("规则试算", "Rule simulations")),
         )
 
+    _add_result_routes(routes, context)
     return routes
 
 
@@ -96,3 +112,68 @@ def _start_simulation(form: Form, context: OfficeContext) -> Any:
     return simulate_rules(
         body["organisation_id"], body["first"], body["last"], values, by=current(), context=context
     )
+
+
+def _add_result_routes(routes: Pages, context: OfficeContext) -> None:
+    @routes.route("/<string:key>", methods=["GET", "POST"])
+    @allow("coordinator")
+    def show_results(key: str) -> Response:
+        """Show a simulation's results, and apply its rules on request."""
+        by, form = current(), Form()
+        trial = read_simulation(key, by=by, store=context.store)
+        if form.sent and form.attempt(lambda: _apply(form, key, context)):
+            message = (
+                "正在应用：每一笔时长重新计算。",
+                "Applying the rules. Hours are being recalculated.",
+            )
+            return done(f"{HREF}/{key}", *message)
+        lines = list_simulation_results(key, **load_query(CursorArgs()), by=by, store=context.store)
+        running = trial["state"] in (COUNTING, APPLYING)
+        with_names = with_people([_with_sums(trial)], "by", "applied_by", store=context.store)
+        response = show(
+            "hours/office/trial.html",
+            title=t("试算结果", "Simulation results"),
+            form=form,
+            trial=with_organisations(with_names, "organisation_id", store=context.store)[0],
+            status=form.status,
+            words=RULES,
+            format_value=format_rule_value,
+            states=TRIALS,
+            working=running,
+            lines=lines["items"],
+            next_cursor=lines["next_cursor"],
+            denial_reason=get_denial_message(lambda: _check_can_apply(trial, context)),
+            back=(
+                f"{HREF}?organisation_id={trial['organisation_id']}",
+                t("规则试算", "Rule simulations"),
+            ),
+        )
+        if running and not form.sent:
+            response.headers["Refresh"] = str(_REFRESH_SECONDS)
+        return response
+
+    @routes.get("/<string:key>/table.<string:kind>")
+    @allow("coordinator")
+    def download_results(key: str, kind: str) -> Response:
+        """Download the per-volunteer results as Excel or CSV."""
+        kind = "csv" if kind == "csv" else "xlsx"
+        data = export_simulation_results(key, kind, language(), by=current(), store=context.store)
+        return download(data, f"trial.{kind}")
+
+
+def _with_sums(trial: dict[str, Any]) -> dict[str, Any]:
+    """Copy the totals into ``sums``, because ``people`` is later overwritten with names."""
+    sums = {name: trial[name] for name in ("people", "gained", "lost")}
+    return {**trial, "sums": sums, "applied_by": (trial["applied"] or {}).get("by")}
+
+
+def _apply(form: Form, key: str, context: OfficeContext) -> Any:
+    reason = form.load(ApplyBody())["reason"]
+    return apply_rules(key, reason, by=current(), context=context)
+
+
+def _check_can_apply(trial: Any, context: OfficeContext) -> None:
+    """Raise a domain error if the caller cannot apply the simulation."""
+    authorise_apply(trial, current(), context.store)
+    if context.clock() - trial["at"] > timedelta(days=MAX_TRIAL_AGE_DAYS):
+        raise TrialTooOld(days=MAX_TRIAL_AGE_DAYS)
