@@ -32,14 +32,18 @@ def check_attendances_credited(
     reversed; if it is empty, any reversal is accepted.
     """
     missing, held = set(acknowledged), unidentified_attendances(databases)
-    for _, intervals, chains in merge_join(attendances(databases), journals(databases)):
+    for _, intervals, chains in merge_join(
+        attendances(databases), journals(databases, by_origin=True)
+    ):
         for attendance_id, interval in (intervals or {}).items():
             missing.discard(attendance_id)
             if held.get(attendance_id) == interval["revision"]:
                 continue
             if fault := _find_credit_fault(interval, (chains or {}).get(attendance_id), taken_back):
                 yield f"attendance {attendance_id} {fault}"
-    for _, entries, chains in merge_join(back_entries(databases), journals(databases)):
+    for _, entries, chains in merge_join(
+        back_entries(databases), journals(databases, by_origin=True)
+    ):
         for key in (entries or {}).keys() - (chains or {}).keys():
             yield f"approved back-entry {key} has no journal"
     for attendance_id in sorted(missing):
@@ -54,7 +58,7 @@ def _find_credit_fault(
     credit = active_credit(chain)
     if credit is None:
         is_expected = not reversed_ids or interval["attendance_id"] in reversed_ids
-        return None if is_expected else "has an unexpected reversal"
+        return None if is_expected or "merged_ids" in chain[-1] else "has an unexpected reversal"
     if credit["attendance_revision"] != interval["revision"]:
         mismatch = f"revision {credit['attendance_revision']}, not {interval['revision']}"
         return f"is credited in {mismatch}"
@@ -66,7 +70,7 @@ def check_credits_supported(databases: Databases) -> Iterator[str]:
     """Check that each journal matches an attendance or a valid, approved back-entry."""
     files = proofs(databases)
     for volunteer_id, sources, chains in merge_join(
-        _credit_sources(databases), journals(databases)
+        _credit_sources(databases), journals(databases, by_origin=True)
     ):
         intervals, entries = sources or (None, None)
         yield from _find_unsupported_credits(

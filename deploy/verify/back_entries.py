@@ -8,21 +8,27 @@ from itertools import groupby
 
 from pymongo import ASCENDING
 
-from deploy.verify.readers import BACK_ENTRY, Databases, Document, active_credit
+from deploy.verify.readers import BACK_ENTRY, ORIGIN, Databases, Document, active_credit
 
 Entries = dict[str, Document]
 """A volunteer's back-entries by ID, which is also the attendance ID."""
 _ENCRYPTION_OVERHEAD = 28
 """The bytes that encryption adds to a file: nonce and tag."""
-_ATTENDANCE_FIELDS = ("volunteer_id", "shift_id", "check_in_at", "check_out_at")
+_ATTENDANCE_FIELDS = ("shift_id", "check_in_at", "check_out_at")
 
 
 def back_entries(databases: Databases) -> Iterator[tuple[str, Entries]]:
-    """Yield (volunteer_id, approved back-entries), ordered by volunteer."""
-    rows = databases.hours["back_entries"].find(
-        {"status": "approved"}, batch_size=2_000, allow_disk_use=True, session=databases.session
+    """Yield (volunteer_id, approved back-entries), ordered by the original volunteer."""
+    ordered = databases.hours["back_entries"].aggregate(
+        [
+            {"$match": {"status": "approved"}},
+            {"$set": {"volunteer_id": ORIGIN}},
+            {"$sort": {"volunteer_id": ASCENDING}},
+        ],
+        batchSize=2_000,
+        allowDiskUse=True,
+        session=databases.session,
     )
-    ordered = rows.sort("volunteer_id", ASCENDING)
     for volunteer_id, group in groupby(ordered, lambda row: row["volunteer_id"]):
         yield volunteer_id, {row["_id"]: row for row in group}
 

@@ -29,7 +29,7 @@ def check_earnings(databases: Databases) -> Iterator[str]:
 
 
 def _credits(databases: Databases) -> Iterator[tuple[str, Document]]:
-    projection = dict.fromkeys(("kind", "volunteer_id", "lines"), 1)
+    projection = dict.fromkeys(("kind", "volunteer_id", "merged_from", "continues", "lines"), 1)
     rows = databases.hours["journals"].find(
         {"kind": "credit"}, projection, batch_size=_BATCH_SIZE, session=databases.session
     )
@@ -56,9 +56,11 @@ def _find_earning_fault(row: Document, credit: Document | None) -> str | None:
         return f"refers to {row['refers']}, which is not a credit"
     if row["_id"] != f"{row['kind']}:{row['refers']}":
         return "has an ID that does not match its credit: it may have earned twice"
+    if "continues" in credit:
+        return f"earns again for {credit['continues']}, which a merge only moved"
     wallets = {line["purse"] for line in row["lines"]}
     minted = credit["lines"][1]["account"].replace("issued:", "minted:", 1)
-    own_wallet = f"volunteer:{credit['volunteer_id']}"
+    own_wallet = f"volunteer:{credit.get('merged_from', credit['volunteer_id'])}"
     others = wallets - {minted}
     if row["kind"] != "earn":  # a reversal reclaims from the pool any excess donated at the cap
         others = {wallet for wallet in others if not wallet.startswith("pool:")} or {own_wallet}
@@ -128,7 +130,9 @@ def _sums(group: Iterator[Document]) -> Counter[str]:
     totals: Counter[str] = Counter()
     for row in group:
         kind, into, minutes = row["_id"]["kind"], row["_id"]["into"], row["minutes"]
-        totals.update(minutes=minutes, journals=row["lines"])
+        totals.update(
+            minutes=minutes, journals=row["lines"], reversals=kind == "merge" and not into
+        )
         if kind in _EARNED:
             totals.update(earned=minutes, reversals=kind != "earn")
         elif into is (kind != _REFUND):

@@ -27,10 +27,11 @@ _ACCOUNT_FIELDS = ("minutes", "back_minutes", "journals", "attendances")
 @check("I2")
 def check_no_double_counting(databases: Databases) -> Iterator[str]:
     """Check that no minute is credited twice through duplicate events, intervals or overlaps."""
-    for volunteer_id, chains in journals(databases):
+    for _, chains in journals(databases, by_origin=True):
         for attendance_id, chain in chains.items():
             if fault := _find_sequence_fault(attendance_id, chain):
                 yield fault
+    for volunteer_id, chains in journals(databases):
         active_credits = [credit for chain in chains.values() if (credit := active_credit(chain))]
         yield from _same_interval_twice(volunteer_id, active_credits)
         yield from _find_overlaps(volunteer_id, active_credits)

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
-from deploy.verify import attendance, currency, ledger
+from deploy.verify import attendance, currency, ledger, merges
 from deploy.verify.chain import find_chain_faults, find_seal_faults
 from deploy.verify.findings import Finding
 from deploy.verify.readers import Databases
@@ -32,6 +32,7 @@ def ledger_checks(databases: Databases) -> Iterator[LedgerCheck]:
     evidence = (
         ledger.check_no_double_counting,
         attendance.check_credits_supported,
+        merges.check_moves_supported,
         currency.check_earnings,
     )
     yield _combine_checks("凭据 evidence", databases, *evidence)

@@ -37,7 +37,9 @@ def check_inboxes(databases: Databases, since: datetime | None = None) -> Iterat
     Events before ``since`` are skipped, because old messages expire.
     """
     expected = 0
-    for events in _in_batches(_published_events(databases, NOTIFIED_TYPES, since)):
+    published = _published_events(databases, NOTIFIED_TYPES, since)
+    # A merge has one message of its own, not one for each credit that it moves.
+    for events in _in_batches(event for event in published if "merged_ids" not in event["data"]):
         expected += len(events)
         yield from _find_message_faults(events, databases.notifications)
     stored = databases.notifications["messages"].count_documents(
@@ -57,6 +59,8 @@ def check_sign_up_events(databases: Databases) -> Iterator[str]:
         # Organisers' messages and course results do not change a sign-up.
         if "revision" in data and "sign_up_id" in data:
             last[data["sign_up_id"]] = max(last.get(data["sign_up_id"], 0), data["revision"])
+    # A merge deletes and creates sign-ups without an event for each.
+    rewritten = {row["_id"] for row in databases.activities["merged_sign_ups"].find()}
     fields = {"revision": 1, "marks": 1}
     rows = databases.activities["sign_ups"].find({}, fields, batch_size=_BATCH_SIZE)
     stored = ((row["_id"], row) for row in rows.sort("_id", ASCENDING))
@@ -65,7 +69,7 @@ def check_sign_up_events(databases: Databases) -> Iterator[str]:
         # A back-entry updates the sign-up, but the hours service publishes its event.
         entered = row and BACK_ENTRY in row.get("marks", ()) and row["revision"] >= (published or 0)
         # A course sign-up is published once; its other lessons stay at revision 0.
-        if (published or 0) != revision and not entered:
+        if (published or 0) != revision and not entered and key not in rewritten:
             yield f"sign-up {key} is at revision {revision}, {published} was published last"
 
 

@@ -29,6 +29,8 @@ BACK_ENTRY = "back_entry"
 """The check-in method of a back-entered attendance."""
 JOURNALS_ONLY = {"kind": {"$ne": "page"}}
 """A filter that excludes the hash-chain blocks stored among the journals."""
+ORIGIN = {"$ifNull": ["$merged_from", "$volunteer_id"]}
+"""An expression for the volunteer that a row was written for, before any merge."""
 _BATCH = 2_000
 _JOURNAL_FIELDS = (
     "attendance_id",
@@ -45,6 +47,9 @@ _JOURNAL_FIELDS = (
     "lines",
     "checked_in_by",
     "evidence",
+    "merged_from",
+    "merged_ids",
+    "at",
 )
 
 
@@ -91,17 +96,23 @@ def snapshot_of(databases: Databases) -> Iterator[Databases]:
         yield replace(databases, session=session)
 
 
-def journals(databases: Databases) -> Iterator[tuple[str, Chains]]:
-    """Yield (volunteer_id, journals by attendance), ordered by volunteer."""
-    rows = databases.hours["journals"].find(
-        JOURNALS_ONLY,
-        dict.fromkeys(_JOURNAL_FIELDS, 1),
-        batch_size=_BATCH,
-        allow_disk_use=True,
+def journals(databases: Databases, *, by_origin: bool = False) -> Iterator[tuple[str, Chains]]:
+    """Yield (volunteer_id, journals by attendance), ordered by volunteer.
+
+    A merge splits a chain between volunteers. ``by_origin`` yields it whole, for the first one.
+    """
+    owner = ORIGIN if by_origin else "$volunteer_id"
+    ordered = databases.hours["journals"].aggregate(
+        [
+            {"$match": JOURNALS_ONLY},
+            {"$project": {**dict.fromkeys(_JOURNAL_FIELDS, 1), "owner": owner}},
+            {"$sort": {"owner": ASCENDING}},
+        ],
+        batchSize=_BATCH,
+        allowDiskUse=True,
         session=databases.session,
     )
-    ordered = rows.sort([("volunteer_id", ASCENDING), ("check_in_at", -1), ("_id", -1)])
-    for volunteer_id, group in groupby(ordered, lambda row: row["volunteer_id"]):
+    for volunteer_id, group in groupby(ordered, lambda row: row["owner"]):
         chains: Chains = {}
         for row in sorted(group, key=lambda journal: journal["_id"]):
             chains.setdefault(row["attendance_id"], []).append(row)
@@ -131,30 +142,36 @@ EARNS_HOURS: Document = {"gives": {"$in": [None, "service"]}}
 
 
 def attendances(databases: Databases) -> Iterator[tuple[str, dict[str, Document]]]:
-    """Yield (volunteer_id, closed intervals by attendance_id), ordered by volunteer.
+    """Yield (volunteer_id, closed intervals by attendance_id), ordered by the original volunteer.
 
     Each interval gains its shift_id. Excludes back-entries, which the roster only mirrors from the
     hours service, and learners, who earn no hours.
     """
-    fields = {"volunteer_id": 1, "shift_id": 1, "intervals": 1}
-    rows = databases.activities["sign_ups"].find(
-        {"intervals.attendance_id": {"$exists": True}, **EARNS_HOURS},
-        fields,
-        batch_size=_BATCH,
-        allow_disk_use=True,
+    origins = {"$objectToArray": "$attendance_origins"}
+    own = {"$filter": {"input": origins, "cond": {"$eq": ["$$this.k", "$intervals.attendance_id"]}}}
+    ordered = databases.activities["sign_ups"].aggregate(
+        [
+            {"$match": {"intervals.attendance_id": {"$exists": True}, **EARNS_HOURS}},
+            {"$unwind": "$intervals"},
+            {"$match": {"intervals.checked_in_by": {"$ne": BACK_ENTRY}}},
+            {
+                "$project": {
+                    "volunteer_id": 1,
+                    "shift_id": 1,
+                    "intervals": 1,
+                    "own": {"$first": own},
+                }
+            },
+            {"$set": {"volunteer_id": {"$ifNull": ["$own.v", "$volunteer_id"]}}},
+            {"$sort": {"volunteer_id": ASCENDING}},
+        ],
+        batchSize=_BATCH,
+        allowDiskUse=True,
         session=databases.session,
     )
-    ordered = rows.sort([("volunteer_id", ASCENDING), ("start", ASCENDING)])
     for volunteer_id, group in groupby(ordered, lambda row: row["volunteer_id"]):
-        yield (
-            volunteer_id,
-            {
-                interval["attendance_id"]: {**interval, "shift_id": row["shift_id"]}
-                for row in group
-                for interval in row["intervals"]
-                if interval.get("checked_in_by") != BACK_ENTRY
-            },
-        )
+        intervals = ({**row["intervals"], "shift_id": row["shift_id"]} for row in group)
+        yield volunteer_id, {interval["attendance_id"]: interval for interval in intervals}
 
 
 def merge_join(

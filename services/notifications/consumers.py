@@ -29,7 +29,9 @@ def handlers(context: Context, *, by: Callable[[], Collection[Channel]]) -> dict
     """
 
     def handle_volunteer_events(batch: Batch) -> None:
-        tell_volunteer(batch.events, context=context, by=by())
+        # A merge has one message of its own, not one for each credit that it moves.
+        if events := [event for event in batch.events if "merged_ids" not in event["data"]]:
+            tell_volunteer(events, context=context, by=by())
 
     def handle_group_events(batch: Batch) -> None:
         if GROUP in by():

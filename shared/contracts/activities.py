@@ -206,6 +206,9 @@ class AttendanceRecorded(Contract):
     identified = fields.Boolean(
         metadata={"description": "False for a walk-in whose identity is not yet confirmed."}
     )
+    merged_from = fields.String(
+        metadata={"description": "After a merge, the volunteer it was first recorded for."}
+    )
     distance = fields.Integer(
         strict=True,
         metadata={"description": "Metres from the activity, for a check-in by location."},

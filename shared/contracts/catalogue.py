@@ -48,6 +48,8 @@ _ACCOUNT_EVENTS: tuple[type[Contract], ...] = (
     volunteers.SignInCodeIssued,
     volunteers.RenewalReused,
     volunteers.SignInChanged,
+    volunteers.ProfilesMerged,
+    volunteers.ProfilesSeparated,
 )
 _ACTIVITY_EVENTS: tuple[type[Contract], ...] = (
     activities.ActivityPublished,

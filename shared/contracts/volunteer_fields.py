@@ -57,3 +57,5 @@ WEEKLY_SLOTS = {
     for part, (part_zh, part_en) in DAY_PARTS.items()
 }
 """The values of a volunteer's weekly availability. Afternoon is from 12:00 to 18:00."""
+MERGE_FIELDS = ("merged_into", "merge_chain", "merge_targets", "merged_ids")
+"""The published fields from which services follow merges; see ``VolunteerState``."""

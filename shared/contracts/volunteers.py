@@ -57,6 +57,19 @@ class VolunteerState(Contract):
             )
         }
     )
+    merged_into = fields.String(
+        allow_none=True,
+        metadata={"description": "The surviving volunteer, while this record is merged."},
+    )
+    merge_chain = fields.List(
+        fields.String(), metadata={"description": "The merges that lead there, nearest first."}
+    )
+    merge_targets = fields.List(
+        fields.String(), metadata={"description": "All records that this one was ever merged into."}
+    )
+    merged_ids = fields.List(
+        fields.String(), metadata={"description": "The records now merged into this one."}
+    )
     revision = integer()
 
 
@@ -92,6 +105,20 @@ class OfficeMessageSent(Contract):
     title = text()
     message = text(metadata={"description": "The coordinator's text, untranslated."})
     organisation = text(metadata={"description": "The name of the sender's organisation."})
+
+
+class ProfilesMerged(Contract):
+    """A duplicate was merged into the volunteer's record. Data follows ``volunteer_changed``."""
+
+    type = "volunteers.profiles_merged"
+    volunteer_id = text()
+    number = text(metadata={"description": "The other record's volunteer number."})
+
+
+class ProfilesSeparated(ProfilesMerged):
+    """A merge was undone. Published for each of the two volunteers."""
+
+    type = "volunteers.profiles_separated"
 
 
 class SignInCodeIssued(Contract):

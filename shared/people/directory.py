@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 
 from pymongo.collection import Collection
@@ -50,6 +50,8 @@ class Directory:
     def match_exact(self, details: PersonDetails) -> Match:
         """Match among those who have the given number, name or phone."""
         records = self._find({"number": details.number}) if details.number else []
+        if details.number and not records and (records := self._survivors([details.number])):
+            details = replace(details, number=records[0]["number"])
         if normalise_name(details.name):
             records += self._find_in_scope([{"name": _same_name(details.name)}])
         if details.phone and all(differences(details, row, self.today) for row in records):
@@ -80,7 +82,13 @@ class Directory:
 
     def holders_of(self, number: str) -> list[Document]:
         """Find the holder of a volunteer number, however it is typed."""
-        return self._find({"number": {"$in": [form for form in number_variants(number) if form]}})
+        forms = [form for form in number_variants(number) if form]
+        return self._find({"number": {"$in": forms}}) or self._survivors(forms)
+
+    def _survivors(self, numbers: list[str]) -> list[Document]:
+        """Find the record that the former holder of a number was merged into."""
+        merged = self.people.find_one({"number": {"$in": numbers}}, ["merged_into"]) or {}
+        return self._find({"_id": merged["merged_into"]}) if merged.get("merged_into") else []
 
     def is_in_scope(self, person: Document) -> bool:
         return str(person["organisation_path"]).startswith(tuple(self.paths))
@@ -95,7 +103,7 @@ class Directory:
 
     def _find(self, query: Document, limit: int = 0) -> list[Document]:
         status = {} if self.include_former else {"status": {"$ne": "left"}}
-        rows = self.people.find(query | status, {"outbox": 0}, limit=limit)
+        rows = self.people.find(query | status | {"merged_into": None}, {"outbox": 0}, limit=limit)
         return sorted(rows, key=lambda row: (row["name"], row["number"]))
 
 

@@ -24,6 +24,9 @@ class Personal:
     hidden     fields to leave out of a download: secrets and other people's data
     exported   False if the documents only repeat what another collection holds
     immutable  True if the documents are signed or hash-chained and must never be edited
+    on_merge   when the person is merged into another, "move" the documents (by the first ``owner``,
+               a top-level field), leave that to the service's "custom" code, or let them "stay"
+    merge_only a filter, if only some of the documents move
     """
 
     collection: str
@@ -37,6 +40,8 @@ class Personal:
     hidden: tuple[str, ...] = ()
     exported: bool = True
     immutable: bool = False
+    on_merge: Literal["move", "custom", "stay"] = "stay"
+    merge_only: Document | None = None
 
     def query(self, volunteer_ids: Sequence[str]) -> Document:
         """Build the filter for these people's documents."""

@@ -167,6 +167,8 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "until": "2026-11-21T01:10:02.000+00:00",
     },
     "volunteers.renewal_reused": {"volunteer_id": "v1"},
+    "volunteers.profiles_merged": {"volunteer_id": "v1", "number": "100000000016"},
+    "volunteers.profiles_separated": {"volunteer_id": "v1", "number": "100000000016"},
     "volunteers.sign_in_changed": {
         "volunteer_id": "v1",
         "what": "email",

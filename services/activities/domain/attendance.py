@@ -146,7 +146,9 @@ def get_device_data(opened: OpenCheckIn) -> dict[str, Any]:
 def attendance_data(row: SignUp, interval: Interval) -> dict[str, Any]:
     """Build the ``attendance_recorded`` event payload for an interval."""
     unidentified_flag = {"identified": False} if row.get("identified") is False else {}
+    origin = row.get("attendance_origins", {}).get(interval["attendance_id"])
     return unidentified_flag | {
+        **({"merged_from": origin} if origin else {}),
         "attendance_id": interval["attendance_id"],
         "sign_up_id": row["_id"],
         "activity_id": row["activity_id"],

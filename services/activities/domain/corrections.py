@@ -162,7 +162,10 @@ def _check_order_and_overlap(
         raise CheckOutBeforeCheckIn(field="check_out_at")
     if end > now:
         raise NotOverYet(field="check_out_at")
+    origins = row.get("attendance_origins", {})
     for other in row["intervals"]:
+        if origins.get(other["attendance_id"]) != origins.get(attendance_id):
+            continue  # merged records may overlap; the ledger counts that time once
         is_disjoint = end <= other["check_in_at"] or other["check_out_at"] <= begin
         if other["attendance_id"] != attendance_id and not other["void"] and not is_disjoint:
             times = (

@@ -153,7 +153,11 @@ def minutes_attended(lesson: Shift, row: SignUp) -> int:
         for interval in row["intervals"]
         if not interval["void"]
     )
-    return sum(int((end - start).total_seconds() // 60) for start, end in overlaps if end > start)
+    minutes, counted_until = 0, lesson["start"]
+    for start, end in sorted(overlaps):  # the intervals of merged records may overlap
+        minutes += max(0, int((end - max(start, counted_until)).total_seconds() // 60))
+        counted_until = max(counted_until, end)
+    return minutes
 
 
 def has_attended(lesson: Shift, row: SignUp, min_percent: int) -> bool:

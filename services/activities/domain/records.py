@@ -292,6 +292,9 @@ class SignUp(TypedDict, total=False):
     tries: FailedAttempts  # recent incorrect check-in codes
     shows_code: bool  # this person has displayed the shift's check-in code
     voided: VoidedSignUp | None
+    merged_from: str  # the merged volunteer record that this place was given to
+    attendance_origins: dict[str, str]  # merged records by the id of their attendance
+    displaced: dict[str, "SignUp"]  # the places of the person's other records, for an undo
     changed_at: datetime  # by MongoDB's clock
     commands: list[str]  # latest idempotency ids; see shared/storage/repeats.py
 

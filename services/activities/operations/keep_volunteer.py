@@ -19,6 +19,7 @@ from services.activities.domain.records import SignUp
 from services.activities.domain.terminations import LEAVING, SUSPENSION, Termination
 from services.activities.operations import TransactionContext
 from services.activities.operations.courses.join_added_lessons import join_added_lessons
+from services.activities.operations.follow_merges import follow_merges
 from services.activities.operations.sign_ups.recheck_eligibility import recheck_people
 from services.activities.operations.sign_ups.reschedule_sign_ups import reschedule_sign_ups
 from services.activities.operations.sign_ups.restore_sign_ups import restore_sign_ups
@@ -41,6 +42,7 @@ def keep_volunteer(states: Sequence[Mapping[str, Any]], *, context: Context) -> 
         if state["revision"] == 1 and state.get("identified", True)
     }
     existing_ids = {state["volunteer_id"] for state in states} - new_ids
+    existing_ids |= follow_merges(existing_ids, context=context)
     people = context.store.people.get_many(existing_ids)
     context.store.sign_up_sync.sync_people(
         {key: payloads.fields_from_volunteer(person) for key, person in people.items()}
@@ -49,7 +51,7 @@ def keep_volunteer(states: Sequence[Mapping[str, Any]], *, context: Context) -> 
     context.store.activities.flag_inactive_in_charge(sorted(set(people) - active), sorted(active))
     reasons = {(state["volunteer_id"], state["revision"]): state.get("reason") for state in states}
     for key, person in people.items():
-        if person["status"] != "active":
+        if person["status"] != "active" and not person.get("merged_into"):
             reason = reasons.get((key, person["revision"]))
             termination = Termination("withdrawn", _CAUSES[person["status"]], reason)
             _withdraw_from_shifts(person, termination, context)

@@ -13,7 +13,9 @@ from services.activities.store.activities import Activities
 from services.activities.store.attendance import Attendance
 from services.activities.store.credits import Credits
 from services.activities.store.format import FORMAT
+from services.activities.store.inventory import INVENTORY
 from services.activities.store.learners import Learners
+from services.activities.store.merged_sign_ups import MergedSignUps
 from services.activities.store.messages import Messages
 from services.activities.store.news import News
 from services.activities.store.onsite import OnSite
@@ -33,6 +35,7 @@ from services.activities.store.sign_up_sync import SignUpSync
 from services.activities.store.sign_ups import SignUps
 from services.activities.store.voiding import Voiding
 from shared.clock import Clock, system_clock
+from shared.merges import Merges
 from shared.storage.format import migrate
 from shared.storage.mongo import RETRY_TIMEOUT_SECONDS, Busy, Db, transaction
 
@@ -58,6 +61,7 @@ class Store:
         self.series = SeriesQueries(database)
         self.places = Places(database)
         self.sign_ups = SignUps(database)
+        self.merged_sign_ups = MergedSignUps(database)
         self.own_sign_ups = OwnSignUps(database)
         self.sign_up_sync = SignUpSync(database)
         self.attendance = Attendance(database)
@@ -70,6 +74,7 @@ class Store:
         self.people = People(database)
         self.learners = Learners(database)
         self.copies = Replicas(database)
+        self.merges = Merges(database, INVENTORY)
         self.organiser_queries = OrganiserQueries(database, clock)
         self.messages = Messages(database)
         self.reminders = Reminders(database)

@@ -27,7 +27,7 @@ from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
 from services.activities.domain.records import Activity
-from shared.contracts.volunteer_fields import ON_ROSTER
+from shared.contracts.volunteer_fields import MERGE_FIELDS, ON_ROSTER
 from shared.copies import Replica
 from shared.storage.mongo import Db, Document
 
@@ -54,6 +54,7 @@ _FIELDS = (
     "availability",
     "accepts_invitations",
     "identified",
+    *MERGE_FIELDS,
     *(field.name for field in ON_ROSTER),
 )
 _LOCAL_DEFAULTS = {"busy": [], "turn": 0}

@@ -12,6 +12,7 @@ from services.hours.domain.claims import Claim, Impossible
 from services.hours.domain.daily_limits import DailyLimits
 from services.hours.domain.journal_types import Journal, Window
 from services.hours.domain.journals import entry_number
+from services.hours.domain.merges import origin_of
 
 
 def newer_claims(claims: Sequence[Claim], journals: Iterable[Journal]) -> list[Claim]:
@@ -24,11 +25,11 @@ def newer_claims(claims: Sequence[Claim], journals: Iterable[Journal]) -> list[C
     for journal in journals:
         key = journal["attendance_id"]
         revisions[key] = max(revisions.get(key, -1), journal["attendance_revision"])
-        owner[key] = journal["volunteer_id"]
+        owner[key] = origin_of(journal)
     if not revisions:
         return list(claims)
     for claim in claims:
-        if owner.get(claim.attendance_id, claim.volunteer_id) != claim.volunteer_id:
+        if claim.attendance_id in owner and owner[claim.attendance_id] != origin_of(claim.record):
             raise Impossible(f"attendance {claim.attendance_id} is another volunteer's")
     return [claim for claim in claims if claim.revision > revisions.get(claim.attendance_id, -1)]
 

@@ -138,6 +138,8 @@ def build_claim(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
         "day": day,
         "rules": rules_snapshot,
     }
+    if "merged_from" in data:
+        record["merged_from"] = data["merged_from"]
     return Claim(
         data["attendance_id"],
         data["volunteer_id"],

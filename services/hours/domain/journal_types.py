@@ -77,6 +77,7 @@ class AttendanceSnapshot(TypedDict):
     day: int  # not a date: the shift's start on the day attended, in minutes since 1970
     rules: RulesSnapshot
     evidence: NotRequired[Evidence]  # back-entries only
+    merged_from: NotRequired[str]  # the volunteer it was first recorded for, after a merge
 
 
 class OptionalFields(TypedDict, total=False):
@@ -87,6 +88,9 @@ class OptionalFields(TypedDict, total=False):
     held: int  # over the daily limit, awaiting approval
     limit: int  # the daily limit, if minutes are held
     reverses: str  # id of the credit that a reversal cancels
+    merged_ids: list[str]  # posted by a merge or undo; these volunteers' certificates stay valid
+    continued: bool  # a merge's reversal, followed by a credit of the same minutes
+    continues: str  # on that credit: id of the one that went on public notice
     commands: list[str]  # id of the idempotent command that posted the journal
 
 

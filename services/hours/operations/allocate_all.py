@@ -14,7 +14,8 @@ from pymongo.client_session import ClientSession
 from services.hours.domain.allocation import Allocation, Claims, allocate
 from services.hours.domain.claims import Claim
 from services.hours.domain.daily_limits import DailyLimits
-from services.hours.domain.long_days import build_approval_request
+from services.hours.domain.long_days import LongDay, build_approval_request
+from services.hours.domain.merges import origin_of
 from services.hours.store import Store
 
 Changes = Mapping[str, Mapping[str, Claim | None]]
@@ -45,10 +46,7 @@ def allocate_all(
     }
     if not over_limit:
         return allocations
-    approved = store.approvals.approved_limits(
-        [(person, day) for person, dates in over_limit.items() for day in dates], session
-    )
-    for person, limits in approved.items():
+    for person, limits in _approved_limits(over_limit, store, session).items():
         own_limits = replace(days, approved=limits)
         allocations[person] = allocate(
             changes[person], credited.get(person, {}), own_limits, recount_ids
@@ -63,6 +61,25 @@ def allocate_all(
         session,
     )
     return allocations
+
+
+def _approved_limits(
+    over_limit: Mapping[str, Mapping[date, LongDay]], store: Store, session: ClientSession
+) -> dict[str, dict[date, int]]:
+    """Return the highest limit approved for each day, also under records merged since."""
+    sources = {
+        (person, record_id, day)
+        for person, long_days in over_limit.items()
+        for day, long_day in long_days.items()
+        for record_id in (person, *(origin_of(claim.record) for claim, _ in long_day.claims))
+    }
+    approved = store.approvals.approved_limits([source[1:] for source in sources], session)
+    limits: dict[str, dict[date, int]] = {}
+    for person, record_id, day in sources:
+        if limit := approved.get(record_id, {}).get(day):
+            own = limits.setdefault(person, {})
+            own[day] = max(limit, own.get(day, 0))
+    return limits
 
 
 def _changed_days(allocation: Allocation, days: DailyLimits) -> set[date]:

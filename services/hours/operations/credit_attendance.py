@@ -24,6 +24,7 @@ from services.hours.domain.daily_limits import DailyLimits
 from services.hours.domain.findings.credit_rows import extract_device_trace
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import unreversed_claims
+from services.hours.domain.merges import with_current_holders
 from services.hours.operations.allocate_all import allocate_all
 from services.hours.operations.post_journals import Entry, post_journals
 from services.hours.store import Store
@@ -83,9 +84,11 @@ def _allocate(
 ) -> list[Entry]:
     """Compute each volunteer's postings from the new claims and the existing credits."""
     summaries = store.journals.nearby_summaries(claims, session)
-    fresh = newer_claims(claims, summaries)
+    fresh = with_current_holders(newer_claims(claims, summaries), summaries)
     interacting = interacting_claims(fresh, summaries, days)
     journals = _load_affected_journals(interacting, store, session) if interacting else []
+    if journals and (moved := with_current_holders(fresh, journals)) != fresh:
+        fresh, journals = moved, _load_affected_journals(moved, store, session)
     credited: defaultdict[str, dict[str, Claim]] = defaultdict(dict)
     for active in unreversed_claims(journals):
         credited[active.volunteer_id][active.attendance_id] = active
@@ -95,7 +98,7 @@ def _allocate(
     next_entries = next_entry_numbers(journals)
     allocations = allocate_all(changes, credited, days, store=store, session=session)
     return [
-        Entry(person, allocation, next_entries, requests[person])
+        Entry(person, allocation, next_entries, requests.get(person, ""))
         for person, allocation in allocations.items()
     ]
 

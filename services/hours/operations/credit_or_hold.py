@@ -5,6 +5,7 @@ Held attendances are not posted to the ledger, because a credit must belong to a
 
 from collections.abc import Callable, Iterable, Sequence
 
+from services.hours.domain.merges import origin_of
 from services.hours.store import Store
 from shared.contracts.envelope import Event
 from shared.messaging.outcomes import Done, Outcome
@@ -35,16 +36,31 @@ def credit_or_hold(events: Sequence[Event], credit: Credit, *, store: Store) -> 
     rest = [event for event, is_held in zip(events, held, strict=True) if not is_held]
     outcomes = iter(credit(rest) if rest else [])
     store.unidentified.save([event for event, is_held in zip(events, held, strict=True) if is_held])
-    credit_identified(waiting, credit, store=store)  # in case of identification between the reads
+    # In case of a merge, or of identification between the reads.
+    origins = {origin_of(event["data"]) for event in filter(is_unidentified, events)}
+    credit_identified(origins, credit, store=store)
     return [Done() if is_held else next(outcomes) for is_held in held]
 
 
 def credit_identified(volunteer_ids: Iterable[str], credit: Credit, *, store: Store) -> None:
-    """Credit the held attendances of volunteers who are now identified. Safe to rerun."""
+    """Credit the held attendances of volunteers who are now identified. Safe to rerun.
+
+    A merge into an identified volunteer counts as identification.
+    """
     rows = store.unidentified.list_for_volunteers(volunteer_ids)
     people = store.copies.people({row["volunteer_id"] for row in rows})
+    holders = {key: person.get("merged_into") or key for key, person in people.items()}
+    people |= store.copies.people(set(holders.values()) - people.keys())
     identified = {key for key, person in people.items() if person.get("identified", True)}
-    ready = [row for row in rows if row["volunteer_id"] in identified]
+    ready = [row for row in rows if holders.get(row["volunteer_id"]) in identified]
     if ready:
-        credit([row["event"] for row in ready])
+        credit([_for_holder(row["event"], holders[row["volunteer_id"]]) for row in ready])
         store.unidentified.drop(ready)
+
+
+def _for_holder(event: Event, holder: str) -> Event:
+    """Return the attendance event addressed to the record that now holds it."""
+    data = {**event["data"], "volunteer_id": holder, "merged_from": origin_of(event["data"])}
+    if data["merged_from"] == holder:
+        del data["merged_from"]
+    return {**event, "data": data}

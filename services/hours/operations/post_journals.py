@@ -14,7 +14,7 @@ from pymongo.client_session import ClientSession
 from services.hours.context import Context
 from services.hours.domain.allocation import Allocation, Posting
 from services.hours.domain.amendments.evidence import back_minutes_of
-from services.hours.domain.journal_types import Journal
+from services.hours.domain.journal_types import Journal, OptionalFields
 from services.hours.domain.journals import (
     entry_number,
     journals_for_posting,
@@ -44,6 +44,8 @@ class Entry:
     request_id: str
     reason: str | None = None
     """The coordinator's reason for a manual reversal."""
+    extra_fields: Mapping[str, OptionalFields] | None = None
+    """Further fields by journal id, with which a merge marks its journals."""
 
 
 def post_journals(
@@ -81,6 +83,8 @@ def _build_posting(
     written = journals_for_posting(
         posting, entry.next_entries.get(posting.attendance_id, 0), reason, at
     )
+    if entry.extra_fields:
+        written = [{**journal, **entry.extra_fields[journal["_id"]]} for journal in written]
     last = written[-1]
     if posting.credited and not entry_number(last):
         return written, hours_credited_event(last, zone, entry.request_id)

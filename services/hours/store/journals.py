@@ -51,6 +51,7 @@ _SUMMARY_PROJECTION = dict.fromkeys(
         "attendance_id",
         "attendance_revision",
         "volunteer_id",
+        "merged_from",
         "shift_id",
         "check_in_at",
         "window",
@@ -93,6 +94,13 @@ class Journals:
         """Return all journals of these attendances."""
         ranges = [{"_id": {"$gte": f"{key}-", "$lt": f"{key}."}} for key in attendance_ids]
         return self._find({"$or": ranges, **_OF_ATTENDANCES}, None, session)
+
+    def list_for_volunteers(
+        self, volunteer_ids: Sequence[str], session: ClientSession
+    ) -> list[Journal]:
+        """Return all attendance journals of these volunteers."""
+        query = {"volume": {"$gt": 0}, "volunteer_id": {"$in": list(volunteer_ids)}}
+        return self._find(query, None, session)
 
     def at_shift(self, record: Mapping[str, Any], session: ClientSession) -> list[Journal]:
         """Return the journals for the volunteer and shift in ``record``."""

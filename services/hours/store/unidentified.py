@@ -8,9 +8,12 @@ event          the event with the attendance's latest revision
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
+from typing import cast
 
 from pymongo import ASCENDING, IndexModel, UpdateOne
+from pymongo.client_session import ClientSession
 
+from services.hours.domain.merges import origin_of
 from shared.contracts.envelope import Event
 from shared.storage.mongo import Db, Document
 
@@ -24,11 +27,11 @@ class Unidentified:
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
-    def save(self, events: Sequence[Event]) -> None:
+    def save(self, events: Sequence[Event], session: ClientSession | None = None) -> None:
         """Store the latest revision of each attendance."""
         writes = []
         for event in events:
-            row = {"volunteer_id": event["data"]["volunteer_id"], "event": dict(event)}
+            row: Document = {"volunteer_id": origin_of(event["data"]), "event": dict(event)}
             row["minutes"] = 0 if event["data"]["void"] else _minutes(event)
             older = {"$lt": [{"$ifNull": ["$event.data.revision", 0]}, event["data"]["revision"]]}
             new = {"$mergeObjects": ["$$ROOT", {"$literal": row}]}
@@ -36,7 +39,11 @@ class Unidentified:
             key = {"_id": event["data"]["attendance_id"]}
             writes.append(UpdateOne(key, change, upsert=True))
         if writes:
-            self._rows.bulk_write(writes, ordered=False)
+            self._rows.bulk_write(writes, ordered=False, session=session)
+
+    def hold_again(self, data: Document, session: ClientSession) -> None:
+        """Hold an attendance whose credit was reversed when a merge was undone."""
+        self.save([cast(Event, {"data": data, "requestid": ""})], session)
 
     def list_for_volunteers(self, volunteer_ids: Iterable[str]) -> list[Document]:
         """Return these volunteers' held attendances."""

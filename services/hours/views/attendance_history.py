@@ -29,7 +29,8 @@ def get_attendance_history(
     chain = sorted((row for row in rows if row["kind"] != BLOCK), key=entry_number)
     if not any(row["_id"] == journal_id for row in chain):
         raise NoSuchJournal
-    volunteer_id = chain[0]["volunteer_id"]
+    volunteer_id = next(row["volunteer_id"] for row in chain if row["_id"] == journal_id)
+    chain = [row for row in chain if row["volunteer_id"] == volunteer_id]  # a merge spans two
     authorise_read(volunteer_id, by, context=context)
     notice_states = get_notice_states(chain, context=context)
     steps = [

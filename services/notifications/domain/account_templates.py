@@ -29,6 +29,29 @@ ACCOUNT_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "need help, contact your local women's federation.",
         ),
     },
+    "profiles_merged": {
+        "zh": MessageTemplate(
+            "您的两份资料已合并",
+            "编号{number}的资料已并入您的账号，其时长和报名一并转入，重叠的时间只计一次。"
+            "如该资料不属于您，请联系所在村（社区）妇联。",
+        ),
+        "en": MessageTemplate(
+            "Your two profiles were merged",
+            "Profile {number} was merged into your account with its hours and sign-ups. "
+            "Overlapping time counts once. If it is not yours, contact your local women's "
+            "federation.",
+        ),
+    },
+    "profiles_separated": {
+        "zh": MessageTemplate(
+            "资料合并已撤销", "您的资料已与编号{number}的资料分开，各自的时长和报名已恢复。"
+        ),
+        "en": MessageTemplate(
+            "A profile merge was undone",
+            "Your profile was separated from profile {number}. Each has its own hours and "
+            "sign-ups again.",
+        ),
+    },
     "sign_in_changed": {
         "zh": MessageTemplate(
             "您的{what}已更改",

@@ -114,6 +114,8 @@ CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
             "office_message_sent": _kind("群发通知", "Messages from the office", _AVAILABILITY),
             "sign_in_code_issued": _kind("登录码已开具", "Sign-in code issued", _ME),
             "sign_in_changed": _kind("联系方式或密码已更改", "Contact or password changed", _ME),
+            "profiles_merged": _kind("资料已合并", "Profiles merged", _ME),
+            "profiles_separated": _kind("资料合并已撤销", "Merge undone", _ME),
             "renewal_reused": _kind("设备已下线", "Signed out on a device", _ME),
         },
     ),

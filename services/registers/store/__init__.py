@@ -15,6 +15,7 @@ from services.registers.store.cases import Cases
 from services.registers.store.format import FORMAT
 from services.registers.store.forms import Forms
 from services.registers.store.honours import Honours
+from services.registers.store.inventory import INVENTORY
 from services.registers.store.items import Items
 from services.registers.store.layouts import Layouts
 from services.registers.store.lines import Lines
@@ -22,6 +23,7 @@ from services.registers.store.moves import Moves
 from services.registers.store.replicas import Replicas
 from services.registers.store.reports import Reports
 from shared.keyring import KeyRing
+from shared.merges import Merges
 from shared.office_calendar import Calendar
 from shared.settings import Keys
 from shared.storage.data_keys import DataKeys
@@ -41,6 +43,7 @@ class Store:
         self.data_keys = DataKeys(database, KeyRing("CASE_KEYS", case_keys or {}))
         self.calendar = Calendar(database)
         self.copies = Replicas(database)
+        self.merges = Merges(database, INVENTORY)
         self.cases = Cases(database)
         self.honours = Honours(database)
         self.layouts = Layouts(database)

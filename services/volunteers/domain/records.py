@@ -115,7 +115,41 @@ class SearchFields(TypedDict, total=False):
     ancestors: list[str]  # the IDs in organisation_path
 
 
-class AccountState(SearchFields):
+class MergeStep(TypedDict):
+    step: str  # "merged" into the other record, "absorbed" it, or "undone"
+    other_id: str
+    by: str
+    reason: str
+    at: datetime
+
+
+class BeforeMerge(TypedDict):
+    status: str
+    team_ids: list[str]
+
+
+class Inherited(TypedDict):
+    """A team, qualification or interest that a merge added or extended."""
+
+    field: str
+    value: str
+    own_until: str | None  # the survivor's own expiry date; None if it lacked the entry
+
+
+class MergeFields(TypedDict, total=False):
+    """Fields of a record that took part in a merge. VolunteerState describes the first four."""
+
+    merged_into: str | None
+    merge_chain: list[str]
+    merge_targets: list[str]
+    merged_ids: list[str]
+    before_merge: BeforeMerge | None  # restored by an undo
+    inherited: list[Inherited]
+    merge_history: list[MergeStep]
+    not_duplicates: list[str]  # volunteers confirmed to be other people
+
+
+class AccountState(MergeFields, SearchFields):
     """The volunteer fields that do not come from registration input."""
 
     status: str  # one of volunteers.STATUSES
@@ -165,7 +199,7 @@ class Volunteer(AccountState, ProfileFields):
     organisation_path: str
 
 
-class VolunteerChanges(ProfileFields, SearchFields, total=False):
+class VolunteerChanges(MergeFields, ProfileFields, SearchFields, total=False):
     """A partial update of a Volunteer."""
 
     name: str

@@ -125,6 +125,9 @@ class VolunteerAnswer(_Person):
     roles = fields.List(fields.Nested(RoleAnswer()), required=True)
     role_history = fields.List(fields.Nested(RoleStepAnswer()), required=True)
     must_be_accompanied = fields.Boolean(required=True)
+    merged_into = fields.String(
+        allow_none=True, metadata={"description": "The surviving volunteer, after a merge."}
+    )
     can_sign_in = fields.Boolean(required=True)
     second_factor = fields.Boolean(required=True)
     provisional = fields.Boolean(required=True)

@@ -61,6 +61,7 @@ class Profile(VolunteerSummary, ProfileFields):
     roles: list[Role]
     role_history: list[RoleChange]
     can_sign_in: bool
+    merged_into: str | None
     second_factor: bool
     provisional: bool  # the password was set by code and the owner's identity is unconfirmed
 
@@ -106,6 +107,7 @@ def serialise_profile(person: Volunteer, settings: VolunteerSettings, at: dateti
         "must_be_accompanied": must_be_accompanied(born, today, ages),
         "roles": [serialise_grant(grant) for grant in person["grants"]],
         "role_history": history(person),
+        "merged_into": person.get("merged_into"),
         "can_sign_in": person["password_hash"] is not None,
         "second_factor": bool(person.get("second_factor")),
         "provisional": person.get("provisional_by") is not None,

@@ -59,7 +59,7 @@ def record_course_results(
     rows: defaultdict[str, list[SignUp]] = defaultdict(list)
     for row in context.store.learners.list_sign_ups(activity["_id"], volunteer_ids):
         rows[row["volunteer_id"]].append(row)
-    people = context.store.people.get_many(rows)
+    people = context.store.people.get_many({*rows, *volunteer_ids})
     for volunteer_id, person in people.items():
         min_percent = context.settings.lesson_percent
         result = courses.course_result(activity, rows[volunteer_id], min_percent, context.zone)

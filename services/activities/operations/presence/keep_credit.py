@@ -8,12 +8,15 @@ checking in. Raising Hold has the event retried later.
 """
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from datetime import datetime
 
 from services.activities.context import Context
 from services.activities.domain import payloads, voiding
-from services.activities.domain.credits import Credit, back_entry_changes
+from services.activities.domain.corrections import find_interval
+from services.activities.domain.credits import BACK_ENTRY, Credit, back_entry_changes
 from services.activities.domain.records import Shift, SignUp
+from services.activities.operations.follow_merges import follow_merges
 from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected
 from shared.ids import id_from
@@ -32,24 +35,37 @@ def keep_credit(events: Sequence[Event], *, context: Context) -> None:
         if before is None or before.journal_id < credit.journal_id:
             latest[credit.attendance_id] = credit
     for credit in context.store.credits.apply_credits(latest.values()):
-        _apply_back_entry(credit, context)
+        _apply_to_holder(credit, context)
+        follow_merges([credit.volunteer_id], context=context)
+
+
+def _apply_to_holder(credit: Credit, context: Context) -> None:
+    """Apply a back-entry, or a credit whose attendance a merge has moved to another sign-up."""
+    row = context.store.attendance.get_by_attendance_id(credit.attendance_id)
+    if row is None:
+        _apply_back_entry(credit, None, context)
+    elif find_interval(row, credit.attendance_id)["checked_in_by"] == BACK_ENTRY:
+        _apply_back_entry(credit, row, context)
+    elif context.store.credits.apply_credits([replace(credit, volunteer_id=row["volunteer_id"])]):
+        raise Hold(f"attendance {credit.attendance_id} is being moved")
 
 
 def _parse_credit(event: Event) -> Credit:
     data = event["data"]
-    names = ("attendance_id", "journal_id", "shift_id", "activity_id", "volunteer_id", "minutes")
+    names = ("attendance_id", "journal_id", "shift_id", "activity_id", "minutes")
     is_reversed = event["type"] == HoursCorrected.type and data["minutes"] == 0
     return Credit(
         **{name: data[name] for name in names},
+        volunteer_id=data.get("merged_from") or data["volunteer_id"],
         check_in_at=datetime.fromisoformat(data["check_in_at"]),
         check_out_at=datetime.fromisoformat(data["check_out_at"]),
         stands=not is_reversed,
     )
 
 
-def _apply_back_entry(credit: Credit, context: Context) -> None:
+def _apply_back_entry(credit: Credit, row: SignUp | None, context: Context) -> None:
     """Add a back-entry to the volunteer's sign-up, creating the sign-up if needed."""
-    row = context.store.sign_ups.get(id_from(credit.shift_id, credit.volunteer_id))
+    row = row or context.store.sign_ups.get(id_from(credit.shift_id, credit.volunteer_id))
     if row is None:
         row = _new_sign_up(credit, context)
     if row is None:

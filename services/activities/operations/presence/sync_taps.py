@@ -133,7 +133,9 @@ def _apply_with_retries(
     sign_up_id: str, visit: Visit, sync: SyncContext, deadline_error: Refusal | None
 ) -> tuple[Outcome, Outcome | None]:
     def work(session: ClientSession | None) -> tuple[Outcome, Outcome | None] | None:
-        row = sync.store.sign_ups.get(sign_up_id, session)
+        row = sync.store.sign_ups.get(sign_up_id, session) or sync.store.sign_ups.get(
+            sync.store.merged_sign_ups.current_id(sync.shift_id, sign_up_id), session
+        )
         if row is None or row["shift_id"] != sync.shift_id:
             outcome = refused_outcome(NotSignedUp())
             return outcome, outcome

@@ -45,6 +45,8 @@ def build_back_entry_claim(entry: Mapping[str, Any], source: Source, zone: tzinf
         "reason": None,
         "void": False,
     }
+    if "merged_from" in entry:
+        data["merged_from"] = entry["merged_from"]
     claim = build_claim(data, source, zone)
     claim.record["evidence"] = {
         "back_entry_id": entry["_id"],

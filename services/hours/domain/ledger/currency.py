@@ -14,7 +14,8 @@ from typing import TypedDict
 EARN, EARN_REVERSAL = "earn", "earn_reversal"
 DONATE, TRANSFER, CAP, EXPIRE = "donate", "transfer", "cap", "expire"
 REDEEM, REFUND = "redeem", "give_back"
-KINDS = (EARN, EARN_REVERSAL, DONATE, TRANSFER, REDEEM, REFUND, CAP, EXPIRE)
+MERGE = "merge"  # carries the balance of the wallet in ``refers`` to a merge's survivor, or back
+KINDS = (EARN, EARN_REVERSAL, DONATE, TRANSFER, REDEEM, REFUND, CAP, EXPIRE, MERGE)
 
 
 class CurrencyLine(TypedDict):

@@ -19,6 +19,7 @@ from services.hours.domain.ledger.currency import (
     pool_wallet,
     volunteer_wallet,
 )
+from services.hours.domain.merges import origin_of
 
 
 def build_earning(credit: Journal, minutes: int, at: datetime) -> CurrencyJournal:
@@ -29,7 +30,7 @@ def build_earning(credit: Journal, minutes: int, at: datetime) -> CurrencyJourna
     """
     _, organisation_id, month = credit["lines"][1]["account"].split(":")
     lines = {
-        volunteer_wallet(credit["volunteer_id"]): minutes,
+        volunteer_wallet(origin_of(credit)): minutes,
         minted_wallet(organisation_id, month): -minutes,
     }
     return build_currency_journal(f"earn:{credit['_id']}", EARN, lines, at=at, refers=credit["_id"])

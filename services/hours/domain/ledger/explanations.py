@@ -33,6 +33,14 @@ _TEXTS = {
         "zh": "兑换取消，退回 {minutes}",
         "en": "{minutes} refunded for a cancelled reservation",
     },
+    ("merge", True): {
+        "zh": "因资料合并或撤销合并转入 {minutes}",
+        "en": "{minutes} added because profiles were merged or separated",
+    },
+    ("merge", False): {
+        "zh": "因资料合并或撤销合并转出 {minutes}",
+        "en": "{minutes} deducted because profiles were merged or separated",
+    },
     ("expire", False): {
         "zh": "{month} 以前所得的 {minutes}已过期",
         "en": "{minutes} received before {month} expired",

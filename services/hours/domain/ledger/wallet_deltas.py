@@ -13,10 +13,12 @@ from services.hours.domain.ledger.currency import (
     EARN,
     EARN_REVERSAL,
     EXPIRE,
+    MERGE,
     REDEEM,
     REFUND,
     TRANSFER,
     CurrencyJournal,
+    build_currency_journal,
 )
 from services.hours.domain.ledger.refusals import PurseFrozen, PurseTooLow, TeamMayOnlyDonate
 
@@ -58,12 +60,31 @@ def sum_by_wallet(journals: Iterable[CurrencyJournal]) -> dict[str, WalletDelta]
     return dict(deltas)
 
 
+def forwarding_journals(
+    journals: Iterable[CurrencyJournal], wallets: Mapping[str, Mapping[str, Any]]
+) -> list[CurrencyJournal]:
+    """Build the journals that pass changes to merged volunteers' wallets on to the survivors."""
+    return [
+        build_currency_journal(
+            f"{MERGE}:{journal['_id']}:{index}",
+            MERGE,
+            {line["purse"]: -line["minutes"], target: line["minutes"]},
+            at=journal["at"],
+            refers=line["purse"],
+        )
+        for journal in journals
+        if journal["kind"] != MERGE
+        for index, line in enumerate(journal["lines"])
+        if (target := wallets.get(line["purse"], {}).get("forward_to"))
+    ]
+
+
 def validated_deltas(
     journals: Iterable[CurrencyJournal], wallets: Mapping[str, Mapping[str, Any]]
 ) -> dict[str, WalletDelta]:
     """Validate the journals in order against the current wallets and return the changes.
 
-    Only minting and the reversal of earnings may take a wallet below zero; nothing can be spent
+    Only minting, merges and reversed earnings may take a wallet below zero; nothing can be spent
     until the deficit is covered. Raises PurseTooLow, PurseFrozen, TeamMayOnlyDonate.
     """
     deltas: defaultdict[str, WalletDelta] = defaultdict(WalletDelta)
@@ -75,7 +96,8 @@ def validated_deltas(
                 wallet = wallets.get(name, {})
                 _must_allow_debit(kind, name, wallet)
                 balance = wallet.get("minutes", 0) + deltas[name].minutes
-                if kind != EARN_REVERSAL and not name.startswith("minted:") and balance < -minutes:
+                may_overdraw = kind in (EARN_REVERSAL, MERGE) or name.startswith("minted:")
+                if not may_overdraw and balance < -minutes:
                     raise PurseTooLow(minutes=balance, asked=-minutes)
             deltas[name].add(kind, minutes)
     return dict(deltas)

@@ -16,6 +16,7 @@ from services.hours.domain.certificates.certificate import (
 )
 from services.hours.domain.certificates.numbers import parse_code, parse_number
 from services.hours.domain.certificates.rate_limits import VERIFY_LIMIT
+from services.hours.domain.merges import origin_of
 from services.hours.operations.certificates.count_attempt import count_attempt, count_wrong_guess
 from services.hours.store import Store
 
@@ -72,7 +73,7 @@ def current_state(certificate: Certificate, *, store: Store) -> tuple[str, datet
     Reads the journals directly, so a reversal takes effect immediately.
     """
     reversals = reversal_ids_for(certified_journal_ids(certificate))
-    reversed_at = store.certificates.credits.earliest_written_at(reversals)
+    reversed_at = store.certificates.credits.earliest_written_at(reversals, origin_of(certificate))
     state = certificate_state(certificate, reversed_at)
     if state == "revoked":
         return state, certificate["revoked"]["at"]

@@ -17,6 +17,7 @@ from services.hours.domain.certificates.service_lines import (
     build_service_lines,
 )
 from services.hours.domain.journal_types import Journal
+from services.hours.domain.merges import noticed_id
 from services.hours.operations.certificates.find_issuer import find_issuer, with_signatories
 from services.hours.store import Store
 
@@ -43,7 +44,9 @@ def gather_services(
         if (request.activity_ids is None or credit["activity_id"] in request.activity_ids)
         and request.organisation_id in (None, credit["organisation_id"])
     ]
-    notice = context.store.certificates.credits.in_notice(credit["_id"] for credit in selected)
+    credit_ids = {noticed_id(credit): credit["_id"] for credit in selected}
+    objections = context.store.certificates.credits.in_notice(credit_ids)
+    notice = {credit_ids[key]: count for key, count in objections.items()}
     return {
         issuer: _exclude_disputed(credits_, notice, context)
         for issuer, credits_ in _group_by_issuer(selected, volunteer_id, context.store).items()

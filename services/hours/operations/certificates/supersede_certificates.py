@@ -11,6 +11,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 
 from services.hours.domain.certificates.certificate import Certificate, certified_journal_ids
+from services.hours.domain.merges import origin_of
 from services.hours.operations.certificates.events import certificate_event
 from services.hours.store import Store
 from shared.context import request_id
@@ -41,10 +42,12 @@ def _later_corrections(
     """Return the corrections that follow one of the certificate's credits in its chain.
 
     Events can arrive late, so corrections that the certificate already reflects are ignored.
+    So are merges that leave the service with the certificate's holder.
     """
     return [
         event
         for key in certified_journal_ids(certificate)
         for entry, event in corrections.get(key.rpartition("-")[0], ())
         if entry > int(key.rpartition("-")[2])
+        and origin_of(certificate) not in event["data"].get("merged_ids", ())
     ]

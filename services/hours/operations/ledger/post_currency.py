@@ -10,7 +10,7 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.hours.domain.ledger.currency import CurrencyJournal
-from services.hours.domain.ledger.wallet_deltas import validated_deltas
+from services.hours.domain.ledger.wallet_deltas import forwarding_journals, validated_deltas
 from services.hours.store import Store
 from shared.contracts.envelope import Event
 
@@ -43,6 +43,7 @@ def post_currency(
         return []
     names = {line["purse"] for journal in fresh for line in journal["lines"]}
     wallets = store.wallets.get_many(sorted(names), session)
+    fresh += forwarding_journals(fresh, wallets)
     deltas = validated_deltas(fresh, wallets)
     block = store.currency_journals.append(fresh, wallets, events, at, session)
     store.wallets.add(deltas, block, session)

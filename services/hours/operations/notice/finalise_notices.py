@@ -17,6 +17,7 @@ from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import journal_id
 from services.hours.domain.ledger.currency import CurrencyJournal, volunteer_wallet
 from services.hours.domain.ledger.earning import build_cap_donation, build_earning, minutes_over_cap
+from services.hours.domain.merges import next_reversal_id
 from services.hours.domain.notice.batches import Batch, compute_deadline, weighted_minutes
 from services.hours.operations.ledger.post_currency import post_currency
 from services.hours.store import Store
@@ -64,13 +65,23 @@ def _unreversed_credits(keys: list[str], store: Store, session: ClientSession) -
     by_reversal_id = {_reversal_id(key): key for key in keys}
     journals = store.notices.journals([*keys, *by_reversal_id], session)
     reversed_ids = {
-        by_reversal_id[journal["_id"]] for journal in journals if journal["_id"] in by_reversal_id
+        by_reversal_id[journal["_id"]]
+        for journal in journals
+        if journal["_id"] in by_reversal_id and _is_final(journal, store, session)
     }
     return [
         journal
         for journal in journals
         if journal["_id"] not in by_reversal_id and journal["_id"] not in reversed_ids
     ]
+
+
+def _is_final(reversal: Journal, store: Store, session: ClientSession) -> bool:
+    """Check that no active credit continues the reversed one after a merge."""
+    if not reversal.get("continued"):
+        return True
+    later = store.notices.journals([next_reversal_id(reversal["_id"])], session)
+    return any(_is_final(journal, store, session) for journal in later)
 
 
 def _reversal_id(key: str) -> str:

@@ -14,6 +14,7 @@ from services.hours.domain.ledger.currency import (
     shop_wallet,
     volunteer_wallet,
 )
+from services.hours.domain.merges import origin_of
 from services.hours.domain.rewards.shop import (
     GIVEN_BACK,
     HANDED_OVER,
@@ -71,7 +72,7 @@ def refund_in_transaction(
     """Refund in the open transaction; ``by`` is None for an expiry. Raises NotReserved."""
     if row["status"] not in (RESERVED, HANDED_OVER):
         raise NotReserved
-    wallet, shop = volunteer_wallet(row["volunteer_id"]), shop_wallet(row["organisation_id"])
+    wallet, shop = volunteer_wallet(origin_of(row)), shop_wallet(row["organisation_id"])
     lines = {wallet: row["minutes"], shop: -row["minutes"]}
     key = f"give_back:{row['_id']}"
     refund = build_currency_journal(

@@ -8,9 +8,8 @@ members can object to credited hours before they become final.
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 
-from pymongo import ASCENDING
-
 from services.hours.domain.journal_types import Journal
+from services.hours.domain.merges import next_reversal_id
 from services.hours.domain.times import to_epoch_minute, volume_of
 from services.hours.store.journals import journal_collection
 from services.hours.store.notice.batches import COLLECTION as NOTICES
@@ -20,6 +19,7 @@ _PROJECTION = dict.fromkeys(
     (
         "kind",
         "reverses",
+        "continues",
         "attendance_id",
         "activity_id",
         "activity_title",
@@ -53,11 +53,18 @@ class Credits:
         }
         return list(self._rows.find(query, _PROJECTION, hint="volumes", batch_size=10_000))
 
-    def earliest_written_at(self, journals: Sequence[str]) -> datetime | None:
-        """Return when the earliest of these journals was written, or None if none exists."""
-        rows = self._rows.find({"_id": {"$in": list(journals)}}, {"at": 1})
-        earliest = list(rows.sort("at", ASCENDING).limit(1))
-        return earliest[0]["at"] if earliest else None
+    def earliest_written_at(self, journals: Sequence[str], holder: str = "") -> datetime | None:
+        """Return when the earliest of these reversals was written, or None if none exists.
+
+        Where a merge left the service with ``holder``, the new credit's reversal counts instead.
+        """
+        times = []
+        while journals:
+            rows = list(self._rows.find({"_id": {"$in": list(journals)}}, ["at", "merged_ids"]))
+            moved = {row["_id"] for row in rows if holder in row.get("merged_ids", ())}
+            times += [row["at"] for row in rows if row["_id"] not in moved]
+            journals = [next_reversal_id(key) for key in moved]
+        return min(times, default=None)
 
     def in_notice(self, journals: Iterable[str]) -> dict[str, int]:
         """Return the number of open objections for each of these credits on public notice."""

@@ -7,7 +7,7 @@ blocks are linked in hash chains. Time credits (``currency`` in code) are spenda
 by volunteering.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import cast
 
@@ -16,7 +16,7 @@ from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 
 from services.hours.domain.ledger.blocks import Block
-from services.hours.domain.ledger.currency import EARN_REVERSAL, REFUND, CurrencyJournal
+from services.hours.domain.ledger.currency import EARN_REVERSAL, MERGE, REFUND, CurrencyJournal
 from services.hours.store.commands import run_write_command
 from services.hours.store.ledger.chains import CURRENCY, Chain
 from shared.contracts.envelope import Event
@@ -67,6 +67,11 @@ class CurrencyJournals:
 
     def find(self, key: str, session: ClientSession | None = None) -> CurrencyJournal | None:
         return self._rows.find_one({"_id": key}, session=session)
+
+    def merges_of(self, wallets: Iterable[str], session: ClientSession) -> list[CurrencyJournal]:
+        """Return the merge journals that involve these wallets."""
+        query = {"lines.purse": {"$in": list(wallets)}, "lines": {"$exists": True}, "kind": MERGE}
+        return list(self._rows.find(query, session=session))
 
     def income_before(
         self, wallets: Sequence[str], before: datetime, session: ClientSession

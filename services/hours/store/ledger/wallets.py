@@ -7,6 +7,7 @@ minutes   the balance: earned + received - spent; all wallets sum to 0
 journals  number of journal lines; changes on every write
 earned, received, spent   running totals
 frozen    {by, at, reason} while spending is blocked; otherwise absent
+forward_to   the survivor's wallet, while its volunteer is merged into another
 
 A journal is one double-entry ledger record.
 """
@@ -68,6 +69,11 @@ class Wallets:
         """Block donations, transfers and redemptions from a wallet. It can still be credited."""
         frozen = {"by": by, "at": at, "reason": reason}
         write = {"$set": {"frozen": frozen}, "$setOnInsert": _EMPTY}
+        self._rows.update_one({"_id": name}, write, upsert=True, session=session)
+
+    def forward(self, name: str, target: str | None, session: ClientSession) -> None:
+        """Set the wallet to which later changes are passed on, or None to stop that."""
+        write = {"$set": {"forward_to": target}, "$setOnInsert": _EMPTY}
         self._rows.update_one({"_id": name}, write, upsert=True, session=session)
 
     def unfreeze(self, name: str, session: ClientSession) -> None:

@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from services.hours.context import Context
 from services.hours.domain.journal_types import Journal
+from services.hours.domain.merges import noticed_id
 from services.hours.domain.notice.batches import weighted_minutes
 
 NOTICE, HELD, FINAL = "notice", "held", "final"
@@ -29,7 +30,7 @@ def get_notice_states(journals: Sequence[Journal], *, context: Context) -> dict[
     """
     book = context.store.rules.book()
     credit_ids = [
-        journal["_id"]
+        noticed_id(journal)
         for journal in journals
         if journal["kind"] == "credit" and weighted_minutes(journal, book, context.zone) > 0
     ]
@@ -48,4 +49,8 @@ def get_notice_states(journals: Sequence[Journal], *, context: Context) -> dict[
     )
     for key in unlisted:
         states[key] = NoticeState(FINAL if f"earn:{key}" in earned else NOTICE)
-    return states
+    return {
+        journal["_id"]: states[key]
+        for journal in journals
+        if (key := noticed_id(journal)) in states
+    }

@@ -53,7 +53,7 @@ def test_a_journal_moves_whole_minutes_and_sums_to_zero(lines: dict[str, Any]) -
 def test_a_journal_has_a_kind_of_the_eight() -> None:
     with pytest.raises(Unbalanced):
         build_currency_journal("gift:1", "gift", {"a": 1, "b": -1}, at=AT)
-    assert len(KINDS) == 8
+    assert len(KINDS) == 9
 
 
 def test_lines_of_nothing_are_left_out() -> None:

@@ -1,0 +1,38 @@
+"""Check that merged volunteers' credits are with the right record (invariants I3 and I7)."""
+
+from collections.abc import Iterator
+
+from deploy.verify.findings import check
+from deploy.verify.readers import Databases, Document, active_credit, journals
+
+
+def _merged_people(databases: Databases) -> dict[str, Document]:
+    rows = databases.volunteers["people"].find(
+        {"merge_targets.0": {"$exists": True}},
+        ["merged_into", "merge_targets", "merge_history"],
+        session=databases.session,
+    )
+    return {row["_id"]: row for row in rows}
+
+
+@check("I3")
+def check_moves_supported(databases: Databases) -> Iterator[str]:
+    """Check that a credit only ever moved to a record that its origin was merged into."""
+    people = _merged_people(databases)
+    moved = {"merged_from": {"$exists": True}}
+    for row in databases.hours["journals"].find(moved, session=databases.session):
+        origin = row["merged_from"]
+        if row["volunteer_id"] not in (origin, *people.get(origin, {}).get("merge_targets", ())):
+            yield f"journal {row['_id']} moved to {row['volunteer_id']} without a merge"
+
+
+@check("I7")
+def check_merges_followed(databases: Databases) -> Iterator[str]:
+    """Check that the credits posted before a merge or undo have followed it."""
+    people = _merged_people(databases)
+    for origin, chains in journals(databases, by_origin=True) if people else ():
+        if person := people.get(origin):
+            holder, since = person["merged_into"] or origin, person["merge_history"][-1]["at"]
+            for credit in filter(None, map(active_credit, chains.values())):
+                if credit["volunteer_id"] != holder and credit["at"] < since:
+                    yield f"journal {credit['_id']} has not moved to {holder}"

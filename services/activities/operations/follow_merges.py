@@ -1,0 +1,108 @@
+"""Bring a merged record's sign-ups and course results to its holder, or back after an undo.
+
+See shared/merges.py for the terms. Each shift is one transaction, and a rerun finishes the rest.
+"""
+
+from collections.abc import Iterable, Sequence
+from functools import partial
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.domain import merges, payloads, sign_up_rules
+from services.activities.domain.edit_undo import is_over
+from services.activities.domain.records import SignUp, required
+from services.activities.domain.role_credits import TRAINING
+from services.activities.domain.terminations import close_interval_early
+from services.activities.operations import TransactionContext
+from services.activities.operations.courses.settle_course import record_course_results
+from services.activities.operations.sign_ups.end_sign_up import auto_check_out_events
+from services.activities.operations.sign_ups.waitlist import promote_next
+from shared.ids import id_from
+from shared.merges import Merge
+from shared.storage.outbox import OutboxEntry
+
+_CHECKED_IN_TWICE = "重复的志愿者资料已合并 / duplicate volunteer profiles were merged"
+
+
+def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> set[str]:
+    """Follow the merges that involve these records, and return their holders. Raises Hold."""
+    involved = context.store.merges.involving(volunteer_ids)
+    for merge in involved:
+        _follow(merge, context)
+    return {merge.holder for merge in involved}
+
+
+def _follow(merge: Merge, context: Context) -> None:
+    store = context.store
+    rows = store.merged_sign_ups.list_for_people(merge.holders)
+    rows = [row for row in rows if merge.origin in merges.split(row)]
+    # The lessons of a revoked pass stay behind: they would earn the holder a new pass.
+    results = store.people.require(merge.origin).get("earned", ()) if merge.chain else ()
+    revoked = {result["activity_id"] for result in results if result.get("revoked")}
+    for row in rows:
+        if row["volunteer_id"] != merge.holder and row["activity_id"] not in revoked:
+            store.transaction(partial(_move_sign_up, row["_id"], merge.origin, context))
+    course_ids = {row["activity_id"] for row in rows if row.get("gives") == TRAINING}
+    for course in store.activities.get_many(course_ids).values():
+        if is_over(course, context.clock()):
+            record_course_results(course, merge.holders, context=context)
+    store.merges.move_rows(merge)
+
+
+def _move_sign_up(key: str, origin: str, context: Context, session: ClientSession) -> None:
+    store = context.store
+    transaction = TransactionContext(store, context.settings, context.clock(), session)
+    holder = store.merges.lock(origin, session).holder
+    source = store.sign_ups.get(key, session)
+    # If the holder is not replicated yet, its own event resumes the merge.
+    if not source or source["volunteer_id"] == holder or not store.people.get(holder, session):
+        return
+    staying = merges.split(source)
+    if (part := staying.pop(origin, None)) is None:
+        return
+    target = store.sign_ups.get(id_from(source["shift_id"], holder), session)
+    parts = merges.split(target) if target else {}
+    events = []
+    if (
+        target
+        and target["open"]
+        and (interval := close_interval_early(part, transaction.now, _CHECKED_IN_TWICE))
+    ):
+        events = auto_check_out_events(source, interval, transaction.now)
+        part |= {"open": None, "intervals": [*part["intervals"], interval]}
+    if origin in parts:  # a late back-entry made a second row for the origin
+        part = merges.join(parts[origin], part)
+    parts[origin] = part
+    if not merges.can_combine(parts):
+        return
+    _replace(source, staying, source["volunteer_id"], (), transaction)
+    _replace(target, parts, holder, events, transaction)
+    activity = store.activities.require(source["activity_id"], session)
+    store.places.set_counts(activity["_id"], store.sign_up_sync.counts(activity, session), session)
+    for row in filter(None, (source, target)):
+        promote_next(sign_up_rules.counter_id(row["shift_id"], row["role_id"]), transaction)
+
+
+def _replace(
+    old: SignUp | None,
+    parts: merges.Parts,
+    volunteer_id: str,
+    events: Sequence[OutboxEntry],
+    transaction: TransactionContext,
+) -> None:
+    """Replace a person's row with ``parts``, and update their busy times."""
+    store, session = transaction.store, transaction.session
+    person = store.people.require(volunteer_id, session)
+    busy = person["busy"]
+    if old:
+        busy = sign_up_rules.remove_busy_time(busy, old)
+    if parts:
+        row = merges.combine(parts, volunteer_id) | payloads.fields_from_volunteer(person)
+        row["_id"] = id_from(row["shift_id"], volunteer_id)
+        store.merged_sign_ups.put(row, events, session)
+        if row["status"] == "accepted" and row["end"] > transaction.now:
+            busy = sign_up_rules.add_busy_time(busy, row, transaction.now)
+    else:
+        store.merged_sign_ups.delete(required(old), session)
+    store.people.set_busy(volunteer_id, busy, session)

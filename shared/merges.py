@@ -1,0 +1,107 @@
+"""Follow merges of volunteer records in the services that replicate them.
+
+Every row has an *origin*: the record that it was first written for, stored as ``merged_from`` once
+the row has moved. The row belongs with the origin's *holder*: the record that the origin is merged
+into now, or else the origin itself. Moving rows to their holder depends only on the origin's latest
+state, so the same code serves merging, undoing, chains of merges, replays and any order of events.
+"""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from pymongo.client_session import ClientSession
+from pymongo.errors import DuplicateKeyError
+
+from shared.contracts.volunteer_fields import MERGE_FIELDS
+from shared.storage.inventory import Inventory
+from shared.storage.mongo import Db, Document
+
+
+@dataclass(frozen=True, slots=True)
+class Merge:
+    """The state of a record that is, or once was, merged into another."""
+
+    origin: str
+    chain: tuple[str, ...]
+    """The records that it is merged into, nearest first; empty after an undo."""
+    holders: tuple[str, ...]
+    """Every record that may hold its rows, including itself."""
+
+    @classmethod
+    def from_person(cls, person: Mapping[str, Any]) -> "Merge":
+        holders = (person["_id"], *person.get("merge_targets", ()))
+        return cls(person["_id"], tuple(person.get("merge_chain", ())), holders)
+
+    @property
+    def holder(self) -> str:
+        return self.chain[-1] if self.chain else self.origin
+
+    def misplaced(self, field: str = "volunteer_id") -> Document:
+        """Build the query for the origin's rows that are not with the holder."""
+        return {
+            field: {"$in": [key for key in self.holders if key != self.holder]},
+            "$or": [{"merged_from": self.origin}, {"merged_from": None, field: self.origin}],
+        }
+
+
+class Merges:
+    """Reads merges from a service's ``people`` and moves the rows that its inventory declares."""
+
+    def __init__(self, database: Db, inventory: Inventory) -> None:
+        self._database = database
+        self._people = database["people"]
+        self._moving = [entry for entry in inventory.personal if entry.on_merge == "move"]
+
+    def involving(self, volunteer_ids: Iterable[str]) -> list[Merge]:
+        """Return the merges of these records, and of the records merged into them."""
+        people = self._find(volunteer_ids)
+        absorbed = {key for person in people.values() for key in person.get("merged_ids", ())}
+        people |= self._find(absorbed - people.keys())
+        return [Merge.from_person(person) for person in people.values() if person["merge_targets"]]
+
+    def _find(self, volunteer_ids: Iterable[str]) -> dict[str, Document]:
+        ids = list(volunteer_ids)
+        query = {"_id": {"$in": ids}, "merge_targets": {"$exists": True}}
+        return {row["_id"]: row for row in self._people.find(query, MERGE_FIELDS)} if ids else {}
+
+    def lock(self, origin: str, session: ClientSession) -> Merge:
+        """Return the current merge. The write keeps it current until the transaction commits."""
+        person = self._people.find_one_and_update(
+            {"_id": origin}, {"$inc": {"merge_locks": 1}}, MERGE_FIELDS, session=session
+        )
+        return Merge.from_person(person or {"_id": origin})
+
+    def move_rows(self, merge: Merge) -> None:
+        """Move the declared rows to the holder. Safe to interrupt and rerun.
+
+        A row stays where it is if a unique index shows that the holder has its equivalent.
+        """
+        for entry in self._moving:
+            rows, field = self._database[entry.collection], entry.owner[0]
+            query = {"$and": [merge.misplaced(field), dict(entry.merge_only or {})]}
+            change: Document = {"$set": {field: merge.holder, "merged_from": merge.origin}}
+            if not merge.chain:
+                change = {"$set": {field: merge.origin}, "$unset": {"merged_from": ""}}
+            for key in rows.distinct("_id", query):
+                try:
+                    rows.update_one({"_id": key}, change)
+                except DuplicateKeyError:
+                    continue
+        current = Merge.from_person(self._find([merge.origin])[merge.origin])
+        if current != merge:  # another worker stored a newer state meanwhile
+            self.move_rows(current)
+
+    def merged_ids(self) -> list[str]:
+        """Return the ids of all records that are merged into another."""
+        return self._people.distinct("_id", {"status": "left", "merged_into": {"$type": "string"}})
+
+    def with_rows(self, volunteer_ids: list[str]) -> set[str]:
+        """Return those of the records that hold declared rows."""
+        return {
+            key
+            for entry in self._moving
+            for key in self._database[entry.collection].distinct(
+                entry.owner[0], {entry.owner[0]: {"$in": volunteer_ids}, **(entry.merge_only or {})}
+            )
+        }
