@@ -17,19 +17,30 @@ from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
 from shared.messaging.batch import Batch, Handler
+from shared.organisation_history import former_parent, former_path
 from shared.refusal import NotFound
 from shared.storage.mongo import Db, Document
 
 State = Mapping[str, Any]
 """The data of an event that carries a record's current state."""
 
-ORGANISATION_FIELDS = ("name", "level", "code", "parent_id", "path", "status")
+ORGANISATION_FIELDS = (
+    "name",
+    "level",
+    "code",
+    "parent_id",
+    "path",
+    "status",
+    "former_parents",
+    "successor_id",
+)
 MAX_CHOICES = 500
 TEAM_FIELDS = ("name", "organisation_id", "organisation_path", "leader_ids", "status")
 INDEXES = {
     "organisations": [
         IndexModel([("path", ASCENDING)], name="path"),
         IndexModel([("name", ASCENDING)], name="name"),
+        IndexModel([("former_parents.last_year", ASCENDING)], name="moved", sparse=True),
     ]
 }
 _LEGACY_DEFAULTS = {"identified": True}
@@ -167,6 +178,38 @@ class Replicas:
             return []
         rows = self.kept["organisations"].rows
         return list(rows.find({"$or": conditions}).sort("path", ASCENDING))
+
+    def moves_since(self, year: int) -> list[Document]:
+        """Return the organisations that were moved or merged after the end of ``year``."""
+        query = {"former_parents.last_year": {"$gte": year}}
+        return list(self.kept["organisations"].rows.find(query))
+
+    def within_year(self, paths: Sequence[str], year: int) -> list[Document]:
+        """Return the organisations that were in these subtrees at the end of ``year``.
+
+        ``paths`` are current. Each result also has ``year_path``, its path then, as its sort key.
+        """
+        moved = self.moves_since(year)
+        parent_ids = {row["_id"]: former_parent(row["former_parents"], year) for row in moved}
+        parents = self.organisations(parent_ids.values())
+        parent_paths = {
+            key: parents[parent]["path"] for key, parent in parent_ids.items() if parent in parents
+        }
+        roots = tuple(former_path(path, parent_paths) if path != "/" else path for path in paths)
+        candidates = (
+            {**row, "year_path": former_path(row["path"], parent_paths)}
+            for row in self.within([*paths, *(row["path"] for row in moved)])
+        )
+        members = (row for row in candidates if row["year_path"].startswith(roots))
+        return sorted(members, key=itemgetter("year_path"))
+
+    def final_successor(self, organisation_id: str) -> Document | None:
+        """Return the organisation itself or, after mergers, the one that carries on its work."""
+        organisation, seen = self.organisation(organisation_id), {organisation_id}
+        while organisation and (key := organisation.get("successor_id")) and key not in seen:
+            seen.add(key)  # replicas that lag behind a revocation may form a cycle
+            organisation = self.organisation(key)
+        return organisation
 
     def choices(self, paths: Iterable[str]) -> list[tuple[str, str]]:
         """Return (id, indented name) options for these subtrees, limited to the top 500."""

@@ -11,6 +11,8 @@ KEY_BYTES = 32
 Keys = Mapping[int, bytes]
 """Secret keys by version. New records use the highest version."""
 
+DEFAULT_TIMEZONE = "Asia/Shanghai"
+
 
 @dataclass(frozen=True, slots=True)
 class Settings:
@@ -22,7 +24,7 @@ class Settings:
     amqp_uri: str
     token_public_key: str
     public_url: str
-    timezone: str = "Asia/Shanghai"
+    timezone: str = DEFAULT_TIMEZONE
     clock_file: str | None = None
     relay_idle_seconds: float = 0.02
     batch_events: int = 400
@@ -64,7 +66,7 @@ def read(service: str) -> Settings:
         amqp_uri=env.str("AMQP_URI", ""),
         token_public_key=env.str("TOKEN_PUBLIC_KEY"),
         public_url=env.str("PUBLIC_URL", "http://127.0.0.1:8080"),
-        timezone=env.str("TIMEZONE", "Asia/Shanghai"),
+        timezone=env.str("TIMEZONE", DEFAULT_TIMEZONE),
         clock_file=env.str("KINDHOURS_CLOCK_FILE", None),
         relay_idle_seconds=env.float("RELAY_IDLE_SECONDS", 0.02),
         batch_events=env.int("BATCH_EVENTS", 400),

@@ -42,7 +42,7 @@ def handlers(context: Context) -> dict[str, Handler]:
         return credit_or_hold(batch.events, credit_now, store=context.store)
 
     def people(batch: Batch) -> None:
-        keep_volunteer(batch.events, store=context.store)
+        keep_volunteer(batch.events, store=context.store, zone=context.zone)
         credit_identified(volunteer_ids_in(batch.events), credit_now, store=context.store)
 
     def activities(batch: Batch) -> None:

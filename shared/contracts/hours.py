@@ -35,6 +35,8 @@ class HoursFact(Contract):
         strict=True, metadata={"description": "The attendance revision that was credited."}
     )
     kind = fields.String(metadata={"description": "The activity's category."})
+    day = fields.String(metadata={"description": "The local date it counts on, YYYY-MM-DD."})
+    void = fields.Boolean(metadata={"description": "The attendance was voided."})
 
 
 class HoursCredited(HoursFact):

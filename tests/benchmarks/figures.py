@@ -53,7 +53,14 @@ def lines(count: int) -> Iterator[Line]:
             "ids": [activity],
         }
         if number % 40 == 0:
-            yield {**line, "what": "session", "people": 60, "goods": {"宣传册": 50}, "fen": 100_00}
+            yield {
+                **line,
+                "what": "session",
+                "ends": f"{day}T04:00:00Z",
+                "people": 60,
+                "goods": {"宣传册": 50},
+                "fen": 100_00,
+            }
         else:
             who = id_from("who", str(volunteer))
             minutes = chance.randrange(30, 240)
@@ -76,7 +83,7 @@ def plan(store: Store, planted: list[Line]) -> None:
     rows = []
     for number, line in enumerate(held):
         item = items[number % _ITEMS]
-        rows.append({"_id": line["ids"][0], "title": "", "linked_ids": [item]})
+        rows.append({"_id": line["ids"][0], "title": "", "belongings": [item]})
         line["ids"].append(item)
     _insert(store, "activities", rows)
 

@@ -19,6 +19,13 @@ class Period:
         if not 0 <= _month_index(self.last) - _month_index(self.first) < MAX_MONTHS:
             raise PeriodInvalid(field="to", months=MAX_MONTHS)
 
+    def by_year(self) -> dict[int, "Period"]:
+        """Split the period at each New Year."""
+        return {
+            year: Period(max(self.first, f"{year:04}-01"), min(self.last, f"{year:04}-12"))
+            for year in range(int(self.first[:4]), int(self.last[:4]) + 1)
+        }
+
 
 def _month_index(month: str) -> int:
     return int(month[:4]) * 12 + int(month[5:])

@@ -15,6 +15,7 @@ from services.hours.domain.explanations import explain_in_all_languages
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import minutes_of
 from services.hours.domain.ledger.currency import CurrencyJournal
+from services.hours.domain.times import to_local_time
 from shared.context import request_id as current_request
 from shared.contracts.envelope import Contract, Event, format_instant
 from shared.contracts.hours import HoursCorrected, HoursCredited, StarReached
@@ -25,7 +26,7 @@ from shared.json_types import JsonDict
 
 def hours_credited_event(credit: Journal, zone: tzinfo, request_id: str) -> Event:
     """Build ``hours_credited`` for an attendance's first credit."""
-    data = _journal_payload(credit, minutes_of(credit), explain_in_all_languages(credit, zone))
+    data = _journal_payload(credit, minutes_of(credit), zone)
     return _build_event(HoursCredited, new_id(), credit["_id"], credit["at"], data, request_id)
 
 
@@ -34,7 +35,7 @@ def hours_corrected_event(
 ) -> Event:
     """Build ``hours_corrected`` for a credit that replaces ``before`` minutes, or a reversal."""
     minutes = minutes_of(journal) if journal["kind"] == "credit" else 0
-    data = _journal_payload(journal, minutes, explain_in_all_languages(journal, zone))
+    data = _journal_payload(journal, minutes, zone)
     data |= {"minutes_before": before, "reason": reason}
     return _build_event(HoursCorrected, new_id(), journal["_id"], journal["at"], data, request_id)
 
@@ -54,9 +55,7 @@ def minutes_received_event(journal: CurrencyJournal, data: Mapping[str, Any]) ->
     return _build_event(MinutesReceived, new_id(), key, journal["at"], dict(data), request_id)
 
 
-def _journal_payload(
-    journal: Journal, minutes: int, explanation: Mapping[str, str]
-) -> dict[str, Any]:
+def _journal_payload(journal: Journal, minutes: int, zone: tzinfo) -> dict[str, Any]:
     return {
         "journal_id": journal["_id"],
         "attendance_id": journal["attendance_id"],
@@ -69,9 +68,11 @@ def _journal_payload(
         "check_in_at": format_instant(journal["check_in_at"]),
         "check_out_at": format_instant(journal["check_out_at"]),
         "minutes": minutes,
-        "explanation": explanation,
+        "explanation": explain_in_all_languages(journal, zone),
         "attendance_revision": journal["attendance_revision"],
         "kind": journal["activity_kind"],
+        "day": to_local_time(journal["day"], zone)[0].isoformat(),
+        "void": journal["void"],
     }
 
 

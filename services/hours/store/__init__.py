@@ -29,6 +29,7 @@ from services.hours.store.notice.calendar import Calendar
 from services.hours.store.notice.pending_tasks import PendingTasks
 from services.hours.store.replicas import Replicas
 from services.hours.store.rewards.credits import ServiceQueries
+from services.hours.store.rewards.memberships import Memberships
 from services.hours.store.rewards.people import People
 from services.hours.store.rewards.records import EVALUATIONS, HONOURS, TRAININGS, Records
 from services.hours.store.rewards.shop import Offers, Reservations
@@ -106,6 +107,7 @@ class Store:
         self.trainings = Records(database, TRAININGS)
         self.evaluations = Records(database, EVALUATIONS)
         self.services = ServiceQueries(database)
+        self.memberships = Memberships(database)
         self.people = People(database)
 
     def prepare(self) -> None:

@@ -17,6 +17,7 @@ from services.hours.store import (
     rewards,
     unidentified,
 )
+from services.hours.store.rewards.memberships import record_initial_memberships
 from services.hours.store.rewards.records import publish_revocations
 from services.hours.store.rules import approvals, rows, trials
 from shared.storage import kernel
@@ -24,7 +25,10 @@ from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
 from shared.watch import store
 
-STEPS = (Migration(2, "revoked trainings withdraw their qualification", publish_revocations),)
+STEPS = (
+    Migration(2, "revoked trainings withdraw their qualification", publish_revocations),
+    Migration(3, "head counts are kept by year", record_initial_memberships),
+)
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,

@@ -19,8 +19,10 @@ def totals_by_month(
 
     Raises NoSuchOrganisation, OutOfScope.
     """
-    organisations = store.copies.within(_roots(organisation_id, by, store))
-    rows = store.accounts.issued_totals(_ids(organisations), period.first, period.last, "month")
+    roots, rows = _roots(organisation_id, by, store), []
+    for year, months in period.by_year().items():
+        ids = _ids(store.copies.within_year(roots, year))
+        rows += store.accounts.issued_totals(ids, months.first, months.last, "month")
     return _with_total({"month": row["_id"], **_sums([row])} for row in rows)
 
 
@@ -33,17 +35,20 @@ def totals_by_organisation(
     NoSuchOrganisation, OutOfScope.
     """
     roots = _roots(organisation_id, by, store)
-    organisations = store.copies.within(roots)
-    rows = store.accounts.issued_totals(
-        _ids(organisations), period.first, period.last, "organisation_id"
-    )
-    own = {row["_id"]: row for row in rows}
     lines: dict[str, list[Document]] = {}
-    for organisation in organisations:
-        lines.setdefault(_row_path(organisation["path"], roots), []).append(
-            own.get(organisation["_id"], {})
+    by_path: dict[str, Document] = {}
+    for year, months in period.by_year().items():
+        organisations = store.copies.within_year(roots, year)
+        rows = store.accounts.issued_totals(
+            _ids(organisations), months.first, months.last, "organisation_id"
         )
-    by_path = {organisation["path"]: organisation for organisation in organisations}
+        own = {row["_id"]: row for row in rows}
+        by_path |= {row["path"]: row for row in organisations}
+        current = {row["year_path"]: row["path"] for row in organisations}
+        year_roots = [by_path[root]["year_path"] if root in by_path else root for root in roots]
+        for organisation in organisations:
+            path = _row_path(organisation["year_path"], year_roots)
+            lines.setdefault(current.get(path, path), []).append(own.get(organisation["_id"], {}))
     return _with_total(
         {**_organisation_fields(path, by_path), **_sums(inside)} for path, inside in lines.items()
     )
@@ -51,7 +56,7 @@ def totals_by_organisation(
 
 def _row_path(path: str, roots: list[str]) -> str:
     """Return the path of the row that an organisation counts towards."""
-    root = next(candidate for candidate in roots if path.startswith(candidate))
+    root = next((candidate for candidate in roots if path.startswith(candidate)), path)
     if len(roots) > 1 or path == root:
         return root
     return root + path.removeprefix(root).split("/", 1)[0] + "/"

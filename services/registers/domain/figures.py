@@ -18,7 +18,9 @@ from typing import Any, NamedTuple
 
 SUM_FIELDS = ("people", "minutes", "fen")
 SCHEDULED_TYPES = ("session", "course")
-"""Row types that exist before they take place, so their figures must stop at today."""
+"""Row types that exist before they take place, and carry their activity's links."""
+TIMED_TYPES = (*SCHEDULED_TYPES, "learner")
+"""Row types that count from the instant in ``ends``, and therefore have no rollups."""
 _ROLLUP_DIMENSIONS, _HALF_YEAR_ENDS = {"what", "kind"}, ("06-30", "12-31")
 
 
@@ -83,7 +85,7 @@ def rollup_for(figure: Figure, period: Period) -> str | None:
     if (
         figure.timing != "in"
         or not figure.filters.keys() <= _ROLLUP_DIMENSIONS
-        or figure.filters["what"] in SCHEDULED_TYPES
+        or figure.filters["what"] in TIMED_TYPES
     ):
         return None
     if figure.aggregate == "different:who":

@@ -13,13 +13,18 @@ from typing import Any
 
 from services.registers.domain.figures import Figure
 
-# One group's totals; ``what`` is the row type, ``ahead`` marks future dates.
+# One group's totals; ``what`` is the row type, ``ahead`` marks rows yet to take place.
 Sums = Mapping[str, Any]
 
 
 def is_linked_figure(figure: Figure) -> bool:
     """Check whether the figure can be computed from these per-id sums."""
     return figure.filters.keys() == {"what", "ids"} and figure.timing == "in"
+
+
+def completed(sums: Iterable[Sums]) -> list[Sums]:
+    """Leave out the sums of sessions and courses that have not ended."""
+    return [group for group in sums if not group["_id"]["ahead"]]
 
 
 def value_from_sums(figure: Figure, sums: Iterable[Sums]) -> int:

@@ -21,17 +21,26 @@ _LOCK = Lock()
 
 
 def apply_events(
-    events: Iterable[tuple[str, Event]], rewrite: Rewrite, *, context: Context
+    events: Iterable[tuple[str, Event]],
+    rewrite: Rewrite,
+    *,
+    context: Context,
+    attendances: bool = False,
 ) -> None:
-    """Apply ``rewrite`` to each (row id, event) pair and save the rows."""
+    """Apply ``rewrite`` to each (row id, event) pair and save the rows.
+
+    ``attendances`` marks presence and learner rows, whose totals are derived on saving.
+    """
+    lines = context.store.lines
+    save = lines.put_attendances if attendances else lines.put
     keyed_events = list(events)
 
     def work(session: ClientSession) -> None:
-        before = context.store.lines.get_many({key for key, _ in keyed_events}, session)
-        after: dict[str, Line | None] = {}
+        before = lines.get_many({key for key, _ in keyed_events}, session)
+        after: dict[str, Line] = {}
         for key, event in keyed_events:
             after[key] = {**rewrite(after.get(key, before.get(key)), event), "_id": key}
-        context.store.lines.put(before, after, session)
+        save(before, after, session)
 
     if keyed_events:
         with _LOCK:

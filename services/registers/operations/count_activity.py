@@ -38,6 +38,10 @@ def count_activity(events: Sequence[Event], *, context: Context) -> None:
             }
         states = [event["data"] for event in fresh.values()]
         context.store.activities.put([(state, linked_ids(state)) for state in states], session)
-        context.store.lines.put(context.store.lines.get_many(after, session), after, session)
+        before = context.store.lines.get_many(after, session)
+        context.store.lines.put(before, after, session)
+        rows = (*before.values(), *after.values())
+        courses = {row["_id"] for row in rows if row and row["what"] == "course"}
+        context.store.lines.redate_learners([*courses], session)
 
     context.store.transaction(work)

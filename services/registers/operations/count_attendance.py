@@ -25,6 +25,7 @@ def count_attendance(events: Sequence[Event], *, context: Context) -> None:
         keyed_events,
         lambda line, event: apply_attendance(line, event, context.zone),
         context=context,
+        attendances=True,
     )
 
 

@@ -4,12 +4,13 @@ See CONTRIBUTING.md for how to add a migration.
 """
 
 from services.registers.store import activities, cases, forms, layouts, lines, replicas, reports
+from services.registers.store.recount import recount_rows
 from shared.storage import data_keys, kernel
 from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
 from shared.watch import store
 
-STEPS: tuple[Migration, ...] = ()
+STEPS: tuple[Migration, ...] = (Migration(2, "figures agree with the ledger", recount_rows),)
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,

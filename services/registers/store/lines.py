@@ -10,10 +10,11 @@ months  _id = what|kind|path|day; what, kind, path, day (first of the month), an
 halves  _id = what|path|day|who; what, path, day (first of the half-year), who, rows;
         used to count distinct people
 
-A county's year has 184,000 attendance rows but only 10,000 monthly sums. Sessions and courses are
-few and are queried by day, so they have no rollups.
+A county's year has 184,000 attendance rows but only 10,000 monthly sums. Sessions, courses and
+learners are few and are queried by day, so they have no rollups.
 """
 
+from calendar import monthrange
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -21,8 +22,15 @@ from pymongo import ASCENDING, DESCENDING, DeleteOne, IndexModel, ReplaceOne, Up
 from pymongo.client_session import ClientSession
 from pymongo.errors import OperationFailure
 
-from services.registers.domain.figures import SCHEDULED_TYPES, SUM_FIELDS, Figure, Period
+from services.registers.domain.figures import (
+    SCHEDULED_TYPES,
+    SUM_FIELDS,
+    TIMED_TYPES,
+    Figure,
+    Period,
+)
 from services.registers.domain.lines import Line
+from services.registers.domain.lines.presences import attendance_rows
 from services.registers.domain.reported import CONFIDENTIAL
 from services.registers.store.moves import Moves
 from services.registers.store.rollups import HALVES, MONTHS, field_expression, rollup_deltas
@@ -40,12 +48,14 @@ INDEXES = {
         IndexModel([("path", ASCENDING)], name="path"),
         # Covering indexes for session and course sums, distinct people by kind, and the sessions of
         # a plan item or project.
-        IndexModel([*_QUERY_PREFIX, ("people", ASCENDING), ("fen", ASCENDING)], name="day"),
+        IndexModel(
+            [*_QUERY_PREFIX, *((name, ASCENDING) for name in ("people", "fen", "ends"))], name="day"
+        ),
         IndexModel(
             [(name, ASCENDING) for name in ("what", "kind", "day", "path", "who")], name="kind"
         ),
         IndexModel(
-            [(name, ASCENDING) for name in ("ids", "what", "day", "path", *SUM_FIELDS)],
+            [(name, ASCENDING) for name in ("ids", "what", "day", "path", *SUM_FIELDS, "ends")],
             name="held",
             partialFilterExpression={"what": {"$in": [*SCHEDULED_TYPES]}},
         ),
@@ -108,6 +118,39 @@ class Lines:
             self._update_rollup(name, deltas, session)
         return len(changed)
 
+    def put_attendances(
+        self, before: Mapping[str, Line], after: Mapping[str, Line], session: ClientSession
+    ) -> None:
+        """Write presence and learner rows with their totals recomputed."""
+        course_ids = {row["ids"][0] for row in after.values() if row["for"] == "learner"}
+        courses: dict[str, Line] = {}
+        if course_ids:
+            self._lock_courses(session)
+            courses = self.get_many(course_ids, session)
+        rows: dict[str, Line | None] = {}
+        for row in before.values():
+            rows |= dict.fromkeys(attendance_rows(row, None))
+        later_months = rows.keys() - before.keys()
+        stored = {**before, **self.get_many(later_months, session)} if later_months else before
+        for row in after.values():
+            rows |= attendance_rows(row, courses.get(row["ids"][0]))
+        self.put(stored, rows, session)
+
+    def redate_learners(self, course_ids: list[str], session: ClientSession) -> None:
+        """Give the learners of these courses their course's current date."""
+        if course_ids:
+            self._lock_courses(session)
+            query = {"ids": {"$in": course_ids}, "what": "learner"}
+            rows = self._collections[COLLECTION].find(query, session=session)
+            learners = {row["_id"]: row for row in rows}
+            self.put_attendances(learners, learners, session)
+
+    def _lock_courses(self, session: ClientSession) -> None:
+        """Make a course's change conflict with a concurrent new learner, which it cannot see."""
+        lock, rows = {"_id": "courses-lock"}, self._collections[COLLECTION]
+        rows.insert_one(lock, session=session)
+        rows.delete_one(lock, session=session)
+
     def _update_rollup(
         self, name: str, sums: Mapping[str, Document], session: ClientSession
     ) -> None:
@@ -136,13 +179,13 @@ class Lines:
         return int(result["n"])
 
     def sums_by_key(
-        self, filters: Mapping[str, Document], today: str, *, also: Iterable[str] = ()
+        self, filters: Mapping[str, Document], now: str, *, also: Iterable[str] = ()
     ) -> dict[str, list[Document]]:
         """Sum the rows matching each key's filter, in one round trip.
 
         ``also`` adds the optional aggregates "goods" and "who".
         """
-        kinds = {"what": "$what", "ahead": {"$gt": ["$day", today]}}
+        kinds = {"what": "$what", "ahead": {"$gt": ["$ends", now]}}
         optional = {"goods": {"$push": "$goods"}, "who": {"$addToSet": "$who"}}
         sums: Document = {name: {"$sum": f"${name}"} for name in SUM_FIELDS}
         sums |= {name: optional[name] for name in also} | {"rows": {"$sum": 1}}
@@ -185,13 +228,14 @@ class Lines:
         return {row["_id"]: row["day"] for row in self._aggregate(COLLECTION, pipeline)}
 
     def session_totals(
-        self, keys: Iterable[str], first: str, last: str
+        self, keys: Iterable[str], first: str, last: str, now: str
     ) -> dict[str, dict[str, int]]:
         """Return the sessions and people reached in a date range for each linked id."""
         id_filter = {"ids": {"$in": [*keys]}}
         sums = {"sessions": {"$sum": 1}, "people": {"$sum": "$people"}}
         pipeline: list[Document] = [
             {"$match": {**id_filter, "what": "session", "day": {"$gte": first, "$lte": last}}},
+            {"$match": {"ends": {"$lte": now}}},
             {"$unwind": "$ids"},
             {"$match": id_filter},
             {"$group": {"_id": "$ids", **sums}},
@@ -235,22 +279,46 @@ class Lines:
 
 
 def build_filter(
-    figure: Figure, period: Period, path: str, linked_ids: Mapping[str, list[str]]
+    figure: Figure,
+    period: Period,
+    organisations: Document,
+    linked_ids: Mapping[str, list[str]],
+    now: str | None,
 ) -> dict[str, Any]:
     """Build the MongoDB filter for a figure's fact rows.
 
     ``linked_ids`` maps each of the figure's ids to all ids whose rows count towards it.
+    ``organisations`` comes from ``Moves.subtree_filter``. Without ``now``, sessions and courses
+    that are only scheduled match too.
     """
     conditions = {name: _one_of(value) for name, value in figure.filters.items()}
     if "ids" in conditions:
         conditions["ids"] = {"$in": sorted({key for keys in linked_ids.values() for key in keys})}
     if (field := figure.aggregate.removeprefix("sum:")) in SUM_FIELDS:
         conditions[field] = {"$gt": 0}  # do not list rows that add nothing
-    when: dict[str, Any] = {"day": {"$gte": period.first, "$lte": period.last}}
+    when: dict[str, Any] = {"day": _days_within(period)}
     if figure.timing == "standing":
         when = {"day": {"$lte": period.last}, "until": {"$not": {"$lte": period.last}}}
-    # "0" sorts directly after "/", so this range is a prefix match.
-    return {**conditions, **when, "path": {"$gte": path, "$lt": path[:-1] + "0"}}
+        closed = {"day": {"$lte": period.last}, "until": {"$gt": period.last}}
+        when["gaps"] = {"$not": {"$elemMatch": closed}}
+    if now and figure.filters["what"] in TIMED_TYPES:
+        when["ends"] = {"$lte": now}
+    return {**conditions, **when, **organisations}
+
+
+def _days_within(period: Period) -> Document:
+    """Match the days, and the bare months and years, that lie wholly within the period.
+
+    "2026" sorts just before "2026-01", and that just before "2026-01-01".
+    """
+    first, last = period
+    days: Document = {"$gte": first, "$lte": last}
+    if first.endswith("-01"):
+        days["$gte"] = first.removesuffix("-01").removesuffix("-01")
+    if not last.endswith("-12-31"):
+        year, month, day = map(int, last.split("-"))
+        days["$nin"] = [last[:4], last[:7]] if day < monthrange(year, month)[1] else [last[:4]]
+    return days
 
 
 def _one_of(value: Any) -> Any:

@@ -8,8 +8,10 @@ from collections.abc import Iterable, Mapping
 
 from pymongo.client_session import ClientSession
 
+from services.registers.domain.figures import Period
 from services.registers.domain.lines import Line, organisation_id_of
-from shared.storage.mongo import Db
+from shared.copies import Replicas, subtree_conditions
+from shared.storage.mongo import Db, Document
 
 FIELDS = {"lines": "path"}
 """The path field by collection; the default is organisation_path."""
@@ -20,6 +22,27 @@ class Moves:
 
     def __init__(self, database: Db) -> None:
         self._database = database
+
+    def subtree_filter(self, path: str, period: Period) -> Document:
+        """Match the fact rows of the organisations that were under ``path`` in each row's year."""
+        copies, first_year = Replicas(self._database), int(period.first[:4])
+        [unchanged] = subtree_conditions("path", [path])
+        if period.last < period.first or not (moved := copies.moves_since(first_year)):
+            return unchanged
+        current = {row["path"] for row in copies.within([path])}
+        last_year = int(period.last[:4])
+        changes = {entry["last_year"] for row in moved for entry in row["former_parents"]}
+        spans: list[tuple[Document, Document]] = []
+        for year in [*sorted(changes.intersection(range(first_year, last_year))), last_year]:
+            paths = {row["path"] for row in copies.within_year([path], year)}
+            days = {"day": {"$gte": str(first_year), "$lte": f"{year}-12-31"}}
+            spans.append(
+                (days, unchanged if paths == current else {"path": {"$in": sorted(paths)}})
+            )
+            first_year = year + 1
+        if all(match == spans[0][1] for _, match in spans):
+            return spans[0][1]
+        return {"$or": [days | match for days, match in spans]}
 
     def current_paths(
         self, paths: Iterable[str], session: ClientSession | None = None

@@ -8,7 +8,7 @@ period.
 from collections.abc import Iterable
 from typing import Any
 
-from services.registers.domain.figures import SCHEDULED_TYPES, SUM_FIELDS
+from services.registers.domain.figures import SUM_FIELDS, TIMED_TYPES
 from services.registers.domain.lines import Line
 from shared.storage.mongo import Document
 
@@ -31,17 +31,18 @@ def rollup_deltas(
 
 def _add(sums: dict[str, dict[str, Document]], line: Line | None, sign: int) -> None:
     """Add a row to the deltas (sign 1) or subtract it (sign -1)."""
-    if not line or line.get("what", SCHEDULED_TYPES[0]) in SCHEDULED_TYPES:
+    if not line or "what" not in line or line["what"] in TIMED_TYPES:
         return
     month = line["day"][:7]
+    has_month = "-" in month  # imported hours may have only a year
     dimensions = {name: line[name] for name in ("what", "kind", "path")}
     _accumulate(
         sums[MONTHS],
-        {**dimensions, "day": f"{month}-01"},
+        {**dimensions, "day": f"{month}-01" if has_month else month},
         {"rows": sign, **{name: sign * line.get(name, 0) for name in SUM_FIELDS}},
     )
     if who := line.get("who"):
-        half = f"{month[:4]}-{'01' if month[5:] < '07' else '07'}-01"
+        half = f"{month[:4]}-{'01' if month[5:] < '07' else '07'}-01" if has_month else month
         where = {"what": line["what"], "path": line["path"]}
         _accumulate(sums[HALVES], {**where, "day": half, "who": who}, {"rows": sign})
 

@@ -6,10 +6,11 @@ Rows are in calendar or tree order and are deliberately not ranked.
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
+from dataclasses import replace
 
-from services.registers.domain.figures import SCHEDULED_TYPES, Figure, Period
-from services.registers.store.lines import build_filter
+from services.registers.domain.figures import Figure
+from services.registers.views.figures import FigureScope
 from services.registers.views.report import Report
 from shared.json_types import JsonDict
 
@@ -28,7 +29,8 @@ def by_month(report: Report) -> list[JsonDict]:
     """
     if (snapshot := _from_snapshot(report, "months")) is not None:
         return snapshot
-    totals = _totals_by(report, "month", lambda month: str(int(month[5:])))
+    totals = _totals_by(report, "month", lambda _, month: month[5:].lstrip("0"))
+    totals.pop("", None)  # imported hours that have only a year
     return [{"name": name, **totals[name]} for name in sorted(totals, key=int)]
 
 
@@ -36,16 +38,25 @@ def by_organisation(report: Report) -> list[JsonDict]:
     """Return {name, now, before} for the organisation itself and for each child's subtree."""
     if (snapshot := _from_snapshot(report, "organisations")) is not None:
         return snapshot
-    root = report.organisation["path"]
-    names = {row["path"]: row["name"] for row in report.context.store.copies.within([root])}
-    depth = root.count("/") + 1
+    scopes = _scopes(report)
+    names = {row["_id"]: row["name"] for scope in scopes.values() for row in scope.members}
+    children = {when: _child_ids(scope) for when, scope in scopes.items()}
+    totals = _totals_by(report, "path", lambda when, path: children[when].get(path, ""))
+    return [{"name": name, **totals[key]} for key, name in names.items() if key in totals]
 
-    def child(path: str) -> str:
-        """Return the path of the table row that ``path`` rolls up into."""
-        return "/".join(["", *path.strip("/").split("/")[: depth - 1], ""])
 
-    totals = _totals_by(report, "path", child)
-    return [{"name": names[path], **totals[path]} for path in names if path in totals]
+def _child_ids(scope: FigureScope) -> dict[str, str]:
+    """Map each current path to the id of the table row that it rolls up into that year."""
+    root = scope.organisation["_id"]
+    return {
+        row["path"]: row["year_path"].partition(f"/{root}/")[2].partition("/")[0] or root
+        for row in scope.members
+    }
+
+
+def _scopes(report: Report) -> dict[str, FigureScope]:
+    scope = report.scope
+    return {"now": scope, "before": replace(scope, period=scope.period.year_before)}
 
 
 def build_breakdowns(report: Report) -> dict[str, list[JsonDict]]:
@@ -59,22 +70,22 @@ def _from_snapshot(report: Report, name: str) -> list[JsonDict] | None:
     return rows
 
 
-def _totals_by(report: Report, over: str, name_of: Callable[[str], str]) -> dict[str, JsonDict]:
+def _totals_by(
+    report: Report, over: str, name_of: Callable[[str, str], str]
+) -> dict[str, JsonDict]:
     totals: dict[str, JsonDict] = defaultdict(
         lambda: {"now": _zero_totals(), "before": _zero_totals()}
     )
-    for when, period in (("now", report.scope.period), ("before", report.scope.period.year_before)):
+    lines = report.context.store.lines
+    for when, scope in _scopes(report).items():
         for what in ("session", "presence"):
-            for row in _rows(report, what, period, over):
-                _add(totals[name_of(row[over])][when], what, row)
+            match = scope.row_filter(Figure(filters={"what": what}))
+            for row in lines.breakdown(match, over, summed=what == "presence"):
+                _add(totals[name_of(when, row[over])][when], what, row)
+    for periods in totals.values():
+        for sums in periods.values():
+            sums["hours"] = round(sums["hours"], 1)
     return totals
-
-
-def _rows(report: Report, what: str, period: Period, over: str) -> Iterable[JsonDict]:
-    scheduled, today = what in SCHEDULED_TYPES, report.context.today.isoformat()
-    period = period.until(today) if scheduled else period
-    match = build_filter(Figure(filters={"what": what}), period, report.organisation["path"], {})
-    return report.context.store.lines.breakdown(match, over, summed=not scheduled)
 
 
 def _zero_totals() -> JsonDict:
@@ -87,4 +98,4 @@ def _add(sums: JsonDict, what: str, row: JsonDict) -> None:
         sums["guests"] += row["people"]
     else:
         sums["presences"] += row["people"]
-        sums["hours"] = round(sums["hours"] + row["minutes"] / 60, 1)
+        sums["hours"] = sums["hours"] + row["minutes"] / 60

@@ -11,6 +11,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Any, TypeVar
 from urllib.parse import urlencode
 
@@ -25,6 +26,7 @@ from services.registers.domain.figures import (
 from services.registers.domain.lines import organisation_id_of
 from services.registers.domain.linked_figures import (
     Sums,
+    completed,
     is_linked_figure,
     total_goods,
     value_from_sums,
@@ -34,6 +36,7 @@ from services.registers.domain.refusals import OnlyTheDesk
 from services.registers.store.lines import build_filter, only_readable
 from shared import paging
 from shared.auth import Identity
+from shared.contracts.envelope import format_instant
 from shared.json_types import JsonDict
 from shared.storage.mongo import Document
 
@@ -65,7 +68,7 @@ class FigureScope:
         return {
             name: self._display_value(
                 figure,
-                value_from_sums(figure, sums[figure.filters["ids"]])
+                value_from_sums(figure, completed(sums[figure.filters["ids"]]))
                 if name in batched
                 else self._count(figure),
             )
@@ -77,7 +80,9 @@ class FigureScope:
         sums_by_id = self._sums(SCHEDULED_TYPES, keys, ["goods"]) if keys else {}
         return {
             key: tuple(sorted(totals, key=lambda name: (-totals[name], name)))
-            for key, totals in ((key, total_goods(sums)) for key, sums in sums_by_id.items())
+            for key, totals in (
+                (key, total_goods(completed(sums))) for key, sums in sums_by_id.items()
+            )
         }
 
     def _display_value(self, figure: Figure, value: float) -> float | None:
@@ -132,13 +137,13 @@ class FigureScope:
             key: build_filter(
                 Figure(filters={"what": row_types, "ids": key}),
                 self.period,
-                self.organisation["path"],
+                self._subtree,
                 {key: ids},
+                None,
             )
             for key, ids in linked_ids.items()
         }
-        today = self.context.today.isoformat()
-        return self.context.store.lines.sums_by_key(filters, today, also=also)
+        return self.context.store.lines.sums_by_key(filters, self._now, also=also)
 
     def page(self, figure: Figure, cursor: str | None, limit: int) -> JsonDict:
         """Return the value and a page of the rows that the caller may read, newest first.
@@ -169,18 +174,41 @@ class FigureScope:
 
     def _count(self, figure: Figure) -> int:
         # Unreadable rows count in whole half-years only, or narrowing the period finds their day.
-        match = self._match(figure) if self.period.is_whole_half_years else self._readable(figure)
+        match = (
+            self.row_filter(figure) if self.period.is_whole_half_years else self._readable(figure)
+        )
         return self.context.store.lines.figure(figure, match, rollup_for(figure, self.period))
 
     def _readable(self, figure: Figure) -> Document:
-        match = self._match(figure)
+        match = self.row_filter(figure)
         return (
             only_readable(match, self.by.paths("coordinator")) if is_confidential(figure) else match
         )
 
-    def _match(self, figure: Figure) -> Document:
+    def row_filter(self, figure: Figure) -> Document:
+        """Return the query for the rows that a figure counts, including confidential ones."""
         linked_ids = expand_linked_ids(figure, self.context)
-        return build_filter(figure, self.period, self.organisation["path"], linked_ids)
+        subtree = self._subtree_on_last_day if figure.timing == "standing" else self._subtree
+        return build_filter(figure, self.period, subtree, linked_ids, self._now)
+
+    @cached_property
+    def members(self) -> list[Document]:
+        """Return the organisation and its descendants in the tree of the period's first year."""
+        year = int(self.period.first[:4])
+        return self.context.store.copies.within_year([self.organisation["path"]], year)
+
+    @cached_property
+    def _subtree(self) -> Document:
+        return self.context.store.moves.subtree_filter(self.organisation["path"], self.period)
+
+    @cached_property
+    def _subtree_on_last_day(self) -> Document:
+        last_day = Period(self.period.last, self.period.last)
+        return self.context.store.moves.subtree_filter(self.organisation["path"], last_day)
+
+    @property
+    def _now(self) -> str:
+        return format_instant(self.context.clock())
 
     def _serialise_rows(self, lines: list[Document]) -> list[JsonDict]:
         """Serialise fact rows, adding the organisation's name and any activity title."""

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from services.registers.context import Context
 from services.registers.domain.figures import Period
 from services.registers.domain.plan import TARGETS
+from shared.contracts.envelope import format_instant
 
 USAGE_FIGURES = {name: TARGETS[name] for name in ("sessions", "people")}
 
@@ -13,5 +14,5 @@ def venue_usage(
     keys: Sequence[str], period: Period, *, context: Context
 ) -> dict[str, dict[str, int]]:
     """Return each venue's sessions and people reached in the period, up to today."""
-    totals = context.store.lines.session_totals(keys, *period.until(context.today.isoformat()))
+    totals = context.store.lines.session_totals(keys, *period, format_instant(context.clock()))
     return {key: totals.get(key, dict.fromkeys(USAGE_FIGURES, 0)) for key in keys}

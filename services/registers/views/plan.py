@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from services.registers.context import Context
-from services.registers.domain.figures import SCHEDULED_TYPES, period_of
-from services.registers.domain.linked_figures import value_from_sums
+from services.registers.domain.figures import TIMED_TYPES, period_of
+from services.registers.domain.linked_figures import completed, value_from_sums
 from services.registers.domain.plan import TARGETS, Progress, pro_rata_goal
 from services.registers.views.figures import FigureScope, figure_api_url
 from shared.auth import Identity
@@ -56,9 +56,8 @@ def _progress(
     sums = scope.linked_sums([*figures.values()])
     progress: dict[str, list[Progress]] = {key: [] for key in items_by_id}
     for (key, name), figure in figures.items():
-        past = [group for group in sums[key] if not group["_id"]["ahead"]]
-        done = arranged = value_from_sums(figure, past)
-        if figure.aggregate == "rows" and figure.filters["what"] in SCHEDULED_TYPES:
+        done = arranged = value_from_sums(figure, completed(sums[key]))
+        if figure.aggregate == "rows" and figure.filters["what"] in TIMED_TYPES:
             arranged = value_from_sums(figure, sums[key])
         url = figure_api_url(figure, until_today)
         item = items_by_id[key]

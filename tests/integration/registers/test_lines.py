@@ -5,17 +5,20 @@ from typing import Any
 
 import pytest
 
-from services.registers.domain.figures import SCHEDULED_TYPES
+from services.registers.domain.figures import TIMED_TYPES
 from services.registers.store import Store
+from services.registers.store.format import STEPS
 from services.registers.store.lines import COLLECTION
 from services.registers.store.rollups import HALVES, MONTHS
 from shared.contracts.envelope import Event
 from shared.ids import id_from
 from tests.integration.registers.conftest import Deliver, in_disorder
+from tests.steps import carried
 from tests.unit.registers import heard
 from tests.unit.registers.heard import activity, attendance, credit, event, shift
 
 MAY = datetime(2026, 5, 4, 1, 0, tzinfo=UTC)
+JUNE = datetime(2026, 6, 1, 1, 0, tzinfo=UTC)
 JULY = datetime(2026, 7, 1, 1, 0, tzinfo=UTC)
 RESULTS = {"guests": 120, "goods": {"宣传册": 800}, "fen": 50_000}
 
@@ -36,17 +39,17 @@ def season() -> list[Event]:
         activity("talk", JULY, revision=2, results=RESULTS, belongs_to=["c1"]),
         activity("gone", MAY),
         activity("gone", MAY, revision=2, status="cancelled"),
-        activity("course", MAY, JULY, course={"qualification": None, "share": 80, "months": None}),
+        activity("course", MAY, JUNE, course={"qualification": None, "share": 80, "months": None}),
         attendance("talk", JULY, "li"),
         credit("talk", JULY, "li", 120),
-        credit("talk", JULY, "li", 90, entry=1),
+        credit("talk", JULY, "li", 90, entry=2),
         attendance("talk", JULY, "wang"),
         attendance("talk", JULY, "wang", revision=2, void=True),
         credit("talk", JULY, "wang", 120),
-        credit("talk", JULY, "wang", 0, entry=1),
+        credit("talk", JULY, "wang", 0, entry=2),
         credit("talk", JULY, "zhao", 60),
         attendance("course", MAY, "li", gives="training"),
-        attendance("course", JULY, "li", gives="training", attendance_id=id_from("second")),
+        attendance("course", JUNE, "li", gives="training", attendance_id=id_from("second")),
         attendance("course", MAY, "sun", gives="nothing"),
         honour,
         event(heard.hours_rewards.HonourRevoked, honour_id=id_from("other"), reason="误发"),
@@ -70,7 +73,7 @@ def test_a_shift_leaves_a_session_and_a_course_is_one(told: Store) -> None:
     assert (session["day"], session["people"], session["fen"]) == ("2026-07-01", 120, 50_000)
     assert session["ids"] == [id_from("talk"), "c1"]
     [course] = counting(told, "course")
-    assert (course["day"], course["ids"]) == ("2026-05-04", [id_from("course")])
+    assert (course["day"], course["ids"]) == ("2026-06-01", [id_from("course")])
 
 
 @pytest.mark.parametrize("course", [None, {"qualification": None, "share": 80, "months": None}])
@@ -115,7 +118,7 @@ def test_somebody_who_came_counts_once_with_the_minutes_that_stand(told: Store) 
 
 def test_a_learner_counts_once_a_course(told: Store) -> None:
     [learner] = counting(told, "learner")
-    assert (learner["who"], learner["people"], learner["day"]) == (id_from("li"), 1, "2026-05-04")
+    assert (learner["who"], learner["people"], learner["day"]) == (id_from("li"), 1, "2026-06-01")
 
 
 def test_an_honour_that_was_revoked_counts_nothing(told: Store) -> None:
@@ -153,7 +156,7 @@ def test_the_sums_are_those_of_the_lines(told: Store) -> None:
     lines = [
         line
         for line in told.database[COLLECTION].find()
-        if line.get("what", SCHEDULED_TYPES[0]) not in SCHEDULED_TYPES
+        if line.get("what", TIMED_TYPES[0]) not in TIMED_TYPES
     ]
     for field in ("people", "minutes", "fen"):
         found = sum(line.get(field, 0) for line in lines)
@@ -168,6 +171,9 @@ def test_a_long_shift_counts_once_each_day(store: Store, deliver: Deliver) -> No
     second = {"check_in_at": later.isoformat(), "attendance_id": id_from("second"), **times}
     second["check_out_at"] = (later + timedelta(hours=1)).isoformat()
     deliver([attendance("watch", MAY, "li", **times), attendance("watch", MAY, "li", **second)])
+    first_credit, second_credit = (credit("watch", start, "li", 60) for start in (MAY, MAY))
+    second_credit["data"]["attendance_id"] = id_from("second")
+    deliver([first_credit, second_credit])
     [line] = counting(store, "presence")
     assert line["people"] == 2
 
@@ -188,3 +194,26 @@ def test_organisations_and_teams_stand_until_they_end(store: Store, deliver: Del
     [unit], [team] = counting(store, "organisation"), counting(store, "team")
     assert (unit["kind"], unit["day"], unit["until"]) == ("unit", "2026-05-01", "2026-06-10")
     assert "until" not in team
+
+
+def test_learners_follow_their_course_into_the_next_year(told, deliver):
+    terms = {"qualification": None, "share": 80, "months": None}
+    deliver([activity("course", MAY, JUNE, MAY.replace(year=2027), course=terms, revision=2)])
+    assert [row["day"] for row in counting(told, "learner")] == ["2027-05-04"]
+
+
+def test_the_upgrade_recounts_reversed_credits_and_redates_courses(told, deliver):
+    deliver([attendance("talk", JULY, "qian"), credit("talk", JULY, "qian", 0)])
+    before = {**state_of(told), "activities": list(told.database["activities"].find())}
+    for row in before[COLLECTION]:
+        row.pop("ends", None)
+        if row.get("what") in ("course", "learner"):
+            row["day"] = "2026-05-04"
+        if part := row.get("parts", {}).get(id_from("talk", "qian")):
+            part |= {"journal": id_from("talk", "qian") + "-001", "stands": False}
+    deliver([credit("talk", JULY, "qian", 0, entry=1)])
+    scratch = told.database.client[f"{told.database.name}_old"]
+    after = carried(scratch, STEPS[0], before)
+    scratch.client.drop_database(scratch.name)
+    del after["activities"]
+    assert after == state_of(told)

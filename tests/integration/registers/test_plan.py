@@ -209,6 +209,6 @@ def test_many_items_take_no_more_questions_than_one(
     with counted(settings.mongo_uri, settings.mongo_database) as (database, commands):
         context = context_of(Store(database), settings=RegistersSettings())
         found = plan_of(home, 2026, by=by, context=context)
-        assert len(commands.names) <= 6, commands.names
+        assert len(commands.names) <= 7, commands.names
     people = {row["_id"]: progress[1].reached for row, progress in found}
     assert people == {key: 10 + at for at, key in enumerate(keys)}

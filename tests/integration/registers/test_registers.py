@@ -193,6 +193,7 @@ def test_what_programs_are_refused(ask: Ask) -> None:
 def test_a_team_says_what_it_did_this_year(app: Flask, visitor: Any, deliver: Deliver) -> None:
     """Also at what others hold; in who coordinates it only."""
     deliver([heard.attendance("talk", MARCH, "li", team_ids=[id_from("team")])])
+    deliver([heard.credit("talk", MARCH, "li", 120)])
     piece = f"/registers/parts/teams/{id_from('team')}"
     found = visitor(app, HER, [("coordinator", PATH)]).get(piece)
     assert "参与志愿者1" in "".join(found.html.text.split())

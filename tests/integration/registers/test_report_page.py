@@ -15,7 +15,7 @@ from tests.contexts import context_of
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.test_lines import JULY
 from tests.integration.registers.test_reports import YEAR, tree
-from tests.unit.registers.heard import ABOVE, PATH, TOWN, VILLAGE, attendance
+from tests.unit.registers.heard import ABOVE, PATH, TOWN, VILLAGE, credit
 
 __all__ = ["tree"]
 PAGE = f"/desk/report/2026?organisation_id={TOWN}"
@@ -74,7 +74,7 @@ def test_a_sentence_is_reworded_and_its_figures_go_on(
     form["text"] = "全镇有2名志愿者参加了服务，共2.5小时。"
     page = form.submit().follow()
     assert page.click("^2$").html.find(class_="lead").strong.text == "2"
-    deliver([attendance("talk", JULY, "qian")])
+    deliver([credit("talk", JULY, "qian", 0)])
     assert "全镇有3名志愿者参加了服务，共2.5小时。" in texts()
     form = sentence(her.get(PAGE), "全镇有3名")
     form["text"] = ""
@@ -119,7 +119,7 @@ def test_what_was_sent_keeps_what_it_said(her: Any, deliver: Deliver, texts: Tex
     next(
         form for form in her.get(PAGE).forms.values() if "上级组织可以查看" in form.html.text
     ).submit()
-    deliver([attendance("talk", JULY, "qian")])
+    deliver([credit("talk", JULY, "qian", 0)])
     assert texts() == before
     page = her.get(PAGE)
     assert "现为 3" in page.text

@@ -17,7 +17,7 @@ from shared.contracts.envelope import Event
 from shared.ids import id_from
 from tests.integration.registers.conftest import Deliver, in_disorder
 from tests.unit.registers import heard
-from tests.unit.registers.heard import ABOVE, TOWN, activity, attendance, event
+from tests.unit.registers.heard import ABOVE, TOWN, activity, attendance, credit, event
 
 Plain = dict[str, Any]
 Ask = Callable[..., Plain]
@@ -222,7 +222,7 @@ def test_10_a_campaign(ask: Ask, deliver: Deliver) -> None:
     for n, start in enumerate(days(33)):
         told.append(activity(f"b{n}", start, belongs_to=[project]))
         people = range(n, 2968, 33)
-        told += [attendance(f"b{n}", start, f"v{who}") for who in (*people, n + 1)]
+        told += [credit(f"b{n}", start, f"v{who}", 120) for who in (*people, n + 1)]
     deliver(told)
     assert figures_of(ask, "美丽家园行动：参与志愿者2968人，开展活动33次。") == [2968, 33]
     reworded(ask, "美丽家园", "参与服务志愿者近3000人，开展活动33次。")

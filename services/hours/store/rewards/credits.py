@@ -74,9 +74,10 @@ class ServiceQueries:
         yield from self._rows.find(query, _PROJECTION, hint="volumes", batch_size=5_000).sort(order)
 
     def year_totals(self, year: int, organisation_ids: Sequence[str]) -> Iterator[Document]:
-        """Yield net totals: {_id: {volunteer, activity, kind}, minutes, back_minutes}."""
+        """Yield net totals: {_id: {volunteer, activity, kind}, minutes, back_minutes, credits}."""
         key = {"volunteer": "$volunteer_id", "activity": "$activity_id", "kind": "$activity_kind"}
-        pipeline = [_match_year(year, organisation_ids), {"$group": {"_id": key, **_MINUTES}}]
+        sums = {"_id": key, **_MINUTES, "credits": _ACTIVE_CREDITS}
+        pipeline = [_match_year(year, organisation_ids), {"$group": sums}]
         yield from self._aggregate(pipeline, allowDiskUse=True)
 
     def totals_by_kind(self, year: int, organisation_ids: Sequence[str]) -> list[Document]:
@@ -84,12 +85,11 @@ class ServiceQueries:
 
         An attendance is a volunteer, shift and day with an active, non-void credit.
         """
-        sign = {"$cond": [{"$eq": ["$kind", "credit"]}, 1, -1]}
         names = ("activity_kind", "volunteer_id", "shift_id", "day")
         per_attendance = {
             "_id": {name: f"${name}" for name in names},
             "minutes": _MINUTES["minutes"],
-            "standing": {"$sum": {"$cond": ["$void", 0, sign]}},
+            "standing": _ACTIVE_CREDITS,
         }
         kinds = {
             "_id": "$_id.activity_kind",
@@ -104,6 +104,8 @@ class ServiceQueries:
         return list(self._aggregate([*pipeline, {"$sort": {"_id": 1}}], allowDiskUse=True))
 
 
+_SIGN = {"$cond": [{"$eq": ["$kind", "credit"]}, 1, -1]}
+_ACTIVE_CREDITS = {"$sum": {"$cond": ["$void", 0, _SIGN]}}
 _FIRST = {"$first": "$lines.minutes"}
 _BACK = {"$cond": [{"$eq": ["$checked_in_by", BACK_ENTRY]}, _FIRST, 0]}
 _MINUTES: Document = {"minutes": {"$sum": _FIRST}, "back_minutes": {"$sum": _BACK}}

@@ -1,18 +1,17 @@
-"""Volunteer queries for exports and annual statistics, and the export audit log.
+"""Volunteer queries for exports, and the export audit log.
 
-registrations   _id = volunteer_id, at (time of registration)
 exports         _id, by, at, organisation_id, from, to, format; for progress, rows (written so
                 far) and made (True once finished)
 """
 
-from collections.abc import Iterable, Iterator, Sequence
-from datetime import datetime
+from collections.abc import Iterator, Sequence
 
-from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
+from pymongo import ASCENDING, DESCENDING, IndexModel
 
+from services.hours.store.rewards.memberships import REGISTRATIONS
 from shared.storage.mongo import Db, Document
 
-REGISTRATIONS, EXPORTS = "registrations", "exports"
+EXPORTS = "exports"
 INDEXES = {
     REGISTRATIONS: [IndexModel([("at", ASCENDING)], name="at")],
     EXPORTS: [IndexModel([("at", ASCENDING)], name="at")],
@@ -21,55 +20,16 @@ _BATCH_SIZE = 2_000
 
 
 class People:
-    """Queries on volunteers, registrations and exports, each one round trip or a stream."""
+    """Queries on volunteers and exports, each one round trip or a stream."""
 
     def __init__(self, database: Db) -> None:
         self._people = database["people"]
-        self._registrations = database[REGISTRATIONS]
         self._exports = database[EXPORTS]
-
-    def save_registrations(self, registered: Iterable[tuple[str, datetime]]) -> None:
-        """Store registration times, keeping the earliest per volunteer."""
-        writes = [
-            UpdateOne({"_id": volunteer_id}, {"$min": {"at": at}}, upsert=True)
-            for volunteer_id, at in registered
-        ]
-        if writes:
-            self._registrations.bulk_write(writes, ordered=False)
 
     def within(self, path: str) -> Iterator[Document]:
         """Yield the volunteers of an organisation and its descendants, sorted by number."""
         rows = self._people.find(_subtree_query(path), batch_size=_BATCH_SIZE)
         yield from rows.sort("number", ASCENDING)
-
-    def count_by_status(self, path: str) -> dict[str, int]:
-        """Count the volunteers under ``path`` by status."""
-        pipeline = [
-            {"$match": _subtree_query(path)},
-            {"$group": {"_id": "$status", "n": {"$sum": 1}}},
-        ]
-        return {row["_id"]: row["n"] for row in self._people.aggregate(pipeline)}
-
-    def count_registrations(self, path: str, first: datetime, last: datetime) -> int:
-        """Count registrations under ``path`` from ``first`` until before ``last``."""
-        pipeline: list[Document] = [
-            {"$match": {"at": {"$gte": first, "$lt": last}}},
-            {
-                "$lookup": {
-                    "from": self._people.name,
-                    "localField": "_id",
-                    "foreignField": "_id",
-                    "as": "person",
-                }
-            },
-            {
-                "$match": {
-                    f"person.{name}": condition for name, condition in _subtree_query(path).items()
-                }
-            },
-            {"$count": "n"},
-        ]
-        return sum(row["n"] for row in self._registrations.aggregate(pipeline))
 
     def log_export(self, row: Document) -> None:
         self._exports.insert_one(row)

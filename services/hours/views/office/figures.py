@@ -31,7 +31,7 @@ def totals_by_kind(paths: Sequence[str], year: int, *, store: Store) -> list[dic
 
     Scans all of the year's journals, which can take seconds.
     """
-    ids = [row["_id"] for row in store.copies.within(paths)]
+    ids = [row["_id"] for row in store.copies.within_year(paths, year)]
     rows = store.services.totals_by_kind(year, ids)
     return [{"kind": row.pop("_id"), **row} for row in rows]
 

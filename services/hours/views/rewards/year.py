@@ -4,7 +4,6 @@ Order 67 is China's regulation on volunteer service records and certificates.
 """
 
 from collections import defaultdict
-from datetime import datetime
 from typing import Any
 
 from services.hours.context import Context
@@ -28,19 +27,16 @@ def annual_statistics(
     organisation = get_authorised_organisation(organisation_id, READER, by, store=context.store)
     period = Period(f"{year}-01", f"{year}-12")
     totals = totals_by_month(organisation_id, period, by, store=context.store)
-    ids = [descendant["_id"] for descendant in context.store.copies.within([organisation["path"]])]
+    ids = [row["_id"] for row in context.store.copies.within_year([organisation["path"]], year)]
     kinds, active, activities = _ledger_totals(ids, year, context.store)
-    people = context.store.people.count_by_status(organisation["path"])
-    begin, end = (
-        datetime(boundary_year, 1, 1, tzinfo=context.zone) for boundary_year in (year, year + 1)
-    )
+    members = context.store.memberships.count(ids, year, context.zone)
     days = (f"{year}-01-01", f"{year}-12-31")
     return {
         "organisation_id": organisation_id,
         "name": organisation["name"],
         "year": year,
-        "registered": sum(people.values()) - people.get("left", 0),
-        "new": context.store.people.count_registrations(organisation["path"], begin, end),
+        "registered": members.registered,
+        "new": members.new,
         "active": active,
         "activities": activities,
         **totals["total"],
@@ -55,13 +51,13 @@ def annual_statistics(
 def _ledger_totals(
     ids: list[str], year: int, store: Store
 ) -> tuple[list[dict[str, Any]], int, int]:
-    """Return totals by activity kind and the numbers of volunteers and activities with hours."""
+    """Return totals by activity kind and the numbers of attendees and activities with hours."""
     people: defaultdict[str, int] = defaultdict(int)
     activities: defaultdict[tuple[str, str], int] = defaultdict(int)
     kinds: dict[str, dict[str, Any]] = {}
     for row in store.services.year_totals(year, ids):
         key = row["_id"]
-        people[key["volunteer"]] += row["minutes"]
+        people[key["volunteer"]] += row["credits"]
         activities[key["kind"], key["activity"]] += row["minutes"]
         line = kinds.setdefault(
             key["kind"], {"kind": key["kind"], "activities": 0, "minutes": 0, "back_minutes": 0}
@@ -71,5 +67,5 @@ def _ledger_totals(
     credited_kinds = [kind for (kind, _), minutes in activities.items() if minutes > 0]
     for kind in credited_kinds:
         kinds[kind]["activities"] += 1
-    active = sum(minutes > 0 for minutes in people.values())
+    active = sum(count > 0 for count in people.values())
     return [kinds[kind] for kind in sorted(kinds)], active, len(credited_kinds)

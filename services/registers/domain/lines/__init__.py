@@ -5,8 +5,10 @@ expense. ``fen`` is money in 0.01 yuan.
 
 what     the row type; a row without one is not counted and only tracks consumed events
 kind     the activity kind, organisation level or reported indicator
-day      the local date it counts on, "2026-11-21"
+day      the local date it counts on, "2026-11-21"; imported hours may have "2026-11" or "2026"
 until    the date from which it is no longer valid; absent while it is valid
+gaps     [{day, until}]: earlier closures of an organisation or team that was reopened
+ends     the instant from which a session, course or learner counts
 path     the organisation's path; figures roll up the tree by prefix
 ids      the activity and its linked plan item, project, venue and teams
 who      the volunteer, for distinct counts

@@ -1,4 +1,4 @@
-"""Fact rows for an activity: one session per shift, and one course row for all its lessons.
+"""Fact rows for an activity: one session per shift, and one course row at its last lesson.
 
 A fact row (``Line``) is one countable record behind the statistics, such as a session held or an
 attendance. In a fact row, ``what`` is the row type, ``who`` the volunteer, ``path`` the
@@ -36,21 +36,26 @@ def activity_rows(activity: EventData, event_time: str, zone: tzinfo) -> list[Li
     common = {"kind": activity["kind"], "path": activity["organisation_path"], "ids": ids}
     if not shifts:
         session = {"_id": activity["activity_id"], "what": "session", "day": day_of(held_at, zone)}
-        return [{**session, **common, **_results(activity)}]
-    lessons = [shift for shift in shifts if activity.get("course") and _is_lesson(shift)]
+        return [{**session, "ends": held_at, **common, **_results(activity)}]
+    lessons = [shift for shift in shifts if activity.get("course") and is_lesson(shift)]
     lines = [
-        {"_id": shift["shift_id"], "what": "session", "day": day_of(shift["start"], zone), **common}
+        {"_id": shift["shift_id"], "what": "session", **shift_dates(shift, zone), **common}
         for shift in shifts
         if shift not in lessons
     ]
     if lessons:
-        first = day_of(lessons[0]["start"], zone)
-        lines.append({"_id": activity["activity_id"], "what": "course", "day": first, **common})
+        dates = shift_dates(lessons[-1], zone)
+        lines.append({"_id": activity["activity_id"], "what": "course", **dates, **common})
     lines[-1] |= _results(activity)
     return lines
 
 
-def _is_lesson(shift: EventData) -> bool:
+def shift_dates(shift: EventData, zone: tzinfo) -> dict[str, str]:
+    """Return the date that a shift counts on, and the instant from which it counts."""
+    return {"day": day_of(shift["start"], zone), "ends": shift["end"]}
+
+
+def is_lesson(shift: EventData) -> bool:
     """Check whether a course's shift is a lesson, which is the default."""
     return "training" in shift.get("gives", ["training"])
 

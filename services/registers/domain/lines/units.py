@@ -12,17 +12,44 @@ from shared.contracts.event import Event
 
 
 def apply_unit_change(line: Line | None, event: Event, what: str, zone: tzinfo) -> Line:
-    """Apply ``organisation_changed`` or ``team_changed`` to the row."""
-    data, day = event["data"], day_of(event["time"], zone)
-    first = min(day, line["day"]) if line else day
-    if line and data["revision"] <= line["revision"]:
-        return {**line, "day": first}
-    row = {
+    """Apply ``organisation_changed`` or ``team_changed`` to the row.
+
+    ``history`` holds each revision's date and status, so that later edits move no earlier date. A
+    team's row stays with the organisation that founded it, whose figures follow any merger.
+    """
+    data = event["data"]
+    history = _history(line) if line else {}
+    is_oldest = all(data["revision"] < int(revision) for revision in history)
+    state = {"day": day_of(event["time"], zone), "active": data["status"] == "active"}
+    history = {**history, str(data["revision"]): state}
+    states = [history[revision] for revision in sorted(history, key=int)]
+    path = data.get("path") or data["organisation_path"]
+    return {
         "what": what,
         "kind": data.get("level", ""),
-        "day": first,
+        "day": min(state["day"] for state in states),
         "ids": [],
-        "path": data.get("path") or data["organisation_path"],
-        "revision": data["revision"],
+        "path": line["path"] if line and not is_oldest else path,
+        "history": history,
+        **_closures(states),
     }
-    return row if data["status"] == "active" else {**row, "until": day}
+
+
+def _history(line: Line) -> dict[str, Line]:
+    """Return the row's history, or what a row of an earlier release reveals of it."""
+    if "history" in line:
+        return dict(line["history"])
+    latest = {"day": line.get("until", line["day"]), "active": "until" not in line}
+    return {"0": {"day": line["day"], "active": True}, str(line["revision"]): latest}
+
+
+def _closures(states: list[Line]) -> Line:
+    """Return the row's ``until`` and ``gaps``, where they apply."""
+    fields: Line = {}
+    for state in states:
+        if not state["active"]:
+            fields.setdefault("until", state["day"])
+        elif "until" in fields:
+            gap = {"day": fields.pop("until"), "until": state["day"]}
+            fields.setdefault("gaps", []).append(gap)
+    return fields

@@ -84,10 +84,8 @@ def _criteria_met(kind: Kind, row: Record, form: OfficeForm) -> str:
 
 def _rows(kind: Kind, use: bool, scope: FigureScope) -> list[Row]:
     """Return the cases active during the period; ``use`` adds their activity figures."""
-    store, path, period = scope.context.store, scope.organisation["path"], scope.period
-    units = {
-        organisation["_id"]: organisation["name"] for organisation in store.copies.within([path])
-    }
+    store, period = scope.context.store, scope.period
+    units = {organisation["_id"]: organisation["name"] for organisation in scope.members}
     records = store.cases.active_during(kind.collection, units, period, MAX_ROWS)
     names, form_settings = (
         Names(kind, records, scope.context),

@@ -1,0 +1,42 @@
+"""The organisation tree as it was at the end of an earlier year.
+
+A year's figures add up along the tree of that year's last day. A move or merger therefore takes the
+current year along and leaves earlier years with the former parent.
+"""
+
+from collections.abc import Mapping, Sequence
+from typing import TypedDict
+
+
+class FormerParent(TypedDict):
+    """An organisation's parent up to and including ``last_year``."""
+
+    last_year: int
+    parent_id: str
+
+
+def record_move(history: Sequence[FormerParent], parent_id: str, year: int) -> list[FormerParent]:
+    """Return the history after leaving ``parent_id`` in ``year``; only its first move matters."""
+    if history and history[-1]["last_year"] >= year - 1:
+        return [*history]
+    return [*history, {"last_year": year - 1, "parent_id": parent_id}]
+
+
+def former_parent(history: Sequence[FormerParent], year: int) -> str:
+    """Return the parent at the end of ``year`` of an organisation that has moved since."""
+    return next(entry["parent_id"] for entry in history if entry["last_year"] >= year)
+
+
+def former_path(path: str, parent_paths: Mapping[str, str]) -> str:
+    """Undo the moves in a current path.
+
+    ``parent_paths`` maps each moved organisation to the current path of its former parent.
+    """
+    remaining = dict(parent_paths)
+    ancestors, suffix = path.strip("/").split("/"), "/"
+    while ancestors:
+        key = ancestors.pop()
+        suffix = f"/{key}{suffix}"
+        if key in remaining:
+            ancestors = remaining.pop(key).strip("/").split("/")
+    return suffix
