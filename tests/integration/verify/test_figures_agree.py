@@ -1,0 +1,298 @@
+"""The ledger, annual statistics, public page, report, plan and registers give the same figures."""
+
+import random
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from deploy.verify import registers as checks
+from deploy.verify.readers import open_databases
+from services.hours import consumers as hours_consumers
+from services.hours.operations.reverse_journal import reverse_journal
+from services.hours.settings import HoursSettings
+from services.hours.store import Store as HoursStore
+from services.hours.views.office.figures import annual_totals, totals_by_kind
+from services.hours.views.public_figures import public_figures
+from services.hours.views.rewards.year import annual_statistics
+from services.registers import consumers as registers_consumers
+from services.registers.domain.figures import Figure, Period, period_of
+from services.registers.http.registers import REGISTERS
+from services.registers.operations.follow_moves import follow_moves
+from services.registers.settings import RegistersSettings
+from services.registers.store import Store as RegistersStore
+from services.registers.views.figures import FigureScope
+from services.registers.views.plan import progress_of
+from services.registers.views.report import Report
+from shared.auth import Grant, Identity
+from shared.contracts import volunteers
+from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
+from shared.contracts.envelope import format_instant
+from shared.ids import id_from, new_id
+from shared.messaging.batch import process_events
+from shared.messaging.outcomes import Done
+from shared.organisation_history import record_move
+from shared.storage import outbox
+from tests.contexts import context_of
+from tests.standing import emptied
+from tests.unit.registers import heard
+from tests.unit.registers.heard import HOUR, event
+
+COUNTY, EAST, WEST, HILL, LAKE = map(id_from, ("county", "east", "west", "hill", "lake"))
+ITEM, PEOPLE = id_from("plan item"), ("li", "wang", "zhao", "sun")
+STAFF = Identity("0" * 24, "V1", (Grant("coordinator", f"/{COUNTY}/"),))
+NEW_YEAR = datetime(2026, 12, 31, 16, tzinfo=UTC)
+
+
+class Office:
+    """The hours and registers services. Registers gets its events late, twice and shuffled."""
+
+    def __init__(self, databases, clock):
+        self.databases, self.clock, self.random = databases, clock, random.Random(0)
+        self.hours = context_of(HoursStore(databases.hours), clock, HoursSettings())
+        self.registers = context_of(RegistersStore(databases.registers), clock, RegistersSettings())
+        self.parents = {COUNTY: None, EAST: COUNTY, WEST: COUNTY, HILL: EAST, LAKE: WEST}
+        self.history = {key: [] for key in self.parents}
+        self.backlog, self.attendances, self.sessions, self.revision = [], [], {}, 0
+        clock.now = NEW_YEAR - 72 * HOUR
+        for key in self.parents:
+            self.publish_organisation(key)
+        for name in PEOPLE:
+            self.publish_person(volunteers.VolunteerRegistered, name, HILL, "active")
+
+    def path(self, key):
+        return f"{self.path(self.parents[key])}{key}/" if key else "/"
+
+    def at(self, key):
+        self.revision += 1
+        place = {"organisation_id": key, "organisation_path": self.path(key)}
+        return {**place, "revision": self.revision, "at": self.clock()}
+
+    def publish(self, *events):
+        deliver(hours_consumers.handlers(self.hours), events)
+        self.backlog += events
+
+    def publish_organisation(self, key):
+        tree = {"path": self.path(key), "former_parents": self.history[key], "status": "active"}
+        self.publish(event(volunteers.OrganisationChanged, **self.at(key), **tree))
+
+    def publish_person(self, contract, name, key, status):
+        self.publish(event(contract, volunteer_id=id_from(name), status=status, **self.at(key)))
+
+    def settle(self):
+        records = outbox.pending(self.databases.hours, "journals", 1_000)
+        if records:
+            outbox.clear(self.databases.hours, "journals", records)
+        self.backlog += outbox.unpack_events([entry for row in records for entry in row["outbox"]])
+        events, self.backlog = self.backlog * 2, []
+        self.random.shuffle(events)
+        for half in (events[::2], events[1::2]):
+            deliver(registers_consumers.handlers(self.registers), half)
+        follow_moves(context=self.registers)
+
+    def schedule(self, start=None):
+        name, start = f"session {self.revision}", start or self.clock() + 3 * HOUR
+        self.sessions[name] = start, self.random.choice((HILL, LAKE))
+        self.publish(
+            heard.activity(name, start, belongs_to=[ITEM], **self.at(self.sessions[name][1]))
+        )
+        return name
+
+    def cancel(self):
+        for name, (start, key) in [*self.sessions.items()]:
+            if start > self.clock():
+                del self.sessions[name]
+                self.publish(heard.activity(name, start, status="cancelled", **self.at(key)))
+
+    def serve(self):
+        """Hold a session. It overlaps the last one unless time has passed."""
+        name = self.schedule(self.clock() - 2 * HOUR)
+        for person in self.random.sample(PEOPLE, 2):
+            self.attendances.append((name, person))
+            self.record(name, person)
+
+    def record(self, name, person, **changes):
+        start, key = self.sessions[name]
+        self.publish(heard.attendance(name, start, person, **self.at(key), **changes))
+
+    def correct(self):
+        name, person = self.random.choice(self.attendances)
+        left = self.sessions[name][0] + timedelta(minutes=self.random.choice((0, 45, 90)))
+        self.record(name, person, check_out_at=format_instant(left))
+
+    def void(self):
+        self.record(*self.random.choice(self.attendances), void=True)
+
+    def reverse(self):
+        chain = self.hours.store.journals.chains([id_from(*self.random.choice(self.attendances))])
+        last = max(chain, key=lambda journal: journal["_id"])
+        if last["kind"] == "credit" and not last["void"]:
+            reverse_journal(last["_id"], "Did not attend", by=STAFF, context=self.hours)
+
+    def move_village(self, key=None):
+        key = key or self.random.choice((HILL, LAKE))
+        self.history[key] = record_move(self.history[key], self.parents[key], self.hours.today.year)
+        self.parents[key] = EAST if self.parents[key] == WEST else WEST
+        self.publish_organisation(key)
+
+    def move_or_leave(self):
+        choices = PEOPLE, (HILL, LAKE), ("active", "left")
+        self.publish_person(volunteers.VolunteerChanged, *map(self.random.choice, choices))
+
+    def wait(self):
+        self.clock.advance(hours=4)
+
+    def new_year(self):
+        self.clock.now = max(self.clock(), NEW_YEAR + HOUR)
+
+    def scope(self, key, period):
+        organisation = self.registers.store.copies.known_organisation(key)
+        return FigureScope(organisation, period, STAFF, self.registers)
+
+    def figures(self, key, year):
+        """Return an organisation's figures, after checking that every view agrees on them."""
+        annual = annual_statistics(key, year, STAFF, context=self.hours)
+        scope, store = self.scope(key, period_of(year)), self.hours.store
+        numbers = Report(scope.organisation, year, None, STAFF, self.registers).numbers
+        reported = [numbers[f"volunteers.{name}"].value for name in ("people", "times", "hours")]
+        assert reported == [
+            annual["active"],
+            annual["attendances"],
+            round(annual["minutes"] / 60, 1),
+        ]
+        sessions = numbers["held.sessions"].value
+        for rows in (
+            annual_totals(key, year, by=STAFF, store=store)["by_organisation"],
+            totals_by_kind([self.path(key)], year, store=store),
+        ):
+            assert totals(rows) == totals([annual])
+        register = REGISTERS["activities"].rows(scope)
+        assert totals(register, "sessions", "volunteers") == [sessions, annual["attendances"]]
+        item = {"_id": ITEM, "organisation_id": key, "year": year, "status": "done"}
+        targets = progress_of(
+            item | {"sessions": 9, "volunteers": 9}, by=STAFF, context=self.registers
+        )
+        assert [target.reached for target in targets] == [sessions, annual["active"]]
+        return [*totals([annual]), sessions, annual["registered"], annual["new"]]
+
+    def findings(self):
+        return [
+            *checks.check_attendance_rows(self.databases),
+            *checks.check_imported_hours(self.databases),
+            *checks.check_rollups(self.databases),
+        ]
+
+    def compare(self):
+        self.settle()
+        assert self.findings() == []
+        local_now = self.clock().astimezone(self.hours.zone)
+        months = public_figures(local_now, store=self.hours.store)["months"]
+        ended = [start for start, _ in self.sessions.values() if start + 2 * HOUR <= self.clock()]
+        for year in (2026, 2027):
+            county, east, west = (self.figures(key, year) for key in (COUNTY, EAST, WEST))
+            assert county == [*map(sum, zip(east, west, strict=True))]
+            assert county[:2] == totals([row for row in months if row["month"][:4] == str(year)])
+            assert county[2] == sum((start < NEW_YEAR) == (year == 2026) for start in ended)
+
+
+def totals(rows, *names):
+    return [sum(row[name] for row in rows) for name in names or ("minutes", "attendances")]
+
+
+def deliver(handlers, events):
+    for name, handler in handlers.items():
+        types = {contract.type for contract in SUBSCRIPTIONS[name]}
+        if batch := [item for item in events if item["type"] in types]:
+            assert set(process_events(name, handler, batch)) == {Done()}
+
+
+@pytest.fixture(scope="module")
+def databases(mongo_uri):
+    names = {service: f"test_{service}_{new_id()}" for service in SERVICES}
+    opened = open_databases(mongo_uri, names)
+    HoursStore(opened.hours).prepare()
+    RegistersStore(opened.registers).prepare()
+    yield opened
+    for name in names.values():
+        opened.hours.client.drop_database(name)
+
+
+@pytest.fixture
+def office(databases, clock):
+    emptied(databases.hours)
+    emptied(databases.registers)
+    return Office(databases, clock)
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_all_views_agree_after_changes_in_random_order(office, seed):
+    office.random.seed(seed)
+    office.serve()
+    steps = [office.serve, office.correct, office.reverse, office.schedule, office.wait] * 5
+    steps += [office.void, office.cancel, office.move_village, office.move_or_leave] * 3
+    steps.append(office.new_year)
+    office.random.shuffle(steps)
+    for number, step in enumerate(steps, 1):
+        step()
+        if number % 13 == 0:
+            office.compare()
+    office.compare()
+    last_year = [office.figures(key, 2026) for key in (EAST, WEST, HILL)]
+    for step in (office.move_village, *[office.move_or_leave] * 4, office.settle):
+        step()
+    assert [office.figures(key, 2026) for key in (EAST, WEST, HILL)] == last_year
+
+
+def test_a_shift_over_new_year_counts_each_day_in_its_year_and_tree(office):
+    office.clock.now = NEW_YEAR + 48 * HOUR
+    start = NEW_YEAR - 15 * HOUR
+    office.sessions["watch"] = start, HILL
+    shift = {"shift_end": format_instant(start + 48 * HOUR)}
+    second_day = {
+        "attendance_id": id_from("second day"),
+        "check_in_at": format_instant(start + 24 * HOUR),
+        "check_out_at": format_instant(start + 25 * HOUR),
+    }
+    office.record("watch", "li", **shift)
+    office.record("watch", "li", **shift, **second_day)
+    office.move_village(HILL)
+    office.settle()
+    hours, winter = Figure("sum:minutes", {"what": "presence"}), Period("2026-12-01", "2027-01-31")
+    assert [office.scope(key, winter).compute(hours) for key in (EAST, WEST, HILL)] == [2, 1, 3]
+    assert office.findings() == []
+    office.record("watch", "li", **shift, **second_day, void=True)
+    office.settle()
+    assert office.scope(HILL, winter).compute(hours) == 2
+    assert office.findings() == []
+
+
+def test_reopening_a_team_leaves_the_year_it_was_dissolved_unchanged(office):
+    for status, key in (
+        ("active", HILL),
+        ("dissolved", HILL),
+        ("dissolved", LAKE),
+        ("active", LAKE),
+    ):
+        office.publish(event(volunteers.TeamChanged, status=status, **office.at(key)))
+        office.clock.advance(days=365)
+    office.settle()
+    teams = Figure(filters={"what": "team"}, timing="standing")
+    counts = [office.scope(EAST, period_of(year)).compute(teams) for year in range(2026, 2030)]
+    assert counts == [1, 0, 0, 1]
+
+
+@pytest.mark.parametrize(
+    ("collection", "change", "message"),
+    [
+        ("lines", {"$inc": {"minutes": 1}}, "the ledger"),
+        ("lines", {"$inc": {"people": 1}}, "the ledger"),
+        ("lines", {"$set": {"day": "2025-12-01"}}, "the ledger"),
+        ("lines", {"$unset": {"what": ""}}, "the ledger"),
+        ("months", {"$inc": {"minutes": 1}}, "its rows give"),
+        ("halves", {"$inc": {"rows": 1}}, "its rows give"),
+    ],
+)
+def test_verify_finds_a_wrong_figure(office, collection, change, message):
+    office.serve()
+    office.settle()
+    office.databases.registers[collection].update_one({"what": "presence"}, change)
+    assert message in office.findings()[0].what
