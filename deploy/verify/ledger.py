@@ -11,6 +11,7 @@ from collections.abc import Iterable, Iterator
 from deploy.verify.findings import check
 from deploy.verify.readers import (
     BACK_ENTRY,
+    IMPORTED,
     JOURNALS_ONLY,
     Chains,
     Databases,
@@ -21,7 +22,7 @@ from deploy.verify.readers import (
     minutes_of,
 )
 
-_ACCOUNT_FIELDS = ("minutes", "back_minutes", "journals", "attendances")
+_ACCOUNT_FIELDS = ("minutes", "back_minutes", "imported_minutes", "journals", "attendances")
 
 
 @check("I2")
@@ -29,7 +30,7 @@ def check_no_double_counting(databases: Databases) -> Iterator[str]:
     """Check that no minute is credited twice through duplicate events, intervals or overlaps."""
     for _, chains in journals(databases, by_origin=True):
         for attendance_id, chain in chains.items():
-            if fault := _find_sequence_fault(attendance_id, chain):
+            if fault := find_sequence_fault(attendance_id, chain):
                 yield fault
     for volunteer_id, chains in journals(databases):
         active_credits = [credit for chain in chains.values() if (credit := active_credit(chain))]
@@ -37,12 +38,14 @@ def check_no_double_counting(databases: Databases) -> Iterator[str]:
         yield from _find_overlaps(volunteer_id, active_credits)
 
 
-def _find_sequence_fault(attendance_id: str, chain: list[Document]) -> str | None:
+def find_sequence_fault(
+    attendance_id: str, chain: list[Document], kinds: tuple[str, str] = ("credit", "reversal")
+) -> str | None:
     """Return a fault unless credits and reversals alternate and are numbered without gaps."""
     for position, journal in enumerate(chain):
         if journal["_id"] != f"{attendance_id}-{position:03d}":
             return f"journal {journal['_id']} is at position {position} of its attendance"
-        if journal["kind"] != ("reversal" if position % 2 else "credit"):
+        if journal["kind"] != kinds[position % 2]:
             return f"journal {journal['_id']} is a second {journal['kind']} in a row"
         if position % 2 and _is_mismatched(journal, chain[position - 1]):
             return f"journal {journal['_id']} does not undo {chain[position - 1]['_id']}"
@@ -104,15 +107,37 @@ def check_zero_sums(databases: Databases) -> Iterator[str]:
 @check("I5")
 def check_balances(databases: Databases) -> Iterator[str]:
     """Check each account's minutes, journal count and attendance count against its journals."""
-    issued: defaultdict[str, Counter[str]] = defaultdict(Counter)
-    for volunteer_id, account, chains in merge_join(
-        _accounts(databases, "volunteer"), journals(databases)
+    issued: defaultdict[str, Counter[str]] = defaultdict(
+        Counter, _imported_totals(databases, "issued")
+    )
+    both_kinds = merge_join(journals(databases), _imported_totals(databases, "volunteer"))
+    for volunteer_id, account, posted in merge_join(
+        _accounts(databases, "volunteer"), ((row[0], row[1:]) for row in both_kinds)
     ):
+        chains, imported = posted or (None, None)
         own = _recount_totals(chains or {}, issued)
+        own.update(imported or {})
         yield from _differences(f"volunteer:{volunteer_id}", account, own)
     stored = dict(_accounts(databases, "issued"))
     for name in sorted(issued.keys() | stored.keys()):
         yield from _differences(f"issued:{name}", stored.get(name), issued[name])
+
+
+def _imported_totals(databases: Databases, kind: str) -> Iterator[tuple[str, Counter[str]]]:
+    """Yield (ID without prefix, totals of imported hours) for one kind of account, in ID order."""
+    minutes = {"$sum": "$lines.minutes"}
+    sums = {"minutes": minutes, "imported_minutes": minutes, "journals": {"$sum": 1}}
+    pipeline: list[Document] = [
+        {"$match": IMPORTED},
+        {"$unwind": "$lines"},
+        {"$match": {"lines.account": {"$gte": f"{kind}:", "$lt": f"{kind};"}}},
+        {"$group": {"_id": "$lines.account", **sums}},
+        {"$sort": {"_id": 1}},
+    ]
+    for row in databases.hours["journals"].aggregate(
+        pipeline, allowDiskUse=True, session=databases.session
+    ):
+        yield row.pop("_id").removeprefix(f"{kind}:"), Counter(row)
 
 
 def _accounts(databases: Databases, kind: str) -> Iterator[tuple[str, Document]]:

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
-from deploy.verify import attendance, currency, ledger, merges
+from deploy.verify import attendance, currency, imported, ledger, merges
 from deploy.verify.chain import find_chain_faults, find_seal_faults
 from deploy.verify.findings import Finding
 from deploy.verify.readers import Databases
@@ -33,6 +33,7 @@ def ledger_checks(databases: Databases) -> Iterator[LedgerCheck]:
         ledger.check_no_double_counting,
         attendance.check_credits_supported,
         merges.check_moves_supported,
+        imported.check_imports_approved,
         currency.check_earnings,
     )
     yield _combine_checks("凭据 evidence", databases, *evidence)

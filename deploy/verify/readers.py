@@ -31,6 +31,9 @@ JOURNALS_ONLY = {"kind": {"$ne": "page"}}
 """A filter that excludes the hash-chain blocks stored among the journals."""
 ORIGIN = {"$ifNull": ["$merged_from", "$volunteer_id"]}
 """An expression for the volunteer that a row was written for, before any merge."""
+IMPORTED_KINDS = ("import", "import_reversal")
+IMPORTED = {"kind": {"$in": list(IMPORTED_KINDS)}}
+"""A filter for the journals of imported hours, which have no attendance."""
 _BATCH = 2_000
 _JOURNAL_FIELDS = (
     "attendance_id",
@@ -104,7 +107,7 @@ def journals(databases: Databases, *, by_origin: bool = False) -> Iterator[tuple
     owner = ORIGIN if by_origin else "$volunteer_id"
     ordered = databases.hours["journals"].aggregate(
         [
-            {"$match": JOURNALS_ONLY},
+            {"$match": {"kind": {"$nin": ["page", *IMPORTED_KINDS]}}},
             {"$project": {**dict.fromkeys(_JOURNAL_FIELDS, 1), "owner": owner}},
             {"$sort": {"owner": ASCENDING}},
         ],

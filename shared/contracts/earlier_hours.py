@@ -60,6 +60,10 @@ class EarlierHoursDecided(_ImportEvent):
 class _LedgerEvent(_ImportEvent):
     minutes = integer(metadata={"description": "The total credited or reversed."})
     entries = fields.List(fields.Nested(EarlierEntry()), required=True)
+    merged_ids = fields.List(
+        fields.String(),
+        metadata={"description": "Set if a merge of these records moved the hours."},
+    )
 
 
 class EarlierHoursCredited(_LedgerEvent):

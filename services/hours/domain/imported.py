@@ -6,12 +6,13 @@ numbered from 0: a credit, then perhaps its reversal.
 """
 
 from calendar import monthrange
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime
 from typing import Any, Final, Literal, NotRequired, TypedDict
 
 from services.hours.domain.journal_types import JournalLine
 from services.hours.domain.journals import journal_id, volunteer_account
+from services.hours.domain.merges import MERGED, UNMERGED, origin_of
 
 IMPORT: Final = "import"
 IMPORT_REVERSAL: Final = "import_reversal"
@@ -37,10 +38,14 @@ class ImportedJournal(TypedDict):
     honorary: bool  # listed as 荣誉时数 in the source
     submitted_by: str
     approved_by: str
+    imported_at: datetime
+    row_minutes: int  # as approved; a merge may credit 0 instead
     lines: list[JournalLine]
     at: datetime
     reverses: NotRequired[str]
     reason: NotRequired[str]
+    merged_from: NotRequired[str]  # the record that the row was imported for
+    merged_ids: NotRequired[list[str]]  # in a merge: the records whose certificates stay valid
 
 
 def build_import(
@@ -63,6 +68,8 @@ def build_import(
         "honorary": row["honorary"],
         "submitted_by": decision["submitted_by"],
         "approved_by": decision["approved_by"],
+        "imported_at": at,
+        "row_minutes": row["minutes"],
         "lines": [
             {"account": volunteer_account(decision["volunteer_id"]), "minutes": row["minutes"]},
             {"account": issuer, "minutes": -row["minutes"]},
@@ -72,7 +79,7 @@ def build_import(
 
 
 def build_import_reversal(credit: ImportedJournal, reason: str, at: datetime) -> ImportedJournal:
-    return {
+    reversal: ImportedJournal = {
         **credit,
         "_id": _next_id(credit),
         "kind": IMPORT_REVERSAL,
@@ -81,6 +88,45 @@ def build_import_reversal(credit: ImportedJournal, reason: str, at: datetime) ->
         "reason": reason,
         "at": at,
     }
+    reversal.pop("merged_ids", None)
+    return reversal
+
+
+def plan_import_moves(
+    active: Iterable[ImportedJournal], chains: Mapping[str, Sequence[str]], at: datetime
+) -> Iterator[ImportedJournal]:
+    """Yield a reversal and a new credit for each row that a merge or its undoing has changed.
+
+    ``chains`` maps each origin to the records that it is merged into. A row counts 0 minutes while
+    its holder already has the same row, or is the person who approved it.
+    """
+    held: set[tuple[str, str]] = set()
+    for credit in sorted(active, key=lambda row: (len(chains[origin_of(row)]), row["_id"])):
+        origin = origin_of(credit)
+        ids = [origin, *chains[origin]]
+        holder, is_own = ids[-1], credit["approved_by"] in ids
+        is_duplicate = holder != origin and (holder, credit["key"]) in held
+        minutes = 0 if is_own or is_duplicate else credit["row_minutes"]
+        if minutes:
+            held.add((holder, credit["key"]))
+        if (holder, minutes) == (credit["volunteer_id"], imported_minutes(credit)):
+            continue
+        reason = UNMERGED if holder == origin else MERGED
+        reversal = build_import_reversal(credit, reason, at)
+        yield {**reversal, "merged_ids": [] if is_own else ids}
+        yield {
+            **credit,
+            "_id": _next_id(reversal),
+            "volunteer_id": holder,
+            "merged_from": origin,
+            "merged_ids": ids,
+            "reason": reason,
+            "lines": [
+                {"account": volunteer_account(holder), "minutes": minutes},
+                {**credit["lines"][1], "minutes": -minutes},
+            ],
+            "at": at,
+        }
 
 
 def imported_minutes(journal: ImportedJournal) -> int:

@@ -2,12 +2,14 @@
 
 from marshmallow import Schema, fields, validate
 
+from services.hours.http.schemas import ImportedHours
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose
 
 
 class CertificateBody(Input):
     """A certificate request for an inclusive period of up to ten years. Omit ``activity_ids`` to
-    include all activities.
+    include all activities. With imported hours, the period may be longer, and an import's id
+    selects them.
     """
 
     first = fields.Date(required=True, data_key="from")
@@ -88,6 +90,7 @@ class CertificateAnswer(Schema):
     issuer = fields.Nested(Signatories())
     minutes = fields.Integer()
     back_minutes = fields.Integer(metadata={"description": "Minutes that are back-entries."})
+    imported_minutes = fields.Integer(metadata={"description": "The imported part, if any."})
     left_out = fields.Integer(metadata={"description": "Entries omitted because of an objection."})
     key_id = fields.String()
 
@@ -140,6 +143,8 @@ class PrintedFacts(Schema):
     services = fields.List(fields.Nested(Service()))
     minutes = fields.Integer()
     back_minutes = fields.Integer()
+    imported_minutes = fields.Integer(metadata={"description": "The imported part, if any."})
+    imported = fields.List(fields.Nested(ImportedHours()))
     left_out = fields.Integer()
     key_id = fields.String()
 

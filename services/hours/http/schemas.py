@@ -41,6 +41,7 @@ class Balance(Schema):
     volunteer_id = fields.String()
     minutes = fields.Integer()
     back_minutes = fields.Integer(metadata={"description": "Minutes that are back-entries."})
+    imported_minutes = fields.Integer(metadata={"description": "The imported part, if any."})
     attendances = fields.Integer(metadata={"description": "Shifts attended (人次)."})
     star = fields.Integer()
     next_star = fields.Nested(NextStar(), allow_none=True)
@@ -93,10 +94,34 @@ class Line(Schema):
     )
 
 
+class ImportedHours(Schema):
+    """Hours imported from earlier records."""
+
+    date = fields.String(allow_none=True, metadata={"description": "2019-03-05, 2019-03 or 2019"})
+    title = fields.String(allow_none=True)
+    source = fields.String()
+    honorary = fields.Boolean(metadata={"description": "Listed as 荣誉时数 in the source."})
+    minutes = fields.Integer()
+
+
+class ImportedEntry(ImportedHours):
+    """A credit of imported hours or, with negative minutes, its reversal."""
+
+    journal_id = fields.String()
+    kind = fields.String(metadata={"description": "import or import_reversal"})
+    import_id = fields.String()
+    organisation_id = fields.String()
+    reason = fields.String(allow_none=True)
+    at = Instant()
+
+
 class Statement(Schema):
     """A page of a volunteer's hour entries."""
 
     items = fields.List(fields.Nested(Line()))
+    imported = fields.List(
+        fields.Nested(ImportedEntry()), metadata={"description": "On the first page, if any."}
+    )
     next_cursor = fields.String(allow_none=True)
 
 
@@ -105,13 +130,14 @@ class Sums(Schema):
 
     minutes = fields.Integer()
     back_minutes = fields.Integer(metadata={"description": "Minutes that are back-entries."})
+    imported_minutes = fields.Integer(metadata={"description": "The imported part, if any."})
     attendances = fields.Integer()
 
 
 class TotalLine(Sums):
     """The totals for one month or one organisation."""
 
-    month = fields.String()
+    month = fields.String(metadata={"description": "2026-05; 2026 for hours imported by year."})
     organisation_id = fields.String()
     name = fields.String(allow_none=True)
     level = fields.String(allow_none=True)

@@ -19,11 +19,14 @@ from services.hours.domain.imported import (
     build_import,
     build_import_reversal,
     imported_minutes,
+    plan_import_moves,
 )
 from services.hours.domain.journals import volunteer_account
+from services.hours.domain.merges import origin_of
 from services.hours.domain.stars import star_for_minutes
 from services.hours.operations.post_journals import star_thresholds
 from services.hours.store.accounts import Change
+from shared.context import request_id
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.earlier_hours import EarlierHoursCredited, EarlierHoursReversed
 from shared.contracts.envelope import Event, new_event
@@ -44,6 +47,24 @@ def post_earlier_hours(events: Sequence[Event], *, context: Context) -> None:
     """Apply ``earlier_hours_decided`` events. Each event's rows are posted atomically."""
     for batch in _split(events):
         context.store.transaction(partial(_apply_decisions, batch, context))
+
+
+def move_imported_hours(holders: Sequence[str], context: Context, session: ClientSession) -> None:
+    """Bring the imported hours of a merge's records to their holders. Safe to rerun."""
+    store, at = context.store, context.clock()
+    active = store.imported.unreversed(holders, session)
+    origins = set(map(origin_of, active))
+    people = store.copies.people(origins, session)
+    chains = {key: people.get(key, {}).get("merge_chain", ()) for key in origins}
+    groups: defaultdict[tuple[str, ...], list[ImportedJournal]] = defaultdict(list)
+    for journal in plan_import_moves(active, chains, at):
+        key = (journal["kind"], journal["import_id"], origin_of(journal), journal["volunteer_id"])
+        groups[key].append(journal)
+    if groups:
+        postings = [
+            ImportPosting(rows, rows[0]["source"], request_id.get()) for rows in groups.values()
+        ]
+        _write(postings, context, session, at)
 
 
 def entry_id_of(decision: Mapping[str, Any], row: Mapping[str, Any]) -> str:
@@ -133,6 +154,8 @@ def _build_event(posting: ImportPosting, new_stars: Mapping[str, int], at: datet
             for journal in posting.journals
         ],
     }
+    if "merged_ids" in first:
+        data["merged_ids"] = first["merged_ids"]
     if first["kind"] == IMPORT:
         contract, data["star"] = CONTRACTS[EarlierHoursCredited.type], new_stars.get(person)
     else:

@@ -5,7 +5,7 @@ Serves the full statement at /hours/people/<volunteer> and a summary fragment fo
 
 from typing import Any
 
-from flask import Response
+from flask import Response, request
 
 from services.hours.cases import RECORDS
 from services.hours.cases.records import list_records
@@ -21,6 +21,7 @@ from services.hours.pages.common import (
 from services.hours.views.access import authorise_read
 from services.hours.views.balance import get_balance
 from services.hours.views.certificates.listing import list_own_certificates
+from services.hours.views.imported import imported_page
 from services.hours.views.ledger.wallet import read_wallet
 from services.hours.views.months import Month, monthly_hours
 from services.hours.views.statement import read_statement
@@ -52,6 +53,9 @@ def pages(context: Context) -> Pages:
             back=(f"/office/people/{volunteer_id}", t("志愿者资料", "Volunteer profile")),
             of_another=volunteer_id != current().volunteer_id,
             lines=statement["items"],
+            imported=imported_page(
+                statement.get("imported", ()), request.args.get("imported", 1, int)
+            ),
             next_href=next_page_url(path, statement["next_cursor"]),
             first_href=path if cursor() else "",
         )

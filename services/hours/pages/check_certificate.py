@@ -13,6 +13,7 @@ from services.hours.domain.certificates.formatting import (
     format_gender,
     format_spans,
 )
+from services.hours.domain.certificates.imported_lines import undated_note
 from services.hours.domain.certificates.labels import LABELS, PAGE_LABELS
 from services.hours.domain.certificates.refusals import TooManyChecks
 from services.hours.operations.certificates.check_certificate import check_certificate
@@ -79,6 +80,7 @@ def _render(result: Mapping[str, Any], zone: ZoneInfo) -> Response:
         state=state,
         more=labels[f"{state}_more"].format_map(params) if state else "",
         certificate=result.get("certificate"),
+        undated_note=undated_note(result.get("certificate") or {}, lang),
         printed_day=lambda iso: format_date(iso, lang),
         length=lambda minutes: format_duration(minutes, lang),
         sex=lambda value: format_gender(value, lang),

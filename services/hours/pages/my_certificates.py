@@ -14,7 +14,7 @@ from services.hours.http.certificate_schemas import CertificateBody
 from services.hours.operations.certificates.issue_certificates import issue_certificates
 from services.hours.operations.certificates.prepare_download import prepare_download
 from services.hours.pages.common import PAGE_SIZE, cursor, next_page_url
-from services.hours.views.certificates.choices import activities_to_certify
+from services.hours.views.certificates.choices import activities_to_certify, start_of_imports
 from services.hours.views.certificates.listing import list_own_certificates
 from services.hours.views.certificates.rendering import render_certificate
 from shared.english import agree
@@ -87,6 +87,7 @@ def pages(context: Context) -> Pages:
             back=(HREF, t("我的证明", "My certificates")),
             form=form,
             activities=activities,
+            imports_from=start_of_imports(current().volunteer_id, context=context),
             to_choose=[
                 (activity["activity_id"], _activity_label(activity))
                 for activity in activities[:_MAX_CHOICES]
@@ -130,5 +131,8 @@ def _build_request(form: Form, activity_count: int) -> CertificateRequest:
 
 
 def _activity_label(line: dict[str, Any]) -> str:
+    if line["day"] is None:
+        label = t("导入的历史时长", "Imported hours")
+        return f"{label} · {line['title']} · {minutes(line['minutes'])}"
     text = f"{line['title']} · {line['day']} · {minutes(line['minutes'])}"
     return text + (t("（补录）", " (back-entry)") if line["back_entry"] else "")

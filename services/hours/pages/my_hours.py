@@ -18,6 +18,7 @@ from services.hours.pages.common import (
 )
 from services.hours.views.attendance_history import get_attendance_history
 from services.hours.views.balance import get_balance
+from services.hours.views.imported import imported_page
 from services.hours.views.ledger.wallet import read_wallet
 from services.hours.views.months import Month, monthly_hours
 from services.hours.views.statement import read_statement
@@ -46,6 +47,7 @@ def pages(context: Context) -> Pages:
             "hours/statement.html",
             title=t("我的时长", "My hours"),
             lines=lines["items"],
+            imported=imported_page(lines.get("imported", ()), request.args.get("imported", 1, int)),
             next_href=next_page_url("/hours", lines["next_cursor"]),
             first_href="/hours" if cursor() else "",
             way=method_label,
@@ -104,4 +106,7 @@ def _month_bar(month: dict[str, Any]) -> tuple[str, int, str]:
     if month["back_minutes"]:
         back_entered = minutes(month["back_minutes"])
         text += t(f"（其中补录 {back_entered}）", f" (back-entries: {back_entered})")
+    if month["imported_minutes"]:
+        imported = minutes(month["imported_minutes"])
+        text += t(f"（其中导入 {imported}）", f" (imported: {imported})")
     return format_month(str(month["month"])), month["minutes"], text

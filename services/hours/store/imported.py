@@ -11,6 +11,7 @@ from services.hours.domain.imported import (
     IMPORTED_VOLUME,
     ImportedJournal,
     active_imports,
+    imported_minutes,
     last_in_chains,
 )
 from services.hours.domain.journals import journal_id
@@ -42,10 +43,14 @@ class ImportedJournals:
         rows = self._rows.find({"volume": IMPORTED_VOLUME, "volunteer_id": volunteer_id})
         return sorted(rows, key=lambda row: (row["date"] or "", row["_id"]), reverse=True)
 
-    def active(
+    def active(self, volunteer_ids: Iterable[str]) -> list[ImportedJournal]:
+        """Return the credits that count for these volunteers, by date."""
+        return list(filter(imported_minutes, self.unreversed(volunteer_ids)))
+
+    def unreversed(
         self, volunteer_ids: Iterable[str], session: ClientSession | None = None
     ) -> list[ImportedJournal]:
-        """Return these volunteers' unreversed credits by date."""
+        """Return these volunteers' unreversed credits, including those of 0 minutes."""
         query = {"volume": IMPORTED_VOLUME, "volunteer_id": {"$in": list(volunteer_ids)}}
         return active_imports(self._rows.find(query, session=session))
 
@@ -60,4 +65,4 @@ class ImportedJournals:
         }
         rows = self._rows.find(query, hint="volumes").sort("volunteer_id")
         for _, journals in groupby(rows, lambda row: row["volunteer_id"]):
-            yield from active_imports(journals)
+            yield from filter(imported_minutes, active_imports(journals))

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from datetime import datetime, timedelta
 from typing import Any
 
+from services.hours.domain.imported import IMPORTED_VOLUME
 from services.hours.domain.times import to_epoch_minute, volume_of
 from services.hours.store.ledger.chains import RECORD
 from shared.storage.mongo import Db, Document
@@ -42,7 +43,7 @@ class VolunteerTotals:
 
     def organisations(self, volunteer_id: str) -> Iterator[Document]:
         """Yield {_id: organisation id, minutes} for each organisation that recorded hours."""
-        query = {"volume": {"$gt": 0}, "volunteer_id": volunteer_id}
+        query = {"volume": {"$gte": IMPORTED_VOLUME}, "volunteer_id": volunteer_id}
         yield from self._aggregate(
             query, {"_id": "$organisation_id", "minutes": {"$sum": _MINUTES}}
         )

@@ -3,6 +3,7 @@
 from datetime import date
 from typing import Any
 
+from services.hours.domain.accounts import imported_part
 from services.hours.store import Store
 from services.hours.views.stars import get_star_rating
 
@@ -24,6 +25,7 @@ def get_balance(volunteer_id: str, today: date, *, store: Store) -> dict[str, An
         "volunteer_id": volunteer_id,
         "minutes": account["minutes"],
         "back_minutes": account.get("back_minutes", 0),
+        **imported_part(account),
         "attendances": account["attendances"],
         "star": star.held,
         "next_star": next_star,

@@ -1,9 +1,11 @@
 """Read a volunteer's hours by month, for the chart on their statement."""
 
+from collections import Counter
 from datetime import datetime, tzinfo
 from typing import Any, NamedTuple
 
 from services.hours.context import Context
+from services.hours.domain.imported import imported_minutes
 
 _MONTHS_A_YEAR = 12
 _EARLIEST, _LATEST = 1990, 2200
@@ -45,7 +47,7 @@ class Month(NamedTuple):
 def monthly_hours(
     volunteer_id: str, last: Month, count: int, *, context: Context
 ) -> list[dict[str, Any]]:
-    """Return [{month, minutes, back_minutes}] for ``count`` months up to ``last``.
+    """Return [{month, minutes, back_minutes, imported_minutes}] for the months up to ``last``.
 
     Months without hours are included. ``back_minutes`` is the back-entered part.
     """
@@ -55,11 +57,15 @@ def monthly_hours(
         row["_id"]: row
         for row in context.store.volunteer_totals.months(volunteer_id, *span, context.zone.key)
     }
+    imported: Counter[str] = Counter()
+    for credit in context.store.imported.active([volunteer_id]):
+        imported[(credit["date"] or "")[:7]] += imported_minutes(credit)
     months = [first.plus(step) for step in range(count)]
     return [
         {
             "month": month,
-            "minutes": totals.get(str(month), {}).get("minutes", 0),
+            "minutes": totals.get(str(month), {}).get("minutes", 0) + imported[str(month)],
+            "imported_minutes": imported[str(month)],
             "back_minutes": totals.get(str(month), {}).get("back_minutes", 0),
         }
         for month in months

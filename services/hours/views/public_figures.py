@@ -6,6 +6,7 @@ No individual is named, because that needs consent (order 685, article 20), whic
 from datetime import datetime, timedelta
 from typing import Any
 
+from services.hours.domain.accounts import imported_part
 from services.hours.store import Store
 from services.hours.views.months import Month
 
@@ -35,6 +36,7 @@ def public_figures(now: datetime, *, store: Store) -> dict[str, Any]:
         "months": months,
         "minutes_served": current["minutes"],
         "back_minutes": current["back_minutes"],
+        **imported_part(totals.get(str(this_month), {})),
         "attendances": current["attendances"],
         "volunteers": store.figures.count_volunteers(),
         "teams": store.figures.count_teams(),

@@ -10,6 +10,7 @@ from services.hours.context import Context
 from services.hours.domain.explanations import explain
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import minutes_of
+from services.hours.views.imported import list_imported
 from services.hours.views.notice.notice_state import FINAL, NoticeState, get_notice_states
 from shared import paging
 
@@ -40,7 +41,7 @@ def read_statement(
 ) -> dict[str, Any]:
     """Return a page of entries, latest check-in first, each credit right after its reversal.
 
-    Raises CursorInvalid.
+    The first page also lists any ``imported`` hours. Raises CursorInvalid.
     """
     rows = context.store.journals.statement(volunteer_id, _decode_cursor(cursor), limit + 1)
     page = rows[:limit]
@@ -51,7 +52,10 @@ def read_statement(
     lines = [
         serialise_entry(row, context.zone, language, notice_states.get(row["_id"])) for row in page
     ]
-    return {"items": lines, "next_cursor": next_cursor}
+    imported = [] if cursor else list_imported(volunteer_id, context.store)
+    return {"items": lines, "next_cursor": next_cursor} | (
+        {"imported": imported} if imported else {}
+    )
 
 
 def serialise_entry(

@@ -9,6 +9,8 @@ person         {name, sex, number}; sex is None if hidden. Never holds an ID num
 issuer         {name, responsible, handler, contact} at the time of issue
 services       service lines (domain/certificates/service_lines.py)
 minutes        their total; back_minutes: the back-entered part
+imported       lines of imported hours (imported_lines.py), and imported_minutes: their part of
+               ``minutes``; both absent if there are none
 left_out       number of services omitted because of a pending objection
 attendances    ids of the certified attendances
 text, key_id   the signed text and the id of its signing key
@@ -22,6 +24,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 from typing import Any, NamedTuple
 
+from services.hours.domain.certificates.imported_lines import ImportedLine
 from services.hours.domain.certificates.service_lines import ServiceLine
 
 Certificate = dict[str, Any]
@@ -54,12 +57,13 @@ def draft_certificate(
     issuer: Issuer,
     lines: Sequence[ServiceLine],
     left_out: int,
+    imported: Sequence[ImportedLine] = (),
     *,
     issued_on: date,
     at: datetime,
 ) -> Certificate:
     """Build a certificate without its number, code, command id and signature."""
-    return {
+    certificate: Certificate = {
         "volunteer_id": person["_id"],
         "issuer_id": issuer.organisation_id,
         "language": request.language,
@@ -82,15 +86,21 @@ def draft_certificate(
         "minutes": sum(line["minutes"] for line in lines),
         "back_minutes": sum(line["minutes"] for line in lines if line["back_entry"]),
         "left_out": left_out,
-        "attendances": [key.rpartition("-")[0] for line in lines for key in line["journals"]],
         "superseded_at": None,
         "revoked": None,
     }
+    if imported:
+        minutes = sum(line["minutes"] for line in imported)
+        certificate |= {"imported": list(imported), "imported_minutes": minutes}
+        certificate["minutes"] += minutes
+    journal_ids = certified_journal_ids(certificate)
+    return certificate | {"attendances": [key.rpartition("-")[0] for key in journal_ids]}
 
 
 def certified_journal_ids(certificate: Mapping[str, Any]) -> list[str]:
     """Return the ids of the credits that a certificate is based on."""
-    return [key for line in certificate["services"] for key in line["journals"]]
+    imported = [line["journal_id"] for line in certificate.get("imported", ())]
+    return [key for line in certificate["services"] for key in line["journals"]] + imported
 
 
 def reversal_ids_for(journals: Sequence[str]) -> list[str]:

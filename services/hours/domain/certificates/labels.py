@@ -10,6 +10,18 @@ LABELS: dict[str, dict[str, str]] = {
             "服务时间共计 {total}。"
         ),
         "volunteer_number": "志愿者编号 {number}",
+        "statement_imported": (
+            "兹证明 {name}（{about}）于{first}至{last}期间参加志愿服务，服务时间共计 {total}。"
+        ),
+        "imported_part": "其中 {imported} 从以往记录导入，来源见下表。",
+        "undated_note": "导入的时长中有 {undated} 未注明日期，可能早于上述期间。",
+        "imported": "导入的历史时长（经两人办理）",
+        "imported_sum": "导入的历史时长",
+        "source": "来源",
+        "undated": "未注明日期",
+        "honorary": "荣誉时数",
+        "period_of_service": "日期",
+        "activity_title": "活动名称",
         "apart": "其中签到记录 {checked_in}，事后补录 {back}。",
         "checked_in": "签到记录的服务",
         "back_entries": "事后补录的服务（附凭证，经两人办理）",
@@ -48,6 +60,19 @@ LABELS: dict[str, dict[str, str]] = {
             "and {last}: {total} in all."
         ),
         "volunteer_number": "volunteer number {number}",
+        "statement_imported": (
+            "This certifies that {name} ({about}) gave volunteer service between {first} "
+            "and {last}: {total} in all."
+        ),
+        "imported_part": "This includes {imported} imported from the earlier records named below.",
+        "undated_note": "Imported hours without a date, which may precede this period: {undated}.",
+        "imported": "Hours imported from earlier records, approved by a second person",
+        "imported_sum": "Imported hours",
+        "source": "Source",
+        "undated": "No date",
+        "honorary": "honorary hours",
+        "period_of_service": "Date",
+        "activity_title": "Activity",
         "apart": "Of these, {checked_in} were recorded by check-in and {back} entered afterwards.",
         "checked_in": "Services recorded by check-in",
         "back_entries": "Services entered afterwards, with proof and by two persons",

@@ -6,6 +6,7 @@ from datetime import UTC, date, datetime, time, timedelta, tzinfo
 from services.hours.domain.certificates.refusals import CertificatePeriodInvalid
 
 MAX_YEARS = 10
+_MAX_YEARS_WITH_IMPORTS = 70
 _EARLIEST_DATE = date(2000, 1, 1)  # nothing is recorded before (domain/claims.py)
 _SLACK = timedelta(days=2)
 
@@ -17,11 +18,12 @@ class DateRange:
     first: date
     last: date
 
-    def must_be_certifiable(self, today: date) -> None:
+    def must_be_certifiable(self, today: date, *, has_imports: bool = False) -> None:
         """Raise CertificatePeriodInvalid if the range is reversed, too long or in the future."""
-        longest = _years_before(self.last, MAX_YEARS)
+        years = _MAX_YEARS_WITH_IMPORTS if has_imports else MAX_YEARS
+        longest = _years_before(self.last, years)
         if not longest < self.first <= self.last <= today:
-            raise CertificatePeriodInvalid(field="to", years=MAX_YEARS)
+            raise CertificatePeriodInvalid(field="to", years=years)
 
     def around(self, zone: tzinfo) -> tuple[datetime, datetime]:
         """Return UTC bounds, with a margin, that contain every check-in of these dates."""

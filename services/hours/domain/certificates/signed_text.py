@@ -20,13 +20,14 @@ from services.hours.domain.certificates.service_lines import count_attendances
 
 _SIGNED = re.compile(r"(.+\nEd25519 ([0-9a-f]{16}) )([A-Za-z0-9_-]{86})", re.DOTALL)
 _TITLES = {"zh": "志愿服务记录证明", "en": "Certificate of volunteer service"}
+_IMPORTED = {"zh": "，导入 {} 分钟", "en": ", imported: {} min"}
 _ROWS = {
     "zh": (
         "编号：{_id}",
         "志愿者：{name}，{number}",
         "期间：{from} 至 {to}",
         "服务时间：{minutes} 分钟，{services} 次",
-        "其中签到 {checked_in} 分钟，补录 {back} 分钟",
+        "其中签到 {checked_in} 分钟，补录 {back} 分钟{imported}",
         "出具单位：{issuer}",
         "出具日期：{issued_on}",
     ),
@@ -35,7 +36,7 @@ _ROWS = {
         "Volunteer: {name}, {number}",
         "Period: {from} to {to}",
         "Service time: {minutes} min, times served: {services}",
-        "Checked in: {checked_in} min, back-entered: {back} min",
+        "Checked in: {checked_in} min, back-entered: {back} min{imported}",
         "Issued by: {issuer}",
         "Date: {issued_on}",
     ),
@@ -56,13 +57,14 @@ class NotSigned(ValueError):
 
 def text_to_sign(certificate: Mapping[str, Any], key_id: str) -> str:
     """Return the text to sign: eight lines of content and the prefix of the signature line."""
-    back_minutes = certificate["back_minutes"]
+    back_minutes, imported = certificate["back_minutes"], certificate.get("imported_minutes", 0)
     values = {
         **{key: certificate[key] for key in ("_id", "from", "to", "issued_on", "minutes")},
         "name": _on_one_line(certificate["person"]["name"]),
         "number": certificate["person"]["number"],
         "services": count_attendances(certificate["services"]),
-        "checked_in": certificate["minutes"] - back_minutes,
+        "checked_in": certificate["minutes"] - back_minutes - imported,
+        "imported": _IMPORTED[certificate["language"]].format(imported) if imported else "",
         "back": back_minutes,
         "issuer": _on_one_line(certificate["issuer"]["name"]),
     }

@@ -21,7 +21,10 @@ PERSON, SERVICE, TRAINING, AWARD, EVALUATION = (
     "evaluation",
 )
 KINDS = (PERSON, SERVICE, TRAINING, AWARD, EVALUATION)
+IMPORTED = "imported"
+"""A sixth table, present only if the period has imported hours."""
 TITLES = {
+    IMPORTED: ("导入的历史时长", "imported hours"),
     PERSON: ("志愿者信息", "persons"),
     SERVICE: ("服务信息", "services"),
     TRAINING: ("培训信息", "trainings"),
@@ -58,6 +61,14 @@ COLUMNS: Mapping[str, Columns] = {
         ("时长（分钟）", "minutes"),
         _UNIT,
         _DATE,
+    ),
+    IMPORTED: (
+        *_VOLUNTEER_COLUMNS,
+        _DATE,
+        _ACTIVITY,
+        ("来源", "source"),
+        _UNIT,
+        ("时长（分钟）", "minutes"),
     ),
     AWARD: (*_VOLUNTEER_COLUMNS, ("荣誉名称", "honour"), _UNIT, _DATE),
     EVALUATION: (

@@ -88,4 +88,10 @@ def _printed_fields(certificate: Certificate) -> dict[str, Any]:
     printed = {key: certificate[key] for key in _PRINTED_FIELDS}
     lines = certificate["services"]
     printed["services"] = [{key: line[key] for key in _PRINTED_LINE_FIELDS} for line in lines]
+    if "imported" in certificate:
+        printed["imported_minutes"] = certificate["imported_minutes"]
+        printed["imported"] = [
+            {key: value for key, value in line.items() if key != "journal_id"}
+            for line in certificate["imported"]
+        ]
     return printed

@@ -5,10 +5,15 @@ A service is one shift that the volunteer attended.
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
 from services.hours.context import Context
 from services.hours.domain.certificates.certificate import CertificateRequest, Issuer
+from services.hours.domain.certificates.imported_lines import (
+    ImportedLine,
+    build_imported_line,
+    certifiable_imports,
+)
 from services.hours.domain.certificates.period import DateRange
 from services.hours.domain.certificates.service_lines import (
     ActivityDetails,
@@ -16,10 +21,13 @@ from services.hours.domain.certificates.service_lines import (
     active_credits,
     build_service_lines,
 )
+from services.hours.domain.imported import ImportedJournal
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.merges import noticed_id
 from services.hours.operations.certificates.find_issuer import find_issuer, with_signatories
 from services.hours.store import Store
+
+Credit = TypeVar("Credit", Journal, ImportedJournal)
 
 
 class CertifiableServices(NamedTuple):
@@ -27,6 +35,7 @@ class CertifiableServices(NamedTuple):
 
     lines: list[ServiceLine]
     left_out: int
+    imported: Sequence[ImportedLine] = ()
 
 
 def gather_services(
@@ -47,16 +56,30 @@ def gather_services(
     credit_ids = {noticed_id(credit): credit["_id"] for credit in selected}
     objections = context.store.certificates.credits.in_notice(credit_ids)
     notice = {credit_ids[key]: count for key, count in objections.items()}
-    return {
+    services = {
         issuer: _exclude_disputed(credits_, notice, context)
         for issuer, credits_ in _group_by_issuer(selected, volunteer_id, context.store).items()
     }
+    imported = [
+        credit
+        for credit in certifiable_imports(
+            context.store.imported.active([volunteer_id]), days, context.zone
+        )
+        if (request.activity_ids is None or credit["import_id"] in request.activity_ids)
+        and request.organisation_id in (None, credit["organisation_id"])
+    ]
+    for issuer, journals_of_issuer in _group_by_issuer(
+        imported, volunteer_id, context.store
+    ).items():
+        lines = [build_imported_line(credit) for credit in journals_of_issuer]
+        services[issuer] = services.get(issuer, CertifiableServices([], 0))._replace(imported=lines)
+    return services
 
 
 def _group_by_issuer(
-    credits_: Iterable[Journal], volunteer_id: str, store: Store
-) -> Mapping[Issuer, list[Journal]]:
-    by_issuer: defaultdict[Issuer, list[Journal]] = defaultdict(list)
+    credits_: Iterable[Credit], volunteer_id: str, store: Store
+) -> Mapping[Issuer, list[Credit]]:
+    by_issuer: defaultdict[Issuer, list[Credit]] = defaultdict(list)
     issuers: dict[str, Issuer] = {}
     for credit in credits_:
         recorder = credit["organisation_id"]

@@ -52,16 +52,17 @@ def issue_certificates(
     if existing := context.store.certificates.issued.list_for_command(command, by.volunteer_id):
         return existing
     today = at.astimezone(context.zone).date()
-    DateRange(request.first, request.last).must_be_certifiable(today)
+    has_imports = bool(context.store.imported.active([by.volunteer_id]))
+    DateRange(request.first, request.last).must_be_certifiable(today, has_imports=has_imports)
     count_attempt(ISSUE_LIMIT, by.volunteer_id, store=context.store, at=at)
     person = context.store.copies.person(by.volunteer_id)
     if person is None:
         raise IssuerOnItsWay
     certificates = []
     for issuer, services in gather_services(request, by.volunteer_id, context=context).items():
-        if len(services.lines) > MAX_SERVICES:
-            raise TooManyServices(field="from", found=len(services.lines), most=MAX_SERVICES)
-        if any(line["minutes"] for line in services.lines):
+        if (count := len(services.lines) + len(services.imported)) > MAX_SERVICES:
+            raise TooManyServices(field="from", found=count, most=MAX_SERVICES)
+        if services.imported or any(line["minutes"] for line in services.lines):
             content = draft_certificate(request, person, issuer, *services, issued_on=today, at=at)
             certificates.append(_sign(content, command, context.store))
     if not certificates:

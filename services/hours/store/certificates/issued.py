@@ -24,7 +24,7 @@ INDEXES = [
     outbox_index(),
 ]
 _PROJECTION = {FIELD: 0, "attendances": 0}
-_SUMMARY_PROJECTION = {**_PROJECTION, "services": 0, "text": 0}
+_SUMMARY_PROJECTION = {**_PROJECTION, "services": 0, "imported": 0, "text": 0}
 
 
 class IssuedCertificates:

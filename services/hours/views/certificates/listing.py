@@ -3,6 +3,7 @@
 from typing import Any
 
 from services.hours.context import Context
+from services.hours.domain.accounts import imported_part
 from services.hours.domain.certificates.certificate import Certificate, certificate_state
 from services.hours.domain.certificates.numbers import format_code
 from shared import paging
@@ -45,6 +46,7 @@ def summarise_certificate(certificate: Certificate, url: str) -> dict[str, Any]:
         "code": format_code(certificate["code"]),
         "check_url": verification_url(certificate, url),
         **{name: certificate[name] for name in _COPIED_FIELDS},
+        **imported_part(certificate),
         "state": certificate_state(certificate, None),
         "since": revoked["at"] if revoked else certificate["superseded_at"],
         "reason": revoked["reason"] if revoked else None,

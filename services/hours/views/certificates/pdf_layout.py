@@ -12,12 +12,13 @@ from services.hours.domain.certificates.formatting import (
     format_duration,
     format_gender,
 )
+from services.hours.domain.certificates.imported_lines import undated_note
 from services.hours.domain.certificates.labels import LABELS, format_times
 from services.hours.domain.certificates.numbers import format_code
 from services.hours.domain.certificates.service_lines import count_attendances
 from services.hours.views.certificates.listing import verification_url
 from services.hours.views.certificates.offline import sign_pdf, to_pdf_keyword
-from services.hours.views.certificates.table import Table
+from services.hours.views.certificates.table import ImportedTable, Table
 from shared.site import Letterhead
 from shared.tables.pdf import GREY, MARGIN, WIDTH, PdfDocument
 
@@ -51,6 +52,9 @@ def build_pdf(
         lines = [line for line in certificate["services"] if line["back_entry"] is is_back_entry]
         if lines:
             y = table.draw(labels[heading], lines, y + 3)
+    if imported := certificate.get("imported"):
+        table = ImportedTable(sheet, certificate["language"], zone, top=MARGIN + 9, bottom=_BOTTOM)
+        y = table.draw(labels["imported"], imported, y + 3)
     if y + _SIGNATORY_HEIGHT > _BOTTOM:
         sheet.add_page()
         y = MARGIN + 9
@@ -81,7 +85,8 @@ def _statement(certificate: Certificate, labels: Mapping[str, str]) -> list[str]
     minutes, back = certificate["minutes"], certificate["back_minutes"]
     number = labels["volunteer_number"].format(number=person["number"])
     about = [format_gender(person["sex"], language), number]
-    sentence = labels["statement"].format(
+    imported = certificate.get("imported_minutes", 0)  # served an unknown number of times
+    sentence = labels["statement_imported" if imported else "statement"].format(
         name=person["name"],
         about=("，" if language == "zh" else ", ").join(detail for detail in about if detail),
         first=format_date(certificate["from"], language),
@@ -92,10 +97,14 @@ def _statement(certificate: Certificate, labels: Mapping[str, str]) -> list[str]
     parts = [sentence]
     if back:
         durations = {
-            "checked_in": format_duration(minutes - back, language),
+            "checked_in": format_duration(minutes - back - imported, language),
             "back": format_duration(back, language),
         }
         parts.append(labels["apart"].format(**durations))
+    if imported:
+        parts.append(labels["imported_part"].format(imported=format_duration(imported, language)))
+    if note := undated_note(certificate, language):
+        parts.append(note)
     if in_notice := sum(line["in_notice"] for line in certificate["services"]):
         parts.append(labels["in_notice_sum"].format(in_notice=in_notice))
     if certificate["left_out"]:

@@ -26,6 +26,8 @@ Cell = tuple[list[str], list[str]]  # main text lines, and secondary lines in gr
 class Table:
     """A renderer for service tables; ``top`` and ``bottom`` are the vertical page bounds."""
 
+    columns: tuple[tuple[str, float], ...] = _COLUMNS
+
     def __init__(
         self, sheet: PdfDocument, language: str, zone: tzinfo, *, top: float, bottom: float
     ) -> None:
@@ -61,7 +63,7 @@ class Table:
     def _draw_header(self, y: float) -> float:
         self._sheet.rule(y, dark=True)
         x = MARGIN
-        for name, width in _COLUMNS:
+        for name, width in self.columns:
             align = "R" if name == "time" else "L"
             text = self._labels[name]
             self._sheet.write_at(x, y + _PAD, text, 8, width=width, align=align, colour=GREY)
@@ -72,7 +74,7 @@ class Table:
 
     def _draw_row(self, cells: Sequence[Cell], y: float) -> None:
         x = MARGIN
-        for (name, width), (main, small) in zip(_COLUMNS, cells, strict=True):
+        for (name, width), (main, small) in zip(self.columns, cells, strict=True):
             align = "R" if name == "time" else "L"
             at = y + _PAD
             for lines, colour in ((main, None), (small, GREY)):
@@ -93,7 +95,7 @@ class Table:
             "in_charge": (line["in_charge"] or "—", []),
             "time": (format_duration(line["minutes"], self._language), []),
         }
-        return [self._wrap_cell(*texts[name], width - 2) for name, width in _COLUMNS]
+        return [self._wrap_cell(*texts[name], width - 2) for name, width in self.columns]
 
     def _notes(self, line: ServiceLine) -> list[str]:
         return [self._labels["in_notice"]] if line["in_notice"] else []
@@ -102,3 +104,26 @@ class Table:
         wrap = self._sheet.wrap
         below = [part for text in small for part in wrap(text, _SIZE - 1, width)]
         return wrap(main, _SIZE, width), below
+
+
+class ImportedTable(Table):
+    """A renderer for imported hours, which have a source but no times, role or location."""
+
+    columns = (
+        ("period_of_service", 27.0),
+        ("activity_title", 66.0),
+        ("source", 55.0),
+        ("time", 30.0),
+    )
+
+    def _cells(self, line: ServiceLine) -> list[Cell]:
+        texts: list[tuple[str, list[str]]] = [
+            (line["date"] or self._labels["undated"], []),
+            (line["title"] or "—", []),
+            (line["source"], [self._labels["honorary"]] if line["honorary"] else []),
+            (format_duration(line["minutes"], self._language), []),
+        ]
+        return [
+            self._wrap_cell(*text, width - 2)
+            for text, (_, width) in zip(texts, self.columns, strict=True)
+        ]

@@ -9,13 +9,16 @@ from functools import cached_property
 from itertools import count, islice
 from typing import Any
 
+from services.hours.domain.certificates.imported_lines import certifiable_imports
 from services.hours.domain.certificates.period import DateRange
 from services.hours.domain.certificates.service_lines import active_credits
+from services.hours.domain.imported import imported_minutes
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.rewards.attendances import AttendanceMerger
 from services.hours.domain.rewards.export import (
     AWARD,
     EVALUATION,
+    IMPORTED,
     KINDS,
     MAX_ROWS,
     PERSON,
@@ -56,6 +59,7 @@ class Export:
         producers: Mapping[str, Any] = {
             PERSON: self._volunteer_rows,
             SERVICE: self._service_rows,
+            IMPORTED: self._imported_rows,
             TRAINING: lambda: self._record_rows(
                 self.store.trainings, "title", "content", "minutes", "unit", "date"
             ),
@@ -87,6 +91,26 @@ class Export:
             organisation["_id"]: organisation["name"]
             for organisation in self.store.copies.within([self.path])
         }
+
+    @cached_property
+    def kinds(self) -> tuple[str, ...]:
+        """The tables to write."""
+        return (*KINDS, IMPORTED) if any(self._imported_rows()) else KINDS
+
+    def _imported_rows(self) -> Iterator[Row]:
+        years = (self.days.first.year, self.days.last.year)
+        active = self.store.imported.active_in_years(list(self.units), *years)
+        while batch := list(islice(active, _BATCH_SIZE)):
+            yield from self._with_volunteer_columns(
+                [dict(credit) for credit in certifiable_imports(batch, self.days, self.zone)],
+                lambda credit: (
+                    credit["date"],
+                    credit["title"],
+                    credit["source"],
+                    self.units[credit["organisation_id"]],
+                    imported_minutes(credit),
+                ),
+            )
 
     def _volunteer_rows(self) -> Iterator[Row]:
         for person in self.store.people.within(self.path):
@@ -156,20 +180,20 @@ class Export:
 
 
 def as_xlsx(export: Export) -> bytes:
-    """Return a workbook with five sheets. Raises TooManyRows."""
+    """Return a workbook with one sheet per table. Raises TooManyRows."""
     out = io.BytesIO()
     with workbook(out) as book:
-        for kind in KINDS:
+        for kind in export.kinds:
             names = (sheet_title(kind, export.language), column_headings(kind, export.language))
             fill_sheet(book, *names, export.rows(kind))
     return out.getvalue()
 
 
 def as_csv(export: Export) -> bytes:
-    """Return a ZIP archive of five CSV files. Raises TooManyRows."""
+    """Return a ZIP archive with one CSV file per table. Raises TooManyRows."""
     out = io.BytesIO()
     with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
-        for index, kind in enumerate(KINDS, 1):
+        for index, kind in enumerate(export.kinds, 1):
             table = write_csv(column_headings(kind, export.language), export.rows(kind))
             archive.writestr(f"{index}-{sheet_title(kind, export.language)}.csv", table)
     return out.getvalue()

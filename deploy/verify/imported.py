@@ -1,0 +1,107 @@
+"""Check imported hours against the rows that were approved (invariants I1 to I3).
+
+A group is one volunteer's rows in one import. A chain is the journals of one row, in order.
+"""
+
+from collections.abc import Iterator
+from itertools import groupby
+
+from deploy.verify.findings import check
+from deploy.verify.ledger import find_sequence_fault
+from deploy.verify.readers import (
+    IMPORTED,
+    IMPORTED_KINDS,
+    ORIGIN,
+    Chains,
+    Databases,
+    Document,
+    merge_join,
+    minutes_of,
+)
+
+_COPIED_FIELDS = ("date", "title", "source", "honorary")
+
+
+@check("I1")
+def check_imports_posted(databases: Databases) -> Iterator[str]:
+    """Check that every approved row is credited, and every reversed one reversed."""
+    for key, group, chains in merge_join(_groups(databases), _chains(databases)):
+        if group is None:
+            continue
+        expected = IMPORTED_KINDS[group["status"] == "reversed"]
+        for row in group["rows"]:
+            chain = (chains or {}).get(row["key"])
+            if not chain or chain[-1]["kind"] != expected:
+                yield f"{group['status']} row {row['key']} of {key} has no {expected} journal"
+
+
+@check("I2")
+def check_imports_counted_once(databases: Databases) -> Iterator[str]:
+    """Check that no volunteer holds the same row twice."""
+    sign = {"$cmp": [{"$first": "$lines.minutes"}, 0]}
+    pipeline: list[Document] = [
+        {"$match": IMPORTED},
+        {"$group": {"_id": {"holder": "$volunteer_id", "key": "$key"}, "count": {"$sum": sign}}},
+        {"$match": {"count": {"$gt": 1}}},
+    ]
+    for row in _aggregate(databases, pipeline):
+        yield f"{row['_id']['holder']} has imported row {row['_id']['key']} {row['count']} times"
+
+
+@check("I3")
+def check_imports_approved(databases: Databases) -> Iterator[str]:
+    """Check that each journal matches a row that a second person approved."""
+    for _, group, chains in merge_join(_groups(databases), _chains(databases)):
+        rows = {row["key"]: row for row in group["rows"]} if group else {}
+        for key, chain in (chains or {}).items():
+            if fault := find_sequence_fault(
+                chain[0]["_id"].rpartition("-")[0], chain, IMPORTED_KINDS
+            ):
+                yield fault
+            for credit in chain[::2]:
+                if fault := _find_fault(credit, rows.get(key), group):
+                    yield f"journal {credit['_id']} {fault}"
+
+
+def _find_fault(credit: Document, row: Document | None, group: Document | None) -> str | None:
+    if row is None or group is None:
+        return "belongs to no approved import"
+    is_withheld = "merged_from" in credit and not minutes_of(credit)
+    is_changed = any(credit[name] != row[name] for name in _COPIED_FIELDS)
+    if is_changed or not (is_withheld or minutes_of(credit) == row["minutes"]):
+        return "differs from the approved row"
+    interested = {
+        credit["submitted_by"],
+        group["volunteer_id"] if is_withheld else credit["volunteer_id"],
+    }
+    if credit["approved_by"] != group["approved_by"] or credit["approved_by"] in interested:
+        return "was not approved by a second person"
+    if credit["volunteer_id"] not in credit.get("merged_ids", [group["volunteer_id"]]):
+        return "is credited to another volunteer"
+    return None
+
+
+def _groups(databases: Databases) -> Iterator[tuple[str, Document]]:
+    query = {"status": {"$ne": "pending"}}
+    groups = databases.volunteers["earlier_hours"].find(query, session=databases.session)
+    return ((group["_id"], group) for group in groups.sort("_id"))
+
+
+def _chains(databases: Databases) -> Iterator[tuple[str, Chains]]:
+    """Yield each group's id and its chains by row key."""
+    pipeline: list[Document] = [
+        {"$match": IMPORTED},
+        {"$set": {"group": {"$concat": ["$import_id", ":", ORIGIN]}}},
+        {"$sort": {"group": 1, "_id": 1}},
+    ]
+    for key, journals in groupby(_aggregate(databases, pipeline), lambda row: row["group"]):
+        chains: Chains = {}
+        for journal in journals:
+            chains.setdefault(journal["key"], []).append(journal)
+        yield key, chains
+
+
+def _aggregate(databases: Databases, pipeline: list[Document]) -> Iterator[Document]:
+    return databases.hours["journals"].aggregate(
+        pipeline, allowDiskUse=True, batchSize=2_000, session=databases.session
+    )
