@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Mapping, Set
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from deploy.verify import attendance, bus, chain, currency, ledger, messages, registers
+from deploy.verify import attendance, bus, chain, currency, directory, ledger, messages, registers
 from deploy.verify.findings import Finding
 from deploy.verify.readers import Databases
 
@@ -80,6 +80,7 @@ def verify(databases: Databases, amqp_uri: str, evidence: Evidence = Evidence())
             lambda: messages.check_sign_up_events(databases),
             lambda: messages.check_journal_events(databases),
             lambda: messages.check_organisation_totals(databases),
+            lambda: directory.check_directory_totals(databases),
             lambda: registers.check_attendance_rows(databases),
             lambda: registers.check_imported_hours(databases),
             lambda: registers.check_rollups(databases),

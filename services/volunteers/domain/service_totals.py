@@ -1,9 +1,9 @@
-"""Sum credits by calendar period, so that any date range is the sum of a few stored values."""
+"""Sum a volunteer's credits by year, month and day."""
 
 from calendar import monthrange
 from collections import Counter
 from collections.abc import Iterable
-from datetime import date, timedelta
+from datetime import date
 from typing import TypedDict
 
 from services.volunteers.domain.records import ServiceTotals
@@ -22,29 +22,25 @@ class Credit(TypedDict):
 
 def sum_credits(entries: Iterable[tuple[str | None, int]]) -> ServiceTotals | None:
     """Total (day, minutes) pairs. Return None if no minutes are credited."""
-    total, periods = 0, Counter[str]()
+    total, periods, days = 0, Counter[str](), Counter[str]()
     for day, minutes in entries:
         total += minutes
         if day and minutes:
-            periods.update(dict.fromkeys((day[:4], day[:7], day), minutes))
+            days[day] += minutes
+            periods.update(dict.fromkeys((day[:4], day[:7]), minutes))
     if not total:
         return None
-    last = max(periods, default=None)
-    return {"minutes": total, "last": last, "periods": dict(sorted(periods.items()))}
+    return {
+        "minutes": total,
+        "last": max(days, default=None),
+        "periods": dict(sorted(periods.items())),
+        "days": [{"day": day, "minutes": days[day]} for day in sorted(days)],
+    }
 
 
-def period_keys(first: date, last: date) -> list[str]:
-    """Cover an inclusive date range with the fewest whole years, months and days."""
-    keys, day = [], first
-    while day <= last:
-        year_end = date(day.year, 12, 31)
-        month_end = day.replace(day=monthrange(day.year, day.month)[1])
-        if (day.month, day.day) == (1, 1) and year_end <= last:
-            key, end = f"{day:%Y}", year_end
-        elif day.day == 1 and month_end <= last:
-            key, end = f"{day:%Y-%m}", month_end
-        else:
-            key, end = day.isoformat(), day
-        keys.append(key)
-        day = end + timedelta(days=1)
-    return keys
+def period_key(first: date, last: date) -> str | None:
+    """Return the key in ``periods`` if the range is exactly one calendar year or month."""
+    if (first, last) == (date(first.year, 1, 1), date(first.year, 12, 31)):
+        return f"{first:%Y}"
+    month_end = first.replace(day=monthrange(first.year, first.month)[1])
+    return f"{first:%Y-%m}" if first.day == 1 and last == month_end else None

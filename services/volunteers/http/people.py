@@ -12,6 +12,7 @@ from services.volunteers.http.inputs import (
 from services.volunteers.http.responses import CodeAnswer, VolunteerAnswer, VolunteersAnswer
 from services.volunteers.operations.accounts.set_password import issue_sign_in_code
 from services.volunteers.operations.accounts.vouch_for_password import vouch_for_password
+from services.volunteers.operations.directory.rows import DirectoryPage
 from services.volunteers.operations.directory.search_directory import search_directory
 from services.volunteers.operations.people.change_details import change_details
 from services.volunteers.operations.people.change_status import change_status
@@ -19,7 +20,7 @@ from services.volunteers.operations.people.view_volunteer import (
     view_volunteer,
 )
 from services.volunteers.views import people as views
-from services.volunteers.views.directory import DirectoryPage, build_search
+from services.volunteers.views.directory import build_search
 from services.volunteers.views.people import Profile
 from shared.json_types import JsonDict
 from shared.web import allow, current

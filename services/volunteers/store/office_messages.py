@@ -11,7 +11,7 @@ from services.volunteers.domain.directory import SkipReason
 from services.volunteers.domain.records import Volunteer
 from services.volunteers.store import people
 from services.volunteers.store.records import WITHOUT_OUTBOX
-from services.volunteers.store.search import UNLISTED, Search, build_conditions
+from services.volunteers.store.search import UNLISTED, Search, build_query
 from shared.storage.mongo import Db
 from shared.storage.outbox import OutboxEntry, outbox_index
 
@@ -51,7 +51,7 @@ class OfficeMessages:
         self, filters: Search, limit: int, session: ClientSession | None
     ) -> list[Volunteer]:
         """Return the matching people, with the fields that decide whether they get a message."""
-        query = {"$and": build_conditions(filters), "$nor": [UNLISTED]}
+        query = build_query(self._people, filters) | {"$nor": [UNLISTED]}
         fields = ["status", "accepts_messages", "messaged"]
         rows = self._people.find(query, fields, limit=limit, session=session)
         return cast(list[Volunteer], list(rows))

@@ -144,21 +144,14 @@ class People:
 
     def search(self, filters: Search) -> tuple[list[Volunteer], str | None]:
         """Return a page of matches (list fields only) and the next cursor. Raises CursorInvalid."""
-        rows = list(self._documents.aggregate(search.page_pipeline(filters)))
+        rows = search.find_page(self._documents, filters)
         has_more, rows = len(rows) > filters.limit, rows[: filters.limit]
         cursor = paging.encode([rows[-1].get("key"), rows[-1]["_id"]]) if has_more else None
         return cast(list[Volunteer], rows), cursor
 
     def count(self, filters: Search, limit: int | None = None) -> int:
         """Count the matching volunteers on all pages, stopping at ``limit``."""
-        query: Document = {"$and": search.build_conditions(filters)}
-        count = self.collection.count_documents
-        if limit is not None:
-            return count(query | {"$nor": [search.UNLISTED]}, limit=limit)
-        if filters.status not in (None, "left"):
-            return count(query)
-        # Subtracting lets the large count be answered from an index alone.
-        return count(query) - count(query | search.UNLISTED, hint=search.LEFT_INDEX)
+        return search.count_matches(self._documents, filters, limit)
 
     def qualification_names(self) -> list[str]:
         """Return the name of every qualification that somebody holds or held."""

@@ -2,37 +2,38 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 
 from pymongo import IndexModel
+from pymongo.collection import Collection
 
 from services.volunteers.domain.directory import EXPIRING_DAYS, Period
 from services.volunteers.domain.names import is_han, normalise_query
-from services.volunteers.domain.organisations import split_path
-from services.volunteers.domain.service_totals import period_keys
+from services.volunteers.domain.service_totals import period_key
 from services.volunteers.domain.unverified import UNVERIFIED
 from services.volunteers.store.records import starts_with, within
 from shared import paging
+from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
 
 PROVISIONAL = {"provisional_by": {"$type": "string"}}
-UNLISTED = {
-    "status": "left",
-    "$or": [{"merged_into": {"$type": "string"}}, {"erased_at": {"$type": "date"}}],
-}
-"""Records that no longer stand for a person of their own."""
-LEFT_INDEX = "left"
+UNLISTED = {"$or": [{"merged_into": {"$type": "string"}}, {"erased_at": {"$type": "date"}}]}
+"""Records that no longer stand for a person of their own. Their status is "left"."""
+# An index can hold only one array, so these are scoped by path instead of by ``ancestors``.
+_SCOPE_KEYS = ("status", "organisation_path")
 INDEXES = [
     IndexModel(["ancestors", "service.minutes", "_id"], name="hours"),
     IndexModel(["ancestors", "service.last", "_id", "status", "created_at"], name="last_service"),
     IndexModel(["ancestors", "birth_date", "status"], name="age"),
-    IndexModel("ancestors", name=LEFT_INDEX, partialFilterExpression={"status": "left"}),
-    IndexModel("skills"),
+    IndexModel(["service.periods.$**", "_id", *_SCOPE_KEYS], name="period_hours"),
+    IndexModel(["skills", *_SCOPE_KEYS], name="skills"),
+    IndexModel(["availability", *_SCOPE_KEYS], name="availability"),
     IndexModel("qualifications"),
-    IndexModel("earned.name"),
-    IndexModel("availability", sparse=True),
+    IndexModel(["earned.name", "earned.until"]),
+    IndexModel("qualification_expiry.until", sparse=True),
+    IndexModel("erased_at", name="unlisted", partialFilterExpression=UNLISTED),
 ]
 _ROW_FIELDS = (
     "number",
@@ -99,48 +100,80 @@ class Search:
     inactive_since: datetime | None = None  # local midnight
 
 
-def build_conditions(filters: Search) -> list[Document]:
-    """Build the query conditions. They do not exclude UNLISTED records."""
-    return [
-        *_identity_conditions(filters),
-        *_profile_conditions(filters),
-        *_service_conditions(filters),
-    ]
-
-
-def page_pipeline(filters: Search) -> list[Document]:
-    """Build the aggregation for a page and one more row, each with its sort ``key``.
-
-    Raises CursorInvalid.
-    """
+def find_page(people: Collection[Document], filters: Search) -> list[Document]:
+    """Return a page and one more row, each with its sort ``key``. Raises CursorInvalid."""
+    if filters.sort == "most_hours" and filters.period and not filters.min_minutes:
+        rows = find_page(people, replace(filters, min_minutes=1))  # these come first, from an index
+        if len(rows) > filters.limit:
+            return rows
     field, direction = _SORTS[filters.sort]
-    stages: list[Document] = [{"$match": {"$and": build_conditions(filters), "$nor": [UNLISTED]}}]
-    if filters.period and field == "service.minutes":
+    period = filters.period if field == "service.minutes" else None
+    query = build_query(people, filters, by_path=period is not None)
+    stages: list[Document] = [{"$match": query | {"$nor": [UNLISTED]}}]
+    if period and filters.min_minutes and (key := period_key(*period)):
+        field = f"service.periods.{key}"
+    elif period:
         field = "key"
-        stages.append({"$project": {field: _period_minutes(filters.period)}})
+        stages.append({"$project": {field: _period_minutes(period)}})
     if filters.cursor:
         stages.append({"$match": _after_cursor(filters.cursor, field, direction)})
     stages += [{"$sort": {field: direction, "_id": direction}}, {"$limit": filters.limit + 1}]
     if field == "key":  # only the keys were sorted
-        lookup = {"from": "people", "localField": "_id", "foreignField": "_id", "as": "person"}
+        lookup = {"from": people.name, "localField": "_id", "foreignField": "_id", "as": "person"}
         merged = {"$mergeObjects": [{"$first": "$person"}, {"key": "$key"}]}
         stages += [{"$lookup": lookup}, {"$replaceWith": merged}]
-    projection = dict.fromkeys(_row_fields(filters.period), 1)
-    return [*stages, {"$project": {**projection, "key": f"${field}"}}]
+    projection: Document = {**dict.fromkeys(_ROW_FIELDS, 1), "key": f"${field}"}
+    if filters.period:
+        projection["period_minutes"] = _period_minutes(filters.period)
+    return list(people.aggregate([*stages, {"$project": projection}]))
 
 
-def _row_fields(period: Period | None) -> list[str]:
-    """Return the fields that a row of the directory needs."""
-    keys = period_keys(*period) if period else ()
-    return [*_ROW_FIELDS, *(f"service.periods.{key}" for key in keys)]
+def count_matches(people: Collection[Document], filters: Search, limit: int | None = None) -> int:
+    """Count the matches. Exclusions are subtracted, so that each count can use an index alone."""
+    by_month_or_year = bool(filters.period and period_key(*filters.period))
+    if limit is None and by_month_or_year and filters.max_minutes is not None:
+        unbounded = replace(filters, max_minutes=None)
+        above = replace(unbounded, min_minutes=max(filters.min_minutes, filters.max_minutes + 1))
+        return count_matches(people, unbounded) - count_matches(people, above)
+    by_path = filters.skills or filters.available or (by_month_or_year and filters.min_minutes)
+    query = build_query(people, filters, by_path=bool(by_path))
+    may_be_unlisted = filters.status in (None, "left")
+    if limit is not None:
+        return people.count_documents(query | {"$nor": [UNLISTED]}, limit=limit)
+    unlisted = people.count_documents(query | UNLISTED, hint="unlisted") if may_be_unlisted else 0
+    return people.count_documents(query) - unlisted
+
+
+def build_query(
+    people: Collection[Document], filters: Search, *, by_path: bool = False
+) -> Document:
+    """Build the query, which does not exclude UNLISTED records."""
+    conditions = [
+        *_scope_conditions(filters, by_path=by_path),
+        *_identity_conditions(filters),
+        *_profile_conditions(filters),
+        *_service_conditions(filters),
+    ]
+    known_skills = people.distinct("skills") if filters.skills else []
+    for term in filters.skills:
+        names = [name for name in known_skills if name and term.casefold() in name.casefold()]
+        conditions.append({"skills": {"$in": names}})
+    return {"$and": conditions}
+
+
+def _scope_conditions(filters: Search, *, by_path: bool) -> Iterator[Document]:
+    """Intersect the caller's subtrees with the chosen organisation."""
+    paths, chosen = filters.paths, filters.organisation_path
+    if chosen:
+        below = [path for path in paths if path.startswith(chosen)]
+        paths = [chosen] if chosen.startswith(tuple(paths)) else below
+    if by_path and paths:
+        yield {"$or": [{"organisation_path": {"$gte": path, "$lt": path + "~"}} for path in paths]}
+    else:
+        yield within(paths)
 
 
 def _identity_conditions(filters: Search) -> Iterator[Document]:
-    path = filters.organisation_path
-    if path:
-        yield {"ancestors": split_path(path)[-1]}
-    if not (path and path.startswith(tuple(filters.paths))):  # two would need the documents
-        yield within(filters.paths)
     if filters.q:
         yield _name_condition(filters.q)
     if filters.phone_tail:
@@ -170,12 +203,14 @@ def _name_condition(q: str) -> Document:
 
 
 def _profile_conditions(filters: Search) -> Iterator[Document]:
-    for skill in filters.skills:
-        yield {"skills": {"$regex": re.escape(skill), "$options": "i"}}
     if filters.qualification:
         yield _qualification_condition(filters.qualification)
     if filters.available:
-        yield {"availability": starts_with(filters.available)}
+        yield {
+            "availability": {
+                "$in": [slot for slot in WEEKLY_SLOTS if slot.startswith(filters.available)]
+            }
+        }
     if filters.born_after:
         yield {"birth_date": {"$gt": filters.born_after.isoformat()}}
     if filters.born_until:
@@ -184,15 +219,20 @@ def _profile_conditions(filters: Search) -> Iterator[Document]:
 
 def _qualification_condition(query: QualificationFilter) -> Document:
     """Match by the longest validity, so that a renewed qualification is not listed as expired."""
-    names = _names_valid_on(query.today)
-    if query.validity == "expiring":
+    name, names = query.name or {"$gt": ""}, _names_valid_on(query.today)
+    candidates: list[Document] = [{"qualifications": name}, {"earned.name": name}]
+    if query.validity != "valid":
         horizon = query.today + timedelta(days=EXPIRING_DAYS + 1)
-        names = {"$setDifference": [names, _names_valid_on(horizon)]}
-    elif query.validity == "expired":
-        names = {"$setDifference": [_names_valid_on(date.min), names]}
-    name = query.name or {"$gt": ""}
+        first, end = (
+            (query.today, horizon) if query.validity == "expiring" else (date.min, query.today)
+        )
+        names = {"$setDifference": [_names_valid_on(first), _names_valid_on(end)]}
+        entry = {"name": name, "until": {"$gte": first.isoformat(), "$lt": end.isoformat()}}
+        candidates = [
+            {field: {"$elemMatch": entry}} for field in ("qualification_expiry", "earned")
+        ]
     return {
-        "$or": [{"qualifications": name}, {"earned.name": name}],
+        "$or": candidates,
         "$expr": {"$in": [{"$literal": name}, names]} if query.name else {"$ne": [names, []]},
     }
 
@@ -212,18 +252,22 @@ def _names_valid_on(day: date) -> Document:
 def _service_conditions(filters: Search) -> Iterator[Document]:
     if filters.min_minutes:
         yield _has_minutes(filters.min_minutes, filters.period)
-        if filters.period:  # implied, but indexed
-            yield {"service.last": {"$gte": period_keys(*filters.period)[0]}}
+        if filters.period and not period_key(*filters.period):  # implied, but indexed
+            yield {"service.last": {"$gte": _lower_bound(filters.period.first.isoformat())}}
     if filters.max_minutes is not None:
         yield {"$nor": [_has_minutes(filters.max_minutes + 1, filters.period)]}
     if filters.last_service_from:
-        start = re.sub(r"(-01)+$", "", filters.last_service_from)  # includes a whole month or year
-        yield {"service.last": {"$gte": start}}
+        yield {"service.last": {"$gte": _lower_bound(filters.last_service_from)}}
     if filters.last_service_before:
         yield _last_served_before(filters.last_service_before)
     if since := filters.inactive_since:
         never_served = {"service.last": None, "created_at": {"$lt": since}}
         yield {"$or": [_last_served_before(since.date().isoformat()), never_served]}
+
+
+def _lower_bound(day: str) -> str:
+    """Shorten a first day, so that it includes service dated by just that month or year."""
+    return re.sub(r"(-01)+$", "", day)
 
 
 def _last_served_before(day: str) -> Document:
@@ -234,14 +278,23 @@ def _last_served_before(day: str) -> Document:
 def _has_minutes(minimum: int, period: Period | None) -> Document:
     if period is None:
         return {"service.minutes": {"$gte": minimum}}
-    key, *other_keys = period_keys(*period)
-    if other_keys:
-        return {"$expr": {"$gte": [_period_minutes(period), minimum]}}
-    return {f"service.periods.{key}": {"$gte": minimum}}
+    if key := period_key(*period):
+        return {f"service.periods.{key}": {"$gte": minimum}}
+    return {"$expr": {"$gte": [_period_minutes(period), minimum]}}
 
 
 def _period_minutes(period: Period) -> Document:
-    return {"$sum": [f"$service.periods.{key}" for key in period_keys(*period)]}
+    """Build an expression for the minutes whose day, month or year lies wholly in the period."""
+    if key := period_key(*period):
+        return {"$ifNull": [f"$service.periods.{key}", 0]}
+    end = (period.last + timedelta(days=1)).isoformat()
+    inside = [
+        {"$gte": ["$$this.day", _lower_bound(period.first.isoformat())]},
+        {"$lt": ["$$this.day", end]},
+        {"$not": {"$in": ["$$this.day", [end[:4], end[:7]]]}},
+    ]
+    minutes = {"$cond": [{"$and": inside}, "$$this.minutes", 0]}
+    return {"$sum": {"$map": {"input": "$service.days", "in": minutes}}}
 
 
 def _after_cursor(cursor: str, field: str, direction: int) -> Document:
@@ -251,6 +304,6 @@ def _after_cursor(cursor: str, field: str, direction: int) -> Document:
     alternatives: list[Document] = [{field: key, "_id": {operator: last_id}}]
     if key is not None:
         alternatives.append({field: {operator: key}})
-    if field.startswith("service.") and (key is None) == (direction == 1):
+    if field in ("service.minutes", "service.last") and (key is None) == (direction == 1):
         alternatives.append({field: {"$ne": None} if key is None else None})
     return {"$or": alternatives}

@@ -1,23 +1,16 @@
-"""The volunteer directory: one row per person, with qualifications and hours."""
+"""Turn the directory's query parameters into a search."""
 
-from collections.abc import Mapping, Sequence
-from datetime import date, datetime, time
-from typing import Any, TypedDict
+from collections.abc import Mapping
+from datetime import datetime, time
+from typing import Any
 
 from services.volunteers.context import Context
-from services.volunteers.domain.dates import age_on
 from services.volunteers.domain.directory import (
-    Period,
     RangeReversed,
     months_before,
     resolve_period,
 )
-from services.volunteers.domain.qualifications import Qualification, list_qualifications
-from services.volunteers.domain.records import Volunteer
-from services.volunteers.domain.service_totals import period_keys
 from services.volunteers.store.search import QualificationFilter, Search
-from services.volunteers.views import organisations
-from services.volunteers.views.people import VolunteerSummary, serialise_summary
 from shared.auth import Identity
 from shared.cells import split_list
 
@@ -43,24 +36,6 @@ _RANGES = (
     ("period_from", "period_to"),
     ("last_service_from", "last_service_before"),
 )
-
-
-class DirectoryRow(VolunteerSummary):
-    age: int
-    organisation: str
-    teams: list[str]
-    skills: list[str]
-    all_qualifications: list[Qualification]
-    availability: list[str]
-    minutes: int
-    period_minutes: int | None  # None unless the search has a period
-    last_service: str | None
-
-
-class DirectoryPage(TypedDict):
-    items: list[DirectoryRow]
-    next_cursor: str | None
-    total: int
 
 
 def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> Search:
@@ -96,32 +71,3 @@ def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> 
         max_minutes=0 if given.get("served") is False else given.get("max_hours"),
         **filters,
     )
-
-
-def serialise_rows(
-    people: Sequence[Volunteer], period: Period | None, context: Context
-) -> list[DirectoryRow]:
-    """Serialise search results, with masked phone numbers."""
-    store, today = context.store, context.today
-    nodes = organisations.get_by_ids(store, list({row["organisation_id"] for row in people}))
-    teams = store.teams.names({team_id for row in people for team_id in row["team_ids"]})
-    keys = period_keys(*period) if period else ()
-    rows: list[DirectoryRow] = []
-    for person in people:
-        service = person.get("service") or {"minutes": 0, "last": None, "periods": {}}
-        period_minutes = sum(service["periods"].get(key, 0) for key in keys)
-        rows.append(
-            {
-                **serialise_summary(person),
-                "age": age_on(date.fromisoformat(person["birth_date"]), today),
-                "organisation": nodes[person["organisation_id"]]["name"],
-                "teams": [teams[key] for key in person["team_ids"] if key in teams],
-                "skills": person.get("skills", []),
-                "all_qualifications": list_qualifications(person),
-                "availability": person.get("availability", []),
-                "minutes": service["minutes"],
-                "period_minutes": period_minutes if period else None,
-                "last_service": service["last"],
-            }
-        )
-    return rows

@@ -12,6 +12,9 @@ from services.hours.settings import HoursSettings
 from services.hours.store import Store as HoursStore
 from services.notifications import consumers as notifications
 from services.notifications.store import Store as NotificationsStore
+from services.volunteers import consumers as volunteers
+from services.volunteers.settings import VolunteerSettings
+from services.volunteers.store import Store as VolunteersStore
 from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.activities_sign_ups import SignUpAccepted
 from shared.contracts.catalogue import SERVICES
@@ -44,6 +47,14 @@ class World:
         self._tell = notifications.handlers(context_of(store=messages, url=""), by=tuple)[
             "notifications.tell_volunteer"
         ]
+        keys = VolunteerSettings(
+            "",
+            identity_keys={1: b"a" * 32},
+            blind_index_keys={1: b"b" * 32},
+            password_profile="quick",
+        )
+        directory = context_of(store=VolunteersStore(databases.volunteers, keys))
+        self._replicate = volunteers.handlers(directory)["volunteers.replicate_service"]
         self._copy_people()
         self.attended = [self.attend(person, START) for person in PEOPLE]
 
@@ -103,6 +114,10 @@ class World:
         outbox.archive_messages(self.databases.hours, outbox.build_messages(records))
         outbox.clear(self.databases.hours, "journals", records)
         told = [fact for record in records for fact in record["outbox"]]
+        credited = [entry for entry in told if entry["type"].startswith("hours.hours_")]
+        self._deliver(
+            "volunteers.replicate_service", self._replicate, credited, self.databases.volunteers
+        )
         self._deliver(
             "notifications.tell_volunteer", self._tell, told, self.databases.notifications
         )

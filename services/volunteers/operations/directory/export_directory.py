@@ -3,9 +3,9 @@
 from services.volunteers.context import Context
 from services.volunteers.domain.directory import MAX_EXPORT_ROWS
 from services.volunteers.domain.volunteers import STATUS_LABELS
+from services.volunteers.operations.directory.rows import DirectoryRow
 from services.volunteers.operations.directory.search_directory import list_all_results
 from services.volunteers.store.search import Search
-from services.volunteers.views.directory import DirectoryRow
 from shared.auth import Identity
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.tables import write_csv, write_xlsx

@@ -7,6 +7,7 @@ from functools import partial
 from services.volunteers.context import Context
 from services.volunteers.domain.service_totals import Credit
 from shared.contracts.activities_courses import CoursePassed
+from shared.contracts.earlier_hours import EarlierHoursCredited, EarlierHoursReversed
 from shared.contracts.envelope import Event
 from shared.contracts.hours_rewards import TrainingReinstated, TrainingRevoked
 
@@ -23,6 +24,8 @@ def replicate_service(events: Sequence[Event], *, context: Context) -> None:
         elif event["type"] in (TrainingRevoked.type, TrainingReinstated.type):
             revoked = event["type"] == TrainingRevoked.type
             store.transaction(partial(records.save_decision, event["data"], revoked=revoked))
+        elif event["type"] in (EarlierHoursCredited.type, EarlierHoursReversed.type):
+            states += _imported_credits(event)
         else:
             states.append(_attendance_credit(event, context.zone))
     for start in range(0, len(states), _CREDITS_PER_TRANSACTION):
@@ -42,3 +45,17 @@ def _attendance_credit(event: Event, zone: tzinfo) -> Credit:
         "minutes": data["minutes"],
         "imported": False,
     }
+
+
+def _imported_credits(event: Event) -> list[Credit]:
+    return [
+        {
+            "_id": entry["journal_id"].rpartition("-")[0],
+            "volunteer_id": event["data"]["volunteer_id"],
+            "journal_id": entry["journal_id"],
+            "day": entry["date"],
+            "minutes": entry["minutes"],
+            "imported": True,
+        }
+        for entry in event["data"]["entries"]
+    ]

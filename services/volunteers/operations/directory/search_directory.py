@@ -4,9 +4,13 @@ from dataclasses import replace
 
 from services.volunteers.context import Context
 from services.volunteers.domain.directory import TooManyResults
+from services.volunteers.operations.directory.rows import (
+    DirectoryPage,
+    DirectoryRow,
+    serialise_rows,
+)
 from services.volunteers.operations.people.view_volunteer import log_list_access
 from services.volunteers.store.search import Search
-from services.volunteers.views.directory import DirectoryPage, DirectoryRow, serialise_rows
 from shared.auth import Identity
 
 
@@ -16,7 +20,7 @@ def search_directory(filters: Search, *, actor: Identity, context: Context) -> D
     log_list_access([person["_id"] for person in people], actor=actor, context=context)
     is_only_page = not (next_cursor or filters.cursor)
     return {
-        "items": serialise_rows(people, filters.period, context),
+        "items": serialise_rows(people, context),
         "next_cursor": next_cursor,
         "total": len(people) if is_only_page else context.store.people.count(filters),
     }
@@ -31,4 +35,4 @@ def list_all_results(
     people, _ = context.store.people.search(replace(filters, cursor=None, limit=limit))
     ids = [person["_id"] for person in people]
     context.store.accesses.record(actor.volunteer_id, ids, action, context.clock())
-    return serialise_rows(people, filters.period, context)
+    return serialise_rows(people, context)
