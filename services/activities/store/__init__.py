@@ -14,6 +14,7 @@ from services.activities.store.attendance import Attendance
 from services.activities.store.credits import Credits
 from services.activities.store.format import FORMAT
 from services.activities.store.inventory import INVENTORY
+from services.activities.store.invitations import Invitations
 from services.activities.store.learners import Learners
 from services.activities.store.merged_sign_ups import MergedSignUps
 from services.activities.store.messages import Messages
@@ -76,6 +77,7 @@ class Store:
         self.copies = Replicas(database)
         self.merges = Merges(database, INVENTORY)
         self.organiser_queries = OrganiserQueries(database, clock)
+        self.invitations = Invitations(database)
         self.messages = Messages(database)
         self.reminders = Reminders(database)
         self.photos = Photos(database)

@@ -17,6 +17,7 @@ INVENTORY = Inventory(
             "roster_views", "保存的花名册筛选", "Saved roster filters", "delete", owner=("owner",)
         ),
         Personal("messages", "发出的通知", "Messages sent", "pseudonymous", owner=("sent_by",)),
+        Personal("invitations", "活动邀请", "Invitations", "delete"),
         derived("activities", "person_in_charge_id"),
         derived("merged_sign_ups"),
         derived("teams", "leader_ids"),
