@@ -72,6 +72,8 @@ class Identity:
     """When the grants were read, in Unix seconds."""
     name: str = field(default="", compare=False, repr=False)
     """Display name for the page header. Empty in tokens of earlier releases."""
+    child_ids: tuple[str, ...] = field(default=(), compare=False, repr=False)
+    """The volunteers who name this person as guardian. Guardians are never part of events."""
 
     def has(self, role: str) -> bool:
         """Return whether the person has ``role`` anywhere. Everyone signed in is a volunteer."""

@@ -51,6 +51,8 @@ def sign(identity: Identity, private_key: str, *, at: datetime, minutes: int) ->
         claims["provisional"] = True
     if identity.session_id:
         claims["sid"] = identity.session_id
+    if identity.child_ids:
+        claims["children"] = identity.child_ids
     if name := identity.name:
         claims["name"] = name if len(name) <= _MAX_NAME_LENGTH else f"{name[:_MAX_NAME_LENGTH]}…"
     return jwt.encode(claims, private_key, algorithm="EdDSA")
@@ -88,6 +90,7 @@ def _decode_token(token: str, public_keys: str) -> tuple[Identity, int]:
         session_id=str(claims.get("sid", "")),
         since=int(claims.get("iat", 0)),
         name=str(claims.get("name", "")),
+        child_ids=tuple(claims.get("children", ())),
     )
     return identity, int(claims["exp"])
 

@@ -203,12 +203,14 @@ def bearer(token_keys: tuple[str, str], clock: SettableClock) -> Callable[..., d
         volunteer_id: str = "0" * 24,
         grants: Sequence[tuple[str, str]] = (),
         language: str = "zh",
+        child_ids: Sequence[str] = (),
     ) -> dict[str, str]:
         identity = Identity(
             volunteer_id,
             f"V{volunteer_id[-6:]}",
             tuple(Grant(role, path) for role, path in grants),
             language,
+            child_ids=tuple(child_ids),
         )
         token = sign(identity, token_keys[0], at=clock.now, minutes=60 * 24 * 365)
         return {"Authorization": f"Bearer {token}"}

@@ -11,6 +11,7 @@ from services.activities.operations.publishing.close_activity import close_old
 from services.activities.operations.publishing.end_activities import end_activities
 from services.activities.operations.publishing.follow_closures import follow_closures
 from services.activities.operations.publishing.import_activities import import_activities
+from services.activities.operations.rosters.emergency_contacts import delete_expired_contacts
 from services.activities.operations.sign_ups.recheck_eligibility import recheck_everyone
 from services.activities.operations.sign_ups.remind import remind
 from services.activities.operations.sign_ups.waitlist import sweep_waitlists
@@ -40,6 +41,7 @@ def build(general: Settings) -> WorkerConfig:
             Job("mark_no_shows", 10, lambda: mark_no_shows(context=context)),
             Job("follow_closures", 600, lambda: follow_closures(context=context)),
             Job("recheck_everyone", 3600, lambda: recheck_everyone(context=context)),
+            Job("delete_expired_contacts", 3600, lambda: delete_expired_contacts(context=context)),
             Job("close_old", 600, lambda: close_old(context=context)),
         ),
     )

@@ -41,6 +41,13 @@ class SignUpFact(Contract):
         strict=True,
         metadata={"description": "For a course: lessons affected, starting with this one."},
     )
+    dates = fields.Integer(
+        strict=True,
+        metadata={"description": "For a series: dates affected, starting with this one."},
+    )
+    family = fields.Boolean(
+        metadata={"description": "Ended because a member of the family cannot attend."}
+    )
     left_at = Instant(
         metadata={"description": "If already checked in: when the attendance stops counting."}
     )

@@ -92,6 +92,34 @@ class HeadCount(TypedDict):
     count: int
 
 
+class Question(TypedDict):
+    """An organiser's question on the sign-up form."""
+
+    question_id: str  # derived from the text
+    text: str
+    options: list[str]  # empty: free text
+    required: bool
+
+
+class SignUpForm(TypedDict):
+    """The information that an activity asks for at sign-up."""
+
+    questions: list[Question]
+    emergency_contact: str  # off | optional | required
+
+
+class Answer(TypedDict):
+    question_id: str
+    question: str  # as worded when it was answered
+    answer: str
+
+
+class EmergencyContact(TypedDict):
+    name: str
+    phone: str  # E.164
+    relation: str | None
+
+
 class ActivityBase(TypedDict, total=False):
     """The keys that a stored activity and its view share."""
 
@@ -130,6 +158,7 @@ class ActivityBase(TypedDict, total=False):
 
     # Optional: absent until first set, or in documents from earlier releases.
     bring: str
+    sign_up_form: SignUpForm
     place_id: str | None  # the venue
     belongs_to: list[str]  # plan items and projects
     course: dict[str, Any] | None  # see courses.DEFAULT_TERMS
@@ -282,6 +311,9 @@ class SignUp(TypedDict, total=False):
     withdrawal_minutes: int
     identified: bool  # False while only the person's name is known
     word: str  # how a volunteer added by an organiser confirmed
+    guardian_id: str | None  # on every sign-up of a family; see families.py
+    answers: list[Answer]
+    emergency_contact: EmergencyContact | None  # for the person in charge only
     team_waived: bool  # admitted from outside the activity's teams
     unmet: list[str]  # requirements that the volunteer no longer meets
     bound_at: datetime  # when the place was given, or a change was last notified

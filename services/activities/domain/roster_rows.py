@@ -6,11 +6,11 @@ not be disclosed without consent (Regulations, article 20).
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime, tzinfo
-from typing import Any, Final
+from typing import TypedDict, cast
 
 from services.activities.domain.attendance import interval_minutes
 from services.activities.domain.eligibility import format_local_time
-from services.activities.domain.records import Interval, OpenCheckIn, SignUp
+from services.activities.domain.records import Answer, Interval, OpenCheckIn, SignUp
 from services.activities.domain.role_credits import get_credit_type
 from services.activities.domain.sign_up_rules import ACTIVE_STATUSES
 from services.activities.domain.terminations import was_removed
@@ -70,6 +70,48 @@ COLUMNS = (
 )
 
 
+class RosterAttendance(TypedDict):
+    """A check-in on a roster, with its check-out if there is one."""
+
+    attendance_id: str
+    check_in_at: datetime
+    checked_in_by: str
+    check_out_at: datetime | None
+    checked_out_by: str | None
+    void: bool
+    revision: int
+
+
+class RosterRow(TypedDict):
+    """A sign-up as roster pages and the API receive it. It also has the keys of EXTRA_FIELDS."""
+
+    sign_up_id: str
+    activity_id: str
+    activity_title: str
+    shift_id: str
+    role_id: str
+    role: str
+    gives: str
+    volunteer_id: str
+    number: str
+    name: str
+    status: str
+    start: datetime
+    end: datetime
+    phone: str | None
+    team_ids: list[str]
+    signed_up_at: datetime
+    answers: list[Answer]
+    guardian: str | None  # the guardian's name, for a family sign-up
+    marks: list[str]
+    removed: bool
+    present: bool
+    check_in_at: datetime | None
+    minutes_present: int
+    minutes_credited: int | None
+    attendances: list[RosterAttendance]
+
+
 def format_phone(phone: str | None, whole: bool) -> str | None:
     """Format an E.164 number without +86, masked as ``138****1234`` unless ``whole`` is set."""
     if phone is None:
@@ -105,25 +147,24 @@ def roster_flags(row: SignUp) -> list[str]:
     return [*row["marks"], *(row.get("unmet", ()) if row["status"] in ACTIVE_STATUSES else ())]
 
 
-def serialise_roster_row(row: SignUp, whole_phone: bool) -> dict[str, Any]:
-    """Serialise a sign-up for the roster API."""
-    fields: Final = (
-        "activity_id",
-        "activity_title",
-        "shift_id",
-        "start",
-        "end",
-        "role_id",
-        "role",
-        "volunteer_id",
-        "number",
-        "name",
-        "team_ids",
-        "status",
-        "signed_up_at",
-    )
-    return {field: row[field] for field in fields} | {
-        **field_values(EXTRA_FIELDS, row),
+def serialise_roster_row(row: SignUp, whole_phone: bool, guardian: str | None = None) -> RosterRow:
+    """Serialise a sign-up. Only those who see the whole phone number see answers and guardian."""
+    roster_row: RosterRow = {
+        "activity_id": row["activity_id"],
+        "activity_title": row["activity_title"],
+        "shift_id": row["shift_id"],
+        "start": row["start"],
+        "end": row["end"],
+        "role_id": row["role_id"],
+        "role": row["role"],
+        "volunteer_id": row["volunteer_id"],
+        "number": row["number"],
+        "name": row["name"],
+        "team_ids": row["team_ids"],
+        "status": row["status"],
+        "signed_up_at": row["signed_up_at"],
+        "answers": row.get("answers", []) if whole_phone else [],
+        "guardian": guardian if whole_phone else None,
         "sign_up_id": row["_id"],
         "gives": get_credit_type(row),
         "marks": roster_flags(row),
@@ -138,22 +179,22 @@ def serialise_roster_row(row: SignUp, whole_phone: bool) -> dict[str, Any]:
             *_serialise_open_interval(row["open"]),
         ],
     }
+    return cast(RosterRow, {**field_values(EXTRA_FIELDS, row), **roster_row})
 
 
-def _serialise_interval(interval: Interval) -> dict[str, Any]:
-    fields: Final = (
-        "attendance_id",
-        "check_in_at",
-        "check_out_at",
-        "checked_in_by",
-        "checked_out_by",
-        "void",
-        "revision",
-    )
-    return {field: interval[field] for field in fields}
+def _serialise_interval(interval: Interval) -> RosterAttendance:
+    return {
+        "attendance_id": interval["attendance_id"],
+        "check_in_at": interval["check_in_at"],
+        "check_out_at": interval["check_out_at"],
+        "checked_in_by": interval["checked_in_by"],
+        "checked_out_by": interval["checked_out_by"],
+        "void": interval["void"],
+        "revision": interval["revision"],
+    }
 
 
-def _serialise_open_interval(opened: OpenCheckIn | None) -> list[dict[str, Any]]:
+def _serialise_open_interval(opened: OpenCheckIn | None) -> list[RosterAttendance]:
     if opened is None:
         return []
     return [

@@ -64,6 +64,23 @@ def repeated_shifts(activity: Activity, number: int, zone: tzinfo) -> list[Recor
     return [_copy_shift(shift, timedelta(weeks=number), zone) for shift in _active_shifts(activity)]
 
 
+def find_repeated_shift(
+    activity: Activity, shift: Shift, week: Activity, zone: tzinfo
+) -> Shift | None:
+    """Return the shift of ``week`` that repeats this one: by origin, or by weekday and time."""
+
+    def slot(candidate: Shift) -> Hashable:
+        start = candidate["start"].astimezone(zone)
+        return start.weekday(), start.time()
+
+    return _match(activity["shifts"], week["shifts"], _origin, slot).get(shift["shift_id"])
+
+
+def find_repeated_role(role: Role, shift: Shift) -> Role | None:
+    """Return the role of ``shift`` that repeats this one: by origin, or by name."""
+    return _match([role], shift["roles"], _origin, lambda other: other["name"]).get(role["role_id"])
+
+
 def exceptions_after(old: Activity, new: Activity, *, whole_series: bool) -> list[str]:
     """Return a week's exceptions after an edit of that week alone, or of its series."""
     before, after = _overridable_values(old), _overridable_values(new)

@@ -10,6 +10,8 @@ from services.activities.domain.records import Interval, SignUp, SignUpChanges, 
 
 ACTIVITY, SUSPENSION, LEAVING = "activity", "suspension", "leaving"
 """System causes. Sign-ups are restored when a cancellation or suspension is undone."""
+FAMILY = "family"
+"""The cause when one member of a family drops out. These sign-ups are never restored."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -18,6 +20,7 @@ class Termination:
 
     ``by`` is the kind of actor or cause, such as "organiser", and ``name`` is the organiser's name.
     ``reason`` is shown to the volunteer. ``again`` is whether the volunteer may sign up again.
+    The notification covers ``dates`` dates of a series; 0 sends none.
     """
 
     status: str
@@ -25,6 +28,7 @@ class Termination:
     reason: str | None = None
     name: str | None = None
     again: bool = True
+    dates: int = 1
 
 
 def termination_fields(row: SignUp, termination: Termination) -> SignUpChanges:
@@ -72,7 +76,10 @@ def termination_event_data(
     row: SignUp, termination: Termination, interval: Interval | None
 ) -> dict[str, Any]:
     """Return the extra event data: previous status, who ended the sign-up, and check-out time."""
-    data = {"was": row["status"], "done_by": termination.by, "again": termination.again}
+    data: dict[str, Any] = {"was": row["status"], "again": termination.again}
+    data |= {"family": True} if termination.by == FAMILY else {"done_by": termination.by}
+    if termination.dates > 1:
+        data["dates"] = termination.dates
     if termination.name:
         data["done_by_name"] = termination.name
     if interval:

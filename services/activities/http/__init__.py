@@ -14,7 +14,9 @@ from services.activities.http import (
     past_activities,
     rosters,
     series,
+    series_sign_ups,
     sign_in_sheets,
+    sign_up_forms,
     sign_ups,
     transitions,
     voiding,
@@ -38,4 +40,6 @@ def blueprints(context: Context) -> list[Blueprint]:
         sign_in_sheets.blueprint(context),
         archive.blueprint(context),
         series.blueprint(context),
+        series_sign_ups.blueprint(context),
+        sign_up_forms.blueprint(context),
     ]

@@ -163,12 +163,6 @@ class MoveInput(Input):
     over_places = YesNo(load_default=False)
 
 
-class SignUpInput(Input):
-    """``role_id`` may be left out when the shift has one role."""
-
-    role_id = Id(load_default=None, allow_none=True)
-
-
 class ActivitiesArgs(CursorArgs):
     """Filters for the activity list. ``from`` defaults to now. Only organisers can see drafts."""
 

@@ -5,6 +5,7 @@ from typing import Any, ClassVar
 from marshmallow import Schema, fields, validate
 
 from services.activities.domain.roster_rows import EXTRA_FIELDS, STATUS_LABELS
+from services.activities.http.sign_up_schemas import AnsweredQuestion
 from services.activities.store.roster_query import PRESENCE
 from services.activities.store.rosters import SORTS
 from shared.contracts.activity_fields import CREDIT_TYPES
@@ -134,6 +135,10 @@ class RosterLine(Schema):
     team_ids = fields.List(fields.String(), required=True)
     status = fields.String(required=True, validate=validate.OneOf(list(STATUS_LABELS)))
     marks = fields.List(fields.String(), required=True)
+    answers = fields.List(fields.Nested(AnsweredQuestion()), required=True)
+    guardian = fields.String(
+        required=True, allow_none=True, metadata={"description": "The name, in a family sign-up."}
+    )
     signed_up_at = Instant(required=True)
     present = fields.Boolean(required=True, metadata={"description": "Currently checked in."})
     check_in_at = Instant(required=True, allow_none=True)

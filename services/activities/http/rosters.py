@@ -16,7 +16,7 @@ from shared.json_types import JsonDict
 from shared.web import allow, current, sends
 from shared.web.problems import language
 
-_CONTENT_TYPES = {
+CONTENT_TYPES = {
     "csv": "text/csv; charset=utf-8",
     "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
 }
@@ -39,7 +39,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/export")
     @allow("volunteer")
     @routes.arguments(schemas.ExportArgs(), location="query")
-    @sends(routes, *_CONTENT_TYPES.values())
+    @sends(routes, *CONTENT_TYPES.values())
     def download_roster(args: JsonDict) -> Response:
         """Export a roster as XLSX or CSV (UTF-8 with BOM)."""
         sort, file_format = args.pop("sort"), args.pop("format")
@@ -90,6 +90,6 @@ def download_response(
     """Build a spreadsheet download. ``names``: the Chinese file name and its ASCII fallback."""
     name = f"{names[0]}-{stamp}.{file_format}"
     disposition = f'attachment; filename="{names[1]}-{stamp}.{file_format}"'
-    response = Response(table, content_type=_CONTENT_TYPES[file_format])
+    response = Response(table, content_type=CONTENT_TYPES[file_format])
     response.headers["Content-Disposition"] = f"{disposition}; filename*=UTF-8''{quote(name)}"
     return response

@@ -10,12 +10,12 @@ from services.activities.http.inputs import (
     MineArgs,
     MoveInput,
     OptionalReason,
-    SignUpInput,
 )
 from services.activities.http.responses import SignUpAnswer, SignUpsAnswer
+from services.activities.http.sign_up_schemas import SignUpInput, to_request
 from services.activities.operations.sign_ups.decide_sign_up import Accept, Decline, accept, decline
 from services.activities.operations.sign_ups.move_sign_up import MoveSignUp, move_sign_up
-from services.activities.operations.sign_ups.sign_up import SignUpRequest, sign_up
+from services.activities.operations.sign_ups.sign_up import sign_up
 from services.activities.operations.sign_ups.withdraw import Withdraw, withdraw
 from services.activities.views import sign_ups as views
 from shared.json_types import JsonDict
@@ -34,7 +34,7 @@ def blueprint(context: Context) -> Blueprint:
 
         The status is accepted, waitlisted, or applied if the organiser selects volunteers.
         """
-        message = SignUpRequest(shift_id, current().volunteer_id, body["role_id"])
+        message = to_request(body, shift_id, context)
         row = sign_up(message, context=context)
         response = views.serialise_sign_up(row, context=context, now=context.clock())
         return response, 201, {"Location": f"/api/v1/sign-ups/{row['_id']}"}
@@ -65,6 +65,7 @@ def blueprint(context: Context) -> Blueprint:
 
         The place goes to the first person on the waitlist. Volunteers can cancel until the
         deadline; organisers can cancel on their behalf at any time, with a ``reason``.
+        A family that signed up together is cancelled together.
         """
         message = Withdraw(sign_up_id, current(), body["reason"])
         row = withdraw(message, context=context)

@@ -1,6 +1,6 @@
 """Permission checks: an activity is managed by its person in charge and by organisers in scope."""
 
-from services.activities.domain.not_found import NoSuchShift
+from services.activities.domain.not_found import NoSuchActivity, NoSuchShift
 from services.activities.domain.records import Activity
 from services.activities.store import Store
 from shared.auth import Identity, OutOfScope
@@ -23,6 +23,15 @@ def get_managed_activity(shift_id: str, identity: Identity, store: Store) -> Act
     activity = store.activities.get_by_shift(shift_id)
     if activity is None:
         raise NoSuchShift
+    require_activity_manager(identity, activity)
+    return activity
+
+
+def require_managed_activity(activity_id: str, identity: Identity, *, store: Store) -> Activity:
+    """Return the activity if the caller manages it. Raises NoSuchActivity, OutOfScope."""
+    activity = store.activities.get(activity_id)
+    if activity is None:
+        raise NoSuchActivity
     require_activity_manager(identity, activity)
     return activity
 

@@ -8,10 +8,12 @@ from flask import Response, redirect
 
 from services.activities.context import Context
 from services.activities.domain import courses, role_credits
+from services.activities.domain.questions import AnswerMissing, has_form
 from services.activities.domain.records import Activity, SignUp
 from services.activities.domain.sign_up_rules import ACTIVE_STATUSES
-from services.activities.http.inputs import SignUpInput
+from services.activities.http.sign_up_schemas import SignUpInput
 from services.activities.operations.permissions import can_manage_activity
+from services.activities.operations.sign_ups.children import list_children
 from services.activities.operations.sign_ups.sign_up import SignUpRequest, sign_up
 from services.activities.pages.sign_up_labels import CONFIRMATIONS, can_check_in_or_out, state
 from services.activities.store import Store
@@ -39,6 +41,8 @@ def pages(context: Context) -> Pages:
             pictured=add_card_pictures([activity], store=context.store)[0],
             teams=_team_names(activity["team_ids"], context.store),
             form=form,
+            has_form=has_form(stored),
+            has_children=caller is not None and bool(list_children(caller, context)),
             can_manage=caller is not None and can_manage_activity(caller, stored),
             state=state,
             check_in_time=can_check_in_or_out,
@@ -62,12 +66,14 @@ def pages(context: Context) -> Pages:
         def submit() -> Any:
             role_id = form.load(SignUpInput())["role_id"]
             message = SignUpRequest(shift_id, current().volunteer_id, role_id)
-            return sign_up(message, context=context)
+            try:
+                row = sign_up(message, context=context)
+            except AnswerMissing:
+                return redirect(f"/activities/shifts/{shift_id}/form?role_id={role_id or ''}", 303)
+            notice = CONFIRMATIONS[row["status"]]
+            return done(f"/my/shifts/{row['_id']}", notice.zh, notice.en)
 
-        if not form.attempt(submit):
-            return render_page(activity_id, form)
-        notice = CONFIRMATIONS[form.result["status"]]
-        return done(f"/my/shifts/{form.result['_id']}", notice.zh, notice.en)
+        return form.result if form.attempt(submit) else render_page(activity_id, form)
 
     @routes.get("/<string:activity_id>/shifts/<string:shift_id>/sign-up")
     @allow("public")

@@ -7,10 +7,12 @@ from flask import Response, redirect, request
 
 from services.activities.context import Context
 from services.activities.domain.courses import has_missed_lesson
+from services.activities.domain.questions import has_form
 from services.activities.domain.records import SignUp
 from services.activities.domain.role_credits import SERVICE, get_credit_type
 from services.activities.domain.roster_rows import UNMET_LABELS, roster_flags
 from services.activities.http.inputs import MineArgs
+from services.activities.operations.sign_ups.series_sign_up import has_later_dates
 from services.activities.operations.sign_ups.withdraw import Withdraw, withdraw
 from services.activities.pages.sign_up_labels import METHOD_LABELS, can_check_in_or_out, state
 from services.activities.views import activity_details, presence
@@ -83,6 +85,9 @@ def _render_sign_up(sign_up_id: str, form: Form, context: Context) -> Response:
         status=form.status,
         back=("/my/shifts", t("我的报名", "My shifts")),
         sign_up=sign_up,
+        family=context.store.sign_ups.list_family(sign_up)[1:],
+        has_form=has_form(sign_up["activity"]),
+        has_later_dates=has_later_dates(sign_up, sign_up["activity"], context),
         totals=presence.summarise_attendance(sign_up),
         method_labels=METHOD_LABELS,
         unmet=[t(*UNMET_LABELS[mark]) for mark in roster_flags(sign_up) if mark in UNMET_LABELS],

@@ -13,6 +13,7 @@ The counter is also the waitlist's lock. Every transaction that takes, frees, wa
 place writes it, so a race cannot leave a place free while someone is waiting.
 """
 
+from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -84,9 +85,13 @@ class Places:
         self.rows.delete_many({"_id": {"$in": list(place_ids)}}, session=session)
 
     def can_claim_all(self, place_ids: Iterable[str], session: ClientSession) -> bool:
-        """Return whether each of these roles has a free place and nobody waiting."""
-        counters = self.rows.find({"_id": {"$in": [*place_ids]}}, session=session)
-        return all(row["taken"] < row["places"] and not row["waiting"] for row in counters)
+        """Return whether each role has a free place per mention, and nobody waiting."""
+        needed = Counter(place_ids)
+        counters = self.rows.find({"_id": {"$in": [*needed]}}, session=session)
+        return all(
+            row["taken"] + needed[row["_id"]] <= row["places"] and not row["waiting"]
+            for row in counters
+        )
 
     def claim(
         self, place_id: str, session: ClientSession, *, allow_accept: bool = True

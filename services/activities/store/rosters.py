@@ -121,6 +121,16 @@ class Rosters:
         groups = self._rows.aggregate(pipeline, hint=query.index("status"), maxTimeMS=_TIMEOUT_MS)
         return {row["_id"]: row["rows"] for row in groups}
 
+    def list_for_rota(self, shift_ids: list[str], statuses: tuple[str, ...]) -> Iterator[SignUp]:
+        """Stream the shifts' sign-ups with only the fields that a rota shows."""
+        query = {"shift_id": {"$in": shift_ids}, "status": {"$in": list(statuses)}}
+        fields = ["volunteer_id", "number", "name", "name_key", "shift_id", "role", "status"]
+        return cast(Iterator[SignUp], self._rows.find(query, fields, hint="roster_shift_id_status"))
+
+    def answered_questions(self, query: RosterQuery) -> list[str]:
+        """Return the wording of every question that someone on the roster answered."""
+        return sorted(self._rows.distinct("answers.question", query.filter()))
+
     def team_ids(self, query: RosterQuery) -> list[str]:
         """Return the team ids of everyone on the roster."""
         return list(self._rows.distinct("team_ids", query.filter()))

@@ -8,9 +8,11 @@ from datetime import datetime
 from typing import Any, cast
 
 from pymongo import ASCENDING, IndexModel
+from pymongo.client_session import ClientSession
 
-from services.activities.domain.records import Activity, ActivityBase
+from services.activities.domain.records import Activity, ActivityBase, SignUpForm
 from shared.storage.mongo import Db, Document
+from shared.storage.repeats import push_command_id
 
 INDEXES = {
     "activities": [
@@ -31,7 +33,7 @@ def series_of(activity: ActivityBase) -> str:
 
 
 class SeriesQueries:
-    """Read access to activity series."""
+    """Access to activity series."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database["activities"]
@@ -70,6 +72,15 @@ class SeriesQueries:
         return cast(
             list[Activity], list(activities.sort([("starts_at", ASCENDING), ("_id", ASCENDING)]))
         )
+
+    def set_sign_up_form(
+        self, activity_ids: list[str], form: SignUpForm, session: ClientSession
+    ) -> None:
+        """Replace the activities' form. No event carries it, so their revisions stay."""
+        update: Document = {"$set": {"sign_up_form": form}}
+        if command := push_command_id():
+            update["$push"] = command
+        self._rows.update_many({"_id": {"$in": activity_ids}}, update, session=session)
 
     def _members_filter(self, series: str) -> Document:
         alternatives: list[dict[str, Any]] = [{"_id": series}, {"series": series}]

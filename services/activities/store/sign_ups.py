@@ -25,6 +25,8 @@ COLLECTION = "sign_ups"
 LIVE = ("applied", "accepted", "waitlisted")
 MAX_WAITLIST_COUNT = 1000
 FLAGGED: Document = {"unmet": {"$type": "string"}}
+_IN_FAMILY: Document = {"guardian_id": {"$gt": ""}}
+_HAS_CONTACT: Document = {"emergency_contact.phone": {"$exists": True}}
 
 INDEXES = [
     IndexModel([("volunteer_id", ASCENDING), ("start", ASCENDING)]),
@@ -34,6 +36,12 @@ INDEXES = [
         partialFilterExpression={"status": "waitlisted"},
     ),
     IndexModel([("end", ASCENDING)], name="flagged", partialFilterExpression=FLAGGED),
+    IndexModel(
+        [("guardian_id", ASCENDING), ("shift_id", ASCENDING)],
+        name="families",
+        partialFilterExpression=_IN_FAMILY,
+    ),
+    IndexModel([("end", DESCENDING)], name="contacts", partialFilterExpression=_HAS_CONTACT),
     outbox_index(),
 ]
 
@@ -91,6 +99,18 @@ class SignUps:
         query = {"_id": {"$in": list(sign_up_ids)}}
         rows = self.rows.find(query, {"outbox": 0}, session=session)
         return cast(list[SignUp], list(rows.sort("start", ASCENDING)))
+
+    def list_family(self, row: SignUp, session: ClientSession | None = None) -> list[SignUp]:
+        """Return the sign-up, followed by those of its family that have the same status."""
+        if not row.get("guardian_id"):
+            return [row]
+        query = {key: row.get(key) for key in ("guardian_id", "shift_id", "status")}
+        members = self.rows.find(query, {"outbox": 0}, session=session, hint="families")
+        return [row, *(cast(SignUp, other) for other in members if other["_id"] != row["_id"])]
+
+    def delete_emergency_contacts(self, ended_before: datetime) -> None:
+        query = {**_HAS_CONTACT, "end": {"$lte": ended_before}}
+        self.rows.update_many(query, {"$unset": {"emergency_contact": ""}}, hint="contacts")
 
     def get_by_current_command(self, volunteer_id: str) -> SignUp | None:
         """Return the sign-up the current command already wrote, if it has an idempotency key."""

@@ -17,6 +17,8 @@ def template_variant(kind: str, data: Data) -> str:
     """Return the template variant for an event, or "" for the default template."""
     if data.get("restored"):
         return "restored"
+    if data.get("family"):
+        return "family"
     if kind == "sign_up_eligibility_changed":
         return str(data["status"]) if data["unmet"] else "met"
     if kind == "course_passed" and data.get("revoked"):
@@ -45,7 +47,9 @@ def sign_up_placeholders(
         "unless": _cancellation_sentence(data, event_time, language, zone),
         "unmet": _unmet_requirements(data, language),
         "lessons": _partial_course_sentence(data, language)
-        or _lessons_sentence(data.get("lessons"), "was" in data, language),
+        or _lessons_sentence(data.get("lessons"), "was" in data, language)
+        or _dates_sentence(data.get("dates"), language),
+        "dates": _dates_sentence(data.get("dates"), language),
         "clash": _overlap_sentence(data.get("overlaps"), language),
         "again": _SIGN_UP_AGAIN[language] if data.get("again") else "",
         "bring": _items_to_bring_sentence(data.get("bring"), language),
@@ -91,6 +95,14 @@ def _lessons_sentence(number: int | None, ended: bool, language: str) -> str:
         return f"这是第一节，共{number}节课{'的报名都已结束' if ended else '都已报名'}。"
     all_of_them = "your sign-up has ended for all" if ended else "you are signed up for all"
     return f"This is the first lesson: {all_of_them} {number}."
+
+
+def _dates_sentence(number: int | None, language: str) -> str:
+    if not number:
+        return ""
+    if language == "zh":
+        return f"本通知涉及该系列活动的{number}个日期，详见“我的报名”。"
+    return f"This covers {number} dates of the series; see My shifts."
 
 
 def _partial_course_sentence(data: Data, language: str) -> str:

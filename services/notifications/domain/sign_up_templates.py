@@ -56,13 +56,14 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "sign_up_waitlisted": {
         "zh": MessageTemplate(
             "已进入候补：{activity}",
-            "「{activity}」的{role}（{when}）名额已满，您是候补第{position}位。有空位时会自动递补并通知您。",
+            "「{activity}」的{role}（{when}）名额已满，您是候补第{position}位。"
+            "有空位时会自动递补并通知您。{dates}",
         ),
         "en": MessageTemplate(
             "On the waitlist: {activity}",
             "“{activity}” has no places left for {role} ({when}). You are number "
             "{position} on the waitlist. If a place becomes available, you will move up "
-            "automatically and we will notify you.",
+            "automatically and we will notify you.{dates}",
         ),
     },
     "sign_up_moved_up": {
@@ -137,6 +138,17 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "Sign-up cancelled: {activity}",
             "You cancelled your sign-up as {role} for “{activity}” ({when}).{lessons} "
             "Thank you for letting us know.",
+        ),
+    },
+    "sign_up_withdrawn.family": {
+        "zh": MessageTemplate(
+            "亲子报名已取消：{activity}",
+            "因有家庭成员不能参加，您全家在「{activity}」（{when}）的报名已取消。{dates}",
+        ),
+        "en": MessageTemplate(
+            "Family sign-up cancelled: {activity}",
+            "Your family's sign-up for “{activity}” ({when}) was cancelled because one of you "
+            "cannot attend.{dates}",
         ),
     },
     "sign_up_withdrawn.organiser": {

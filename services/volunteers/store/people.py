@@ -41,10 +41,12 @@ from shared.storage.repeats import push_command_id
 __all__ = ["COLLECTION", "INDEXES", "People"]
 
 COLLECTION = "people"
+_MAX_CHILDREN = 8  # their ids must fit the guardian's access token
 INDEXES = [
     IndexModel([("identity.indexes", ASCENDING)], name="one_document_one_person", unique=True),
     IndexModel([("number", ASCENDING)], name="number", unique=True),
     IndexModel([("phone", ASCENDING)], name="phone"),
+    IndexModel([("guardian.phone", ASCENDING)], name="guardian_phone", sparse=True),
     IndexModel([("phone_reversed", ASCENDING)], name="phone_tail"),
     IndexModel([("ancestors", ASCENDING), ("sort_name", ASCENDING), ("_id", ASCENDING)]),
     IndexModel(
@@ -198,6 +200,18 @@ class People:
         return list(
             self.collection.find({"phone": phone, "status": {"$ne": "left"}}, WITHOUT_OUTBOX)
         )
+
+    def find_child_ids(self, person: Volunteer) -> tuple[str, ...]:
+        """Return the volunteers whose guardian has this person's name and phone, youngest first."""
+        if not person["phone"]:
+            return ()
+        query = {
+            "guardian.phone": person["phone"],
+            "guardian.name": person["name"],
+            "status": {"$ne": "left"},
+        }
+        children = self.collection.find(query, ["_id"], limit=_MAX_CHILDREN)
+        return tuple(child["_id"] for child in children.sort("birth_date", DESCENDING))
 
     def find_by_number(self, number: str) -> list[Volunteer]:
         """Return the volunteer with this number in a list, which is empty if they have left."""

@@ -1,42 +1,14 @@
 """Parse, format and mask phone numbers. They are stored in E.164 form (+8613800138000)."""
 
 import re
-import unicodedata
 
 import phonenumbers
 
-from shared.refusal import Invalid
+from shared.phones import PhoneUnreadable, parse_phone
+
+__all__ = ["PhoneUnreadable", "can_receive_sms", "mask_phone", "national_digits", "parse_phone"]
 
 _MAINLAND = 86
-_INPUT_PATTERN = re.compile(r"\+?[\d\s().\-‐-―/]{3,30}")
-
-
-class PhoneUnreadable(Invalid):
-    """Raised when the input is not a valid phone number."""
-
-    zh = "电话号码不正确。请填写11位手机号，或带区号的座机号；境外号码以+和国家代码开头。"
-    en = (
-        "Enter a valid mobile number, or a landline number with its area code. Start "
-        "international numbers with + and the country code."
-    )
-
-
-def parse_phone(value: object, region: str, *, field: str = "phone") -> str:
-    """Return the number in E.164 form. ``region`` applies if it has no country code.
-
-    Accepts full-width digits and spreadsheet values such as 13800138000.0. Raises PhoneUnreadable,
-    also if a spreadsheet has rounded the number.
-    """
-    text = _to_text(value)
-    if not _INPUT_PATTERN.fullmatch(text):
-        raise PhoneUnreadable(field=field)
-    try:
-        number = phonenumbers.parse(text, region)
-    except phonenumbers.NumberParseException:
-        raise PhoneUnreadable(field=field) from None
-    if not phonenumbers.is_valid_number(number):
-        raise PhoneUnreadable(field=field)
-    return phonenumbers.format_number(number, phonenumbers.PhoneNumberFormat.E164)
 
 
 def national_digits(phone: str) -> str:
@@ -63,12 +35,3 @@ def mask_phone(phone: str | None) -> str | None:
     tail = 4 if len(digits) > 7 else 2
     start = 3 if len(digits) > 7 else 0
     return digits[:start] + "*" * (len(digits) - start - tail) + digits[-tail:]
-
-
-def _to_text(value: object) -> str:
-    if isinstance(value, bool) or not isinstance(value, str | int | float):
-        return ""
-    if isinstance(value, float):
-        return str(int(value)) if value.is_integer() and 0 < value < 1e15 else ""
-    text = unicodedata.normalize("NFKC", str(value)).strip()
-    return text[:-2] if re.fullmatch(r"\d+\.0", text) else text

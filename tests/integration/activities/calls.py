@@ -155,6 +155,26 @@ def sign_up(office: Office) -> Call:
     return Call(f"/shifts/{ids(office.published())[0]}/sign-ups", {}, office.volunteer())
 
 
+def join_series(office: Office) -> Call:
+    return Call(f"/shifts/{ids(series(office))[0]}/series/sign-ups", {}, office.volunteer())
+
+
+def leave_series(office: Office) -> Call:
+    call = join_series(office)
+    office.ask("POST", call.path, call.body, by=call.by)
+    return Call(call.path.replace("sign-ups", "withdraw"), None, call.by)
+
+
+def save_form(office: Office) -> Call:
+    path = f"/activities/{office.published()['activity_id']}/sign-up-form"
+    return Call(path, {"questions": [], "emergency_contact": "required"}, office.organiser())
+
+
+def save_answers(office: Office) -> Call:
+    sign_up_id, volunteer_id = signed_up(office)
+    return Call(f"/sign-ups/{sign_up_id}/answers", {}, volunteer_id)
+
+
 def sign_up_again(office: Office) -> Call:
     call = withdraw(office)
     assert office.ask("POST", call.path, by=call.by).status_code == 200

@@ -52,6 +52,17 @@ TABLE = {
     "POST /activities/{published}/close": "-xxxooo",
     "POST /shifts/{shift}/cancel": "-xxxooo",
     "POST /shifts/{shift}/sign-ups": "-oooooo",
+    "GET /shifts/{shift}/series": "ooooooo",
+    "POST /shifts/{shift}/series/sign-ups": "-oooooo",
+    "POST /shifts/{shift}/series/withdraw": "-oooooo",
+    "GET /activities/{published}/rota": "-xxxooo",
+    "GET /activities/{published}/rota/export": "-xxxooo",
+    "GET /activities/{draft}/sign-up-form": "xxxxooo",
+    "PUT /activities/{published}/sign-up-form": "-xxxooo",
+    "GET /activities/{published}/emergency-contacts": "-xxxxxx",  # the person in charge only
+    "GET /sign-ups/{sign_up}/answers": "-oxxxxx",
+    "PUT /sign-ups/{sign_up}/answers": "-oxxxxx",
+    "GET /sign-ups/children": "-oooooo",
     "GET /sign-ups/mine": "-oooooo",
     "GET /sign-ups/{sign_up}": "-oxxooo",
     "POST /sign-ups/{sign_up}/withdraw": "-oxxooo",
@@ -212,6 +223,10 @@ BODIES: dict[str, Callable[[Office], Any]] = {
     "POST /shifts/{shift}/entries": lambda _: {"people": [{"written": "x"}], "word": "x"},
     "POST /shifts/{shift}/sign-ups": lambda _: {},
     "POST /sign-ups/{sign_up}/decline": lambda _: {},
+    "PUT /activities/{published}/sign-up-form": lambda _: {
+        "questions": [],
+        "emergency_contact": "off",
+    },
     "POST /check-ins": _claim,
     "POST /check-outs": _claim,
     "POST /shifts/{shift}/roll-call": lambda _: {

@@ -12,6 +12,7 @@ from services.activities.operations.sign_ups.allocate_place import (
     PlacementMode,
     allocate_place,
     build_sign_up,
+    carried_fields,
     save_sign_up,
 )
 from services.activities.operations.sign_ups.sign_up import EVENTS
@@ -68,6 +69,7 @@ def _enrol_learner(activity_id: str, volunteer_id: str, context: Context) -> Non
         new_sign_ups: list[tuple[SignUp, dict[str, Any]]] = []
         for shift, role in courses.lessons_added_since_enrolment(activity, rows, now):
             row = build_sign_up(None, activity, shift, role, person, None, now, settings)
+            row |= carried_fields(rows[-1])
             row["team_waived"] = any(map(eligibility.is_team_waived, rows))
             placement = allocate_place(row, None, mode, store=store, session=session)
             row |= {"status": placement.status, "queue": placement.queue}

@@ -124,6 +124,8 @@ def build_draft(message: DraftActivity, context: Context) -> Activity:
     }
     if message.key:
         activity["drafted_under"] = command_key.get()
+    if copied and "sign_up_form" in copied:
+        activity["sign_up_form"] = copied["sign_up_form"]
     if message.series:
         activity |= {"series": message.series, "exceptions": []}
     return activity

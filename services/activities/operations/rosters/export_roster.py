@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from services.activities.context import Context
 from services.activities.domain.roster_rows import COLUMNS, export_cells
+from services.activities.operations.permissions import can_manage_activity
 from services.activities.operations.rosters.authorise_roster import (
     AuthorisedRoster,
     Criteria,
@@ -32,13 +33,29 @@ def export_roster(
         raise RosterTooLong(most=context.settings.export_rows)
     counts = _ExportCounts()
     columns = [labels[0 if language == "zh" else 1] for labels in COLUMNS]
-    table_rows = _export_rows(access, sort, language, counts, context)
+    questions = _question_columns(access, identity, context)
+    columns += [f"问：{text}" if language == "zh" else f"Q: {text}" for text in questions]
+    table_rows = _export_rows(access, sort, questions, language, counts, context)
     if form == "csv":
         table = write_csv(columns, table_rows)
     else:
         table = write_xlsx(columns, table_rows, "花名册" if language == "zh" else "Roster")
     log_roster_access(criteria, access, identity, form, counts.rows, counts.whole_phones, context)
     return table
+
+
+def _question_columns(access: AuthorisedRoster, identity: Identity, context: Context) -> list[str]:
+    """Return one activity's questions, then removed ones that have answers, for its managers."""
+    activity_id = access.query.activity_id
+    activity = context.store.activities.get(activity_id) if activity_id else None
+    if (
+        not activity
+        or "sign_up_form" not in activity
+        or not can_manage_activity(identity, activity)
+    ):
+        return []
+    current = [question["text"] for question in activity["sign_up_form"]["questions"]]
+    return list(dict.fromkeys(current + context.store.rosters.answered_questions(access.query)))
 
 
 class _ExportCounts:
@@ -49,7 +66,12 @@ class _ExportCounts:
 
 
 def _export_rows(
-    access: AuthorisedRoster, sort: str, language: str, counts: _ExportCounts, context: Context
+    access: AuthorisedRoster,
+    sort: str,
+    questions: list[str],
+    language: str,
+    counts: _ExportCounts,
+    context: Context,
 ) -> Iterator[list[object]]:
     teams = context.store.copies.teams(context.store.rosters.team_ids(access.query))
     names = {team_id: team["name"] for team_id, team in teams.items()}
@@ -57,4 +79,6 @@ def _export_rows(
         is_unmasked = access.whole_phone(row)
         counts.rows += 1
         counts.whole_phones += is_unmasked
-        yield list(export_cells(row, is_unmasked, names, language, context.zone))
+        answers = {answer["question"]: answer["answer"] for answer in row.get("answers", ())}
+        cells = export_cells(row, is_unmasked, names, language, context.zone)
+        yield [*cells, *(answers.get(question, "") for question in questions)]

@@ -35,7 +35,13 @@ def read_roster_page(
     access = authorise_roster(criteria, identity, store=context.store)
     after = paging.decode(cursor, len(parse_sort(sort)[0])) if cursor else None
     rows, last = context.store.rosters.page(access.query, sort, after, limit)
-    items = [serialise_roster_row(row, access.whole_phone(row)) for row in rows]
+    guardian_ids = {key for row in rows if (key := row.get("guardian_id"))}
+    guardians = context.store.people.get_many(guardian_ids)
+    names = {person["_id"]: person["name"] for person in guardians.values()}
+    items = [
+        serialise_roster_row(row, access.whole_phone(row), names.get(row.get("guardian_id")))
+        for row in rows
+    ]
     with_counts = counts and not cursor
     by_status, counted_all = (
         context.store.rosters.count_by_status(access.query) if with_counts else (None, None)

@@ -14,7 +14,7 @@ from typing import Literal
 from pymongo.client_session import ClientSession
 
 from services.activities.domain import eligibility, payloads, sign_up_rules
-from services.activities.domain.records import Activity, Role, Shift, SignUp
+from services.activities.domain.records import Activity, Role, Shift, SignUp, SignUpChanges
 from services.activities.settings import ActivitySettings
 from services.activities.store import Store
 from services.activities.store.sign_ups import Change
@@ -109,7 +109,9 @@ def build_sign_up(
     settings: ActivitySettings,
 ) -> SignUp:
     """Build a sign-up without its status, keeping any attendance from the earlier one."""
+    carried: SignUpChanges = carried_fields(old) if old else {}
     return {
+        **carried,
         "_id": id_from(shift["shift_id"], person["_id"]),
         **payloads.fields_from_activity(activity, shift, role, settings.window),
         **payloads.fields_from_volunteer(person),
@@ -125,6 +127,19 @@ def build_sign_up(
         "ended": None,
         "open": old["open"] if old else None,
         "intervals": old["intervals"] if old else [],
+    }
+
+
+def carried_fields(old: SignUp) -> SignUpChanges:
+    """Return the family and form responses for a sign-up that replaces ``old``.
+
+    They are kept if ``old`` is active, and cleared if it has ended.
+    """
+    source: SignUp = old if old["status"] in sign_up_rules.ACTIVE_STATUSES else {}
+    return {
+        "guardian_id": source.get("guardian_id"),
+        "answers": source.get("answers", []),
+        "emergency_contact": source.get("emergency_contact"),
     }
 
 

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from services.activities.context import Context
 from services.activities.domain.not_found import NoSuchSignUp
 from services.activities.domain.records import SignUp
+from services.activities.domain.sign_up_rules import has_attendance
 from services.activities.operations.sign_ups.decide_sign_up import Accept, Decline, accept, decline
 from services.activities.operations.sign_ups.withdraw import Withdraw, withdraw
 from services.activities.store import Store
@@ -43,12 +44,16 @@ def decide_several(
         for key in dict.fromkeys(message.sign_up_ids)
     ]
     failures = []
+    withdrawn_families = set()
     for row in sorted(rows, key=lambda row: (row["signed_up_at"], row["name"])):
         try:
             if message.verdict == "accept":
                 accept(Accept(row["_id"], message.by), context=context)
             elif message.verdict == "withdraw":
-                withdraw(Withdraw(row["_id"], message.by, message.reason), context=context)
+                family = (row["shift_id"], row["status"], row.get("guardian_id") or row["_id"])
+                if family not in withdrawn_families or has_attendance(row):
+                    withdraw(Withdraw(row["_id"], message.by, message.reason), context=context)
+                withdrawn_families.add(family)
             else:
                 decline(Decline(row["_id"], message.by, message.reason), context=context)
         except Refusal as error:

@@ -7,7 +7,7 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain import courses, eligibility, sign_up_rules
+from services.activities.domain import courses, eligibility, families, sign_up_rules
 from services.activities.domain.lifecycle import find_shift
 from services.activities.domain.not_found import NoSuchSignUp
 from services.activities.domain.records import Activity, SignUp, SignUpChanges
@@ -56,6 +56,7 @@ def accept(message: Accept, *, context: Context) -> SignUp:
     """Accept a pending or previously declined sign-up.
 
     For a course, accept every lesson applied for that has room, provided they are enough to pass.
+    A family is accepted as a whole or not at all.
 
     Raises NoSuchSignUp, OutOfScope, NotAnApplication, NotOpen, ShiftBegun, ShiftFull, TimesOverlap
     and the eligibility errors.
@@ -67,10 +68,27 @@ def accept(message: Accept, *, context: Context) -> SignUp:
         if is_retry(row) or _is_decided(row, "accepted"):
             return row
         sign_up_rules.check_application(row)
+        _accept_relatives(row, activity, transaction, context.zone)
         lessons = 1 + _accept_other_lessons(row, activity, transaction, context.zone)
         return _accept(row, activity, lessons, transaction, context.zone)
 
     return context.store.transaction(work)
+
+
+def _accept_relatives(
+    row: SignUp, activity: Activity, transaction: TransactionContext, zone: tzinfo
+) -> None:
+    """Accept the rest of the family. Raises ShiftFull, GuardianNotSignedUp, MemberRefused."""
+    family = transaction.store.sign_ups.list_family(row, transaction.session)
+    if row.get("guardian_id") and not any(map(families.is_guardian, family)):
+        raise families.GuardianNotSignedUp()
+    for member in family[1:]:
+        try:
+            _accept(member, activity, 1, transaction, zone)
+        except (Changed, sign_up_rules.ShiftFull):
+            raise
+        except Refusal as refusal:
+            raise families.MemberRefused.because(member["name"], refusal) from refusal
 
 
 def _accept_other_lessons(
@@ -151,8 +169,10 @@ def decline(message: Decline, *, context: Context) -> SignUp:
 
 
 def _is_decided(row: SignUp, status: str) -> bool:
-    """Return whether a decision on another lesson of the course has already covered this one."""
-    return row["status"] == status and get_credit_type(row) == TRAINING
+    """Return whether a decision on another lesson or family member already covered this one."""
+    return row["status"] == status and (
+        get_credit_type(row) == TRAINING or bool(row.get("guardian_id"))
+    )
 
 
 def _other_lessons(

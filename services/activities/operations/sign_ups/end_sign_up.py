@@ -52,7 +52,9 @@ def end_sign_up(
         extra["lessons"] = lessons
     data = payloads.sign_up_data(after, **extra)
     events = (
-        [outbox_entry(_EVENTS[termination.status], row["_id"], data, at=now)] if lessons else []
+        [outbox_entry(_EVENTS[termination.status], row["_id"], data, at=now)]
+        if lessons and termination.dates
+        else []
     )
     return Change(row, fields, [*events, *auto_check_out_events(after, interval, now)], interval)
 

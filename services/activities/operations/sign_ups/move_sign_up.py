@@ -1,4 +1,4 @@
-"""Move a volunteer to another role or shift of the same activity.
+"""Move a volunteer, with their family, to another role or shift of the same activity.
 
 A volunteer who is checked in is checked out of the old shift and, if its check-in is open, into the
 new one at the same moment.
@@ -11,7 +11,7 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain import eligibility, role_credits, sign_up_rules
+from services.activities.domain import eligibility, families, role_credits, sign_up_rules
 from services.activities.domain.attendance import (
     attendance_data,
     check_not_own_attendance,
@@ -34,7 +34,11 @@ from services.activities.operations.permissions import (
     organiser_attribution,
     require_activity_manager,
 )
-from services.activities.operations.sign_ups.allocate_place import build_sign_up, save_sign_up
+from services.activities.operations.sign_ups.allocate_place import (
+    build_sign_up,
+    carried_fields,
+    save_sign_up,
+)
 from services.activities.operations.sign_ups.waitlist import placement_event_data, promote_next
 from services.activities.store.sign_ups import Change
 from shared.auth import Identity
@@ -92,19 +96,36 @@ def move_sign_up(message: MoveSignUp, *, context: Context) -> SignUp:
         if row["status"] != "accepted":
             raise NothingToMove()
         shift, role = _resolve_target(row, shift_id, activity, message, transaction)
-        _reserve_place(
-            sign_up_rules.counter_id(shift_id, role["role_id"]), role["name"], message, transaction
-        )
-        if shift_id == row["shift_id"]:
-            updated = _move_to_role(row, role, activity, message, transaction)
-        else:
-            updated = _move_to_shift(row, target_row, shift, role, activity, message, transaction)
-        old_counter_id = sign_up_rules.counter_id(row["shift_id"], row["role_id"])
-        context.store.places.adjust_counts(old_counter_id, session, taken=-1)
-        promote_next(old_counter_id, transaction)
-        return updated
+        family = context.store.sign_ups.list_family(row, session)
+        if row.get("guardian_id"):
+            families.check_not_course(role)
+        moved = [
+            _move_one(member, shift, role, activity, message, transaction) for member in family
+        ]
+        for member in family:
+            promote_next(sign_up_rules.counter_id(row["shift_id"], member["role_id"]), transaction)
+        return moved[0]
 
     return context.store.transaction(work)
+
+
+def _move_one(
+    row: SignUp,
+    shift: Shift,
+    role: Role,
+    activity: Activity,
+    message: MoveSignUp,
+    transaction: TransactionContext,
+) -> SignUp:
+    store, session, shift_id = transaction.store, transaction.session, shift["shift_id"]
+    place_id = sign_up_rules.counter_id(shift_id, role["role_id"])
+    _reserve_place(place_id, role["name"], message, transaction)
+    old_place_id = sign_up_rules.counter_id(row["shift_id"], row["role_id"])
+    store.places.adjust_counts(old_place_id, session, taken=-1)
+    if shift_id == row["shift_id"]:
+        return _move_to_role(row, role, activity, message, transaction)
+    target_row = store.sign_ups.get(id_from(shift_id, row["volunteer_id"]), session)
+    return _move_to_shift(row, target_row, shift, role, activity, message, transaction)
 
 
 def _resolve_target(
@@ -175,6 +196,7 @@ def _move_to_shift(
         raise sign_up_rules.AlreadySignedUp()
     person = store.people.require(row["volunteer_id"], session)
     new = build_sign_up(organiser_id, activity, shift, role, person, old, now, transaction.settings)
+    new |= carried_fields(row)
     new |= {"status": "accepted", "queue": None, "team_waived": eligibility.is_team_waived(row)}
     transaction.settings.requirements_of(activity).check(person, new)
     if row.get("shows_code"):

@@ -16,7 +16,12 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.domain import courses, edit_effects, lifecycle, payloads, sign_up_rules
 from services.activities.domain.records import Activity, SignUp, SignUpChanges, required
-from services.activities.domain.terminations import ACTIVITY, Termination, close_interval_early
+from services.activities.domain.terminations import (
+    ACTIVITY,
+    FAMILY,
+    Termination,
+    close_interval_early,
+)
 from services.activities.operations.sign_ups.end_sign_up import auto_check_out_events, end_sign_up
 from services.activities.operations.sign_ups.sign_up import EVENTS
 from services.activities.operations.sign_ups.waitlist import (
@@ -150,8 +155,14 @@ def _restore_rows(
 ) -> Iterable[Change]:
     """Yield changes that restore active volunteers' sign-ups after a cancellation is undone.
 
-    A volunteer who has since taken a clashing shift keeps both and is asked to choose.
+    A volunteer who has since taken a clashing shift keeps both and is asked to choose. A family
+    stays cancelled if one of its members is no longer active.
     """
+    incomplete = {row["_id"] for row, _ in rows if _is_family_incomplete(row, context.store)}
+    for row, target in rows:
+        if row["_id"] in incomplete:
+            yield Change(row, {**target, "ended": {**required(row["ended"]), "by": FAMILY}})
+    rows = [(row, target) for row, target in rows if row["_id"] not in incomplete]
     accepted = [
         (row, target) for row, target in rows if required(row["ended"])["was"] == "accepted"
     ]
@@ -193,6 +204,14 @@ def _restore_rows(
             fields,
             [outbox_entry(EVENTS[previous_status], row["_id"], data, at=now)] * bool(lesson_count),
         )
+
+
+def _is_family_incomplete(row: SignUp, store: Store) -> bool:
+    if not row.get("guardian_id"):
+        return False
+    family = store.sign_ups.list_family(row)
+    people = store.people.get_many(member["volunteer_id"] for member in family)
+    return any(person["status"] != "active" for person in people.values())
 
 
 def _update_row(

@@ -1,11 +1,11 @@
-"""Sign a volunteer up for a shift, or for all upcoming lessons of a course.
+"""Sign a volunteer up for a shift, alone or with their children, or for a whole course.
 
 The result is accepted, waitlisted or pending. One transaction writes the volunteer, the role's
 capacity counter and the sign-up with its event. The first two writes act as locks against double
 booking and overbooking.
 """
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from operator import itemgetter
 from typing import Any
@@ -13,10 +13,10 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain import courses, eligibility, sign_up_rules
+from services.activities.domain import courses, eligibility, families, questions, sign_up_rules
 from services.activities.domain.lifecycle import find_shift
 from services.activities.domain.not_found import NoSuchShift
-from services.activities.domain.records import Activity, Shift, SignUp
+from services.activities.domain.records import Activity, Shift, SignUp, SignUpChanges
 from services.activities.operations.permissions import organiser_attribution
 from services.activities.operations.sign_ups.allocate_place import (
     PlacementMode,
@@ -37,7 +37,7 @@ from shared.contracts.activities_sign_ups import (
     SignUpWaitlisted,
 )
 from shared.ids import id_from
-from shared.refusal import NotYet
+from shared.refusal import Conflict, Forbidden, NotYet
 from shared.storage.mongo import Busy
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
@@ -75,6 +75,18 @@ class SignUpRequest:
     over_places: bool = False
     came_at: datetime | None = None
     entered: str | None = None
+    responses: questions.Responses = field(default_factory=questions.Responses)
+    children: dict[str, str] = field(default_factory=dict)  # from choose_children
+
+
+@dataclass(frozen=True, slots=True)
+class UnsavedSignUp:
+    """An unsaved sign-up, its previous version and extra event data."""
+
+    row: SignUp
+    old: SignUp | None
+    extra: dict[str, Any]
+    activity: Activity
 
 
 def sign_up(message: SignUpRequest, *, context: Context) -> SignUp:
@@ -87,29 +99,65 @@ def sign_up(message: SignUpRequest, *, context: Context) -> SignUp:
         return sign_up_in_transaction(message, context, session)
 
     row = context.store.transaction(work, lock_key=message.shift_id)
-    return _promote_and_reload(row, context) if row["status"] == "waitlisted" else row
+    return promote_and_reload(row, context)
 
 
 def sign_up_in_transaction(
     message: SignUpRequest, context: Context, session: ClientSession
 ) -> SignUp:
     """Write the sign-up within the caller's transaction."""
-    activity, now = _get_activity(message.shift_id, context.store, session), context.clock()
+    activity = get_shift_activity(message.shift_id, context.store, session)
     old = context.store.sign_ups.get(id_from(message.shift_id, message.volunteer_id), session)
     if old and is_retry(old):
         return old
-    requests = [message, *_other_lesson_requests(message, activity, context.store, now, session)]
-    mode = _choose_placement_mode(activity, requests, context.store, session)
-    unsaved = [
-        _prepare_sign_up(request, mode, activity, context, now, session) for request in requests
-    ]
+    unsaved = _prepare_all(message, activity, context, session)
     rows = sorted((pending.row for pending in unsaved), key=itemgetter("start"))
     lessons = courses.lessons_per_notification(rows, by_status=True)
     first, *_ = [
-        _save(pending, lessons[pending.row["_id"]], activity, context, session)
-        for pending in unsaved
+        save_prepared(pending, lessons[pending.row["_id"]], context, session) for pending in unsaved
     ]
     return first
+
+
+def prepare_sign_ups(
+    message: SignUpRequest, context: Context, session: ClientSession
+) -> list[UnsavedSignUp]:
+    """Allocate the request's places; the caller must save each result or abort."""
+    activity = get_shift_activity(message.shift_id, context.store, session)
+    return _prepare_all(message, activity, context, session)
+
+
+def _prepare_all(
+    message: SignUpRequest, activity: Activity, context: Context, session: ClientSession
+) -> list[UnsavedSignUp]:
+    """Allocate the requested place first, then those of the children or the other lessons."""
+    now, children = context.clock(), message.children
+    if children:
+        role = eligibility.choose_role(find_shift(activity, message.shift_id), message.role_id)
+        families.check_role_fits(role, 1 + len(children))
+    requests = [
+        message,
+        *(replace(message, volunteer_id=child_id) for child_id in children),
+        *_other_lesson_requests(message, activity, context.store, now, session),
+    ]
+    mode = _choose_placement_mode(activity, requests, context.store, session)
+    unsaved = []
+    for request in requests:
+        try:
+            unsaved.append(_prepare_sign_up(request, mode, activity, context, now, session))
+        except (Conflict, Forbidden) as refusal:
+            if name := children.get(request.volunteer_id):
+                raise families.MemberRefused.because(name, refusal) from refusal
+            raise
+    fields: SignUpChanges = {}
+    if not message.signed_up_by:  # people added by an organiser can answer later
+        fields = questions.validate_responses(questions.get_form(activity), message.responses)
+    if children:
+        fields |= {"guardian_id": message.volunteer_id, "signed_up_by": message.volunteer_id}
+    if any(fields.values()):
+        for pending in unsaved:
+            pending.row.update(fields)
+    return unsaved
 
 
 def _other_lesson_requests(
@@ -131,23 +179,16 @@ def _other_lesson_requests(
     return [replace(message, shift_id=shift_id, role_id=role_id) for shift_id, role_id in others]
 
 
-def _promote_and_reload(row: SignUp, context: Context) -> SignUp:
+def promote_and_reload(row: SignUp, context: Context) -> SignUp:
     """Fill any free places from the waitlist and return the refreshed sign-up."""
+    if row["status"] != "waitlisted":
+        return row
     try:
         place_id = sign_up_rules.counter_id(row["shift_id"], row["role_id"])
         promoted = promote_waitlisted(place_id, context=context)
     except Busy:  # the periodic job will retry
         promoted = 0
     return (context.store.sign_ups.get(row["_id"]) or row) if promoted else row
-
-
-@dataclass(frozen=True, slots=True)
-class _UnsavedSignUp:
-    """An unsaved sign-up, its previous version and extra event data."""
-
-    row: SignUp
-    old: SignUp | None
-    extra: dict[str, Any]
 
 
 def _prepare_sign_up(
@@ -157,7 +198,7 @@ def _prepare_sign_up(
     context: Context,
     now: datetime,
     session: ClientSession,
-) -> _UnsavedSignUp:
+) -> UnsavedSignUp:
     person = context.store.people.get(message.volunteer_id, session)
     if person is None:
         raise PersonNotYet()
@@ -193,13 +234,12 @@ def _prepare_sign_up(
     extra |= (
         organiser_attribution(message.signed_up_by, context.store) if message.signed_up_by else {}
     )
-    return _UnsavedSignUp(row, old, extra)
+    return UnsavedSignUp(row, old, extra, activity)
 
 
-def _save(
-    pending: _UnsavedSignUp,
+def save_prepared(
+    pending: UnsavedSignUp,
     lessons: int,
-    activity: Activity,
     context: Context,
     session: ClientSession,
 ) -> SignUp:
@@ -207,7 +247,7 @@ def _save(
     row = pending.row
     state: SignUp = {"revision": 0, **(pending.old or {}), **pending.row}
     extra = pending.extra | ({"lessons": lessons} if lessons > 1 else {})
-    data = placement_event_data(state, activity, context.settings, **extra)
+    data = placement_event_data(state, pending.activity, context.settings, **extra)
     event = outbox_entry(EVENTS[row["status"]], row["_id"], data, at=row["signed_up_at"])
     return save_sign_up(
         row, pending.old, event if lessons else None, store=context.store, session=session
@@ -232,7 +272,9 @@ def _check_time(
         eligibility.check_window(activity, shift, now, settings.zone)
 
 
-def _get_activity(shift_id: str, store: Store, session: ClientSession) -> Activity:
+def get_shift_activity(
+    shift_id: str, store: Store, session: ClientSession | None = None
+) -> Activity:
     """Return the shift's activity. Raises NoSuchShift if it is unknown or a draft."""
     activity = store.activities.get_by_shift(shift_id, session)
     if activity is None or activity["status"] == "draft":
@@ -243,7 +285,7 @@ def _get_activity(shift_id: str, store: Store, session: ClientSession) -> Activi
 def _choose_placement_mode(
     activity: Activity, requests: list[SignUpRequest], store: Store, session: ClientSession
 ) -> PlacementMode:
-    """Decide how places are given. If any lesson of a course is full, the learner waits for all."""
+    """Decide how places are given. A course or a family that does not fit waits as a whole."""
     message = requests[0]
     if message.walk_in or message.entered:
         return "over_places" if message.over_places else "walk_in"

@@ -2,6 +2,7 @@
 
 A volunteer who has a clash or is ineligible is skipped but keeps their position; a periodic job
 checks again. A course is joined for all its remaining lessons or not at all.
+A family is skipped in the same way until there is room for all of it.
 
 Each role of a shift has a counter that holds its capacity (places) and sign-up counts. ``place_id``
 is that counter's id.
@@ -63,6 +64,10 @@ def promote_next(place_id: str, transaction: TransactionContext) -> bool:
     is_free = {lesson["role_id"]: _can_promote(lesson) for lesson in counters}
     requirements = transaction.settings.requirements_of(activity)
     for person, rows in _candidates(counter, transaction):
+        if rows[0].get("guardian_id") and len(counters) == 1 == len(rows):
+            if _promote_family(rows[0], counter, activity, transaction):
+                return True
+            continue
         waiting = [
             row for row in rows if row["status"] == "waitlisted" and row["role_id"] in is_free
         ]
@@ -81,6 +86,26 @@ def promote_next(place_id: str, transaction: TransactionContext) -> bool:
             _promote(person, eligible_rows, held, activity, transaction)
             return True
     return False
+
+
+def _promote_family(
+    row: SignUp, counter: Document, activity: Activity, transaction: TransactionContext
+) -> bool:
+    """Promote the whole family if every member can take a place; return whether it did."""
+    store, session = transaction.store, transaction.session
+    family = store.sign_ups.list_family(row, session)
+    if counter["taken"] + len(family) > counter["places"]:
+        return False
+    requirements = transaction.settings.requirements_of(activity)
+    members = [(store.people.require(member["volunteer_id"], session), member) for member in family]
+    if any(
+        not requirements.are_met(person, member) or sign_up_rules.find_clash(person["busy"], member)
+        for person, member in members
+    ):
+        return False
+    for person, member in members:
+        _promote(person, [member], 0, activity, transaction)
+    return True
 
 
 def _can_promote(counter: Document) -> bool:

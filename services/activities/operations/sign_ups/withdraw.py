@@ -14,7 +14,7 @@ from services.activities.context import Context
 from services.activities.domain import courses, sign_up_rules
 from services.activities.domain.not_found import NoSuchSignUp
 from services.activities.domain.records import Activity, SignUp
-from services.activities.domain.terminations import Termination
+from services.activities.domain.terminations import FAMILY, SUSPENSION, Termination
 from services.activities.operations import TransactionContext
 from services.activities.operations.permissions import can_manage_activity, organiser_attribution
 from services.activities.operations.sign_ups.end_sign_up import end_sign_up
@@ -67,7 +67,7 @@ def withdraw(message: Withdraw, *, context: Context) -> SignUp:
                 [row], Termination("withdrawn", "organiser", message.reason, name), transaction
             )
             return withdrawn
-        _check_deadline(row, activity, transaction, context.zone)
+        check_deadline(row, activity, transaction, context.zone)
         [withdrawn] = release([row], Termination("withdrawn", "volunteer"), transaction)
         return withdrawn
 
@@ -95,7 +95,7 @@ def leave_course(activity_id: str, volunteer_id: str, *, context: Context) -> li
             if not sign_up_rules.may_be_released(row):
                 continue
             try:
-                _check_deadline(row, activity, transaction, context.zone)
+                check_deadline(row, activity, transaction, context.zone)
                 cancellable.append(row)
             except sign_up_rules.TooLateToWithdraw as error:
                 deadline_error = error
@@ -106,7 +106,7 @@ def leave_course(activity_id: str, volunteer_id: str, *, context: Context) -> li
     return context.store.transaction(work)
 
 
-def _check_deadline(
+def check_deadline(
     row: SignUp, activity: Activity, transaction: TransactionContext, zone: tzinfo
 ) -> None:
     """Check the cancellation deadline. Raises NotLive, HasAttendance, TooLateToWithdraw."""
@@ -125,11 +125,28 @@ def release(
 ) -> list[SignUp]:
     """End a volunteer's active sign-ups in one activity and promote from the waitlists.
 
+    Their family's sign-ups end too, except for members who have already checked in.
     A course causes one notification per person. Raises Changed on a concurrent write.
     """
     lessons = courses.lessons_per_notification(sorted(rows, key=itemgetter("start")))
-    ended_rows = [_release_one(row, termination, lessons[row["_id"]], transaction) for row in rows]
+    relatives = [
+        member
+        for row in rows
+        for member in transaction.store.sign_ups.list_family(row, transaction.session)[1:]
+        if sign_up_rules.may_be_released(member)
+    ]
+    for_family = termination
+    if termination.by != "organiser":  # the reason for a suspension is private
+        for_family = Termination("withdrawn", FAMILY, dates=termination.dates)
+    ended_rows = []
     for row in rows:
+        # Lifting a suspension must not bring back one member of a family alone.
+        is_final = row.get("guardian_id") and termination.by == SUSPENSION
+        cause = for_family if is_final else termination
+        ended_rows.append(_release_one(row, cause, lessons[row["_id"]], transaction))
+    for member in relatives:
+        _release_one(member, for_family, 1, transaction)
+    for row in (*rows, *relatives):
         if row["status"] == "accepted":
             promote_next(sign_up_rules.counter_id(row["shift_id"], row["role_id"]), transaction)
     return ended_rows

@@ -44,7 +44,9 @@ def refresh_session(token: str, *, context: Context) -> SessionTokens:
             lambda db_session: context.store.sessions.end(session, at, db_session)
         )
         raise SessionOver()
-    return issue_tokens(person, next_token, context.settings, at)
+    return issue_tokens(
+        person, next_token, context.settings, at, context.store.people.find_child_ids(person)
+    )
 
 
 def _is_idle(

@@ -112,7 +112,9 @@ def sign_in(credentials: SignInRequest, *, context: Context) -> SessionTokens:
     ):
         sign_out(token, context=context)  # the credentials changed during the check
         raise SignInFailed()
-    return issue_tokens(person, token, context.settings, at)
+    return issue_tokens(
+        person, token, context.settings, at, context.store.people.find_child_ids(person)
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -179,12 +181,18 @@ def _apply_rate_limits(login: str, attempt: _SignInAttempt) -> bool:
 
 
 def issue_tokens(
-    person: Volunteer, refresh_token: str, settings: VolunteerSettings, at: datetime
+    person: Volunteer,
+    refresh_token: str,
+    settings: VolunteerSettings,
+    at: datetime,
+    child_ids: tuple[str, ...] = (),
 ) -> SessionTokens:
     """Sign an access token with the user's current roles and pair it with the refresh token."""
     minutes = settings.access_token_minutes
     session_id = refresh_token.partition(".")[0]
     identity = replace(build_identity(person), session_id=session_id)
+    if not identity.provisional:
+        identity = replace(identity, child_ids=child_ids)
     token = sign(identity, settings.token_private_key, at=at, minutes=minutes)
     return SessionTokens(person["_id"], token, at + timedelta(minutes=minutes), refresh_token)
 

@@ -31,6 +31,10 @@ PAGES = {
     "/organise/{id}/void": "-xxxoo",
     "/organise/{id}/repeat": "-xxxoo",
     "/organise/{id}/message": "-xxooo",
+    "/organise/{id}/rota": "-xxooo",
+    "/organise/{id}/rota.xlsx": "-xxooo",
+    "/organise/{id}/questions": "-xxooo",
+    "/organise/{id}/emergency-contacts": "-xxooo",
     "/organise/{id}/close": "-xxooo",
     "/organise/{id}/archive": "-xxooo",
 }

@@ -1,0 +1,47 @@
+"""Parse phone numbers. They are stored in E.164 form (+8613800138000)."""
+
+import re
+import unicodedata
+
+import phonenumbers
+
+from shared.refusal import Invalid
+
+_INPUT_PATTERN = re.compile(r"\+?[\d\s().\-‐-―/]{3,30}")
+
+
+class PhoneUnreadable(Invalid):
+    """Raised when the input is not a valid phone number."""
+
+    zh = "电话号码不正确。请填写11位手机号，或带区号的座机号；境外号码以+和国家代码开头。"
+    en = (
+        "Enter a valid mobile number, or a landline number with its area code. Start "
+        "international numbers with + and the country code."
+    )
+
+
+def parse_phone(value: object, region: str, *, field: str = "phone") -> str:
+    """Return the number in E.164 form. ``region`` applies if it has no country code.
+
+    Accepts full-width digits and spreadsheet values such as 13800138000.0. Raises PhoneUnreadable,
+    also if a spreadsheet has rounded the number.
+    """
+    text = _to_text(value)
+    if not _INPUT_PATTERN.fullmatch(text):
+        raise PhoneUnreadable(field=field)
+    try:
+        number = phonenumbers.parse(text, region)
+    except phonenumbers.NumberParseException:
+        raise PhoneUnreadable(field=field) from None
+    if not phonenumbers.is_valid_number(number):
+        raise PhoneUnreadable(field=field)
+    return phonenumbers.format_number(number, phonenumbers.PhoneNumberFormat.E164)
+
+
+def _to_text(value: object) -> str:
+    if isinstance(value, bool) or not isinstance(value, str | int | float):
+        return ""
+    if isinstance(value, float):
+        return str(int(value)) if value.is_integer() and 0 < value < 1e15 else ""
+    text = unicodedata.normalize("NFKC", str(value)).strip()
+    return text[:-2] if re.fullmatch(r"\d+\.0", text) else text
