@@ -46,13 +46,25 @@ def team_options(identity: Identity, chosen: Sequence[str], store: Store) -> lis
 def plan_and_project_options(
     identity: Identity, chosen: Sequence[str], store: Store
 ) -> dict[str, list[Option]]:
-    """Return the open or already ``chosen`` plan items and projects, as options by kind."""
+    """Return the open or already ``chosen`` plan items and projects, as options by kind.
+
+    Those of the caller's recent activities come first, including the same item in another year.
+    """
+    recent = [
+        key for row in list_recent(identity, store=store) for key in row.get("belongs_to", ())
+    ]
+    used = {
+        (case["organisation_id"], case["title"]) for case in store.copies.cases(recent).values()
+    }
     paths, selected = identity.paths("organiser"), store.copies.cases(chosen)
     options = {}
     for kind in (TASK, PROJECT):
         rows = store.copies.open_cases(kind, paths, _MAX_OPTIONS)
         rows += [case for case in selected.values() if case["kind"] == kind and case not in rows]
-        options[kind] = case_options(rows, store)
+        likely = {row["_id"] for row in rows if (row["organisation_id"], row["title"]) in used}
+        options[kind] = sorted(
+            case_options(rows, store), key=lambda option: option[0] not in likely
+        )
     return options
 
 
@@ -76,14 +88,6 @@ def list_venues(identity: Identity, chosen: str, store: Store) -> list[Document]
     """Return the venues of the caller's organisations and their parents, plus ``chosen``."""
     rows = store.copies.open_cases(PLACE, identity.paths("organiser"), _MAX_OPTIONS, below=True)
     return rows + [venue for venue in store.copies.cases([chosen]).values() if venue not in rows]
-
-
-def last_used_links(identity: Identity, year: int, store: Store) -> list[str]:
-    """Return the plan items and projects of the caller's last activity still open in ``year``."""
-    recent = list_recent(identity, store=store)
-    return store.copies.open_case_ids_for_year(
-        year, recent[0].get("belongs_to", ()) if recent else ()
-    )
 
 
 def deadline_options(chosen: str) -> list[tuple[str, str]]:

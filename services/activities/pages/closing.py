@@ -58,8 +58,8 @@ def render_page(
         review=views.load_closing_review(activity, store=context.store, now=now),
         form=form or Form(),
         error_row=error_row,
-        summary=form if "summary" in request.form else _archive_form(activity, context),
-        results=form if "guests" in request.form else _archive_form(activity, context),
+        summary=form if "summary" in request.form else _archive_form(activity),
+        results=form if "guests" in request.form else _archive_form(activity),
         attendance_form=attendance_form,
         caption_form=caption_form,
         max_rows=views.MAX_REVIEW_ROWS,
@@ -76,9 +76,9 @@ def caption_form(photo: JsonDict, *, sent: bool = False) -> EditForm:
     return EditForm({"about": photo["about"]}, photo["_id"], sent=sent)
 
 
-def _archive_form(activity: Activity, context: Context, *, sent: bool = False) -> EditForm:
-    """Build the form for summary and results; new results start from the last similar activity."""
-    results = activity.get("results") or context.store.organiser_queries.last_results(activity)
+def _archive_form(activity: Activity, *, sent: bool = False) -> EditForm:
+    """Build the form for summary and results."""
+    results = activity.get("results")
     values = {
         "summary": activity.get("summary", ""),
         **(results_form_values(results) if results else {}),
@@ -90,7 +90,7 @@ def _submitted_archive_form(activity_id: str, context: Context) -> tuple[EditFor
     """Return the form, and the revision of the activity that it is compared with."""
     lock_for_edit(activity_id)
     activity = get_managed_activity(activity_id, current(), store=context.store)
-    return _archive_form(activity, context, sent=True), activity["revision"]
+    return _archive_form(activity, sent=True), activity["revision"]
 
 
 def _add_closing_routes(routes: Pages, context: Context) -> None:

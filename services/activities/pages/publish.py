@@ -146,14 +146,9 @@ def _initial_values(copied: Activity | None, context: Context) -> JsonDict:
             "weeks": "0",
         }
         organisation = {"organisation_id": organisations[0][0]} if len(organisations) == 1 else {}
-        year = context.today.year
-        last_links = {
-            "belongs_to": activity_form_options.last_used_links(current(), year, context.store)
-        }
         return {
             **defaults,
             **organisation,
-            **last_links,
             **default_shift(),
             **proposed_activity(context),
         }

@@ -70,14 +70,16 @@ def _requested_year(context: Context) -> int:
 
 
 def _assign(activity_id: str, form: Form, context: Context) -> Any:
-    """Link the activity to the selected plan items, keeping its projects."""
+    """Link the activity to the selected plan items, keeping projects and other years' items."""
     by, chosen = current(), form.load(BelongsTo())["belongs_to"]
     activity = get_managed_activity(activity_id, by, store=context.store)
     linked = context.store.copies.cases(activity.get("belongs_to", ()))
-    project_ids = [key for key, case in linked.items() if case["kind"] != TASK]
-    return assign_activity(
-        AssignActivity(activity_id, [*chosen, *project_ids], by), context=context
-    )
+    years = {shift["start"].astimezone(context.zone).year for shift in activity["shifts"]}
+    years.discard(_requested_year(context))
+    retained = [
+        key for key, case in linked.items() if case["kind"] != TASK or case["year"] in years
+    ]
+    return assign_activity(AssignActivity(activity_id, [*chosen, *retained], by), context=context)
 
 
 def _render_page(form: Form, context: Context) -> Response:

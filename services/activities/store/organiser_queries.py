@@ -102,7 +102,8 @@ class OrganiserQueries:
         """Return the period's activities linked to any, or to none, of the items, latest first."""
         query = {
             "status": _COUNTED,
-            "starts_at": {"$gte": period[0], "$lt": period[1]},
+            "starts_at": {"$lt": period[1]},
+            "$or": [{name: {"$gte": period[0]}} for name in ("starts_at", "shifts.start")],
             "belongs_to": {"$in" if linked else "$nin": list(item_ids)},
         }
         return self._find_activities(owner_filter, query, limit, newest=True)
@@ -131,13 +132,6 @@ class OrganiserQueries:
         shift = {"cancelled": None, "start": {"$lte": starts_by}, "end": {"$gt": now}}
         query = {"status": "published", "ends_at": {"$gt": now}, "shifts": {"$elemMatch": shift}}
         return self._find_activities(owner_filter, query, limit, newest=True)
-
-    def last_results(self, activity: Activity) -> Document | None:
-        """Return the latest results recorded for an activity of the same kind and organisation."""
-        same_kind = {name: activity[name] for name in ("organisation_id", "kind")}
-        query = {**same_kind, "results": {"$exists": True}}
-        last = self._activities.find_one(query, {"results": 1}, sort=[("starts_at", DESCENDING)])
-        return last["results"] if last else None
 
     def kinds(self, paths: Sequence[str]) -> list[str]:
         """Return the activity kinds most used in these subtrees."""

@@ -71,15 +71,17 @@ def test_what_was_closed_since_may_stay(known: Office) -> None:
     assert known.change(made, belongs_to=[TASK], title="新名称").status_code == 200
 
 
-def test_the_sheet_asks_by_one_tap_each_and_remembers(known: Office) -> None:
+def test_the_sheet_offers_the_last_item_first_and_preselects_none(known: Office) -> None:
     sheet = fill(organiser(known).get("/organise/new"), **USUAL | {"address": ""})
     sheet["place_id"] = PLACE
     sheet.set("belongs_to", TASK, 0)
     sheet.submit("do", value="publish").follow()
     [made] = known.store.activities.rows.find()
     assert (made["belongs_to"], made["address"]) == ([TASK], "青禾村8号")
+    known.case("d9" * 12, "task", title="A first by name")
     again = organiser(known).get("/organise/new").forms["sheet"]
-    assert again.get("belongs_to", 0).value == TASK
+    assert again.get("belongs_to", 0).value == ""
+    assert again.get("belongs_to", 0).options[1][0] == TASK
     assert again["place_id"].value == ""
 
 
@@ -114,7 +116,8 @@ def test_what_belongs_to_no_item_is_assigned_by_one_tap(known: Office) -> None:
     assert "1 个活动还没有归入工作计划" in mine.get("/activities/parts/unassigned").text
     page = mine.get("/organise/unassigned")
     form = form_to(page, made["activity_id"])
-    assert form["belongs_to"].value == TASK
+    assert (form["belongs_to"].value, form["belongs_to"].options[1][0]) == ("", TASK)
+    form["belongs_to"] = TASK
     assert "已归入计划" in form.submit().follow().text
     told = known.publish_events()[-1]["data"]
     assert (told["belongs_to"], told["changes"]) == ([TASK, PROJECT], ["belongs_to"])
@@ -131,8 +134,7 @@ def test_in_a_new_year_it_belongs_to_the_item_of_that_year(known: Office) -> Non
         assert mine.get(page).forms["sheet"].get("belongs_to", 0).value == "", page
     same = {"organisation_id": COUNTY, "organisation_path": PATHS[COUNTY]}
     following = known.case("d8" * 12, "task", year=2027, **same)
-    for page in ("/organise/new", copied):
-        assert mine.get(page).forms["sheet"].get("belongs_to", 0).value == following, page
+    assert mine.get(copied).forms["sheet"].get("belongs_to", 0).value == following
     [latest] = known.store.copies.open_cases("task", [PATHS[COUNTY]], 1)
     assert latest["_id"] == following
     late = known.published(belongs_to=[TASK], title="去年的工作")
@@ -150,7 +152,7 @@ def test_last_years_are_assigned_in_january(known: Office) -> None:
     assert "2026年有 1 个活动" in mine.get("/activities/parts/unassigned?year=2026").text
     form = form_to(mine.get("/organise/unassigned?year=2026"), made["activity_id"])
     form["belongs_to"] = TASK
-    assert "2026年的活动都已归入工作计划" in form.submit().follow().text
+    assert "2026年已开始的活动都已归入工作计划" in form.submit().follow().text
 
 
 def test_a_project_is_not_taken_for_another_of_the_same_title(known: Office) -> None:
@@ -184,3 +186,16 @@ def test_what_was_handed_down_is_told_apart(known: Office) -> None:
     assert options[1][2] == "2026 只有一项"
     assert "（" in options[2][2]
     assert options[2][2] != options[3][2]
+
+
+@pytest.mark.parametrize("has_next_plan", [True, False])
+def test_dates_of_a_series_join_the_item_of_their_year(known, has_next_plan):
+    county = {"organisation_id": COUNTY, "organisation_path": PATHS[COUNTY]}
+    following = [known.case("d8" * 12, "task", year=2027, **county)] if has_next_plan else []
+    first = known.published(belongs_to=[TASK, PROJECT])
+    known.ask(
+        "POST", f"/activities/{first['activity_id']}/repeat", {"times": 8}, by=known.organiser()
+    )
+    weeks = list(known.store.activities.rows.find().sort("starts_at"))
+    assert weeks[1]["belongs_to"] == [TASK, PROJECT]
+    assert weeks[-1]["belongs_to"] == [PROJECT, *following]

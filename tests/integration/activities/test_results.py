@@ -46,7 +46,7 @@ def test_what_is_no_number_or_comes_too_early_is_refused(office: Office) -> None
     assert early.status_code == 409
 
 
-def test_the_closing_sheet_saves_them_and_the_next_one_begins_with_them(over: Site) -> None:
+def test_the_closing_sheet_saves_them_and_the_next_one_starts_empty(over: Site) -> None:
     chief = browser(over.office, CHIEF, [("organiser", PATHS[COUNTY])])
     road = f"/organise/{over.activity_id}/close"
     form = form_to(chief.get(road), "/close")
@@ -58,10 +58,9 @@ def test_the_closing_sheet_saves_them_and_the_next_one_begins_with_them(over: Si
     assert kept["results"] == {"guests": 120, "goods": {"宣传册": 1000}, "fen": 50000}
     following = Site(over.office, people=1)
     page = chief.get(f"/organise/{following.activity_id}/close")
-    assert "已按上次同类活动预填" in words(page)
     first = form_to(page, "/close")
-    shown = [first[name].value for name in ("guests", "fen", "goods.0.name", "goods.1.name")]
-    assert shown == ["120", "500", "宣传册", ""]
+    shown = [first[name].value for name in ("guests", "fen", "goods.0.name")]
+    assert shown == ["", "", ""]
 
 
 @pytest.mark.parametrize(

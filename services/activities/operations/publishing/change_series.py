@@ -15,6 +15,7 @@ from services.activities.operations.publishing.change_activity import (
     ChangeActivity,
     apply_change,
 )
+from services.activities.operations.publishing.plan_years import links_for_date
 from services.activities.operations.publishing.publish_activity import get_activity_in_scope
 from services.activities.operations.publishing.repeat_weekly import WeekOutcome
 from services.activities.store import Store
@@ -40,7 +41,8 @@ def change_series(message: ChangeActivity, *, context: Context) -> list[WeekOutc
             return outcomes
         for later in list_later_weeks(old, context.store):
             week = context.store.activities.get(later["_id"], session) or later
-            edit = series_edits.carry_over(message.fields, old, new, week, context.zone)
+            before, after = (_with_links_for(week, state, context) for state in (old, new))
+            edit = series_edits.carry_over(message.fields, before, after, week, context.zone)
             change = ChangeActivity(week["_id"], week["revision"], edit.fields, message.by)
             try:
                 changed = apply_change(change, context, session, whole_series=True)
@@ -50,6 +52,14 @@ def change_series(message: ChangeActivity, *, context: Context) -> list[WeekOutc
         return outcomes
 
     return context.store.transaction(work)
+
+
+def _with_links_for(week: Activity, activity: Activity, context: Context) -> Activity:
+    """Return the edited activity with the plan items that correspond in that week's year."""
+    if not (week["starts_at"] and activity.get("belongs_to")):
+        return activity
+    links = links_for_date(activity["belongs_to"], week["starts_at"], context)
+    return {**activity, "belongs_to": links}
 
 
 def cancel_series(message: CancelActivity, *, context: Context) -> list[WeekOutcome]:

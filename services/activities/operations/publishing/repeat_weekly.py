@@ -9,6 +9,7 @@ from services.activities.context import Context
 from services.activities.domain import drafting, series_edits, weeks
 from services.activities.domain.records import Activity
 from services.activities.operations.publishing.draft_activity import DraftActivity, draft_activity
+from services.activities.operations.publishing.plan_years import links_for_date
 from services.activities.operations.publishing.publish_activity import (
     PublishActivity,
     get_activity_in_scope,
@@ -135,6 +136,7 @@ def _repeat_in_week(
 def _draft_for_week(old: Activity, week: Week, by: Identity, context: Context) -> Activity:
     fields = drafting.fields_for_copy(old)
     fields["shifts"] = series_edits.repeated_shifts(old, week.number, context.zone)
+    fields["belongs_to"] = links_for_date(old.get("belongs_to", ()), week.starts_at, context)
     fields |= weeks.move_window(old, week.number, context.zone)
     series = context.store.series.find_series_id(old)
     return draft_activity(DraftActivity(fields, by, old, week.key, series), context=context)
