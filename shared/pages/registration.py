@@ -6,6 +6,7 @@ from pathlib import Path
 from flask import Blueprint, Flask
 from werkzeug.exceptions import HTTPException
 
+from shared.figure_definitions import DEFINITIONS
 from shared.pages import assets, rendering
 from shared.pages.routes import Pages, on_unrouted_error
 from shared.web.access import policy_of
@@ -27,6 +28,7 @@ def register_pages(
     app.register_blueprint(common)
     app.register_blueprint(assets.blueprint(service, folder / "static"))
     app.context_processor(rendering.template_globals)
+    app.jinja_env.globals["figure_definitions"] = DEFINITIONS
     app.jinja_env.trim_blocks = app.jinja_env.lstrip_blocks = True
     app.register_error_handler(HTTPException, on_unrouted_error)
     for blueprint in blueprints:

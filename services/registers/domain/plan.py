@@ -82,6 +82,7 @@ class Progress(NamedTuple):
     arranged: int
     behind: int = 0
     lines: str = ""
+    last_year: int | None = None  # the result of the item that this one was copied from
 
 
 def chapter_sort_key(chapter: str) -> str:

@@ -13,6 +13,7 @@ from services.registers.context import Context
 from services.registers.domain.refusals import NoSuchFigure
 from services.registers.http.figures import FigureArgs, parse_figure_query
 from services.registers.views.papers.labels import format_number
+from shared.figure_definitions import DEFINITIONS
 from shared.pages import Both, Pages, show, t
 from shared.pages.form_data import form_to_json
 from shared.web import allow, current
@@ -28,6 +29,15 @@ ROW_TYPE_LABELS = {
     "reported": Both("填报", "Reported figures"),
     "place": Both("阵地", "Venues"),
     "spent": Both("项目支出", "Project expenses"),
+}
+_DEFINITIONS = {
+    ("session", "rows"): DEFINITIONS["sessions"],
+    ("session", "sum:people"): DEFINITIONS["reached"],
+    ("course", "rows"): DEFINITIONS["courses"],
+    ("learner", "rows"): DEFINITIONS["learners"],
+    ("presence", "different:who"): DEFINITIONS["volunteers"],
+    ("presence", "sum:people"): DEFINITIONS["attendances"],
+    ("presence", "sum:minutes"): DEFINITIONS["hours"],
 }
 _RECORD_URLS = {
     "honour": "/office/records/honours/{id}",
@@ -58,6 +68,7 @@ def pages(context: Context) -> Pages:
             "registers/figure.html",
             title=str(ROW_TYPE_LABELS[args["what"]]),
             value=format_number(page["value"]),
+            definition=_DEFINITIONS.get((args["what"], args["take"])),
             first=args["first"],
             last=args["last"],
             organisation=scope.organisation["name"],

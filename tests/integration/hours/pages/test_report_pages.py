@@ -20,7 +20,7 @@ def test_the_years_figures_with_their_tables(counter: Counter) -> None:
     page = counter.open().get("/office/reports", {"organisation_id": COUNTY, "year": "2026"})
     said = {one.dt.text: one.dd.text for one in page.html.select(".figures > div")}
     assert (said["Hours volunteered"], said["Attendances"]) == ("4 h 56 min", "2")
-    assert (said["Active this year"], said["Volunteers"]) == ("1", "4")
+    assert (said["Volunteers who served"], said["Registered volunteers"]) == ("1", "4")
     tables = {one.caption.text: one for one in page.html.select("table")}
     months = tables["By month"].select("tbody tr")
     assert [one.td.text for one in months] == ["2026-05", "2026-06"]

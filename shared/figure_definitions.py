@@ -1,0 +1,112 @@
+"""The definition of each figure, as pages show it. docs/figures.md repeats the wording."""
+
+from typing import NamedTuple
+
+
+class Definition(NamedTuple):
+    """A figure's label and meaning, each in Chinese and English."""
+
+    label: tuple[str, str]
+    meaning: tuple[str, str]
+
+
+DEFINITIONS = {
+    "sessions": Definition(
+        ("场次", "Sessions"),
+        (
+            "已结束且未取消、未作废的场次，按开始日期统计。不含课程的课次。",
+            (
+                "Shifts that have ended and were not cancelled or voided, dated by their start. "
+                "Lessons of a course are not sessions."
+            ),
+        ),
+    ),
+    "reached": Definition(
+        ("受益群众", "People reached"),
+        (
+            "活动负责人在成果中填写的人次，不含报名者，计入活动的最后一场。",
+            (
+                "The number that the organiser entered in the results, excluding sign-ups. It "
+                "counts with the activity's last session."
+            ),
+        ),
+    ),
+    "activities": Definition(
+        ("有服务时长的活动", "Activities with hours"),
+        (
+            "期间内计入过服务时长的活动。一个活动无论多少场，只算一个。",
+            (
+                "Activities with hours credited in the period. Each counts once, however many "
+                "sessions it has."
+            ),
+        ),
+    ),
+    "volunteers": Definition(
+        ("参与志愿者", "Volunteers who served"),
+        (
+            "期间内有服务人次或导入时长的志愿者，每人只算一次。",
+            "People with an attendance or imported hours in the period, each counted once.",
+        ),
+    ),
+    "registered": Definition(
+        ("注册志愿者", "Registered volunteers"),
+        (
+            "年末（本年为今天）在册且未退出的志愿者，含暂停服务的。",
+            (
+                "People on the books at the end of the year, or today for this year. Includes "
+                "suspended volunteers, but not those who had left."
+            ),
+        ),
+    ),
+    "current": Definition(
+        ("在岗志愿者", "Current volunteers"),
+        (
+            "目前在册，且未暂停服务、未退出的志愿者。",
+            "Registered volunteers who are not suspended today.",
+        ),
+    ),
+    "attendances": Definition(
+        ("服务人次", "Attendances"),
+        (
+            "每人每场每天算一次，计入时长明细后统计，含补录。冲销、作废的不算。",
+            (
+                "One per volunteer, shift and day, once it is on their statement. Includes back-"
+                "entries, but nothing reversed or voided."
+            ),
+        ),
+    ),
+    "hours": Definition(
+        ("服务时长", "Hours"),
+        (
+            "更正、冲销后实际计入的时长，含补录和日期在期间内的导入时长，不含培训。",
+            (
+                "Hours credited, after corrections and reversals. Includes back-entries and "
+                "imported hours dated within the period, but not training."
+            ),
+        ),
+    ),
+    "courses": Definition(
+        ("培训期数", "Courses"),
+        (
+            "最后一次课已结束的课程，按最后一次课的日期统计。",
+            "Courses whose last lesson has ended, dated by that lesson.",
+        ),
+    ),
+    "learners": Definition(
+        ("参训人次", "Learners"),
+        (
+            "至少到课一次的学员，每人每期算一次，不论是否结业，随课程一并统计。",
+            (
+                "One per person and course with at least one lesson attended, passed or not. They "
+                "count when their course does."
+            ),
+        ),
+    ),
+    "trainings": Definition(
+        ("培训记录", "Training records"),
+        (
+            "课程结业记录和管理员登记、导入的培训记录，不含已撤销的。",
+            "Course passes, and training that staff recorded or imported, unless revoked.",
+        ),
+    ),
+}
