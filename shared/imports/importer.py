@@ -31,7 +31,8 @@ class Entry(NamedTuple):
 class Importer(Protocol):
     """A service's import columns and its logic for building and storing records.
 
-    Rows with the same value in the column ``group_by`` belong to one record.
+    Rows with the same value in the column ``group_by`` belong to one record. Records are written in
+    file order, or sorted by the field that an optional ``write_order`` names.
     """
 
     @property

@@ -17,6 +17,7 @@ from shared.storage.mongo import Document
 
 MAX_PROBLEMS = 20_000
 BATCH_SIZE = 200
+_TIME_SLICE_SECONDS = 0.01
 _MAX_JOB_BYTES = 15_000_000  # the file and its errors share one MongoDB document
 
 
@@ -70,6 +71,7 @@ class ImportValidation:
     """The columns to parse, by sheet in file order."""
     _row_by_key: dict[str, str] = field(default_factory=dict)
     _done: int = 0
+    _next_yield: float = 0
     _problem_bytes: int = 0
 
     def run(self, rows: list[Row], progress: Callable[[int], object]) -> None:
@@ -86,14 +88,22 @@ class ImportValidation:
         entries, existing = self.entries, self.importer.known(list(self._row_by_key))
         self.entries = [entry for entry in entries if existing.isdisjoint(entry.keys)]
         self.repeated = sum(entry.rows for entry in entries) - sum(e.rows for e in self.entries)
+        if name := getattr(self.importer, "write_order", None):
+            self.entries.sort(key=lambda entry: entry.record[name])
 
     @cached_property
     def _blank_values(self) -> dict[str, Any]:
         return {column.name: None for column in self.importer.columns}
 
+    def _yield_if_due(self) -> None:
+        """Let other green threads run. After every row, busy ones would starve the import."""
+        if time.monotonic() > self._next_yield:
+            time.sleep(0)
+            self._next_yield = time.monotonic() + _TIME_SLICE_SECONDS
+
     def _read(self, row: Row) -> None:
-        """Parse one row, first yielding to other green threads."""
-        time.sleep(0)
+        """Parse one row."""
+        self._yield_if_due()
         field_map = row.field_map
         if row.sheet not in self._sheets:
             present = {*field_map.fields, *field_map.constants}
@@ -137,7 +147,7 @@ class ImportValidation:
 
     def _build_entry(self, group: Group) -> None:
         """Append the group's record to ``entries``, or reject all of the group's rows."""
-        time.sleep(0)
+        self._yield_if_due()
         rows, (first, _) = [parsed for _, parsed in group if parsed], group[0]
         try:
             if len(rows) == len(group):
