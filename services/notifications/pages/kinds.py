@@ -18,7 +18,7 @@ class Kind:
 
 _ACTIVITY = ("/activities/{activity_id}", Both("查看活动", "View activity"))
 _SHIFT = ("/my/shifts/{sign_up_id}", Both("查看我的报名", "View my shift"))
-_INVITATIONS = ("/my/shifts", Both("答复邀请", "Reply to invitation"))
+_INVITATIONS = ("/my/shifts", Both("查看我的报名", "View my shifts"))
 _AVAILABILITY = ("/me/availability", Both("设置是否接收", "Choose what you receive"))
 _HOURS = ("/hours", Both("查看我的时长", "View my hours"))
 _CORRECTIONS = ("/my/corrections", Both("查看我的更正申请", "View my requests"))
