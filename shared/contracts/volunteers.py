@@ -179,8 +179,15 @@ class AccessEnded(Contract):
     until = Instant(required=True, metadata={"description": "When the last revoked token expires."})
 
 
+class FormerParent(Schema):
+    """An organisation's parent up to and including ``last_year``."""
+
+    last_year = integer()
+    parent_id = text()
+
+
 class OrganisationChanged(Contract):
-    """An organisation was added to the tree, renamed, moved or closed."""
+    """An organisation was added to the tree, renamed, moved, merged or closed."""
 
     type = "volunteers.organisation_changed"
     organisation_id = text()
@@ -190,6 +197,13 @@ class OrganisationChanged(Contract):
     parent_id = fields.String(required=True, allow_none=True)
     path = text()
     status = fields.String(required=True, validate=validate.OneOf(("active", "closed")))
+    former_parents = fields.List(
+        fields.Nested(FormerParent()),
+        metadata={"description": "Oldest first. Earlier years' figures count under these."},
+    )
+    successor_id = fields.String(
+        allow_none=True, metadata={"description": "The organisation it was merged into."}
+    )
     revision = integer()
 
 
