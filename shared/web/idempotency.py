@@ -6,10 +6,12 @@ retry after a crash finds the earlier work: new records derive their id from the
 """
 
 import hashlib
+import hmac
 import json
 from collections.abc import Callable
 from datetime import datetime, timedelta
 from typing import Any
+from urllib.parse import urlsplit
 
 from flask import Response, current_app, g, request
 from pymongo.errors import DuplicateKeyError
@@ -17,6 +19,7 @@ from pymongo.errors import DuplicateKeyError
 from shared.context import command_key
 from shared.ids import id_from
 from shared.refusal import Conflict, Invalid
+from shared.settings import Settings
 from shared.storage.kernel import RESPONSES as COLLECTION
 from shared.storage.mongo import Db
 
@@ -52,10 +55,10 @@ def run_once(key: str, view: Callable[[], Any]) -> Any:
     """Run ``view``, or replay the stored response if the caller has sent ``key`` before."""
     scoped_key = _scope_key(key)
     kernel = current_app.extensions["kindhours"]
-    fingerprint = _fingerprint()
-    earlier = _claim(kernel.database, scoped_key, fingerprint, kernel.clock())
+    fingerprints = _fingerprints(kernel.settings)
+    earlier = _claim(kernel.database, scoped_key, fingerprints, kernel.clock())
     if earlier is not None:
-        return _replay_response(earlier, fingerprint)
+        return _replay_response(earlier, fingerprints)
     response = run_with_command_id(key, lambda: _run(view))
     _store_response(kernel.database, scoped_key, response)
     return response
@@ -87,17 +90,27 @@ def _scope_key(key: str) -> str:
     return f"{identity.volunteer_id if identity else 'public'}:{request.path}:{key}"
 
 
-def _fingerprint() -> str:
-    """Hash the request, ignoring the multipart boundary, which changes on each retry."""
+def _fingerprints(settings: Settings) -> tuple[str, str]:
+    """Return the request's keyed hash, and the plain hash that earlier releases stored.
+
+    An ID number in the body could be guessed from a plain hash. The key is the service's database
+    password, which all its processes have and no backup holds; failing that, the token key. The
+    multipart boundary is ignored, as it changes on each retry.
+    """
     boundary = request.mimetype_params.get("boundary", "").encode()
     body = request.get_data(cache=True).replace(boundary, b"")
     parts = (request.method.encode(), request.full_path.encode(), body)
-    return hashlib.sha256(b"\x1f".join(parts)).hexdigest()
+    plain = hashlib.sha256(b"\x1f".join(parts))
+    credentials = settings.mongo_uri.rpartition("@")[0]
+    secret = urlsplit(f"{credentials}@").password or settings.token_public_key
+    return hmac.digest(secret.encode(), plain.digest(), "sha256").hex(), plain.hexdigest()
 
 
-def _claim(database: Db, scoped_key: str, fingerprint: str, now: datetime) -> dict[str, Any] | None:
+def _claim(
+    database: Db, scoped_key: str, fingerprints: tuple[str, str], now: datetime
+) -> dict[str, Any] | None:
     """Claim the key and return None, or return the record of an earlier request with it."""
-    claim = {"_id": scoped_key, "fingerprint": fingerprint, "at": now, "answer": None}
+    claim = {"_id": scoped_key, "fingerprint": fingerprints[0], "at": now, "answer": None}
     try:
         database[COLLECTION].insert_one(claim)
         return None
@@ -106,7 +119,7 @@ def _claim(database: Db, scoped_key: str, fingerprint: str, now: datetime) -> di
     reclaimed = database[COLLECTION].find_one_and_update(
         {
             "_id": scoped_key,
-            "fingerprint": fingerprint,
+            "fingerprint": {"$in": fingerprints},
             "answer": None,
             "at": {"$lt": now - _CLAIM_TIMEOUT},
         },
@@ -115,8 +128,8 @@ def _claim(database: Db, scoped_key: str, fingerprint: str, now: datetime) -> di
     return None if reclaimed else database[COLLECTION].find_one({"_id": scoped_key}) or claim
 
 
-def _replay_response(earlier: dict[str, Any], fingerprint: str) -> Response:
-    if earlier["fingerprint"] != fingerprint:
+def _replay_response(earlier: dict[str, Any], fingerprints: tuple[str, str]) -> Response:
+    if earlier["fingerprint"] not in fingerprints:
         raise KeyReused(field="Idempotency-Key")
     stored = earlier["answer"]
     if stored is None:
