@@ -34,16 +34,19 @@ _BATCH_SIZE = 1_000
 def check_inboxes(databases: Databases, since: datetime | None = None) -> Iterator[str]:
     """Check that each notifiable event has exactly one message, and that there are no extras.
 
-    Events before ``since`` are skipped, because old messages expire.
+    Events before ``since`` are skipped, because old messages expire. So are people who
+    deleted their account or were ever recorded as deceased.
     """
     expected = 0
     published = _published_events(databases, NOTIFIED_TYPES, since)
+    closed = set(databases.volunteers["people"].distinct("_id", {"closed": {"$exists": True}}))
+    notified = (event for event in published if event["data"]["volunteer_id"] not in closed)
     # A merge has one message of its own, not one for each credit that it moves.
-    for events in _in_batches(event for event in published if "merged_ids" not in event["data"]):
+    for events in _in_batches(event for event in notified if "merged_ids" not in event["data"]):
         expected += len(events)
         yield from _find_message_faults(events, databases.notifications)
     stored = databases.notifications["messages"].count_documents(
-        {"at": {"$gte": since}} if since else {}
+        {"volunteer_id": {"$nin": list(closed)}, **({"at": {"$gte": since}} if since else {})}
     )
     if stored > expected:
         yield f"there are {stored} messages for {expected} events"

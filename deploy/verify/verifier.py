@@ -5,7 +5,17 @@ from collections.abc import Callable, Collection, Mapping, Set
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from deploy.verify import attendance, bus, chain, currency, directory, ledger, messages, registers
+from deploy.verify import (
+    attendance,
+    bus,
+    chain,
+    currency,
+    directory,
+    erasures,
+    ledger,
+    messages,
+    registers,
+)
 from deploy.verify.findings import Finding
 from deploy.verify.readers import Databases
 
@@ -90,6 +100,7 @@ def verify(databases: Databases, amqp_uri: str, evidence: Evidence = Evidence())
             lambda: bus.check_queues(amqp_uri),
             lambda: bus.check_dead_letters(amqp_uri, evidence.poison),
             lambda: bus.check_replicas(databases),
+            lambda: erasures.check_erasures(databases),
         ],
         "I8": [lambda: chain.check_hash_chains(databases)],
     }

@@ -19,14 +19,18 @@ from services.activities.operations.publishing.follow_closures import follow_clo
 from services.activities.operations.sign_ups.apply_voiding import apply_voiding
 from services.activities.operations.sign_ups.recheck_eligibility import recheck_activity
 from services.activities.operations.sign_ups.reschedule_sign_ups import reschedule_sign_ups
+from services.activities.store import OUTBOXES
+from services.activities.store.inventory import INVENTORY
 from shared import site
 from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler
 from shared.messaging.outcomes import Outcome
+from shared.privacy.erasure import ServiceData
+from shared.privacy.handler import data_request_handler
 from shared.storage import revocations
 
 
-def handlers(context: Context) -> dict[str, Handler]:
+def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
     """Return the handlers, keyed by their names in the event catalogue."""
 
     def on_volunteers(batch: Batch) -> None:
@@ -58,6 +62,10 @@ def handlers(context: Context) -> dict[str, Handler]:
         settle_course(batch.events, context=context)
 
     return {
+        "activities.handle_data_request": data_request_handler(
+            ServiceData("activities", context.store.database, INVENTORY, OUTBOXES, amqp_uri),
+            context.clock,
+        ),
         "activities.end_access": replication_handler(
             partial(revocations.save_revocations, context.store.database)
         ),

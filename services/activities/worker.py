@@ -28,7 +28,7 @@ def build(general: Settings) -> WorkerConfig:
     context.store.prepare()
     return WorkerConfig(
         database=context.store.database,
-        handlers=consumers.handlers(context),
+        handlers=consumers.handlers(context, amqp_uri=general.amqp_uri),
         outboxes=OUTBOXES,
         urgent=True,
         jobs=(

@@ -22,14 +22,18 @@ from services.hours.operations.credit_or_hold import (
 from services.hours.operations.keep_activity import keep_activity
 from services.hours.operations.keep_volunteer import keep_volunteer
 from services.hours.operations.rewards.keep_training import keep_training
+from services.hours.store import OUTBOXES
+from services.hours.store.inventory import INVENTORY
 from shared import site
 from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler
 from shared.messaging.outcomes import Outcome
+from shared.privacy.erasure import ServiceData
+from shared.privacy.handler import data_request_handler
 from shared.storage import revocations
 
 
-def handlers(context: Context) -> dict[str, Handler]:
+def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
     """Return the event handlers, keyed by their names in the event catalogue.
 
     All are idempotent: replicas are deduplicated by revision, and credits by attendance and
@@ -53,6 +57,10 @@ def handlers(context: Context) -> dict[str, Handler]:
         return Handler(lambda batch: operation(batch.events, store=context.store))
 
     return {
+        "hours.handle_data_request": data_request_handler(
+            ServiceData("hours", context.store.database, INVENTORY, OUTBOXES, amqp_uri),
+            context.clock,
+        ),
         "hours.end_access": replication_handler(
             partial(revocations.save_revocations, context.store.database)
         ),

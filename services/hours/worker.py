@@ -40,7 +40,7 @@ def build(general: Settings) -> WorkerConfig:
     context.store.rules.book(fresh=True)  # preload: batches do not load the rules
     return WorkerConfig(
         database=database,
-        handlers=handlers(context),
+        handlers=handlers(context, amqp_uri=general.amqp_uri),
         outboxes=OUTBOXES,
         jobs=_jobs(context),
         can_continue=lambda: (

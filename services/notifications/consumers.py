@@ -15,13 +15,19 @@ from services.notifications.domain.channels import GROUP, Channel
 from services.notifications.operations.send_code import send_code
 from services.notifications.operations.tell_group import tell_group
 from services.notifications.operations.tell_volunteer import tell_volunteer
+from services.notifications.store import OUTBOXES
+from services.notifications.store.inventory import INVENTORY
 from shared import site
 from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler
+from shared.privacy.erasure import ServiceData
+from shared.privacy.handler import data_request_handler
 from shared.storage import revocations
 
 
-def handlers(context: Context, *, by: Callable[[], Collection[Channel]]) -> dict[str, Handler]:
+def handlers(
+    context: Context, *, by: Callable[[], Collection[Channel]], amqp_uri: str = ""
+) -> dict[str, Handler]:
     """Return the handlers by catalogue name; ``by`` returns the currently configured channels.
 
     All are idempotent without an event inbox: replicas compare revisions, and message and delivery
@@ -38,6 +44,10 @@ def handlers(context: Context, *, by: Callable[[], Collection[Channel]]) -> dict
             tell_group(batch.events, context=context)
 
     return {
+        "notifications.handle_data_request": data_request_handler(
+            ServiceData("notifications", context.store.database, INVENTORY, OUTBOXES, amqp_uri),
+            context.clock,
+        ),
         "notifications.end_access": replication_handler(
             partial(revocations.save_revocations, context.store.database)
         ),

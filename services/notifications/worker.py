@@ -39,7 +39,7 @@ def build(general: Settings) -> WorkerConfig:
         jobs.append(Job(name, seconds, partial(run_channel, ChannelState(channel, context))))
     return WorkerConfig(
         database=context.store.database,
-        handlers=handlers(context, by=context.store.sending.channels),
+        handlers=handlers(context, by=context.store.sending.channels, amqp_uri=general.amqp_uri),
         outboxes=OUTBOXES,
         jobs=tuple(jobs),
     )

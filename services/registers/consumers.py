@@ -17,13 +17,17 @@ from services.registers.operations.count_attendance import count_attendance
 from services.registers.operations.count_honour import count_honour
 from services.registers.operations.count_hours import count_hours
 from services.registers.operations.count_unit import count_unit
+from services.registers.store import OUTBOXES
+from services.registers.store.inventory import INVENTORY
 from shared import site
 from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler
+from shared.privacy.erasure import ServiceData
+from shared.privacy.handler import data_request_handler
 from shared.storage import revocations
 
 
-def handlers(context: Context) -> dict[str, Handler]:
+def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
     """Return the handlers by catalogue name. All are idempotent by key and revision."""
     replicas = context.store.copies.kept
 
@@ -37,6 +41,10 @@ def handlers(context: Context) -> dict[str, Handler]:
         count_unit(batch.events, what, context=context)
 
     return {
+        "registers.handle_data_request": data_request_handler(
+            ServiceData("registers", context.store.database, INVENTORY, OUTBOXES, amqp_uri),
+            context.clock,
+        ),
         "registers.end_access": replication_handler(
             partial(revocations.save_revocations, context.store.database)
         ),

@@ -25,7 +25,7 @@ def build(general: Settings) -> WorkerConfig:
     context.store.prepare()
     return WorkerConfig(
         database=context.store.database,
-        handlers=handlers(context),
+        handlers=handlers(context, amqp_uri=general.amqp_uri),
         outboxes=OUTBOXES,
         jobs=(
             Job("remind_of_quiet", 600, lambda: send_reminders(context=context), rest=3600),

@@ -8,11 +8,12 @@ from services.volunteers.context import Context
 from services.volunteers.operations.directory.replicate_service import replicate_service
 from services.volunteers.operations.people.log_hours_read import log_hours_read
 from services.volunteers.operations.people.register_entered import register_entered
+from services.volunteers.operations.privacy.collect_replies import collect_replies
 from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler
 
 
-def handlers(context: Context) -> dict[str, Handler]:
+def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
     """Return the event handlers by catalogue name.
 
     They are idempotent by volunteer ID or revision, so no inbox is needed.
@@ -29,6 +30,9 @@ def handlers(context: Context) -> dict[str, Handler]:
         ),
         "volunteers.replicate_service": Handler(
             lambda batch: replicate_service(batch.events, context=context)
+        ),
+        "volunteers.collect_data_replies": Handler(
+            lambda batch: collect_replies(batch.events, context=context, amqp_uri=amqp_uri)
         ),
         "volunteers.keep_sending": replication_handler(context.store.channels.keep),
     }

@@ -27,7 +27,7 @@ def build(general: Settings) -> WorkerConfig:
         logger().info("no administrator yet: open this link to set up Kindhours", setup_link=link)
     return WorkerConfig(
         database=context.store.database,
-        handlers=handlers(context),
+        handlers=handlers(context, amqp_uri=general.amqp_uri),
         outboxes=OUTBOXES,
         jobs=(
             Job("follow_moves", 1, lambda: follow_moves(context=context)),

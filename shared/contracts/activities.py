@@ -4,6 +4,7 @@ from marshmallow import Schema, fields, validate
 
 from shared.contracts.activity_fields import CREDIT_TYPES
 from shared.contracts.envelope import Contract, Instant, integer, text
+from shared.contracts.volunteers_privacy import DataReply
 
 # ``offline``: recorded on an organiser's phone without a connection and uploaded later.
 CHECK_METHODS = (
@@ -221,3 +222,9 @@ class AttendanceRecorded(Contract):
         fields.String(), metadata={"description": "The volunteer's teams at the time."}
     )
     revision = integer()
+
+
+class ActivitiesDataProcessed(DataReply):
+    """The activities service completed its part of a data download or erasure."""
+
+    type = "activities.activities_data_processed"

@@ -13,6 +13,7 @@ from shared.contracts import (
     hours_people,
     hours_rewards,
     notifications,
+    privacy,
     registers,
     volunteers,
 )
@@ -97,6 +98,7 @@ _OFFICE_EVENTS: tuple[type[Contract], ...] = (
 SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "volunteers.register_entered": (activities.PersonEntered,),
     "volunteers.log_hours_read": (hours_people.HoursViewed,),
+    "volunteers.collect_data_replies": tuple(privacy.REPLIES.values()),
     "volunteers.keep_sending": (notifications.SendingChanged,),
     "volunteers.replicate_service": (
         hours.HoursCredited,
@@ -105,6 +107,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         *_TRAINING_EVENTS,
     ),
     "activities.keep_volunteer": _VOLUNTEER_EVENTS,
+    "activities.handle_data_request": privacy.REQUESTS,
     "activities.end_access": (volunteers.AccessEnded,),
     "activities.keep_organisation": (volunteers.OrganisationChanged,),
     "activities.keep_site": (volunteers.SiteChanged,),
@@ -117,6 +120,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "activities.keep_revocation": _TRAINING_EVENTS,
     "activities.keep_credit": (hours.HoursCredited, hours.HoursCorrected),
     "hours.keep_volunteer": _VOLUNTEER_EVENTS,
+    "hours.handle_data_request": privacy.REQUESTS,
     "hours.end_access": (volunteers.AccessEnded,),
     "hours.keep_organisation": (volunteers.OrganisationChanged,),
     "hours.keep_site": (volunteers.SiteChanged,),
@@ -129,6 +133,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "notifications.keep_phone": _VOLUNTEER_EVENTS,
     "notifications.keep_site": (volunteers.SiteChanged,),
     "notifications.send_code": (volunteers.PasswordCodeRequested,),
+    "notifications.handle_data_request": privacy.REQUESTS,
     "notifications.end_access": (volunteers.AccessEnded,),
     "notifications.tell_group": (
         activities.ActivityPublished,
@@ -147,6 +152,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         volunteers.OfficeMessageSent,
         activities_invitations.InvitationSent,
     ),
+    "registers.handle_data_request": privacy.REQUESTS,
     "registers.end_access": (volunteers.AccessEnded,),
     "registers.keep_volunteer": _VOLUNTEER_EVENTS,
     "registers.keep_organisation": (volunteers.OrganisationChanged,),

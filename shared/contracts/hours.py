@@ -7,6 +7,7 @@ hours ledger: a credit of hours for an attendance, or its reversal.
 from marshmallow import Schema, fields
 
 from shared.contracts.envelope import Contract, Instant, integer, text
+from shared.contracts.volunteers_privacy import DataReply
 
 
 class Explanation(Schema):
@@ -85,3 +86,9 @@ class CertificateRevoked(CertificateFact):
     """A coordinator of the issuing organisation revoked a certificate."""
 
     type = "hours.certificate_revoked"
+
+
+class HoursDataProcessed(DataReply):
+    """The hours service completed its part of a data download or erasure."""
+
+    type = "hours.hours_data_processed"

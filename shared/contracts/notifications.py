@@ -3,6 +3,7 @@
 from marshmallow import fields, validate
 
 from shared.contracts.envelope import Contract, integer, text
+from shared.contracts.volunteers_privacy import DataReply
 
 
 class SendingChanged(Contract):
@@ -16,3 +17,9 @@ class SendingChanged(Contract):
     )
     by = text(metadata={"description": "Id of the editor, who could read the messages sent."})
     revision = integer()
+
+
+class NotificationsDataProcessed(DataReply):
+    """The notifications service completed its part of a data download or erasure."""
+
+    type = "notifications.notifications_data_processed"

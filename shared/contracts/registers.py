@@ -8,6 +8,7 @@ from marshmallow import fields, validate
 
 from shared.contracts.activities import PlaceOnEarth
 from shared.contracts.envelope import Contract, integer, text
+from shared.contracts.volunteers_privacy import DataReply
 
 CASE_KINDS = ("task", "project", "place")
 
@@ -84,3 +85,9 @@ class PlacesUnused(Reminder):
 
     type = "registers.places_unused"
     days = integer(metadata={"description": "Minimum number of days without an activity."})
+
+
+class RegistersDataProcessed(DataReply):
+    """The registers service completed its part of a data download or erasure."""
+
+    type = "registers.registers_data_processed"

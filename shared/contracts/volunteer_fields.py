@@ -6,6 +6,8 @@ takes the field's ``blank`` value.
 
 from shared.fields import RecordField
 
+ERASED_NAME = "已注销志愿者"  # replaces the name of a deleted account
+
 FIELDS = (
     RecordField(
         name="skills",

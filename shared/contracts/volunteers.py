@@ -70,6 +70,11 @@ class VolunteerState(Contract):
     merged_ids = fields.List(
         fields.String(), metadata={"description": "The records now merged into this one."}
     )
+    closed = fields.String(
+        allow_none=True,
+        validate=validate.OneOf(("erased", "deceased")),
+        metadata={"description": "Set if the person must receive no more messages."},
+    )
     revision = integer()
 
 

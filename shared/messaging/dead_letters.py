@@ -1,6 +1,6 @@
 """Store, list and resend dead letters: events that a handler cannot process."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any, cast
@@ -85,6 +85,19 @@ def resend(
                 message.ack()
                 sent += 1
     return sent
+
+
+def rewrite(connection: Connection, handlers: Sequence[str], edit: Callable[[str], str]) -> None:
+    """Edit the bodies and reasons of dead letters, removing each once its copy is confirmed."""
+    with connection, connection.clone() as other:
+        publisher = Publisher(other)
+        for handler in handlers:
+            with open_dead_letters(connection, handler, MAX_READ) as entries:
+                for letter, message in entries:
+                    body, reason = edit(letter.body), edit(letter.reason)
+                    if (body, reason) != (letter.body, letter.reason):
+                        publisher.publish([_dead_letter_message(handler, body, reason, letter.at)])
+                        message.ack()
 
 
 def send(connection: Connection, handler: str, events: Sequence[Event]) -> None:

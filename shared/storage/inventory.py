@@ -4,11 +4,11 @@ Each service lists all its collections in ``store/inventory.py``. Data downloads
 merging work from that list, and tests/architecture/test_inventory.py finds undeclared ones.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, field
 from typing import Literal
 
-from shared.storage.mongo import Document
+from shared.storage.mongo import Db, Document
 
 Erasure = Literal["delete", "retain", "pseudonymous"]
 
@@ -21,6 +21,8 @@ class Personal:
                leave them "pseudonymous", for totals and audit trails
     owner      dotted paths that hold the person's id, after ``prefix``
     clear      fields to overwrite in the documents that stay, with their empty values
+    drop       keys to remove from them, at any depth
+    counts_if  the condition under which a retained document is evidence of service
     hidden     fields to leave out of a download: secrets and other people's data
     exported   False if the documents only repeat what another collection holds
     immutable  True if the documents are signed or hash-chained and must never be edited
@@ -37,6 +39,8 @@ class Personal:
     owner: tuple[str, ...] = ("volunteer_id",)
     prefix: str = ""
     clear: Mapping[str, object] = field(default_factory=dict)
+    drop: tuple[str, ...] = ()
+    counts_if: Mapping[str, object] = field(default_factory=dict)
     hidden: tuple[str, ...] = ()
     exported: bool = True
     immutable: bool = False
@@ -62,7 +66,7 @@ def derived(
 INFRASTRUCTURE = (
     *("outbox_history", "idempotency", "letters_aside", "imports", "imports_staged"),
     *("bus_seen", "bus_wishes", "downloads", "endings", "format", "leases", "worker_beats"),
-    *("data_replies", "organisations", "site"),
+    *("data_keys", "data_replies", "organisations", "site"),
 )
 
 
@@ -72,12 +76,14 @@ class Inventory:
 
     ``office`` records are about something else, but name the staff who acted or hold free text;
     erasure removes the person's contact details from that text. Erasure never reads the ``exempt``
-    ones: settings, counters, keys and file contents.
+    ones: settings, counters, keys and file contents. ``erasure_steps`` erase what no owner field
+    can describe, given the database and the person's ids.
     """
 
     personal: tuple[Personal, ...]
     office: tuple[str, ...] = ()
     exempt: tuple[str, ...] = ()
+    erasure_steps: tuple[Callable[[Db, Sequence[str]], None], ...] = ()
 
     @property
     def collections(self) -> set[str]:

@@ -9,9 +9,11 @@ from shared.clock import system_clock
 from shared.storage import downloads, revocations
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
+from shared.storage.outbox import outbox_index
 
 RESPONSES = "idempotency"
 HEARTBEATS = "worker_beats"
+DATA_REPLIES = "data_replies"  # the outbox of shared/privacy/handler.py
 BUS_STATUS = "bus_seen"
 RESPONSE_TTL_SECONDS = 24 * 3600
 _STALE = timedelta(seconds=15)
@@ -21,6 +23,7 @@ _STALE = timedelta(seconds=15)
 INDEXES: Indexes = {
     downloads.COLLECTION: downloads.INDEXES,
     revocations.COLLECTION: revocations.INDEXES,
+    DATA_REPLIES: [outbox_index()],
     RESPONSES: [IndexModel([("at", ASCENDING)], expireAfterSeconds=RESPONSE_TTL_SECONDS)],
 }
 

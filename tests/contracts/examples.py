@@ -90,6 +90,8 @@ _CASE: dict[str, Any] = {
     "place": {"latitude": 29.45, "longitude": 119.89, "radius": 100}, "revision": 1,
 }  # fmt: skip
 _TRAINING = {"training_id": "7a" * 12, "volunteer_id": _HONOUR["volunteer_id"], "title": "急救培训"}
+_DATA_REQUEST = {"request_id": "r1", "volunteer_id": "v1", "record_ids": ["v1"]}
+
 EXAMPLES: dict[str, dict[str, Any]] = {
     **OF_ACTIVITIES,
     "volunteers.volunteer_registered": _VOLUNTEER,
@@ -235,6 +237,16 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "due": "2026-11-20",
         "late": False,
     },
+    "volunteers.download_requested": {**_DATA_REQUEST, "public_key": "CQ" + "A" * 41 + "="},
+    "volunteers.erasure_requested": {
+        **_DATA_REQUEST,
+        "revision": 3,
+        "contacts": ["+8613800138000"],
+    },
+    "activities.activities_data_processed": {"request_id": "r1", "retained": 0},
+    "hours.hours_data_processed": {"request_id": "r1", "retained": 0},
+    "notifications.notifications_data_processed": {"request_id": "r1", "retained": 0},
+    "registers.registers_data_processed": {"request_id": "r1", "retained": 0},
     "registers.case_changed": _CASE,
     "registers.tasks_due": {"volunteer_id": "v1", "titles": ["讲座"], "last_day": "2026-11-30"},
     "registers.projects_due": {"volunteer_id": "v1", "titles": ["项目"], "last_day": "2026-11-30"},

@@ -17,6 +17,7 @@ from shared.contracts import (
     notifications,
     registers,
     volunteers,
+    volunteers_privacy,
 )
 from shared.contracts.catalogue import CONTRACTS, SERVICES, SUBSCRIPTIONS, UNSUBSCRIBED
 from shared.contracts.envelope import Contract
@@ -26,6 +27,7 @@ PAST = ("ed", "withdrawn", "moved_up", "sent", "held", "frozen", "due")
 
 
 FILES = (
+    volunteers_privacy,
     activities_invitations,
     volunteers,
     activities,

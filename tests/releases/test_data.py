@@ -11,6 +11,7 @@ from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES
 from tests.releases.earlier import EARLIER, promises
+from tests.releases.erasure import check_download_and_erasure
 from tests.releases.installation import ROLES, Installation, opened
 from tests.releases.walk import Walk
 
@@ -82,3 +83,8 @@ def test_registers_records_survive_the_upgrade(old, request):
         records = old.get(f"/api/v1/{kind}", "coordinator").json()["items"]
         assert len(records) == old.databases.registers[kind].count_documents({}), kind
         assert bool(records) == has_registers, kind
+
+
+def test_a_volunteer_downloads_their_data_and_is_erased_everywhere(old):
+    """This test changes the data, so it comes last."""
+    check_download_and_erasure(old)

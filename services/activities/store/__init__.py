@@ -38,6 +38,7 @@ from services.activities.store.voiding import Voiding
 from shared.clock import Clock, system_clock
 from shared.merges import Merges
 from shared.storage.format import migrate
+from shared.storage.kernel import DATA_REPLIES
 from shared.storage.mongo import RETRY_TIMEOUT_SECONDS, Busy, Db, transaction
 
 Result = TypeVar("Result")
@@ -48,6 +49,7 @@ OUTBOXES = (
     activities.COLLECTION,
     messages.COLLECTION,
     people.COLLECTION,
+    DATA_REPLIES,
 )
 
 

@@ -1,15 +1,37 @@
 """The collections of the activities service, by the personal data they hold."""
 
+from collections.abc import Sequence
+
 from shared.storage.inventory import Inventory, Personal, derived
+from shared.storage.mongo import Db
+
+_FORM_FIELDS = ("answers", "emergency_contact")
+
+
+def _erase_sign_up_texts(database: Db, record_ids: Sequence[str]) -> None:
+    """Erase reasons for cancelling, and a guardian's answers on their children's sign-ups."""
+    rows, person = database["sign_ups"], {"$in": record_ids}
+    rows.update_many({"volunteer_id": person, "status": "withdrawn"}, {"$set": {"reason": None}})
+    rows.update_many({"guardian_id": person}, {"$unset": dict.fromkeys(_FORM_FIELDS, "")})
+
 
 INVENTORY = Inventory(
     personal=(
-        Personal("people", "课程资格", "Course qualifications", "pseudonymous", owner=("_id",)),
+        Personal(
+            "people",
+            "课程资格",
+            "Course qualifications",
+            "pseudonymous",
+            drop=("invited_at", "availability", "qualification_expiry"),
+            owner=("_id",),
+        ),
         Personal(
             "sign_ups",
             "报名和考勤",
             "Sign-ups and attendance",
-            "pseudonymous",
+            "retain",
+            counts_if={"$or": [{"intervals.0": {"$exists": True}}, {"open": {"$ne": None}}]},
+            drop=("device", "distance", *_FORM_FIELDS),
             on_merge="custom",
             hidden=("pairs",),
         ),
@@ -22,6 +44,7 @@ INVENTORY = Inventory(
         derived("merged_sign_ups"),
         derived("teams", "leader_ids"),
     ),
+    erasure_steps=(_erase_sign_up_texts,),
     office=("cases", "looks", "news"),
     exempt=("photos", "pictures", "places"),
 )

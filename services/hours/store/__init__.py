@@ -41,6 +41,7 @@ from services.hours.store.unidentified import Unidentified
 from services.hours.store.volunteer_totals import VolunteerTotals
 from shared.settings import Keys as MasterKeys
 from shared.storage.format import migrate
+from shared.storage.kernel import DATA_REPLIES
 from shared.storage.mongo import Db, transaction
 
 Result = TypeVar("Result")
@@ -54,6 +55,7 @@ OUTBOXES = (
     *cases.OUTBOXES,
     issued.COLLECTION,
     access_log.COLLECTION,
+    DATA_REPLIES,
 )
 
 

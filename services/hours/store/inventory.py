@@ -1,8 +1,19 @@
 """The collections of the hours service, by the personal data they hold."""
 
+from collections.abc import Sequence
+
 from shared.storage.inventory import Inventory, Personal, derived
+from shared.storage.mongo import Db
 
 _ACCOUNT = "volunteer:"
+
+
+def _delete_device_traces(database: Db, record_ids: Sequence[str]) -> None:
+    attendances = database["journals"].distinct(
+        "attendance_id", {"volunteer_id": {"$in": record_ids}}
+    )
+    database["traces"].delete_many({"_id": {"$in": attendances}})
+
 
 INVENTORY = Inventory(
     personal=(
@@ -64,7 +75,8 @@ INVENTORY = Inventory(
             "unidentified",
             "待核实身份的时长",
             "Hours awaiting an ID",
-            "pseudonymous",
+            "retain",
+            drop=("device", "distance"),
             on_merge="custom",
         ),
         derived("people", "_id"),
@@ -77,9 +89,11 @@ INVENTORY = Inventory(
         derived("activities", "person_in_charge_id"),
         derived("teams", "leader_ids"),
     ),
+    erasure_steps=(_delete_device_traces,),
     office=("exports", "offers", "reads", "reminders", "rules", "traces", "trials"),
     exempt=(
         *("calendar", "followed", "issuers", "knocks", "looks", "seals", "signing_keys"),
         *("proofs", "proofs.chunks", "proofs.files", "proofs.pending"),
+        "published_calendar",
     ),
 )

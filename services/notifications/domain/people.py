@@ -22,6 +22,8 @@ class Person:
     email: str | None
     wants_email: bool
     status: str
+    closed: str | None = None
+    """Set to "erased" or "deceased" if the person must receive nothing."""
 
 
 def language_of(person: Person | None, preferences: Preferences) -> str:

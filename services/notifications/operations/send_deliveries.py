@@ -114,6 +114,8 @@ def _process_delivery(
     now = send_context.context.clock()
     if is_stale(delivery, now):
         send_context.deliveries.finish(delivery, "expired", now)
+    elif person and person.closed:
+        send_context.deliveries.finish(delivery, "unwanted", now)
     elif delivery.to:
         _send(delivery, delivery.to, language_of(person, preferences), connection, send_context)
     elif person is None or not _phone_is_known(delivery, send_context):

@@ -7,12 +7,14 @@ from services.notifications.store.channel_settings import ChannelSettings
 from services.notifications.store.deliveries import Deliveries
 from services.notifications.store.format import FORMAT
 from services.notifications.store.inbox import Inbox
+from services.notifications.store.inventory import INVENTORY
 from services.notifications.store.people import People
 from services.notifications.store.phones import Phones
 from shared.storage.format import migrate
+from shared.storage.kernel import DATA_REPLIES
 from shared.storage.mongo import Db
 
-OUTBOXES = (channel_settings.COLLECTION,)
+OUTBOXES = (channel_settings.COLLECTION, DATA_REPLIES)
 
 
 class Store:
@@ -26,6 +28,12 @@ class Store:
         self.queues = {channel.name: Deliveries(database, channel) for channel in CHANNELS}
         self.deliveries = self.queues[EMAIL.name]
         self.sending = ChannelSettings(database, settings or NotificationSettings())
+
+    def delete_personal_data(self, volunteer_ids: list[str]) -> None:
+        """Delete these people's messages, deliveries and preferences."""
+        for entry in INVENTORY.personal:
+            if entry.erasure == "delete":
+                self.database[entry.collection].delete_many(entry.query(volunteer_ids))
 
     def prepare(self) -> None:
         """Migrate the database to the current format. Idempotent."""

@@ -1,6 +1,6 @@
 """Recipients and their notification settings: the ``people`` and ``preferences`` collections.
 
-people       _id = volunteer_id, language, email | None, wants_email, status, revision:
+people       _id = volunteer_id, language, email | None, wants_email, status, closed, revision:
              replicated from the volunteers service; the highest revision wins
 preferences  _id = volunteer_id, language | None, email{kind: bool}, sms
 """
@@ -11,7 +11,7 @@ from services.notifications.domain.people import Person, Preferences
 from shared.copies import Replica
 from shared.storage.mongo import Db, Document
 
-_PERSON_FIELDS = ("language", "email", "wants_email", "status")
+_PERSON_FIELDS = ("language", "email", "wants_email", "status", "closed")
 
 
 class People(Replica):
@@ -33,6 +33,13 @@ class People(Replica):
             for key in unique_ids
         }
 
+    def find_closed(
+        self, ids: Iterable[str], causes: Iterable[str] = ("erased", "deceased")
+    ) -> set[str]:
+        """Return the ids of those who have died or deleted their account."""
+        query = {"_id": {"$in": list(set(ids))}, "closed": {"$in": list(causes)}}
+        return set(self.rows.distinct("_id", query))
+
     def save_preferences(self, volunteer_id: str, preferences: Preferences) -> None:
         """Replace the volunteer's preferences."""
         self._preferences.replace_one(
@@ -49,7 +56,9 @@ class People(Replica):
 def _person(row: Document | None) -> Person | None:
     if row is None:
         return None
-    return Person(row["language"], row["email"], row["wants_email"], row["status"])
+    return Person(
+        row["language"], row["email"], row["wants_email"], row["status"], row.get("closed")
+    )
 
 
 def _preferences(row: Document | None) -> Preferences:

@@ -28,11 +28,12 @@ from shared.office_calendar import Calendar
 from shared.settings import Keys
 from shared.storage.data_keys import DataKeys
 from shared.storage.format import migrate
+from shared.storage.kernel import DATA_REPLIES
 from shared.storage.mongo import Db, transaction
 
 Result = TypeVar("Result")
 
-OUTBOXES = cases.OUTBOXES
+OUTBOXES = (*cases.OUTBOXES, DATA_REPLIES)
 
 
 class Store:

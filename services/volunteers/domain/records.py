@@ -35,6 +35,11 @@ class StatusChange(TypedDict):
     at: datetime
 
 
+class StatusBeforeDeath(TypedDict):
+    status: str
+    team_ids: list[str]
+
+
 class Role(TypedDict):
     """A role and the root of the subtree where it applies."""
 
@@ -183,6 +188,10 @@ class AccountState(MergeFields, SearchFields):
     imported: NotRequired[ImportOrigin]
     second_factor: NotRequired[SecondFactor | None]
     second_factor_offered: NotRequired[SecondFactor]
+    closed: NotRequired[str | None]  # "erased" or "deceased"; None after a death was undone
+    erased_at: NotRequired[datetime]
+    died_on: NotRequired[str | None]  # ISO 8601; None if unknown
+    before_death: NotRequired[StatusBeforeDeath]
     not_before: NotRequired[datetime]  # access tokens issued earlier are revoked
 
 
@@ -237,6 +246,10 @@ class VolunteerChanges(MergeFields, ProfileFields, SearchFields, total=False):
     provisional_by: str | None
     reached_by: dict[str, str | None]
     by_name_only: bool
+    closed: str | None
+    erased_at: datetime
+    died_on: str | None
+    before_death: StatusBeforeDeath
     second_factor: SecondFactor | None
 
 

@@ -186,5 +186,6 @@ def event_payload(person: Volunteer) -> dict[str, Any]:
         "qualification_expiry": person.get("qualification_expiry", []),
         "availability": person.get("availability", []),
         "accepts_invitations": person.get("accepts_invitations", True),
+        **({"closed": person["closed"]} if "closed" in person else {}),
         "identified": not person.get("by_name_only"),
     }

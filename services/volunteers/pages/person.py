@@ -34,6 +34,8 @@ def pages(context: Context) -> Pages:
             status=form.status,
             back=("/office/people", t("志愿者", "Volunteers")),
             person=person,
+            closed=document.get("closed"),
+            died_on=document.get("died_on"),
             by_name_only=document.get("by_name_only", False),
             form=form,
             myself=volunteer_id == current().volunteer_id,

@@ -9,6 +9,7 @@ from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import office_messages, organisations, people, site, teams
 from services.volunteers.store.accesses import AccessLog
 from services.volunteers.store.channels import ChannelReplica
+from services.volunteers.store.data_requests import DataRequests
 from services.volunteers.store.encryption import Vault
 from services.volunteers.store.format import build_format
 from services.volunteers.store.import_lookups import ImportLookups
@@ -64,6 +65,7 @@ class Store:
         self.sessions = Sessions(
             database, settings.session_days, settings.token_private_key, self.token_revocations
         )
+        self.data_requests = DataRequests(database)
         self.sign_ins = SignIns(database)
         self.throttles = Throttles(database)
         self.reset_codes = ResetCodes(database)

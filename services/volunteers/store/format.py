@@ -5,6 +5,7 @@ See CONTRIBUTING.md for how to add a migration.
 
 from services.volunteers.store import (
     accesses,
+    data_requests,
     office_messages,
     organisations,
     people,
@@ -29,6 +30,7 @@ def build_format(accesses_days: int) -> Format:
     """Build the schema with the given access log retention period."""
     collections = (people, organisations, teams, site, sessions, sign_ins, throttles, reset_codes)
     indexes = {module.COLLECTION: module.INDEXES for module in collections}
+    indexes[data_requests.COLLECTION] = data_requests.INDEXES
     indexes[accesses.COLLECTION] = accesses.indexes(accesses_days)
     indexes |= service_records.INDEXES
     indexes[office_messages.COLLECTION] = office_messages.INDEXES

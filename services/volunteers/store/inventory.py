@@ -15,7 +15,9 @@ INVENTORY = Inventory(
             owner=("_id",),
             hidden=(*_SECRETS, *_SEARCH_FIELDS),
         ),
-        Personal("sessions", "登录设备", "Signed-in devices", "delete", hidden=("_id", "secret")),
+        Personal(
+            "sessions", "登录设备", "Signed-in devices", "delete", hidden=("_id", "secret", "spent")
+        ),
         Personal("sign_ins", "登录记录", "Sign-ins", "delete", hidden=("place",)),
         Personal(
             "accesses",
@@ -38,5 +40,5 @@ INVENTORY = Inventory(
         ),
         derived("teams", "leader_ids"),
     ),
-    exempt=("sending", "setup", "throttles", "trees"),
+    exempt=("data_requests", "sending", "setup", "throttles", "trees"),
 )

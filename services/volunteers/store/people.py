@@ -10,6 +10,7 @@ from pymongo.collection import Collection
 from pymongo.errors import DuplicateKeyError
 
 from services.volunteers.domain.organisations import split_path
+from services.volunteers.domain.privacy import check_change_allowed
 from services.volunteers.domain.records import (
     EncryptedIdentity,
     SearchFields,
@@ -297,6 +298,7 @@ class People:
         ``told`` is the change type that the event reports, such as "details". Raises Changed on a
         concurrent edit.
         """
+        check_change_allowed(person, changes)
         updates: VolunteerChanges = {**changes, **_derive_search_fields(changes)}
         state = event_payload({**person, **updates, "revision": person["revision"] + 1})
         state |= {"change": told, **status_reason(changes)}
@@ -324,6 +326,7 @@ class People:
         events: Sequence[OutboxEntry] = (),
     ) -> Volunteer:
         """Save private fields (roles, passwords) without volunteer_changed. Raises Changed."""
+        check_change_allowed(person, changes)
         return save(self.collection, person, changes, events, session)
 
     # Aliases for the names of earlier releases.

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from tests.integration.shared.repeating import Send
-from tests.integration.volunteers.matrix import Scene, provisional
+from tests.integration.volunteers.matrix import Scene, erasure, provisional, recorded_death
 from tests.integration.volunteers.test_second_factor import code_of, set_up
 from tests.unit.volunteers.samples import PASSWORD, typed
 
@@ -109,6 +109,29 @@ def suspend_herself(scene: Scene) -> Send:
 def leave(scene: Scene) -> Send:
     path = f"/volunteers/{scene.house.who('volunteer')['_id']}/leave"
     return sending(scene, "POST", path, "volunteer", json={})
+
+
+def request_download(scene: Scene) -> Send:
+    return sending(scene, "POST", "/volunteers/me/data", "volunteer")
+
+
+def delete_own_account(scene: Scene) -> Send:
+    return sending(
+        scene, "POST", "/volunteers/me/erasure", "volunteer", json={"password": PASSWORD}
+    )
+
+
+def delete_account(scene: Scene) -> Send:
+    path, request = erasure(scene)
+    return sending(scene, "POST", path, "coordinator", **request)
+
+
+def record_death(scene: Scene) -> Send:
+    return sending(scene, "POST", f"/volunteers/{scene.person()}/death", "coordinator", json={})
+
+
+def undo_death(scene: Scene) -> Send:
+    return sending(scene, "DELETE", recorded_death(scene)[0], "coordinator")
 
 
 def return_(scene: Scene) -> Send:
@@ -275,6 +298,11 @@ COMMANDS: dict[str, Bears] = {
     "DELETE /volunteers/<volunteer_id>/second-factor": Bears(
         THE_SAME, [recover_second_factor], noted=("accesses",)
     ),
+    "POST /volunteers/me/data": Bears("mark", [request_download], noted=("throttles",)),
+    "POST /volunteers/me/erasure": Bears(THE_SAME, [delete_own_account]),
+    "POST /volunteers/<volunteer_id>/erasure": Bears(THE_SAME, [delete_account]),
+    "POST /volunteers/<volunteer_id>/death": Bears("mark", [record_death]),
+    "DELETE /volunteers/<volunteer_id>/death": Bears("mark", [undo_death]),
     "POST /sessions": Bears(SECRET, [sign_in], new=SESSION, noted=("sessions", "sign_ins")),
     "POST /sessions/refresh": Bears(
         "itself: the next token is made of the spent one and the key",

@@ -141,6 +141,18 @@ def provisional(scene: Scene) -> tuple[str, Request]:
     return f"/volunteers/{person}/vouch", {}
 
 
+def erasure(scene: Scene) -> tuple[str, Request]:
+    person = scene.house.store.people.get(scene.person())
+    body = {"number": person["number"], "received": "in_person"}
+    return f"/volunteers/{person['_id']}/erasure", {"json": body}
+
+
+def recorded_death(scene: Scene) -> tuple[str, Request]:
+    path = f"/volunteers/{scene.person()}/death"
+    assert scene.house.call("POST", path, "root", json={}).status_code == 200
+    return path, {}
+
+
 def member(scene: Scene) -> tuple[str, Request]:
     """A member of a team of the town."""
     person = scene.person()
@@ -163,7 +175,8 @@ REFUSED = {
     "PUT /volunteers/password",
     "PUT /volunteers/forgotten-password",
     "PUT /volunteers/me/second-factor",
-}  # for a wrong code
+    "POST /volunteers/me/erasure",
+}  # for a wrong code or password
 ONE = "<string:volunteer_id>"
 OFFICE = "<string:organisation_id>"
 TEAM = "<string:team_id>"
@@ -215,6 +228,14 @@ ROUTES: dict[str, Entry] = {
     ),
     "DELETE /volunteers/me/second-factor": Entry(SIGNED_IN, sent("/volunteers/me/second-factor")),
     f"DELETE /volunteers/{ONE}/second-factor": Entry(COORDINATORS, on_person("/second-factor")),
+    "POST /volunteers/me/data": Entry(SIGNED_IN, get("/volunteers/me/data")),
+    "GET /volunteers/me/data": Entry(SIGNED_IN, get("/volunteers/me/data")),
+    "POST /volunteers/me/erasure": Entry(SIGNED_IN, sent("/volunteers/me/erasure", password="x")),
+    f"POST /volunteers/{ONE}/erasure": Entry(COORDINATORS, erasure),
+    f"GET /volunteers/{ONE}/erasure": Entry(COORDINATORS, on_person("/erasure")),
+    f"GET /volunteers/{ONE}/death": Entry(COORDINATORS, on_person("/death")),
+    f"POST /volunteers/{ONE}/death": Entry(COORDINATORS, on_person("/death", died_on=None)),
+    f"DELETE /volunteers/{ONE}/death": Entry(COORDINATORS, recorded_death),
     "POST /sessions": Entry(EVERYBODY, sent("/sessions", **SIGN_IN)),
     "POST /sessions/refresh": Entry(
         EVERYBODY, lambda s: ("/sessions/refresh", {"json": s.tokens()})

@@ -5,7 +5,7 @@ from pymongo.client_session import ClientSession
 from services.volunteers.context import Context
 from services.volunteers.domain import roles, volunteers
 from services.volunteers.domain.organisations import OrganisationClosed
-from services.volunteers.domain.records import Volunteer
+from services.volunteers.domain.records import Volunteer, VolunteerChanges
 from services.volunteers.store import Store
 from shared.auth import Identity
 from shared.storage.repeats import is_retry
@@ -45,6 +45,19 @@ def change_status(
         return context.store.people.change(person, changes, told=step, at=at, session=session)
 
     return context.store.transaction(work)
+
+
+def prepare_leaving(
+    person: Volunteer, actor: Identity, context: Context, session: ClientSession
+) -> VolunteerChanges:
+    """End sessions and team leadership, and return the changes that mark the person as left."""
+    if person["status"] == "left":
+        return {}
+    at = context.clock()
+    check_not_last_administrator(person, context.store, session)
+    context.store.sessions.end_all(person["_id"], at, session)
+    _remove_as_team_leader(person, context, session)
+    return volunteers.status_changes(person, "left", by=actor.volunteer_id, reason=None, at=at)
 
 
 def check_not_last_administrator(person: Volunteer, store: Store, session: ClientSession) -> None:

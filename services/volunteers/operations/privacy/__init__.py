@@ -1,0 +1,1 @@
+"""Data downloads, account deletion and recorded deaths."""

@@ -1,0 +1,66 @@
+"""The ``data_requests`` collection: data downloads and erasures, with each service's reply."""
+
+from datetime import datetime
+from typing import Literal, NotRequired, TypedDict, cast
+
+from pymongo import IndexModel, ReturnDocument
+from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
+
+from shared.storage.mongo import Db
+
+COLLECTION = "data_requests"
+INDEXES = [
+    IndexModel("record_ids", name="person"),
+    IndexModel("gone_at", name="gone", expireAfterSeconds=0),
+]
+RequestKind = Literal["download", "erasure"]
+
+
+class Reply(TypedDict, total=False):
+    content: str  # a download's encrypted sections
+    retained: int  # the service record entries that an erasure left
+
+
+class DataRequest(TypedDict):
+    _id: str
+    kind: RequestKind
+    record_ids: list[str]  # the volunteer, then the duplicates merged into their record
+    by: str
+    at: datetime
+    replies: dict[str, Reply]  # by service
+    completed_at: datetime | None
+    contacts: NotRequired[list[str]]  # to erase; removed on completion
+    received: NotRequired[str]  # how the request to erase reached the office
+    private_key: NotRequired[bytes]  # of a download
+    gone_at: NotRequired[datetime]  # when MongoDB deletes a download, by the machine's clock
+
+
+class DataRequests:
+    """The repository of data requests. A person has at most one."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = cast(Collection[DataRequest], database[COLLECTION])
+
+    def find(
+        self, volunteer_id: str, kind: RequestKind, session: ClientSession | None = None
+    ) -> DataRequest | None:
+        return self._rows.find_one({"record_ids": volunteer_id, "kind": kind}, session=session)
+
+    def add(self, request: DataRequest, session: ClientSession) -> None:
+        """Store a request in place of the person's earlier download."""
+        earlier = {"record_ids": {"$in": request["record_ids"]}, "kind": "download"}
+        self._rows.delete_many(earlier, session=session)
+        self._rows.insert_one(request, session=session)
+
+    def add_reply(self, request_id: str, service: str, reply: Reply) -> DataRequest | None:
+        """Store a reply and return its request, or None if that is complete or gone."""
+        return self._rows.find_one_and_update(
+            {"_id": request_id, "completed_at": None},
+            {"$set": {f"replies.{service}": reply}},
+            return_document=ReturnDocument.AFTER,
+        )
+
+    def complete(self, request_id: str, own_reply: Reply, at: datetime) -> None:
+        changes = {"replies.volunteers": own_reply, "completed_at": at}
+        self._rows.update_one({"_id": request_id}, {"$set": changes, "$unset": {"contacts": ""}})

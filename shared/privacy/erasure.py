@@ -1,0 +1,149 @@
+"""Erase a person from one service's database and dead-letter queues. Safe to rerun."""
+
+import json
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from functools import partial
+
+from bson.codec_options import CodecOptions
+from bson.raw_bson import RawBSONDocument
+from pymongo.client_session import ClientSession
+
+from shared.contracts.catalogue import handlers_of
+from shared.contracts.envelope import compress_batch, decode_body, parse_body, serialise_batch
+from shared.imports import jobs
+from shared.messaging import dead_letters
+from shared.messaging.connection import connection_to
+from shared.privacy.redaction import Redactor, without_keys
+from shared.refusal import NotYet
+from shared.storage import downloads, kernel, outbox
+from shared.storage.inventory import Inventory, Personal
+from shared.storage.mongo import Db, Document, transaction
+from shared.watch.store import ASIDE
+
+_RAW = CodecOptions(document_class=RawBSONDocument)
+
+
+@dataclass(frozen=True, slots=True)
+class ServiceData:
+    """The places where one service stores data. ``amqp_uri`` is empty if it has no broker."""
+
+    service: str
+    database: Db
+    inventory: Inventory
+    outboxes: Sequence[str]
+    amqp_uri: str
+
+
+def erase(data: ServiceData, redactor: Redactor) -> int:
+    """Erase the person and return the number of service record entries that stay.
+
+    Raises NotYet while an event with their details is on its way to the history.
+    """
+    database, inventory = data.database, data.inventory
+    _require_published(data, redactor)
+    for step in inventory.erasure_steps:
+        step(database, redactor.record_ids)
+    retained = sum(_erase_owned(database, entry, redactor) for entry in inventory.personal)
+    editable = (entry.collection for entry in inventory.personal if not entry.immutable)
+    for collection in (*editable, *inventory.office, jobs.COLLECTION):
+        for key in _scan(database, collection, redactor.has_contact):
+            _rewrite(database, collection, key, redactor.redact)
+    _erase_temporary_data(database, redactor)
+    _require_published(data, redactor)
+    _redact_history(database, redactor)
+    _redact_dead_letters(data, redactor)
+    return retained
+
+
+def _require_published(data: ServiceData, redactor: Redactor) -> None:
+    unpublished = {f"{outbox.FIELD}.id": {"$exists": True}}
+    for collection in data.outboxes:
+        for record in data.database[collection].find(
+            unpublished, [outbox.FIELD], hint=outbox.FIELD
+        ):
+            events = outbox.unpack_events(record[outbox.FIELD])
+            if any(redactor.redact_event(event) != event for event in events):
+                raise NotYet
+
+
+def _erase_owned(database: Db, entry: Personal, redactor: Redactor) -> int:
+    """Apply an inventory entry and return the number of service record entries in it."""
+    rows, query = database[entry.collection], entry.query(redactor.record_ids)
+    if entry.erasure == "delete":
+        rows.delete_many(query)
+        return 0
+    for path, empty in entry.clear.items():
+        rows.update_many({**query, path: {"$exists": True}}, {"$set": {path: empty}})
+    for key in rows.distinct("_id", query) if entry.drop else ():
+        _rewrite(database, entry.collection, key, partial(without_keys, keys=entry.drop))
+    if entry.erasure != "retain":
+        return 0
+    return rows.count_documents({"$and": [query, entry.counts_if]})
+
+
+def _scan(database: Db, collection: str, matches: Callable[[str], bool]) -> Iterator[object]:
+    """Yield the ids of the documents whose bytes match, without decoding the others."""
+    for row in database[collection].with_options(codec_options=_RAW).find(batch_size=500):
+        if matches(bytes(row.raw).decode(errors="replace")):
+            yield row["_id"]
+
+
+def _rewrite(
+    database: Db, collection: str, key: object, change: Callable[[Document], Document]
+) -> None:
+    """Edit a document in a transaction, so that no concurrent write is lost."""
+    rows = database[collection]
+
+    def work(session: ClientSession) -> None:
+        before = rows.find_one({"_id": key}, {"_id": 0}, session=session) or {}
+        untouched = {outbox.FIELD: before.pop(outbox.FIELD)} if outbox.FIELD in before else {}
+        if (after := change(before)) != before:
+            rows.replace_one({"_id": key}, after | untouched, session=session)
+
+    transaction(database, work)
+
+
+def _erase_temporary_data(database: Db, redactor: Redactor) -> None:
+    database[downloads.COLLECTION].delete_many({"owner": {"$in": redactor.record_ids}})
+    # A retry without its stored response is recognised by the command id, as after a crash.
+    for key in _scan(database, kernel.RESPONSES, redactor.is_mentioned):
+        database[kernel.RESPONSES].delete_one({"_id": key, "answer": {"$ne": None}})
+    for key in _scan(database, jobs.STAGED, redactor.has_contact):
+        # A staged profile would bring the person back; other rows only mention them.
+        database[jobs.STAGED].delete_one({"_id": key, "record.phone": {"$in": redactor.contacts}})
+        _rewrite(database, jobs.STAGED, key, redactor.redact)
+    # An uploaded file cannot be edited, so unconfirmed previews expire now.
+    jobs.expire_previews(database, datetime.max.replace(tzinfo=UTC))
+
+
+def _redact_history(database: Db, redactor: Redactor) -> None:
+    history = database[outbox.HISTORY]
+    for message in history.find(batch_size=100).sort("_id"):
+        if not redactor.is_mentioned(decode_body(message["body"])):
+            continue
+        events = parse_body(message["body"])
+        if (redacted := [redactor.redact_event(event) for event in events]) != events:
+            unchanged = {"_id": message["_id"], "body": message["body"]}
+            body = compress_batch(serialise_batch(redacted))
+            if not history.update_one(unchanged, {"$set": {"body": body}}).matched_count:
+                raise NotYet  # another erasure or a compaction changed it first
+
+
+def _redact_dead_letters(data: ServiceData, redactor: Redactor) -> None:
+    def redact_body(body: str) -> str:
+        if not redactor.is_mentioned(body):
+            return body
+        try:
+            event = json.loads(body)
+        except (ValueError, RecursionError):
+            return redactor.redact_text(body)
+        return redactor.redact_text(json.dumps(redactor.redact_event(event), ensure_ascii=False))
+
+    if data.amqp_uri:
+        dead_letters.rewrite(connection_to(data.amqp_uri), handlers_of(data.service), redact_body)
+    for key in _scan(data.database, ASIDE, redactor.is_mentioned):
+        _rewrite(
+            data.database, ASIDE, key, lambda row: row and row | {"body": redact_body(row["body"])}
+        )

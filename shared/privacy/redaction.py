@@ -1,0 +1,116 @@
+"""Remove one person's details from text, documents and events."""
+
+import re
+from collections.abc import Collection, Sequence
+from contextlib import suppress
+from typing import Any
+
+import phonenumbers
+
+from shared.contracts import activities, activities_sign_ups, volunteers
+from shared.contracts.volunteer_fields import ERASED_NAME, ON_ROSTER
+
+REDACTED = "***"
+# These fields hold somebody's own contact details, which only their own erasure may change.
+_CONTACT_FIELDS = frozenset({"phone", "email", "email_before", "to"})
+_STATE_TYPES = (volunteers.VolunteerRegistered.type, volunteers.VolunteerChanged.type)
+# A past state keeps only these fields, so a field added later is erased by default.
+_RETAINED_STATE = frozenset(
+    {
+        *("volunteer_id", "number", "sex", "birth_date", "language", "status", "identified"),
+        *("organisation_id", "organisation_path", "team_ids", "revision", "change"),
+        *("merged_into", "merged_ids", "merge_chain", "merge_targets"),
+    }
+)
+_ERASED_STATE: dict[str, object] = {
+    "name": ERASED_NAME,
+    "pinyin": [],
+    "phone": None,
+    "email": None,
+    "wants_email": False,
+    "qualifications": [],
+    "closed": "erased",
+    **{field.name: field.blank for field in ON_ROSTER},
+}
+_OVERWRITTEN: dict[str, dict[str, object]] = {
+    activities.PersonEntered.type: {"name": ERASED_NAME, "phone": None},
+    volunteers.SignInChanged.type: {"email_before": None},
+    volunteers.PasswordCodeRequested.type: {"code": REDACTED},
+}
+_DROPPED = {
+    activities.AttendanceRecorded.type: ("device", "distance"),
+    activities_sign_ups.SignUpWithdrawn.type: ("reason",),
+}
+
+
+class Redactor:
+    """A remover of one person's details. ``contacts`` are E.164 numbers and email addresses."""
+
+    def __init__(self, record_ids: Sequence[str], contacts: Sequence[str]) -> None:
+        self.record_ids, self.contacts = list(record_ids), list(contacts)
+        self._patterns: list[re.Pattern[str]] = []
+        self._prefilters: list[re.Pattern[str]] = []
+        for contact in contacts:
+            if "@" in contact:
+                self._add(r"(?<![a-z0-9._+-])", re.escape(contact), r"(?!\.?[a-z0-9-])")
+                continue
+            with suppress(phonenumbers.NumberParseException):  # redacted in a replayed request
+                phone = phonenumbers.parse(contact)
+                digits = (
+                    f"[{digit}{chr(ord('０') + int(digit))}]"
+                    for digit in str(phone.national_number)
+                )
+                prefix = rf"(?<!\d)(?:(?:\+|00)?{phone.country_code}[\s-]?|0)?"
+                self._add(prefix, r"[\s.()（）－-]{0,3}".join(digits), r"(?!\d)")
+
+    def _add(self, before: str, contact: str, after: str) -> None:
+        self._patterns.append(re.compile(before + contact + after, re.IGNORECASE))
+        self._prefilters.append(re.compile(contact, re.IGNORECASE))
+
+    def has_contact(self, serialised: str) -> bool:
+        """Return whether serialised data may contain one of the contact details."""
+        return any(pattern.search(serialised) for pattern in self._prefilters)
+
+    def is_mentioned(self, serialised: str) -> bool:
+        """Return whether serialised data may contain the person's id or contact details."""
+        return any(key in serialised for key in self.record_ids) or self.has_contact(serialised)
+
+    def redact_text(self, text: str) -> str:
+        """Replace the contact details, however they are spaced. Ids and hashes are left alone."""
+        if re.fullmatch(r"(?:[a-z_]*[/:]?[0-9a-f]{24,}+[/:]?)++", text):
+            return text
+        for pattern in self._patterns:
+            text = pattern.sub(REDACTED, text)
+        return text
+
+    def redact(self, value: Any) -> Any:
+        """Return a copy of a document with the contact details removed from its free text."""
+        if isinstance(value, dict):
+            return {
+                key: item if key in _CONTACT_FIELDS else self.redact(item)
+                for key, item in value.items()
+            }
+        if isinstance(value, list):
+            return [self.redact(item) for item in value]
+        return self.redact_text(value) if isinstance(value, str) else value
+
+    def redact_event(self, event: Any) -> Any:
+        """Return a copy of an event, still valid and with its id, without the person's details."""
+        if not isinstance(event, dict) or not isinstance(event.get("data"), dict):
+            return self.redact(event)  # a dead letter can have any shape
+        data, event_type = event["data"], str(event.get("type"))
+        if data.get("volunteer_id") in self.record_ids:
+            if event_type in _STATE_TYPES:
+                data = {key: data[key] for key in data if key in _RETAINED_STATE} | _ERASED_STATE
+            data = without_keys(data, _DROPPED.get(event_type, ()))
+            data |= _OVERWRITTEN.get(event_type, {})
+        return {**event, "data": self.redact(data)}
+
+
+def without_keys(value: Any, keys: Collection[str]) -> Any:
+    """Return a copy of a document without these keys, at any depth."""
+    if isinstance(value, dict):
+        return {key: without_keys(item, keys) for key, item in value.items() if key not in keys}
+    if isinstance(value, list):
+        return [without_keys(item, keys) for item in value]
+    return value

@@ -1,0 +1,127 @@
+"""Download and erase a volunteer on a running system, then search everywhere for them."""
+
+import json
+from datetime import UTC, datetime
+from importlib import import_module
+
+import requests
+
+from deploy.demo.waiting import wait_for
+from deploy.verify.idle import verify_when_idle
+from deploy.verify.verifier import Evidence
+from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
+from shared.contracts.envelope import decode_body
+from shared.messaging import dead_letters
+from shared.messaging.connection import connection_to
+from shared.storage import outbox
+from shared.watch.store import set_aside
+
+DEAD_HANDLER = "hours.keep_volunteer"
+
+
+def check_download_and_erasure(old):
+    databases, amqp_uri = old.databases, old.stack.run.amqp_uri
+    person, token = sign_in_with_certificate(old)
+    phone, volunteer_id = person["phone"].removeprefix("+86"), person["_id"]
+    past_events = events_about(old, volunteer_id)
+    state = past_events[DEAD_HANDLER][0]
+    dead_letters.publish_dead_letters(
+        connection_to(amqp_uri), DEAD_HANDLER, [(json.dumps(state), f"ValueError: {phone}")]
+    )
+    letter = {"handler": DEAD_HANDLER, "key": "cut", "body": json.dumps(state)[:-9]}
+    set_aside(databases.hours, letter, datetime.now(UTC))
+    databases.activities["activities"].update_one({}, {"$set": {"contact": f"电话{phone}"}})
+    before = figures(old)
+
+    call(old, "POST", "volunteers/me/data", token)
+    wait_for(lambda: call(old, "GET", "volunteers/me/data", token)["sections"], "the download")
+    sections = call(old, "GET", "volunteers/me/data", token)["sections"]
+    assert {section["name"].partition(".")[0] for section in sections} == set(SERVICES)
+    content = json.dumps(sections)
+    phones = databases.volunteers["people"].distinct("phone")
+    assert [number for number in phones if number and number in content] == [person["phone"]]
+    assert "argon2" not in content
+    assert {"volunteers.outbox_history", "activities.sign_ups", DEAD_HANDLER} < search(old, phone)
+
+    path, staff = f"volunteers/{volunteer_id}/erasure", old.token("administrator")
+    call(old, "POST", path, staff, number=person["number"], received="in_person")
+    wait_for(lambda: call(old, "GET", path, staff)["completed_at"], "the erasure")
+    for handler, events in past_events.items():  # as they were before the erasure
+        dead_letters.send(connection_to(amqp_uri), handler, events)
+    evidence = Evidence(poison={DEAD_HANDLER: [state["id"]]})
+    findings = verify_when_idle(databases, amqp_uri, evidence, patience=20)[0].findings
+    assert not findings, findings
+
+    assert not (places := search(old, phone, phone[::-1])), places
+    assert search(old, f"'{person['name']}'", f'"{person["name"]}"') == {"hours.certificates"}
+    assert figures(old) == before
+    assert person["name"] in old.get(f"/office/people/{volunteer_id}/delete", "administrator").text
+    for service in SERVICES:
+        declared = import_module(f"services.{service}.store.inventory").INVENTORY.collections
+        undeclared = set(databases.of(service).list_collection_names()) - declared
+        assert not undeclared, (service, undeclared)
+
+
+def call(old, method, path, token="", **body):
+    headers = {"Authorization": f"Bearer {token}"}
+    url = f"{old.stack.url}/api/v1/{path}"
+    response = requests.request(method, url, json=body or None, headers=headers, timeout=30)
+    assert response.ok, response.text
+    return response.json()
+
+
+def sign_in_with_certificate(old):
+    """Give a certificate holder without namesakes a known password, and sign in."""
+    people = old.databases.volunteers["people"]
+    holders = old.databases.hours["certificates"].distinct("volunteer_id")
+    candidates = people.find({"_id": {"$in": holders}, "grants": []})
+    person = next(row for row in candidates if people.count_documents({"name": row["name"]}) == 1)
+    known = people.find_one({"_id": old.volunteer_id}, {"password_hash": 1, "_id": 0})
+    people.update_one({"_id": person["_id"]}, {"$set": known})
+    password = next(account.password for account in old.people if account.role == "volunteer")
+    session = call(old, "POST", "sessions", phone=person["phone"], password=password)
+    return person, session["access_token"]
+
+
+def events_about(old, volunteer_id):
+    """Return the published events about the volunteer, by the handler that consumes them."""
+    types = [contract.type for contracts in SUBSCRIPTIONS.values() for contract in contracts]
+    by_handler = {}
+    for service in SERVICES:
+        for event in outbox.history(old.databases.of(service), types):
+            if event["data"].get("volunteer_id") == volunteer_id:
+                for handler, contracts in SUBSCRIPTIONS.items():
+                    if event["type"] in {contract.type for contract in contracts}:
+                        by_handler.setdefault(handler, []).append(event)
+    return by_handler
+
+
+def figures(old):
+    """Return the ledger, the certificates and the totals behind the statistics."""
+    hours, registers = old.databases.hours, old.databases.registers
+    collections = (
+        hours["journals"],
+        hours["certificates"],
+        registers["months"],
+        registers["halves"],
+    )
+    return [
+        list(rows.find({"kind": {"$ne": "page"}}, {"outbox": 0}).sort("_id"))
+        for rows in collections
+    ]
+
+
+def search(old, *needles):
+    """Return the collections and dead-letter queues that contain one of the texts."""
+    texts = {}
+    for service in SERVICES:
+        database = old.databases.of(service)
+        for name in database.list_collection_names():
+            rows = list(database[name].find())
+            if name == outbox.HISTORY:
+                rows = [decode_body(row["body"]) for row in rows]
+            texts[f"{service}.{name}"] = repr(rows)
+    for handler, count in dead_letters.count(connection_to(old.stack.run.amqp_uri)).items():
+        if count:
+            texts[handler] = repr(dead_letters.read(connection_to(old.stack.run.amqp_uri), handler))
+    return {place for place, text in texts.items() if any(needle in text for needle in needles)}
