@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 
+from bson import Regex
 from pymongo import IndexModel
 from pymongo.collection import Collection
 
@@ -141,7 +142,15 @@ def count_matches(people: Collection[Document], filters: Search, limit: int | No
     if limit is not None:
         return people.count_documents(query | {"$nor": [UNLISTED]}, limit=limit)
     unlisted = people.count_documents(query | UNLISTED, hint="unlisted") if may_be_unlisted else 0
-    return people.count_documents(query) - unlisted
+    return people.count_documents(query, **_covering_hint(query)) - unlisted
+
+
+def _covering_hint(query: Document) -> Document:
+    """Name the index that holds all the query's fields; the planner often prefers another."""
+    fields = {field for condition in query["$and"] for field in condition} - set(_SCOPE_KEYS)
+    indexes = ["period_hours" if name.startswith("service.periods.") else name for name in fields]
+    is_covered = indexes in (["period_hours"], ["skills"], ["availability"])
+    return {"hint": indexes[0]} if is_covered else {}
 
 
 def build_query(
@@ -167,8 +176,8 @@ def _scope_conditions(filters: Search, *, by_path: bool) -> Iterator[Document]:
     if chosen:
         below = [path for path in paths if path.startswith(chosen)]
         paths = [chosen] if chosen.startswith(tuple(paths)) else below
-    if by_path and paths:
-        yield {"$or": [{"organisation_path": {"$gte": path, "$lt": path + "~"}} for path in paths]}
+    if by_path:
+        yield {"organisation_path": {"$in": [Regex("^" + re.escape(path)) for path in paths]}}
     else:
         yield within(paths)
 
@@ -261,7 +270,7 @@ def _service_conditions(filters: Search) -> Iterator[Document]:
     if filters.last_service_before:
         yield _last_served_before(filters.last_service_before)
     if since := filters.inactive_since:
-        never_served = {"service.last": None, "created_at": {"$lt": since}}
+        never_served = {"service.last": {"$not": {"$gte": ""}}, "created_at": {"$lt": since}}
         yield {"$or": [_last_served_before(since.date().isoformat()), never_served]}
 
 
@@ -280,7 +289,10 @@ def _has_minutes(minimum: int, period: Period | None) -> Document:
         return {"service.minutes": {"$gte": minimum}}
     if key := period_key(*period):
         return {f"service.periods.{key}": {"$gte": minimum}}
-    return {"$expr": {"$gte": [_period_minutes(period), minimum]}}
+    condition: Document = {"$expr": {"$gte": [_period_minutes(period), minimum]}}
+    if period.first.year == period.last.year:  # implied, but indexed
+        condition[f"service.periods.{period.first.year}"] = {"$gte": minimum}
+    return condition
 
 
 def _period_minutes(period: Period) -> Document:
