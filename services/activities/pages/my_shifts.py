@@ -17,6 +17,7 @@ from services.activities.operations.sign_ups.withdraw import Withdraw, withdraw
 from services.activities.pages.sign_up_labels import METHOD_LABELS, can_check_in_or_out, state
 from services.activities.views import activity_details, presence
 from services.activities.views import sign_ups as views
+from services.activities.views.invitations import list_own_invitations
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 
@@ -41,6 +42,7 @@ def pages(context: Context) -> Pages:
             items=page["items"],
             summarise_attendance=presence.summarise_attendance,
             past=past,
+            invitations=[] if past else list_own_invitations(current().volunteer_id, context),
             next_page=f"{url_prefix}cursor={cursor}" if cursor else None,
             first_page=url_prefix[:-1] if query else None,
             state=state,

@@ -129,6 +129,18 @@ def write(office: Office) -> Call:
     )
 
 
+def invite(office: Office) -> Call:
+    path = f"/shifts/{ids(office.published())[0]}/invitations"
+    people = [office.volunteer(), office.volunteer(accepts_invitations=False)]
+    return Call(path, {"volunteer_ids": people}, office.organiser())
+
+
+def decline_invitation(office: Office) -> Call:
+    call = invite(office)
+    office.ask("POST", call.path, call.body, by=call.by)
+    return Call(f"{call.path}/decline", None, call.body["volunteer_ids"][0])
+
+
 def count_results(office: Office) -> Call:
     path = f"/activities/{Site(office).activity_id}/results"
     return Call(path, {"guests": 120, "goods": {"宣传册": 800}}, office.organiser())

@@ -63,6 +63,11 @@ TABLE = {
     "GET /sign-ups/{sign_up}/answers": "-oxxxxx",
     "PUT /sign-ups/{sign_up}/answers": "-oxxxxx",
     "GET /sign-ups/children": "-oooooo",
+    "GET /shifts/{shift}/suggestions": "-xxxooo",
+    "GET /shifts/{shift}/invitations": "-xxxooo",
+    "POST /shifts/{shift}/invitations": "-xxxooo",
+    "POST /shifts/{shift}/invitations/decline": "-oxxxxx",
+    "GET /sign-ups/invitations": "-oooooo",
     "GET /sign-ups/mine": "-oooooo",
     "GET /sign-ups/{sign_up}": "-oxxooo",
     "POST /sign-ups/{sign_up}/withdraw": "-oxxooo",
@@ -204,6 +209,7 @@ def _reason(office: Office) -> dict[str, Any]:
 
 BODIES: dict[str, Callable[[Office], Any]] = {
     "POST /activities": activity_fields,
+    "POST /shifts/{shift}/invitations": lambda office: {"volunteer_ids": [office.volunteer()]},
     "POST /activities/held": lambda office: record(office).body,
     "PUT /activities/{published}/belongs-to": lambda _: {"belongs_to": []},
     "PATCH /activities/{draft}": lambda _: {"title": "新名称"},

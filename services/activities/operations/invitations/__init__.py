@@ -1,0 +1,1 @@
+"""Suggest people for a shift, invite them and record their replies."""

@@ -1,0 +1,36 @@
+"""From a directory search to an invitation accepted in one tap, across three services."""
+
+from datetime import timedelta
+
+from playwright.sync_api import expect
+
+from tests.browser import looking
+from tests.browser.visits import until
+
+
+def test_a_directory_result_is_messaged_and_invited(visits, scene):
+    volunteer = scene.newcomer()
+    number = scene.get("volunteers/me", volunteer)["number"]
+    scene.publish("河道巡护", begins=timedelta(days=3), lasts=timedelta(hours=2))
+    scene.settle()
+    with visits.opened("coordinator") as page:
+        page.goto(f"/office/people?q={number}&period=this_year")
+        assert looking.layout(page) == []
+        page.get_by_role("button", name="发消息").click()
+        page.get_by_label("标题").fill("欢迎加入")
+        page.get_by_label("内容").fill("请留意活动邀请。")
+        page.get_by_role("button", name="发送").click()
+        expect(page.get_by_role("status").first).to_contain_text("消息已发给1人")
+        page.get_by_role("checkbox").check()
+        page.get_by_role("button", name="邀请参加活动").click()
+        page.get_by_role("button", name="河道巡护").click()
+        assert looking.layout(page) == []
+        page.get_by_role("button", name="发出邀请").click()
+        expect(page.get_by_role("status").first).to_contain_text("已邀请1人")
+    with visits.opened(volunteer) as page:
+        until(page, "/messages", "通知：欢迎加入")
+        until(page, "/messages", "活动邀请：河道巡护")
+        page.get_by_role("link", name="活动邀请：河道巡护").click()
+        assert looking.layout(page) == []
+        page.get_by_role("button", name="接受邀请").click()
+        expect(page.locator("main .badge").first).to_have_text("已录取")
