@@ -68,6 +68,7 @@ def _register(cast: ExampleClient, number: int, resident: Resident, consent: str
         "password": person.password,
         "organisation_id": cast.units[resident.home],
         "consent_version": consent,
+        "skills": rng.sample(("理发", "摄影", "驾驶", "护理", "手语"), number % 3),
     }
     person.volunteer_id = cast.send("volunteers", body, None)["volunteer_id"]
     return person
