@@ -16,6 +16,7 @@ Parts = dict[str, SignUp]
 
 _STATUS_ORDER = ("accepted", "no_show", "waitlisted", "applied", "declined")
 _PLACE_FIELDS = ("status", "queue", "reason", "ended", "marks", "role_id", "role", "gives")
+_FORM_FIELDS = ("guardian_id", "answers")
 _DERIVED_FIELDS = ("merged_from", "attendance_origins", "displaced", "first_in_at")
 
 
@@ -30,6 +31,9 @@ def split(row: SignUp) -> Parts:
         part = cast(SignUp, dict(common))
         if origin in displaced and row["status"] != "cancelled" and not row.get("voided"):
             part.pop("gives", None)
+            part.pop("guardian_id", None)
+            part.pop("answers", None)
+            part.pop("emergency_contact", None)  # not kept in ``displaced``, as it must expire
             part |= displaced[origin]
         part["intervals"] = [
             interval for interval in row["intervals"] if owners[interval["attendance_id"]] == origin
@@ -88,10 +92,12 @@ def _attendance_ids(row: SignUp) -> list[str]:
     return [*ids, row["open"]["attendance_id"]] if row["open"] else ids
 
 
-def _rank(row: SignUp) -> tuple[bool, int, int]:
+def _rank(row: SignUp) -> tuple[bool, int, bool, int]:
     order = (*_STATUS_ORDER, row["status"]).index(row["status"])
-    return not _attendance_ids(row), order, row["queue"] or 0
+    return not _attendance_ids(row), order, not row.get("guardian_id"), row["queue"] or 0
 
 
 def _place(row: SignUp) -> SignUp:
-    return cast(SignUp, {name: value for name, value in row.items() if name in _PLACE_FIELDS})
+    return cast(
+        SignUp, {name: value for name, value in row.items() if name in _PLACE_FIELDS + _FORM_FIELDS}
+    )

@@ -8,6 +8,7 @@
     applied      int, applications awaiting the organiser's decision
     queued       int, the last waitlist number issued; only increases
     activity_revision   int
+    started      True once the sweep has seen the shift start; an edit clears it
 
 The counter is also the waitlist's lock. Every transaction that takes, frees, waits for or changes a
 place writes it, so a race cannot leave a place free while someone is waiting.
@@ -67,6 +68,7 @@ class Places:
                 {"_id": counter_id(shift["shift_id"], role["role_id"])},
                 {
                     "$set": {"places": role["places"], "activity_revision": revision},
+                    "$unset": {"started": ""},
                     "$setOnInsert": {
                         "activity_id": activity["_id"],
                         "shift_id": shift["shift_id"],
@@ -155,11 +157,15 @@ class Places:
         query = {"activity_id": {"$in": activity_ids}, "applied": {"$gt": 0}}
         return sum(row["applied"] for row in self.rows.find(query, {"applied": 1}))
 
+    def mark_started(self, place_id: str, session: ClientSession) -> None:
+        """Exclude a counter from ``list_promotable``, as nobody is promoted after the start."""
+        self.rows.update_one({"_id": place_id}, {"$set": {"started": True}}, session=session)
+
     def list_promotable(self) -> list[Document]:
         """Return the counters that have both a free place and a waitlist."""
         return list(
             self.rows.find(
-                {"waiting": {"$gt": 0}, "$expr": {"$lt": ["$taken", "$places"]}},
+                {"waiting": {"$gt": 0}, "started": None, "$expr": {"$lt": ["$taken", "$places"]}},
                 hint="waited_for",
             )
         )

@@ -2,6 +2,7 @@
 
 import pytest
 
+from services.activities.operations.sign_ups.waitlist import sweep_waitlists
 from tests.integration.activities.pages.organising import organiser
 from tests.integration.activities.pages.reading import form_to, words
 from tests.integration.activities.samples import ids, problem, shift_fields
@@ -158,3 +159,29 @@ def test_signing_up_and_cancelling_on_the_pages(office):
         office.sign_up(ids(activity)[0], person)
     act(office, activity, family[1], "withdraw")
     assert status(office, activity, family[:1]) == "accepted"
+
+
+def test_the_sweep_forgets_a_waiting_family_once_the_shift_starts(office):
+    activity = publish(office)
+    office.sign_up(ids(activity)[0], office.volunteer())
+    join(office, activity, make_family(office))
+    for hours, expected in ((0, 1), (50, 0)):
+        office.clock.advance(hours=hours)
+        sweep_waitlists(context=office.context)
+        assert len(office.store.places.list_promotable()) == expected
+
+
+@pytest.mark.parametrize("undo", [False, True])
+def test_a_family_survives_a_merge_of_its_guardian(office, undo):
+    activity, family = publish(office, 4, mode="organiser_chooses"), make_family(office)
+    survivor = office.volunteer()
+    office.sign_up(ids(activity)[0], survivor)
+    join(office, activity, family)
+    office.publish_events()
+    merge = {"merged_into": survivor, "merge_chain": [survivor], "merge_targets": [survivor]}
+    office.volunteer(family[0], status="left", revision=2, **merge)
+    if undo:
+        office.volunteer(family[0], revision=3, **merge | {"merged_into": None, "merge_chain": []})
+    act(office, activity, family[1], "accept", office.organiser())
+    assert status(office, activity, family if undo else family[1:]) == "accepted"
+    assert status(office, activity, [survivor]) == ("applied" if undo else "accepted")

@@ -48,10 +48,13 @@ def promote_next(place_id: str, transaction: TransactionContext) -> bool:
     if counter is None or not _can_promote(counter):
         return False
     activity = store.activities.get(counter["activity_id"], session)
-    if activity is None or activity["status"] != "published":
+    if activity is None:
         return False
     shift = find_shift(activity, counter["shift_id"])
-    if shift["cancelled"] is not None or shift["start"] <= now:
+    if shift["start"] <= now:
+        store.places.mark_started(place_id, session)
+        return False
+    if activity["status"] != "published" or shift["cancelled"] is not None:
         return False
     role = next(
         candidate for candidate in shift["roles"] if candidate["role_id"] == counter["role_id"]
