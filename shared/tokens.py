@@ -8,6 +8,7 @@ anyone out (docs/operate.md).
 import re
 import zlib
 from contextlib import suppress
+from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import lru_cache
 from typing import Any
@@ -23,6 +24,7 @@ _PEM = re.compile("-----BEGIN PUBLIC KEY-----.+?-----END PUBLIC KEY-----", re.DO
 _RAW = -15  # deflated, without zlib's own header
 _MAX_PAYLOAD_BYTES = 64 * 1024
 _MAX_NAME_LENGTH = 20  # the token must fit a cookie
+_MAX_COOKIE_LENGTH = 4_080  # 4,096 bytes less the cookie's name
 _HEADER = "eyJhbGciOiJFZERTQSIsInR5cCI6IkpXVCJ9"  # {"alg":"EdDSA","typ":"JWT"}
 
 
@@ -55,7 +57,12 @@ def sign(identity: Identity, private_key: str, *, at: datetime, minutes: int) ->
         claims["children"] = identity.child_ids
     if name := identity.name:
         claims["name"] = name if len(name) <= _MAX_NAME_LENGTH else f"{name[:_MAX_NAME_LENGTH]}…"
-    return jwt.encode(claims, private_key, algorithm="EdDSA")
+    token = jwt.encode(claims, private_key, algorithm="EdDSA")
+    if identity.child_ids and len(compress_token(token)) > _MAX_COOKIE_LENGTH:
+        # Only near the limit on roles: signing in matters more than the oldest child's link.
+        shorter = replace(identity, child_ids=identity.child_ids[:-1])
+        return sign(shorter, private_key, at=at, minutes=minutes)
+    return token
 
 
 def compress_token(token: str) -> str:
