@@ -38,6 +38,23 @@ def parse_phone(value: object, region: str, *, field: str = "phone") -> str:
     return phonenumbers.format_number(number, phonenumbers.PhoneNumberFormat.E164)
 
 
+def national_digits(phone: str) -> str:
+    """Return the national digits, without the country code but with a landline's leading 0."""
+    number = phonenumbers.parse(phone)
+    text = phonenumbers.format_number(number, phonenumbers.PhoneNumberFormat.NATIONAL)
+    return re.sub(r"\D", "", text)
+
+
+def mask_phone(phone: str | None) -> str | None:
+    """Mask the middle of a number: 138****8000. Short numbers show only their last digits."""
+    if phone is None:
+        return None
+    digits = national_digits(phone)
+    tail = 4 if len(digits) > 7 else 2
+    start = 3 if len(digits) > 7 else 0
+    return digits[:start] + "*" * (len(digits) - start - tail) + digits[-tail:]
+
+
 def _to_text(value: object) -> str:
     if isinstance(value, bool) or not isinstance(value, str | int | float):
         return ""
