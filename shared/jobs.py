@@ -65,4 +65,4 @@ class JobRunner:
             if self._leads():
                 self.job.work()
         except Exception as error:
-            self._log.warning("job failed, comes again", reason=repr(error))
+            self._log.warning("job failed, comes again", reason=error)

@@ -2,6 +2,7 @@
 
 import logging
 import sys
+import traceback
 from typing import Any
 
 if "rich" not in sys.modules:  # saves 4 MB per process; coloured tracebacks are not used
@@ -13,6 +14,9 @@ if "rich" not in sys.modules:  # saves 4 MB per process; coloured tracebacks are
 import structlog
 
 from shared.context import request_id
+
+# An exception's message can quote user input, which in these services may be confidential.
+_REDACTING_SERVICES = ("registers",)
 
 
 def _with_request(_: Any, __: str, entry: structlog.typing.EventDict) -> structlog.typing.EventDict:
@@ -31,6 +35,20 @@ def _with_service(service: str) -> structlog.typing.Processor:
     return add
 
 
+def _redact_exceptions(
+    _: Any, __: str, entry: structlog.typing.EventDict
+) -> structlog.typing.EventDict:
+    """Reduce each exception in the entry to its type and stack."""
+    if info := entry.pop("exc_info", None):
+        info = sys.exc_info() if info is True else info
+        entry["exception"] = info[1] if isinstance(info, tuple) else info
+    for name, value in entry.items():
+        if isinstance(value, BaseException):
+            stack = "".join(traceback.format_tb(value.__traceback__))
+            entry[name] = f"{stack}{type(value).__qualname__}: [redacted]"
+    return entry
+
+
 def configure(service: str) -> None:
     """Send application logs and library warnings to stderr as JSON. Call once per process."""
     shared: list[structlog.typing.Processor] = [
@@ -39,6 +57,8 @@ def configure(service: str) -> None:
         structlog.processors.TimeStamper(fmt="iso", utc=True),
         _with_request,
     ]
+    if service in _REDACTING_SERVICES:
+        shared.append(_redact_exceptions)
     structlog.configure(
         processors=[
             *shared,
@@ -62,5 +82,8 @@ def configure(service: str) -> None:
 
 
 def logger() -> Any:
-    """Return the logger. Keyword arguments of its methods become log fields."""
+    """Return the logger. Keyword arguments of its methods become log fields.
+
+    Pass an unexpected exception itself, not its text, so that it can be redacted.
+    """
     return structlog.get_logger()
