@@ -26,10 +26,19 @@ Kind = Literal[
     "person",
     "organisation",
     "other",
+    "choices",
+    "money",
+    "phone",
+    "case",
+    "members",
+    "file",
 ]
 """Field types. ``text`` is normalised and ``prose`` is stored as entered. ``number`` is an integer
 and ``measure`` a decimal. ``date`` is stored as YYYY-MM-DD. ``person`` and ``organisation`` are
 ids, ``key`` is a composite id, and ``other`` has a hand-written schema.
+
+Only cases have ``choices`` (several), ``money`` (entered in yuan, stored in fen), ``phone``,
+``case`` (a link), ``members`` (repeated rows) and ``file``.
 """
 
 

@@ -1,50 +1,103 @@
-"""A declarative approval workflow: one person files a record (a case) and another decides it.
+"""Cases: records with a form, a workflow and an access policy, declared as data.
 
-A ``Kind`` declares one type of case: its fields, its states and its steps (state transitions)::
+A ``CaseType`` declares the fields, states, transitions and policy::
 
-    WHY = Field(name="reason", zh="理由", en="reason", least=2, most=500)
+    REASON = CaseField(name="reason", zh="理由", en="reason", least=2, most=500)
 
-    LOAN = Kind(
+    def record_lending(change: CaseChange) -> None:
+        change.record["lent_on"] = change.today.isoformat()
+
+    LOANS = CaseType(
         "loan",
         ("物资借用", "Loans"),
         "loans",
         fields=(
-            Field(name="organisation_id", zh="借用单位", en="organisation", kind="organisation"),
-            Field(name="title", zh="物资", en="what", least=1, most=100),
-            Field(name="pieces", zh="数量", en="pieces", kind="number", least=1, most=1000),
-            Field(name="until", zh="归还日期", en="back by", kind="date"),
+            CaseField(name="title", zh="物资", en="item", least=1, most=100),
+            CaseField(name="organisation_id", zh="借用单位", en="borrower", kind="organisation"),
+            CaseField(name="until", zh="归还日期", en="return date", kind="date"),
         ),
         states={
-            "open": ("待审核", "Waiting"),
+            "open": ("待审核", "Pending"),
             "lent": ("已借出", "Lent"),
-            "declined": ("未批准", "Declined"),
-            "back": ("已归还", "Back"),
+            "rejected": ("已驳回", "Rejected"),
         },
-        steps=(
-            Step("lend", "批准", "Lend it", to="lent", then=tell_lent),
-            Step("decline", "不批准", "Decline", to="declined", asks=(WHY,)),
-            Step("return", "归还", "It is back", to="back", since=("lent",), role="organiser"),
+        transitions=(
+            Transition(
+                "lend", "借出", "Lend",
+                target="lent", barred=NOT_THE_CREATOR, on_apply=record_lending,
+            ),
+            Transition("reject", "驳回", "Reject", target="rejected", inputs=(REASON,)),
+            NOTE,
         ),
-        files="organiser",
+        policy=RolePolicy(create_role="organiser", read_role="organiser"),
     )
 
-    def tell_lent(case: Case) -> None:
-        case.record["lent_on"] = case.at  # written with the step
-        case.tell(ThingLent, loan_id=case.record["_id"], title=case.record["title"])
+``routes(LOANS, context, "loans")`` builds its API and ``pages(LOANS, context, "loans")`` its pages.
+Add ``case_indexes("organisation_id")`` to the service's format under the collection's name, and
+that name to its ``OUTBOXES``. Other code reads and writes through ``CaseRepository``.
 
-Build its routes with ``routes(LOAN, context, "loans")``, its pages with ``pages(LOAN, context,
-"loans")``, its indexes with ``indexes_by("organisation_id", outbox=True)`` (shared/storage/rows.py)
-under the name of its collection, which must also be in the service's ``OUTBOXES``. ``context`` is
-the service's: ``clock``, ``zone``, a ``store`` with ``database``, ``transaction`` and ``copies``.
+A ``confidential`` type needs a ``Policy`` of its own, which starts by denying everything. Its free
+text is encrypted with a key per case, and reads are logged. A complete example is in
+tests/integration/registers/consultations.py.
 
-If a kind sets ``lasts``, as venues do, its cases can also be edited. The kind's ``then`` hook runs
-on every write, to validate the case and publish its new state.
-
-Nobody can decide a case they filed, unless the step overrides ``never``. Retried commands are
-idempotent. A step and all its effects are one transaction.
+declaring    case_type, fields, transitions, deadlines, policy, changes, custom_fields, indexes
+using        repository, principals, views, refusals
+internals    authoriser, writer, storage, encryption, attachments, events
+web          routes, schemas, pages, forms, display
+compat       Kind, Step, Field, Case and the other names of earlier releases
 """
 
-from shared.cases.kind import HERSELF, Field, Kind, Step
-from shared.cases.taking import Case, change, file, take
+from shared.cases.attachments import File
+from shared.cases.case_type import CaseLink, CaseType, DetailRow
+from shared.cases.changes import CaseChange
+from shared.cases.compat import HERSELF, Case, Field, Kind, Step, change, file, take
+from shared.cases.context import Record
+from shared.cases.deadlines import Deadline, calendar_days, minutes, working_days
+from shared.cases.fields import CaseField, Sensitivity
+from shared.cases.indexes import case_indexes
+from shared.cases.policy import Access, AccessRules, Caller, OrganisationFields, Policy, RolePolicy
+from shared.cases.principals import ANONYMOUS, SYSTEM, Anonymous, Principal
+from shared.cases.repository import CaseRepository
+from shared.cases.transitions import ATTACH, NOT_THE_CREATOR, NOTE, Transition
+from shared.cases.views import CasePage, CaseView
 
-__all__ = ["HERSELF", "Case", "Field", "Kind", "Step", "change", "file", "take"]
+__all__ = [
+    "ANONYMOUS",
+    "ATTACH",
+    "HERSELF",
+    "NOTE",
+    "NOT_THE_CREATOR",
+    "SYSTEM",
+    "Access",
+    "AccessRules",
+    "Anonymous",
+    "Caller",
+    "Case",
+    "CaseChange",
+    "CaseField",
+    "CaseLink",
+    "CasePage",
+    "CaseRepository",
+    "CaseType",
+    "CaseView",
+    "Deadline",
+    "DetailRow",
+    "Field",
+    "File",
+    "Kind",
+    "OrganisationFields",
+    "Policy",
+    "Principal",
+    "Record",
+    "RolePolicy",
+    "Sensitivity",
+    "Step",
+    "Transition",
+    "calendar_days",
+    "case_indexes",
+    "change",
+    "file",
+    "minutes",
+    "take",
+    "working_days",
+]

@@ -1,92 +1,130 @@
-"""Handle the office forms that create and edit a case (a record in an approval workflow)."""
+"""Render and load HTML forms made of case fields."""
 
-from typing import Any
+import re
+from collections.abc import Iterable, Sequence
+from typing import Any, NamedTuple
 
-from flask import Response, request
+from flask import request
 from marshmallow import Schema
+from werkzeug.datastructures import MultiDict
 
 from shared.auth import Identity
-from shared.cases import reading, schemas
-from shared.cases.kind import Kind, Record
-from shared.cases.own import OfficeForm, form_at
-from shared.cases.shown import options_of
-from shared.cases.standing import place_of
-from shared.cases.taking import change, file
-from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.cases.case_type import CaseType
+from shared.cases.context import CaseContext, Record
+from shared.cases.display import Names, list_row
+from shared.cases.fields import CaseField, Options, walk_values
+from shared.cases.policy import Caller
+from shared.cases.principals import Principal
+from shared.cases.repository import CaseRepository
+from shared.pages import Form, t
+from shared.pages.form_data import form_to_json
 from shared.people.directory import Directory
-from shared.web import allow, current
-from shared.web.revisions import lock_for_edit
+
+_ID = re.compile("[0-9a-f]{24}")
+_MAX_LINK_OPTIONS = 200
 
 
-def add_change(blueprint: Pages, kind: Kind, context: Any, href: str) -> None:
-    """Register the edit page at ``<href>/<key>/change``."""
+class Control(NamedTuple):
+    """A field with its options, as the ``inputs`` macro of cases/parts.html renders it."""
 
-    @blueprint.route("/<string:key>/change", methods=["GET", "POST"])
-    @allow(kind.files)
-    def change_one(key: str) -> Response:
-        lock_for_edit(key)
-        by = current()
-        record = reading.one(kind, key, by=by, context=context)
-        by.must_reach(kind.files, place_of(kind, record, context))
-        office_form = form_at(kind, place_of(kind, record, context), context)
-        form_fields = office_form.asked(kind.changed)
-        form = EditForm(
-            {**_as_typed(kind, record, context), "own": office_form.typed(record)}, record=record
-        )
-        hidden_values = {
-            field.kept: record.get(field.kept) for field in kind.changed if field not in form_fields
+    field: CaseField
+    options: Options
+    members: Sequence[Any]
+
+
+class CaseForms:
+    """The forms of a case type, as one principal sees them."""
+
+    def __init__(self, case_type: CaseType, context: CaseContext, by: Principal) -> None:
+        self._type, self._context, self._by = case_type, context, by
+        self._caller = Caller(by, context, case_type.organisation)
+
+    def controls(self, fields: Iterable[CaseField], role: str = "") -> list[Control]:
+        """Pair fields with their options. Organisations are those where the user has ``role``."""
+        role = role or self._type.policy.create_role
+        return [
+            Control(field, self._options(field, role), self.controls(field.members, role))
+            for field in fields
+        ]
+
+    def initial_values(self, fields: Iterable[CaseField], record: Record) -> dict[str, Any]:
+        """Return stored values as a user would enter them."""
+        values = {}
+        for field in fields:
+            value = record.get(field.stored_name, field.blank)
+            if value and field.kind == "person" and not field.options:
+                value = (self._context.store.copies.person(value) or {}).get("number")
+            elif value and field.kind == "money":
+                value = f"{value / 100:.2f}"
+            elif value and field.members:
+                value = [self.initial_values(field.members, row) for row in value]
+            values[field.name] = value
+        return values
+
+    def load(self, form: Form, schema: Schema, fields: Sequence[CaseField]) -> dict[str, Any]:
+        """Validate a submitted form and its files, and resolve the people it names.
+
+        Raises ValidationError, PersonNotFound, PersonUnclear, or a field's ``missing_error``.
+        """
+        for field in fields:
+            if field.members:
+                form.submitted = _without_empty_rows(form.submitted, field)
+        body = form_to_json(schema, form.submitted)
+        for field in fields:
+            if field.kind == "file" and (upload := request.files.get(field.name)):
+                body[field.name] = {"name": upload.filename, "content": upload.read()}
+        values: dict[str, Any] = schema.load(body)
+        for field in fields:
+            is_new = values.get(field.qualifies) not in (None, "", form.first.get(field.qualifies))
+            if is_new and form.submitted.get(field.name) == "":
+                raise field.missing_error(field=field.name)
+        for item in walk_values(fields, values):
+            if item.field.kind == "person" and not _ID.fullmatch(item.value):
+                person = self._directory().require(item.value, item.input_name)
+                item.holder[item.field.stored_name] = person["_id"]
+        return values
+
+    def _directory(self) -> Directory:
+        people = self._context.store.copies.kept["people"].rows
+        paths = self._type.policy.people_paths(self._caller)
+        if not self._type.policy.conceals_cases:
+            paths = self._caller.paths(self._type.policy.create_role) or paths
+        return Directory(people, paths, self._context.today, include_former=True)
+
+    def _options(self, field: CaseField, role: str) -> Options:
+        if field.options and isinstance(self._by, Identity):
+            return field.options(self._by, self._context)
+        if field.kind == "organisation":
+            return self._context.store.copies.choices(self._caller.paths(role))
+        if field.kind == "case":
+            return self._link_options(field)
+        return [(value, t(*label)) for value, label in field.choices.items()]
+
+    def _link_options(self, field: CaseField) -> Options:
+        """Offer the newest readable cases, and the one that the request already names."""
+        target, url = self._type.links[field.name]
+        repository = CaseRepository(target, self._context)
+        cases = repository.find({"_id": request.values.get(field.name)}, by=self._by, limit=1)
+        cases += repository.find({}, by=self._by, limit=_MAX_LINK_OPTIONS)
+        names = Names(target, cases, self._context)
+        rows = {
+            target.id_of(case): list_row(target, case, names, url)
+            for case in cases
+            if case.has_content
         }
-        if form.sent and form.attempt(
-            lambda: _change(form, kind, office_form, key, hidden_values, context)
-        ):
-            return done(f"{href}/{key}", "已修改。", "Changes saved.")
-        return show(
-            "cases/new.html", title=t(*kind.label("修改", "Edit")),
-            back=(f"{href}/{key}", record.get("title") or t(*kind.label())),
-            form=form, status=form.status,
-            asked=[(field, options_of(field, kind.files, by, context)) for field in form_fields],
-        )  # fmt: skip
+        return [(case_id, f"{row.heading} {row.summary}".strip()) for case_id, row in rows.items()]
 
 
-def may_change(kind: Kind, record: Record, by: Identity, context: Any) -> bool:
-    """Return whether the caller may edit the case in its current state."""
-    ended = kind.ended(kind.state_of(record))
-    return kind.lasts and not ended and by.reaches(kind.files, place_of(kind, record, context))
-
-
-def _as_typed(kind: Kind, record: Record, context: Any) -> dict[str, Any]:
-    """Return the edit form's initial values, with person ids replaced by volunteer numbers."""
-    values = {field.name: record.get(field.kept, field.blank) for field in kind.changed}
-    for field in (field for field in kind.changed if field.kind == "person" and values[field.name]):
-        values[field.name] = (context.store.copies.person(values[field.name]) or {}).get("number")
-    return values
-
-
-def _change(
-    form: Form, kind: Kind, office_form: OfficeForm, key: str, hidden_values: Record, context: Any
-) -> Any:
-    """Save the submitted edit form. Fields that it does not show keep their ``hidden_values``."""
-    values = _typed(form, kind, schemas.changing(kind, office_form.own), context)
-    return values and change(kind, key, {**values, **hidden_values}, by=current(), context=context)
-
-
-def filing(form: Form, kind: Kind, office_form: OfficeForm, context: Any) -> Any:
-    """Create a case from the submitted form."""
-    values = _typed(form, kind, schemas.filing(kind, office_form.own), context)
-    return values and file(kind, values, by=current(), context=context)
-
-
-def _typed(form: Form, kind: Kind, schema: Schema, context: Any) -> dict[str, Any]:
-    """Load the form and resolve the people it names. Raises PersonNotFound, PersonUnclear."""
-    values = form.load(schema)
-    for field in kind.asked:
-        is_new = values.get(field.qualifies) not in (None, "", form.first.get(field.qualifies))
-        if is_new and request.form.get(field.name) == "":
-            raise field.missing(field=field.name)
-    for field in (
-        field for field in kind.asked if field.kind == "person" and values.get(field.kept)
-    ):
-        people, paths = context.store.copies.kept["people"].rows, current().paths(kind.files)
-        directory = Directory(people, paths, context.today, include_former=True)
-        values[field.kept] = directory.require(values[field.kept], field.name)["_id"]
-    return values
+def _without_empty_rows(data: MultiDict[str, str], field: CaseField) -> MultiDict[str, str]:
+    """Drop a field's empty rows and renumber the rest, so that errors appear on the right row."""
+    pattern = re.compile(rf"{re.escape(field.name)}\.([0-9]{{1,4}})\.(.+)")
+    items = [(pattern.fullmatch(name), name, value) for name, value in data.items(multi=True)]
+    filled = sorted({int(match[1]) for match, _, value in items if match and value.strip()})
+    positions = {row: position for position, row in enumerate(filled)}
+    result: MultiDict[str, str] = MultiDict()
+    for match, name, value in items:
+        if match is None:
+            result.add(name, value)
+        elif int(match[1]) in positions:
+            result.add(f"{field.name}.{positions[int(match[1])]}.{match[2]}", value)
+    return result

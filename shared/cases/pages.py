@@ -1,192 +1,407 @@
-"""Generate the office's list, detail and creation pages for a type of case.
+"""Generate a case type's pages: its list, its forms and the page of one case."""
 
-A case is a record that one person files and another decides by taking a step (a state transition).
-"""
-
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Mapping, Sequence
+from functools import partial, reduce
 from typing import Any
 
 from flask import Response, request
 
-from shared.auth import Identity, OutOfScope
-from shared.cases import reading, schemas
-from shared.cases.forms import add_change, filing, may_change
-from shared.cases.kind import HERSELF, Kind, Record, Step, value_of
-from shared.cases.own import OfficeForm, form_at, form_of
-from shared.cases.shown import Names, facts_of, options_of, outcome_of, short_of, state_of
-from shared.cases.standing import must_be_hers, place_of
-from shared.cases.steps import asks_of, chosen
-from shared.cases.taking import take
+from shared.cases import schemas
+from shared.cases.case_type import CaseType
+from shared.cases.context import CaseContext
+from shared.cases.custom_fields import CUSTOM_VALUES, FormSettings
+from shared.cases.display import CaseDisplay, Names, format_state, format_title, list_row
+from shared.cases.fields import CaseField
+from shared.cases.forms import CaseForms
+from shared.cases.policy import Access
+from shared.cases.refusals import ActionNotAllowed
+from shared.cases.repository import CaseRepository, Permissions
+from shared.cases.routes import attachment_response
+from shared.cases.schemas import ALL_STATES, CORRECTION, REASON
+from shared.cases.transitions import Transition, by_verdict, merged_inputs
+from shared.cases.views import CasePage, CaseView
 from shared.fields import Words
-from shared.pages import Both, Form, Pages, done, show, t
-from shared.refusal import Refusal
+from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.web import allow, current
 from shared.web.problems import language
+from shared.web.revisions import lock_for_edit
 
-ALL = "all"
-_ALL = {ALL: ("全部", "All")}
+_BY_DEADLINE = "by-deadline"
+_GET, _POST, _FORM = ("GET",), ("POST",), ("GET", "POST")
 _ADD = ("新增", "Add")
-_LINES, _SHOWN = 50, 5
-_NEXT = Both("下面是下一条。", "The next item is shown below.")
-_NONE_LEFT = Both("没有其他待处理事项。", "There are no more pending items.")
 
 
 def pages(
-    kind: Kind,
-    context: Any,
+    kind: CaseType,
+    context: CaseContext,
     path: str,
     *,
     beside: Mapping[str, Words] | None = None,
     new: str = "",
     under: str = "office",
 ) -> Pages:
-    """Build the blueprint of the pages at ``/<under>/<path>``.
+    """Build the standard pages of a case type at ``/<under>/<path>``.
 
     ``beside`` maps the paths of related pages to their titles. ``new`` is the URL of a custom
-    creation page, if there is one.
+    creation page.
     """
-    href = f"/{under}/{path}"
-    blueprint = Pages(f"{under}_{path.replace('/', '_')}", __name__, url_prefix=href)
-    staff_can_file = kind.asked and kind.files != HERSELF
-    lists = {f"/{under}/{key}": title for key, title in (beside or {}).items()}
-    _add_list(
-        blueprint, kind, context, href, new or (f"{href}/new" if staff_can_file else ""), lists
-    )
-    _add_one(blueprint, kind, context, href)
-    if staff_can_file:
-        _add_new(blueprint, kind, context, href)
-    if kind.lasts:
-        add_change(blueprint, kind, context, href)
-    return blueprint
+    related = {f"/{under}/{other}": title for other, title in (beside or {}).items()}
+    return CasePages(kind, context, f"/{under}/{path}", related=related, new_url=new).blueprint()
 
 
-def _add_list(
-    blueprint: Pages, kind: Kind, context: Any, href: str, new: str, beside: Mapping[str, Words]
-) -> None:
-    @blueprint.get("")
-    @allow(kind.reads)
-    def listed() -> Response:
-        """List cases, filtered by state and organisation."""
-        by, query = current(), request.args
-        organisations = context.store.copies.choices(by.paths(kind.reads))
-        organisation_id, state = query.get("organisation_id"), query.get("state")
-        organisation_id = organisation_id if organisation_id in dict(organisations) else None
-        state = state if state in (*kind.states, ALL) else kind.first
-        page = reading.within(
-            kind, None if state == ALL else state, query.get("cursor") or None, _LINES,
-            organisation_id=organisation_id, by=by, context=context,
-        )  # fmt: skip
-        names = Names(kind, page["items"], context)
-        return show(
-            "cases/list.html", title=t(*kind.title), about=t(*kind.about),
-            units=organisations,
-            form=Form({"state": state, "organisation_id": organisation_id or ""}),
-            items=[_line(kind, record, names, href) for record in page["items"]],
-            states=[(key, t(*label)) for key, label in {**kind.states, **_ALL}.items()],
-            new=new if by.has(kind.files) else "", new_label=t(*kind.label(*_ADD)),
-            beside=[(key, t(*label)) for key, label in beside.items()],
-            next_cursor=page["next_cursor"],
-        )  # fmt: skip
+class CasePages:
+    """The pages at ``url``. To extend them, override methods or templates in a subclass."""
 
+    list_template = "cases/list.html"
+    form_template = "cases/form.html"
+    detail_template = "cases/detail.html"
 
-def _line(kind: Kind, record: Record, names: Names, href: str) -> dict[str, Any]:
-    """Build a list row, with the first field as its heading and the next few as its summary."""
-    summary_fields = [field for field in kind.fields if field.kind not in ("id", "key")][:_SHOWN]
-    head, *more = [short_of(field, value_of(record, field.kept), names) for field in summary_fields]
-    return {
-        "head": head, "text": " · ".join(text for text in more if text), "at": record["at"],
-        "state": state_of(kind, record), "href": f"{href}/{kind.id_of(record)}",
-        "open": kind.waits and not kind.ended(kind.state_of(record)),
-    }  # fmt: skip
-
-
-def _add_one(blueprint: Pages, kind: Kind, context: Any, href: str) -> None:
-    @blueprint.route("/<string:key>", methods=["GET", "POST"] if kind.steps else ["GET"])
-    @allow(kind.reads)
-    def one(key: str) -> Response:
-        """Show a case and handle its decision form."""
-        by = current()
-        record = reading.one(kind, key, by=by, context=context)
-        steps, why_not = _offered(kind, record, by, context)
-        form = Form({"verdict": steps[0].to} if steps else {})
-        if form.sent and form.attempt(lambda: _take(form, kind, key, context)):
-            return _onward(kind, href, key, by, context)
-        names = Names(kind, [record], context)
-        return show(
-            "cases/one.html", title=record.get("title") or t(*kind.label()),
-            back=(href, t(*kind.title)), form=form,
-            more=kind.more(record, context) if kind.more else (),
-            status=form.status, facts=facts_of(kind, record, names, context), why_not=why_not,
-            outcome=outcome_of(kind, record, names), state=state_of(kind, record),
-            verdicts=[(step.to, t(step.zh, step.en)) for step in steps],
-            asked=[(field, options_of(field, kind.reads, by, context)) for field in asks_of(steps)],
-            change=f"{href}/{key}/change" if may_change(kind, record, by, context) else "",
-        )  # fmt: skip
-
-
-def _add_new(blueprint: Pages, kind: Kind, context: Any, href: str) -> None:
-    @blueprint.route("/new", methods=["GET", "POST"])
-    @allow(kind.files)
-    def new() -> Response:
-        """Show and handle the creation form."""
-        form = Form({field.name: request.args.get(field.name, "")[:40] for field in kind.asked})
-        office_form = form_of(kind, current().paths(kind.files), context)
-        form_fields = office_form.asked(kind.asked)
-        if form.sent and form.attempt(lambda: filing(form, kind, office_form, context)):
-            return _filed(kind, form.result, office_form, href, context)
-        return show(
-            "cases/new.html", title=t(*kind.label(*_ADD)), back=(href, t(*kind.title)),
-            form=form, status=form.status, about=t(*kind.about),
-            asked=[
-                (field, options_of(field, kind.files, current(), context)) for field in form_fields
-            ],
-        )  # fmt: skip
-
-
-def _filed(kind: Kind, record: Record, here: OfficeForm, href: str, context: Any) -> Response:
-    """Redirect to the new case, or to its edit page if its organisation has more custom fields."""
-    url = f"{href}/{kind.id_of(record)}"
-    organisation_form = form_at(kind, place_of(kind, record, context), context)
-    if kind.lasts and any(field not in here.own for field in organisation_form.own):
-        return done(
-            f"{url}/change", "已登记。请补充填写该组织要求的以下内容。",
-            "Record saved. This organisation also needs the details below.",
-        )  # fmt: skip
-    return done(url, "已登记。", "Record saved.")
-
-
-def _take(form: Form, kind: Kind, key: str, context: Any) -> Any:
-    steps = _of_office(kind.steps)
-    values = form.load(schemas.taking(kind, steps))
-    return take(chosen(steps, values), key, values, kind=kind, by=current(), context=context)
-
-
-def _onward(kind: Kind, href: str, key: str, by: Identity, context: Any) -> Response:
-    """Redirect after a decision: to the next pending case, or to the list if there is none."""
-    if not kind.waits:
-        return done(
-            f"{href}/{key}", "已办理，记录保留。", "Status updated. The record has been kept."
+    def __init__(
+        self,
+        case_type: CaseType,
+        context: CaseContext,
+        url: str,
+        *,
+        related: Mapping[str, Words] | None = None,
+        new_url: str = "",
+    ) -> None:
+        self.case_type, self.context, self.url = case_type, context, url
+        self.cases = CaseRepository(case_type, context)
+        self._policy, self._related = case_type.policy, related or {}
+        self._has_new_page = bool(case_type.input_fields) and (
+            case_type.has_timeline or self._policy.create_role != "volunteer"
         )
-    pending = reading.within(kind, kind.first, None, 1, by=by, context=context)["items"]
-    message = _NEXT if pending else _NONE_LEFT
-    url = f"{href}/{kind.id_of(pending[0])}" if pending else href
-    return done(url, f"已处理。{message.zh}", f"Decision saved. {message.en}")
+        self._new_url = new_url or (f"{url}/new" if self._has_new_page else "")
+        self._transitions = [
+            transition
+            for transition in case_type.transitions
+            if not transition.is_internal and (case_type.has_timeline or not transition.owner_only)
+        ]
 
+    def blueprint(self) -> Pages:
+        case_type, case = self.case_type, "/<string:key>"
+        blueprint = Pages(self.url.strip("/").replace("/", "_"), __name__, url_prefix=self.url)
 
-def _of_office(steps: Iterable[Step]) -> list[Step]:
-    """Return the steps for staff, leaving out those that only the case's owner may take."""
-    return [step for step in steps if step.role != HERSELF]
+        def add(
+            rule: str, view: Callable[..., Response], methods: Sequence[str], role: str = ""
+        ) -> None:
+            guard = allow(role or self._policy.read_role, secret=self._policy.conceals_cases)
+            endpoint = getattr(view, "__name__", rule.rpartition("/")[2])
+            blueprint.add_url_rule(rule, endpoint, guard(view), methods=methods)
 
+        add("", self.list_page, _FORM if case_type.number_prefix else _GET)
+        has_form = case_type.masked_fields if case_type.has_timeline else self._transitions
+        add(case, self.detail_page, _FORM if has_form else _GET)
+        if self._has_new_page:
+            add("/new", self.new_page, _FORM, self._policy.create_role)
+        if case_type.editable:
+            add(f"{case}/change", self.edit_page, _FORM, self._policy.create_role)
+        if case_type.has_timeline:
+            add(f"{case}/history/<int:sequence>", self.correction_page, _FORM)
+            for transition in self._transitions:
+                view = partial(self.transition_page, transition=transition)
+                methods = _FORM if transition.inputs else _POST
+                add(f"{case}/{transition.name}", view, methods, transition.role)
+        if case_type.has_attachments:
+            add(f"{case}/attachments/<string:attachment_id>", self.download, _GET)
+        if case_type.confidential:
+            add(f"{case}/request-access", self.access_request_page, _POST)
+            add(f"{case}/accesses", self.access_log_page, _GET)
+        return blueprint
 
-def _offered(kind: Kind, record: Record, by: Identity, context: Any) -> tuple[list[Step], str]:
-    """Return the steps the caller may take now and, if there are none, any reason to show."""
-    allowed, reason = [], ""
-    for step in _of_office(kind.from_here(kind.state_of(record))):
-        try:
-            must_be_hers(step, record, kind=kind, by=by, context=context)
-            allowed.append(step)
-        except OutOfScope:
-            continue
-        except Refusal as error:
-            reason = error.text(language())
-    return allowed, "" if allowed else reason
+    # Extension points.
+
+    def list_context(self, page: CasePage) -> dict[str, Any]:
+        """Return variables to add to those of ``list_template``, or to replace some."""
+        return {}
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        """Return variables for ``detail_template``. The case may have only its metadata."""
+        return {}
+
+    def initial_values(self) -> dict[str, Any]:
+        """Prefill the creation form from the URL, which must never carry encrypted values."""
+        return {
+            field.name: request.args.get(field.name, "")[:40]
+            for field in self.case_type.input_fields
+            if not self.case_type.is_encrypted(field)
+        }
+
+    def create(self, values: dict[str, Any]) -> CaseView:
+        return self.cases.create(values, by=current())
+
+    def after_write(self, case: CaseView) -> Response:
+        """Redirect to the case or, if the user may not see it, confirm the write without it."""
+        if not current().has(self._policy.read_role):
+            return done("/", "已提交。", "Submitted.")
+        if case.access is Access.NONE:
+            return done(
+                self.url,
+                "已提交。该记录仅限经办人员查看。",
+                "Submitted. Only the people who handle this record can view it.",
+            )
+        return done(self.case_url(case), "已登记。", "Record saved.")
+
+    def case_url(self, case: CaseView) -> str:
+        return f"{self.url}/{self.case_type.id_of(case)}"
+
+    @property
+    def forms(self) -> CaseForms:
+        return CaseForms(self.case_type, self.context, current())
+
+    # Pages.
+
+    def list_page(self) -> Response:
+        """List cases by state and organisation, or the results of a search."""
+        case_type, by, states = self.case_type, current(), self._state_options()
+        organisations = self.context.store.copies.choices(by.paths(self._policy.read_role))
+        state, organisation_id = request.args.get("state"), request.args.get("organisation_id")
+        state = state if state in states else next(iter(states))
+        organisation_id = organisation_id if organisation_id in dict(organisations) else None
+        search, page = Form(), CasePage(items=[], next_cursor=None)
+        if not search.sent:
+            page = self.cases.page(
+                by=by,
+                state=state if state in case_type.states else None,
+                organisation_id=organisation_id,
+                order="due" if state == _BY_DEADLINE else "newest",
+                cursor=request.args.get("cursor") or None,
+            )
+        elif search.attempt(lambda: self._search(search)):
+            page = search.result
+        names = Names(case_type, page["items"], self.context)
+        variables: dict[str, Any] = {
+            "title": t(*case_type.title),
+            "case_type": case_type,
+            "filters": Form({"state": state, "organisation_id": organisation_id}, "filters"),
+            "search": search,
+            "states": [(name, t(*label)) for name, label in states.items()],
+            "organisations": organisations,
+            "rows": [list_row(case_type, case, names, self.url) for case in page["items"]],
+            "next_cursor": page["next_cursor"],
+            "new_url": self._new_url if by.has(self._policy.create_role) else "",
+            "related": [(url, t(*title)) for url, title in self._related.items()],
+            "current_time": self.context.clock(),
+        }
+        return show(self.list_template, status=search.status, **variables | self.list_context(page))
+
+    def detail_page(self, key: str) -> Response:
+        """Show a case. A POST reveals a field or, without a timeline, makes a decision."""
+        case_type, by = self.case_type, current()
+        case, permissions = self.cases.get(key, by=by), self.cases.permissions(key, by=by)
+        verdicts = self._verdicts(permissions)
+        form = Form({"verdict": next(iter(verdicts), None)})
+        if form.sent and case_type.has_timeline:
+            case = self._with_revealed_field(key, case, form.value("field"))
+        elif form.sent and form.attempt(lambda: self._decide(key, form)):
+            return self._after_decision(key)
+        history = self.cases.history(key, by=by, cursor=request.args.get("cursor") or None)
+        inputs = [] if case_type.has_timeline else merged_inputs([*verdicts.values()])
+        extra_rows = case_type.detail_rows if case.has_content else None
+        obstacle = None if verdicts else permissions.obstacle
+        url = self.case_url(case)
+        variables: dict[str, Any] = {
+            "title": format_title(case_type, case),
+            "back": (self.url, t(*case_type.title)),
+            "case_type": case_type,
+            "case": case,
+            "url": url,
+            "state": format_state(case_type, case),
+            "display": CaseDisplay(case_type, case, history["items"], url, self.context),
+            "next_cursor": history["next_cursor"],
+            "extra_rows": extra_rows(case, self.context) if extra_rows else (),
+            "permissions": permissions,
+            "author_id": by.volunteer_id if case.access is Access.CONTENT else "",
+            "obstacle": obstacle.text(language()) if obstacle else "",
+            "transitions": [*verdicts.values()],
+            "verdicts": [(name, t(item.zh, item.en)) for name, item in verdicts.items()],
+            "form": form,
+            "controls": self.forms.controls(inputs, self._policy.read_role),
+            "current_time": self.context.clock(),
+        }
+        variables |= self.detail_context(case)
+        return show(self.detail_template, status=form.status, **variables)
+
+    def new_page(self) -> Response:
+        case_type, form = self.case_type, Form(self.initial_values())
+        paths = current().paths(self._policy.create_role)
+        each = [case_type.form_settings(path, self.context) for path in paths]
+        settings = reduce(FormSettings.intersection, each or [FormSettings()])
+
+        def save() -> CaseView:
+            schema = schemas.create_schema(case_type, settings)
+            return self.create(self.forms.load(form, schema, case_type.input_fields))
+
+        if form.sent and form.attempt(save):
+            return self._after_create(form.result, settings)
+        fields = settings.form_fields(case_type.input_fields)
+        description = t(*case_type.description)
+        return self.show_form(form, t(*case_type.label(*_ADD)), fields, description=description)
+
+    def edit_page(self, key: str) -> Response:
+        lock_for_edit(key)
+        case_type, case = self.case_type, self.cases.get_for_edit(key, by=current())
+        settings, editable = self._form_settings(case), case_type.editable_fields
+        fields = settings.form_fields(editable)
+        initial = self.forms.initial_values(editable, case)
+        form = EditForm({**initial, CUSTOM_VALUES: settings.initial_values(case)}, record=case)
+
+        def save() -> CaseView:
+            values = self.forms.load(form, schemas.edit_schema(case_type, settings), editable)
+            hidden = (field.stored_name for field in editable if field not in fields)
+            values |= {name: case.get(name) for name in hidden}
+            return self.cases.edit(key, values, by=current())
+
+        if form.sent and form.attempt(save):
+            url = self.case_url(case) if form.result.access else self.url
+            return done(url, "已修改。", "Changes saved.")
+        return self.show_form(form, t(*case_type.label("修改", "Edit")), fields, key)
+
+    def transition_page(self, key: str, transition: Transition) -> Response:
+        """Show and handle a transition's form. A refusal keeps the text, even if access is lost."""
+        form, title = Form(), t(transition.zh, transition.en)
+        if not form.sent:
+            permissions = self.cases.permissions(key, by=current())
+            if transition not in permissions.transitions:
+                raise permissions.obstacle or ActionNotAllowed
+        elif form.attempt(lambda: self._apply(key, transition, form)):
+            return self.after_write(form.result)
+        return self.show_form(form, title, transition.inputs, key, submit_label=title)
+
+    def correction_page(self, key: str, sequence: int) -> Response:
+        form = Form()
+
+        def save() -> CaseView:
+            text = form.load(schemas.input_schema("correction", [CORRECTION]))["text"]
+            return self.cases.correct(key, sequence, text, by=current())
+
+        if not form.sent and self.cases.get(key, by=current()).access < Access.CONTENT:
+            raise ActionNotAllowed
+        if form.sent and form.attempt(save):
+            return self.after_write(form.result)
+        title = t(f"更正第{sequence}条记录", f"Correct entry {sequence}")
+        description = t(
+            "原记录保留，更正内容另行追加。", "The original entry stays in the history."
+        )
+        return self.show_form(form, title, [CORRECTION], key, description=description)
+
+    def access_request_page(self, key: str) -> Response:
+        form, title = Form(), t("说明理由并查看", "Open with a reason")
+
+        def save() -> CaseView:
+            reason = form.load(schemas.input_schema("access_request", [REASON]))["reason"]
+            return self.cases.request_access(key, reason, by=current())
+
+        if form.attempt(save):
+            url = self.case_url(form.result)
+            return done(url, "您可在一小时内查看。", "You can view this record for one hour.")
+        return self.show_form(form, title, [REASON], key, submit_label=title)
+
+    def access_log_page(self, key: str) -> Response:
+        page = self.cases.access_log(key, by=current(), cursor=request.args.get("cursor") or None)
+        actors = (entry["by"] for entry in page["items"])
+        return show(
+            "cases/access_log.html",
+            title=t("访问记录", "Access log"),
+            back=self._back_link(key),
+            entries=page["items"],
+            next_cursor=page["next_cursor"],
+            names=Names(self.case_type, (), self.context, actors),
+            labels={field.name: t(*field.words) for field in self.case_type.fields},
+        )
+
+    def download(self, key: str, attachment_id: str) -> Response:
+        file = self.cases.attachment(key, attachment_id, by=current())
+        return attachment_response(file, attachment_id)
+
+    def show_form(
+        self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
+    ) -> Response:
+        """Render ``form_template`` for the case ``key``, or for a new case."""
+        return show(
+            self.form_template,
+            title=title,
+            status=form.status,
+            back=self._back_link(key),
+            case_type=self.case_type,
+            is_new=not key,
+            form=form,
+            controls=self.forms.controls(fields),
+            has_files=any(field.kind == "file" for field in fields),
+            **variables,
+        )
+
+    def _back_link(self, key: str) -> tuple[str, str]:
+        where = {self.case_type.url_field: key}
+        if key and (case := self.cases.find_one(where, by=current())):
+            return self.case_url(case), format_title(self.case_type, case)
+        return self.url, t(*self.case_type.title)
+
+    def _state_options(self) -> dict[str, Words]:
+        """Return the options of the list's filter, starting with the default."""
+        general = {ALL_STATES: ("全部", "All")}
+        if self.case_type.deadlines:
+            general[_BY_DEADLINE] = ("待办（按期限）", "To do, by deadline")
+        states = dict(self.case_type.states)
+        return general | states if self.case_type.has_timeline else states | general
+
+    def _search(self, form: Form) -> CasePage:
+        query = form.load(schemas.search_schema(self.case_type))
+        where = self.cases.lookup_filter(query["index"], query["text"])
+        return self.cases.page(by=current(), where=where, cursor=query["cursor"])
+
+    def _form_settings(self, case: CaseView) -> FormSettings:
+        path = self.case_type.organisation.current_path(case, self.context)
+        return self.case_type.form_settings(path, self.context)
+
+    def _with_revealed_field(self, key: str, case: CaseView, name: str) -> CaseView:
+        value = self.cases.reveal(key, name, by=current())
+        [field] = [field for field in self.case_type.fields if field.name == name]
+        return CaseView({**case, field.stored_name: value}, case.access, {*case.masked} - {name})
+
+    def _verdicts(self, permissions: Permissions) -> dict[str, Transition]:
+        return {
+            verdict: transition
+            for verdict, transition in by_verdict(self._transitions).items()
+            if transition in permissions.transitions
+        }
+
+    def _decide(self, key: str, form: Form) -> CaseView:
+        verdicts = by_verdict(self._transitions)
+        schema = schemas.transition_schema(self.case_type, self._transitions, for_form=True)
+        values = self.forms.load(form, schema, merged_inputs(self._transitions))
+        transition = verdicts[values.pop("verdict")] if len(verdicts) > 1 else self._transitions[0]
+        return self.cases.apply(key, transition.name, values, by=current())
+
+    def _apply(self, key: str, transition: Transition, form: Form) -> CaseView:
+        schema = schemas.transition_schema(self.case_type, [transition], for_form=True)
+        values = self.forms.load(form, schema, transition.inputs)
+        return self.cases.apply(key, transition.name, values, by=current())
+
+    def _after_create(self, case: CaseView, shown: FormSettings) -> Response:
+        """Continue to the edit page if the chosen organisation has further custom fields."""
+        can_edit = self.case_type.editable and case.access is Access.CONTENT
+        custom = self._form_settings(case).custom if can_edit else ()
+        if all(field in shown.custom for field in custom):
+            return self.after_write(case)
+        return done(
+            f"{self.case_url(case)}/change",
+            "已登记。请补充填写该组织要求的以下内容。",
+            "Record saved. This organisation also needs the details below.",
+        )
+
+    def _after_decision(self, key: str) -> Response:
+        if not self.case_type.review_queue:
+            url = f"{self.url}/{key}"
+            return done(url, "已办理，记录保留。", "Status updated. The record has been kept.")
+        pending = self.cases.page(by=current(), state=self.case_type.initial_state, limit=1)
+        if pending["items"]:
+            url = self.case_url(pending["items"][0])
+            return done(
+                url, "已处理。下面是下一条。", "Decision saved. The next item is shown below."
+            )
+        return done(
+            self.url,
+            "已处理。没有其他待处理事项。",
+            "Decision saved. There are no more pending items.",
+        )

@@ -1,4 +1,4 @@
-"""Default errors for cases (records in an approval workflow). A case type may override them."""
+"""Errors raised for cases. The class names are published as problem types."""
 
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 
@@ -39,3 +39,62 @@ class FieldMissing(Invalid):
 
     zh = "请填写。"
     en = "Fill in this field."
+
+
+class ActionNotAllowed(Forbidden):
+    """Raised when the policy denies an action, without revealing any case the caller cannot see."""
+
+    zh = "您无权执行此操作。"
+    en = "You do not have permission to do this."
+
+
+class CaseLocked(Conflict):
+    """Raised when a case's content is needed after it was locked for destruction."""
+
+    zh = "该记录已封存或销毁，内容不能查看或修改。"
+    en = "This record has been locked or destroyed. Its content cannot be viewed or changed."
+
+
+class EncryptionNotConfigured(Conflict):
+    """Raised when a confidential case is used in an installation without CASE_KEYS."""
+
+    zh = "尚未配置加密密钥（CASE_KEYS），无法保存或查看保密记录。请联系系统管理员。"
+    en = (
+        "Confidential records cannot be saved or opened because the encryption key (CASE_KEYS) "
+        "is not set. Contact your administrator."
+    )
+
+
+class UnknownLinkedCase(Invalid):
+    """Raised when a field links to a case that is missing or that the caller cannot read."""
+
+    zh = "未找到要关联的记录。"
+    en = "The record to link was not found."
+
+
+class DeadlineNotRunning(Conflict):
+    """Raised when a deadline that has not started, or has been met, is moved."""
+
+    zh = "该期限尚未开始或已办结，不能调整。"
+    en = "This deadline has not started or has already been met."
+
+
+class ExtensionTooLong(Invalid):
+    """Raised when a deadline's extensions would add up to more than its limit."""
+
+    zh = "该期限最多还可延长{days}天。"
+    en = "This extension is too long. Days still available: {days}."
+
+
+class FileNotAccepted(Invalid):
+    """Raised when an attachment is empty, too large or of an unsupported type."""
+
+    zh = "请选择不超过{megabytes} MB的非空文件，支持的格式：{types}。"
+    en = "Choose a file of up to {megabytes} MB that is not empty. Supported types: {types}."
+
+
+class TooManyAttachments(Conflict):
+    """Raised when a case has reached its limit of attachments."""
+
+    zh = "每条记录最多可添加{limit}个附件。"
+    en = "A record can have at most {limit} attachments."

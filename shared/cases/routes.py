@@ -1,127 +1,242 @@
-"""Generate the API routes that create, list, edit and decide a type of case.
-
-A case is a record that one person files and another decides by taking a step (a state transition).
-"""
+"""Generate a case type's API."""
 
 from collections.abc import Callable
+from dataclasses import asdict
 from typing import Any
 
+from flask import Response, request
 from flask_smorest import Blueprint
 from marshmallow import Schema
 
-from shared.cases import reading, schemas
-from shared.cases.kind import HERSELF, Kind
-from shared.cases.steps import chosen
-from shared.cases.taking import change, file, take
+from shared.cases import schemas
+from shared.cases.attachments import File
+from shared.cases.case_type import CaseType
+from shared.cases.context import CaseContext
+from shared.cases.display import entry_fields
+from shared.cases.repository import PAGE_SIZE, CaseRepository
+from shared.cases.transitions import by_verdict
+from shared.cases.views import AccessLogPage, CasePage, CaseView
+from shared.json_types import JsonDict
 from shared.web import allow, current
+from shared.web.access import current_or_none
+from shared.web.middleware import MAX_UPLOAD_BODY_BYTES
 from shared.web.revisions import Tagged, etag, if_match
 
-View = Callable[..., dict[str, Any] | Tagged]
+View = Callable[..., Any]
+_HISTORY_PAGE = schemas.page_schema(schemas.CaseChange())
+_ACCESS_LOG_PAGE = schemas.page_schema(schemas.CaseDisclosure())
+_CORRECTION = schemas.input_schema("case_correction", [schemas.CORRECTION])
+_ACCESS_REQUEST = schemas.input_schema("case_access_request", [schemas.REASON])
 
 
 def routes(
-    kind: Kind,
-    context: Any,
+    kind: CaseType,
+    context: CaseContext,
     path: str,
     *,
     answer: Schema | None = None,
-    lines: int = 50,
+    lines: int = PAGE_SIZE,
     key: str = "key",
 ) -> Blueprint:
-    """Build the blueprint of the routes at ``/api/v1/<path>``.
+    """Build all routes of a case type at ``/api/v1/<path>``.
 
-    ``answer`` overrides the generated response schema, ``lines`` is the default page size, and
-    ``key`` names the id parameter in URLs.
+    ``answer`` replaces the response schema, ``lines`` is the default page size, and ``key`` names
+    the id parameter.
     """
-    response_schema = answer or schemas.answer(kind)
     blueprint = Blueprint(
         kind.collection, __name__, url_prefix=f"/api/v1/{path}", description=kind.title[1]
     )
-    _add_lists(blueprint, kind, context, schemas.page(response_schema), lines)
-    add_filing(blueprint, kind, context, response_schema)
-    if kind.lasts:
-        _add_changing(blueprint, kind, context, response_schema, key)
-    for address in kind.addresses():
-        add_step(blueprint, kind, context, address, response_schema, key)
+    CaseRoutes(blueprint, kind, context, response=answer, id_parameter=key).add_all(lines)
     return blueprint
 
 
-def add_filing(blueprint: Blueprint, kind: Kind, context: Any, answer: Schema) -> None:
-    """Register the route that creates a case."""
-
-    def post_case(body: dict[str, Any]) -> dict[str, Any]:
-        """Create a record."""
-        return file(kind, body, by=current(), context=context)
-
-    view = blueprint.response(201, answer)(_taking(blueprint, schemas.filing(kind), post_case))
-    blueprint.post("")(allow(kind.files)(view))
+def attachment_response(file: File, attachment_id: str) -> Response:
+    """Send a file as a download, without its name, which would stay in the browser's list."""
+    headers = {
+        "Content-Disposition": f'attachment; filename="{attachment_id}{file.extension}"',
+        "Cache-Control": "no-store",
+    }
+    return Response(file.content, headers=headers, mimetype="application/octet-stream")
 
 
-def _add_changing(blueprint: Blueprint, kind: Kind, context: Any, answer: Schema, key: str) -> None:
-    def load(case_id: str) -> dict[str, Any]:
-        return reading.one(kind, case_id, by=current(), context=context)
+class CaseRoutes:
+    """A builder that adds some or all of a case type's routes to a blueprint."""
 
-    @blueprint.get(f"/<string:{key}>")
-    @allow(kind.reads)
-    @blueprint.response(200, answer)
-    def get_case(**path: str) -> Tagged:
-        """Get one record, with the ETag for editing it."""
-        record = load(path[key])
-        return record, etag(record)
+    def __init__(
+        self,
+        blueprint: Blueprint,
+        case_type: CaseType,
+        context: CaseContext,
+        *,
+        response: Schema | None = None,
+        id_parameter: str = "key",
+    ) -> None:
+        self._blueprint, self._type, self._policy = blueprint, case_type, case_type.policy
+        self._cases = CaseRepository(case_type, context)
+        self._response = response or schemas.response_schema(case_type)
+        self._page = schemas.page_schema(self._response)
+        self._id, self._case_rule = id_parameter, f"/<string:{id_parameter}>"
+        if case_type.has_attachments:
+            blueprint.before_request(_allow_uploads)
 
-    @if_match(load)
-    def put_case(body: dict[str, Any], **path: str) -> Tagged:
-        """Replace the record's editable fields."""
-        record = change(kind, path[key], body, by=current(), context=context)
-        return record, etag(record)
+    def add_all(self, page_size: int = PAGE_SIZE) -> None:
+        self.add_lists(page_size)
+        self.add_create()
+        self.add_get()
+        self.add_transitions()
+        if self._type.editable:
+            self.add_edit()
+        if self._type.has_timeline:
+            self.add_history()
+        if self._type.has_attachments:
+            self.add_attachments()
+        if self._type.number_prefix:
+            self.add_search()
+        if self._type.confidential:
+            self.add_disclosures()
 
-    view = blueprint.response(200, answer)(_taking(blueprint, schemas.changing(kind), put_case))
-    blueprint.put(f"/<string:{key}>")(allow(kind.files)(view))
+    def add_lists(self, page_size: int = PAGE_SIZE) -> None:
+        def get_mine(args: JsonDict) -> CasePage:
+            """List your own records, newest first."""
+            return self._cases.own_page(by=current(), **args)
+
+        def get_cases(args: JsonDict) -> CasePage:
+            """List the records that you may see, newest first."""
+            state = args.pop("status")
+            state = state if state in self._type.states else None
+            return self._cases.page(by=current(), state=state, **args)
+
+        if self._policy.owner_field or not self._policy.conceals_cases:
+            paging = schemas.paging_schema(page_size)
+            self._add("GET", "/mine", get_mine, paging, self._page, role="volunteer")
+        self._add("GET", "", get_cases, schemas.list_schema(self._type, page_size), self._page)
+
+    def add_create(self) -> None:
+        def post_case(body: JsonDict | None = None) -> CaseView:
+            """Create a record."""
+            return self._cases.create(body or {}, by=current())
+
+        schema = schemas.create_schema(self._type)
+        self._add("POST", "", post_case, schema, role=self._policy.create_role, status=201)
+
+    def add_get(self) -> None:
+        def get_case(**path: str) -> Tagged:
+            """Get one record, with its ETag."""
+            case = self._cases.get(path[self._id], by=current())
+            return case, etag(case)
+
+        self._add("GET", self._case_rule, get_case)
+
+    def add_edit(self) -> None:
+        @if_match(lambda case_id: self._cases.get(case_id, by=current()))
+        def put_case(body: JsonDict | None = None, **path: str) -> Tagged:
+            """Replace the record's editable fields."""
+            case = self._cases.edit(path[self._id], body or {}, by=current())
+            return case, etag(case)
+
+        schema = schemas.edit_schema(self._type)
+        self._add("PUT", self._case_rule, put_case, schema, role=self._policy.create_role)
+
+    def add_transitions(self) -> None:
+        for segment in self._type.routes:
+            self._add_transition(segment)
+
+    def add_history(self) -> None:
+        def get_history(args: JsonDict, **path: str) -> JsonDict:
+            """List a record's changes, newest first."""
+            page = self._cases.history(path[self._id], by=current(), **args)
+            items = []
+            for entry in page["items"]:
+                fields, item = entry_fields(self._type, entry), asdict(entry)
+                for name in ("values", "previous"):
+                    item[name] = schemas.dump_values(fields, item[name])
+                items.append(item)
+            return {**page, "items": items}
+
+        def post_correction(body: JsonDict, sequence: int, **path: str) -> CaseView:
+            """Append a correction to an entry of the history. The entry itself stays."""
+            return self._cases.correct(path[self._id], sequence, body["text"], by=current())
+
+        rule = f"{self._case_rule}/history"
+        self._add("GET", rule, get_history, schemas.paging_schema(PAGE_SIZE), _HISTORY_PAGE)
+        self._add("POST", f"{rule}/<int:sequence>/corrections", post_correction, _CORRECTION)
+
+    def add_attachments(self) -> None:
+        binary = {"type": "string", "format": "binary"}
+
+        @self._blueprint.get(f"{self._case_rule}/attachments/<string:attachment_id>")
+        @allow(self._policy.read_role)
+        @self._blueprint.response(200, binary, content_type="application/octet-stream")
+        def get_attachment(attachment_id: str, **path: str) -> Response:
+            """Download an attachment."""
+            file = self._cases.attachment(path[self._id], attachment_id, by=current())
+            return attachment_response(file, attachment_id)
+
+    def add_search(self) -> None:
+        def post_search(body: JsonDict) -> CasePage:
+            """Find records by an exact value, which a POST keeps out of URLs and logs."""
+            where = self._cases.lookup_filter(body["index"], body["text"])
+            return self._cases.page(by=current(), where=where, cursor=body["cursor"])
+
+        self._add("POST", "/search", post_search, schemas.search_schema(self._type), self._page)
+
+    def add_disclosures(self) -> None:
+        def post_reveal(body: JsonDict, **path: str) -> JsonDict:
+            """Reveal a masked field. This is logged."""
+            [field] = [field for field in self._type.fields if field.name == body["field"]]
+            value = self._cases.reveal(path[self._id], field.name, body["reason"], by=current())
+            return {"value": schemas.dump_values([field], {field.stored_name: value})[field.name]}
+
+        def post_access_request(body: JsonDict, **path: str) -> CaseView:
+            """Open a record for an hour by giving a reason, which its handlers will see."""
+            return self._cases.request_access(path[self._id], body["reason"], by=current())
+
+        def get_accesses(args: JsonDict, **path: str) -> AccessLogPage:
+            """List who has seen the record's content, newest first."""
+            return self._cases.access_log(path[self._id], by=current(), **args)
+
+        rule, paging = self._case_rule, schemas.paging_schema(PAGE_SIZE)
+        if self._type.masked_fields:
+            schema = schemas.reveal_schema(self._type)
+            self._add("POST", f"{rule}/reveal", post_reveal, schema, schemas.RevealedValue())
+        self._add("POST", f"{rule}/request-access", post_access_request, _ACCESS_REQUEST)
+        self._add("GET", f"{rule}/accesses", get_accesses, paging, _ACCESS_LOG_PAGE)
+
+    def _add_transition(self, segment: str) -> None:
+        transitions = self._type.routes[segment]
+
+        def post_transition(body: JsonDict | None = None, **path: str) -> CaseView:
+            values, transition = body or {}, transitions[0]
+            if len(transitions) > 1:
+                transition = by_verdict(transitions)[values.pop("verdict")]
+            return self._cases.apply(path[self._id], transition.name, values, by=current())
+
+        post_transition.__name__ = segment
+        post_transition.__doc__ = " / ".join(transition.en for transition in transitions) + "."
+        rule = f"{self._case_rule}/{segment}"
+        schema = schemas.transition_schema(self._type, transitions)
+        self._add("POST", rule, post_transition, schema, role=transitions[0].role)
+
+    def _add(
+        self,
+        method: str,
+        rule: str,
+        view: View,
+        arguments: Schema | None = None,
+        response: Schema | None = None,
+        *,
+        role: str = "",
+        status: int = 200,
+    ) -> None:
+        view = self._blueprint.response(status, response or self._response)(view)
+        if arguments and arguments.fields:
+            location = "query" if method == "GET" else "json"
+            view = self._blueprint.arguments(arguments, location=location)(view)
+        # A stored response would be in clear, and would be replayed after access has ended.
+        view = allow(role or self._policy.read_role, secret=self._policy.conceals_cases)(view)
+        self._blueprint.route(rule, methods=[method])(view)
 
 
-def add_step(
-    blueprint: Blueprint, kind: Kind, context: Any, address: str, answer: Schema, key: str = "key"
-) -> None:
-    """Register the route for the steps that share the URL segment ``address``."""
-    steps = kind.at(address)
-
-    def post_step(body: dict[str, Any], **path: str) -> dict[str, Any]:
-        step = chosen(steps, body)
-        return take(step, path[key], body, kind=kind, by=current(), context=context)
-
-    post_step.__doc__ = " / ".join(step.en for step in steps) + "."
-    view = blueprint.response(200, answer)(
-        _taking(blueprint, schemas.taking(kind, steps), post_step)
-    )
-    blueprint.post(f"/<string:{key}>/{address}", endpoint=address)(allow(steps[0].role)(view))
-
-
-def _taking(blueprint: Blueprint, schema: Schema, view: View) -> View:
-    """Wrap a view to parse its request body. A schema without fields needs no body."""
-    if schema.fields:
-        with_body: View = blueprint.arguments(schema)(view)
-        return with_body
-
-    def bare(**path: str) -> dict[str, Any] | Tagged:
-        return view({}, **path)
-
-    bare.__doc__ = view.__doc__
-    return bare
-
-
-def _add_lists(blueprint: Blueprint, kind: Kind, context: Any, page: Schema, lines: int) -> None:
-    @blueprint.get("/mine")
-    @allow(HERSELF)
-    @blueprint.arguments(schemas.paging(lines), location="query")
-    @blueprint.response(200, page)
-    def get_mine(args: dict[str, Any]) -> dict[str, Any]:
-        """List your own records, newest first."""
-        return reading.hers(kind, **args, by=current(), context=context)
-
-    @blueprint.get("")
-    @allow(kind.reads)
-    @blueprint.arguments(schemas.listing(kind, lines), location="query")
-    @blueprint.response(200, page)
-    def get_cases(args: dict[str, Any]) -> dict[str, Any]:
-        """List records in the organisations you manage, newest first."""
-        return reading.within(kind, args.pop("status"), **args, by=current(), context=context)
+def _allow_uploads() -> None:
+    if current_or_none():
+        request.max_content_length = MAX_UPLOAD_BODY_BYTES

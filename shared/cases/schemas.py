@@ -1,138 +1,296 @@
-"""Generate request and response schemas for a type of case (a record in an approval workflow)."""
+"""Generate a case type's request and response schemas. Their names are published."""
 
+import base64
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
-from functools import partial
+from decimal import Decimal
 from typing import Any
 
-from marshmallow import Schema, fields, validate
+from marshmallow import Schema, ValidationError, fields, missing, post_load, validate
 
-from shared.cases.kind import Field, Kind, Step
-from shared.cases.own import schema_of
-from shared.cases.steps import asks_of
-from shared.web.schema_fields import SchemaField, input_field, response_field
-from shared.web.schemas import CursorArgs, Id, Input, Instant, QueryNumber, Text
+from shared.cases.attachments import File
+from shared.cases.case_type import CaseType
+from shared.cases.custom_fields import CUSTOM_VALUES, FormSettings
+from shared.cases.fields import CaseField
+from shared.cases.policy import Access
+from shared.cases.transitions import Transition, by_verdict, merged_inputs
+from shared.web.schema_fields import Measure, SchemaField, input_field, response_field
+from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, QueryNumber, Text
 
-
-def filing(kind: Kind, own: Sequence[Field] | None = None) -> Schema:
-    """Build the request schema for creating a case.
-
-    For an HTML form, ``own`` lists the organisation's custom fields and people are entered as text.
-    For the API, ``own`` is None and people are given by id.
-    """
-    return _body(f"New_{kind.name}", _said(kind, kind.asked, own))
-
-
-def changing(kind: Kind, own: Sequence[Field] | None = None) -> Schema:
-    """Build the request schema for editing a case. ``own`` is as in ``filing``."""
-    return _body(f"Changed_{kind.name}", _said(kind, kind.changed, own))
+ALL_STATES = "all"
+REASON = CaseField(name="reason", zh="理由", en="reason", least=2, most=500)
+CORRECTION = CaseField(name="text", zh="更正内容", en="correction", least=1, most=5000)
+_CUSTOM_DESCRIPTION = "Custom field values by field name. If omitted, they are left unchanged."
 
 
-def _said(
-    kind: Kind, definitions: Sequence[Field], own: Sequence[Field] | None
-) -> dict[str, SchemaField]:
-    schema_fields = _asked(definitions) | ({} if own is None else _numbers(definitions))
-    if kind.form:
-        options: dict[str, Any] = {"load_default": None, "metadata": {"description": _OWN}}
-        inner = fields.Dict if own is None else partial(fields.Nested, schema_of(own, typed=True))
-        schema_fields["own"] = inner(allow_none=True, **options)
-    return schema_fields
+class Money(Measure):
+    """An amount in yuan, stored as a whole number of fen. Validators see the yuan."""
+
+    def deserialize(self, value: Any, *args: Any, **kwargs: Any) -> Any:
+        yuan = super().deserialize(value, *args, **kwargs)
+        if value is missing or yuan is None:
+            return yuan
+        fen = Decimal(str(yuan)) * 100
+        if fen % 1:
+            raise ValidationError("Use at most two decimal places.")
+        return int(fen)
+
+    def _serialize(self, value: Any, *args: Any, **kwargs: Any) -> Any:
+        return None if value is None else value / 100
 
 
-_OWN = "Custom field values by field name. If omitted, they are left unchanged."
+class _Choices(fields.List[str]):
+    def _deserialize(self, *args: Any, **kwargs: Any) -> Any:
+        return list(dict.fromkeys(super()._deserialize(*args, **kwargs)))
 
 
-def _numbers(definitions: Iterable[Field]) -> dict[str, SchemaField]:
-    """Build text inputs for the person fields, which take a name or volunteer number."""
-    schema_fields: dict[str, SchemaField] = {}
-    for definition in (definition for definition in definitions if definition.kind == "person"):
-        options = (
-            {"required": True} if definition.needed else {"load_default": None, "allow_none": True}
-        )
-        schema_fields[definition.name] = _kept(Text(max=40, **options), definition)
-    return schema_fields
+class _FileContent(fields.String):
+    """Base64 text from the API, or the bytes of a form's upload."""
+
+    def _deserialize(self, value: Any, *args: Any, **kwargs: Any) -> Any:
+        try:
+            return value if isinstance(value, bytes) else base64.b64decode(value, validate=True)
+        except (TypeError, ValueError):
+            raise ValidationError("Not valid Base64.") from None
 
 
-def taking(kind: Kind, steps: Sequence[Step]) -> Schema:
-    """Build the request schema for state transitions. ``verdict`` selects among several."""
-    schema_fields = _asked(asks_of(steps))
-    target_states = [step.to for step in steps]
-    if len(target_states) > 1:
-        schema_fields["verdict"] = fields.String(
-            required=True, validate=validate.OneOf(target_states)
-        )
-    return _body(f"{steps[0].address}_{kind.name}", schema_fields)
+class _AccessName(fields.String):
+    def _serialize(self, value: Any, *args: Any, **kwargs: Any) -> str:
+        return Access(value).name.lower()
 
 
-def paging(lines: int) -> Schema:
-    """Build the pagination query schema, with ``lines`` as the default page size."""
-    schema_fields: dict[str, SchemaField] = {
-        "limit": QueryNumber(load_default=lines, min=1, max=200)
+class CaseUpload(Input):
+    name = Prose(required=True, max=255)
+    content = _FileContent(required=True, metadata={"description": "The file in Base64."})
+
+    @post_load
+    def _to_file(self, values: dict[str, Any], **_: Any) -> File:
+        return File(**values)
+
+
+class CaseAttachment(Schema):
+    attachment_id = fields.String()
+    name = fields.String()
+    size = fields.Integer()
+
+
+class CaseDeadline(Schema):
+    started_at = Instant()
+    due = Instant()
+    met_at = Instant(allow_none=True)
+    extended_days = fields.Integer()
+
+
+class CaseChange(Schema):
+    """An entry of a record's history."""
+
+    sequence = fields.Integer()
+    action = fields.String()
+    transition = fields.String(allow_none=True)
+    by = fields.String(allow_none=True)
+    at = Instant()
+    status = fields.String(attribute="state")
+    values = fields.Dict()
+    previous = fields.Dict()
+    corrects = fields.Integer(allow_none=True)
+
+
+class CaseDisclosure(Schema):
+    """An entry of a record's access log."""
+
+    by = fields.String()
+    at = Instant()
+    action = fields.String()
+    field = fields.String()
+    reason = fields.String()
+
+
+class RevealedValue(Schema):
+    value = fields.Raw(allow_none=True)
+
+
+def create_schema(case_type: CaseType, form: FormSettings | None = None) -> Schema:
+    """Build the body that creates a case: for the API, or for an HTML form with these settings."""
+    schema_fields = _inputs(case_type.input_fields, for_form=form is not None)
+    return _body(f"New_{case_type.name}", schema_fields | _custom_input(case_type, form))
+
+
+def edit_schema(case_type: CaseType, form: FormSettings | None = None) -> Schema:
+    """Build the body that edits a case. An API client may omit the masked fields."""
+    schema_fields = _inputs(case_type.editable_fields, for_form=form is not None)
+    for field in case_type.masked_fields if form is None else ():
+        if schema_field := schema_fields.get(field.name):
+            schema_field.required, schema_field.load_default = False, missing
+            schema_field.allow_none |= field.kind not in ("text", "prose", "phone")
+    return _body(f"Changed_{case_type.name}", schema_fields | _custom_input(case_type, form))
+
+
+def transition_schema(
+    case_type: CaseType, transitions: Sequence[Transition], *, for_form: bool = False
+) -> Schema:
+    """Build the body of a transition, or of alternatives among which ``verdict`` selects."""
+    schema_fields = _inputs(merged_inputs(transitions), for_form=for_form)
+    if len(transitions) > 1:
+        schema_fields["verdict"] = _one_of(by_verdict(transitions))
+    return _body(f"{transitions[0].route_name}_{case_type.name}", schema_fields)
+
+
+def input_schema(name: str, case_fields: Iterable[CaseField], *, for_form: bool = False) -> Schema:
+    """Build a body from any fields, for a hand-written route or form."""
+    return _body(name, _inputs(case_fields, for_form=for_form))
+
+
+def reveal_schema(case_type: CaseType) -> Schema:
+    schema_fields = {
+        "field": _one_of(field.name for field in case_type.masked_fields),
+        "reason": Prose(min=0, max=REASON.most, load_default=""),
     }
-    return CursorArgs.from_dict(schema_fields, name=f"Pages{lines}")()
+    return _body(f"reveal_{case_type.name}", schema_fields)
 
 
-def listing(kind: Kind, lines: int) -> Schema:
-    """Build the list query schema, whose status filter defaults to the initial state."""
-    states = validate.OneOf(tuple(kind.states))
+def search_schema(case_type: CaseType) -> Schema:
+    schema_fields = {
+        "index": _one_of(["number", *case_type.blind_indexes]),
+        "text": Text(required=True),
+        "cursor": Text(max=1000, load_default=None),
+    }
+    return _body(f"search_{case_type.name}", schema_fields)
+
+
+def paging_schema(page_size: int) -> Schema:
+    limit = QueryNumber(load_default=page_size, min=1, max=200)
+    return CursorArgs.from_dict({"limit": limit}, name=f"Pages{page_size}")()
+
+
+def list_schema(case_type: CaseType, page_size: int) -> Schema:
+    """Build a list's query: by default all states with a timeline, otherwise the initial one."""
+    states = (ALL_STATES, *case_type.states) if case_type.has_timeline else (*case_type.states,)
     schema_fields: dict[str, SchemaField] = {
         "organisation_id": Id(load_default=None),
-        "status": fields.String(load_default=kind.first, validate=states),
+        "status": fields.String(load_default=states[0], validate=validate.OneOf(states)),
     }
-    return type(paging(lines)).from_dict(schema_fields, name=_name(f"{kind.name}_args"))()
+    if case_type.deadlines:
+        schema_fields["order"] = fields.String(validate=validate.OneOf(("newest", "due")))
+    name = _class_name(f"{case_type.name}_args")
+    return type(paging_schema(page_size)).from_dict(schema_fields, name=name)()
 
 
-def answer(kind: Kind) -> Schema:
-    """Build the response schema of a case."""
-    schema_fields: dict[str, Any] = {
-        f"{kind.name}_id": fields.String(attribute="_id"),
-        "organisation_id": fields.String(attribute=f"{kind.place}_id"),
-        **_told(kind.fields),
-        **({"own": fields.Dict(dump_default=dict)} if kind.form else {}),
-        "status": fields.String(),
-        "at": Instant(),
+def response_schema(case_type: CaseType) -> Schema:
+    """Build a case's response. Values that a policy may withhold are optional."""
+    partial = case_type.policy.conceals_cases
+    schema_fields: dict[str, SchemaField] = {
+        f"{case_type.name}_id": fields.String(attribute="_id"),
+        "organisation_id": fields.String(attribute=case_type.organisation.id),
+        **_outputs(case_type.fields, partial=partial),
     }
-    for step_field, steps in kind.marks().items():
-        inner: dict[str, SchemaField] = {"at": Instant(), **_told(asks_of(steps))}
-        step_schema = Schema.from_dict(inner, name=_name(f"{kind.name}_{step_field}"))
-        schema_fields[step_field] = fields.Nested(step_schema(), allow_none=True)
-    return Schema.from_dict(schema_fields, name=_name(kind.name))()
+    if case_type.load_form_settings:
+        schema_fields[CUSTOM_VALUES] = fields.Dict(dump_default=missing if partial else dict)
+    schema_fields |= {"status": fields.String(), "at": Instant()}
+    for name, transitions in case_type.summaries.items():
+        inputs = [
+            field for field in merged_inputs(transitions) if not case_type.is_encrypted(field)
+        ]
+        summary = {"at": Instant(), **_outputs(inputs, partial=partial)}
+        summary_schema = Schema.from_dict(summary, name=_class_name(f"{case_type.name}_{name}"))
+        schema_fields[name] = fields.Nested(summary_schema(), allow_none=True)
+    if case_type.number_prefix:
+        schema_fields["number"] = fields.String()
+    if case_type.deadlines:
+        schema_fields["deadlines"] = fields.Dict(fields.String(), fields.Nested(CaseDeadline))
+        schema_fields["next_due"] = Instant(allow_none=True)
+    if partial:
+        schema_fields |= {"access": _AccessName(), "masked": fields.List(fields.String())}
+        schema_fields |= {name: Instant(allow_none=True) for name in ("locked_at", "destroyed_at")}
+    return Schema.from_dict(schema_fields, name=_class_name(case_type.name))()
 
 
-def page(one: Schema) -> Schema:
-    """Build the response schema of a page of cases."""
-    schema_fields: dict[str, Any] = {
-        "items": fields.List(fields.Nested(one)),
+def page_schema(item: Schema) -> Schema:
+    schema_fields: dict[str, SchemaField] = {
+        "items": fields.List(fields.Nested(item)),
         "next_cursor": fields.String(allow_none=True),
     }
-    return Schema.from_dict(schema_fields, name=f"{type(one).__name__}s")()
+    return Schema.from_dict(schema_fields, name=f"{type(item).__name__}s")()
 
 
-def _told(definitions: Iterable[Field]) -> dict[str, SchemaField]:
-    with_defaults = (
-        replace(definition, blank="") if definition.filled else definition
-        for definition in definitions
-    )
-    return {
-        definition.name: _kept(response_field(definition), definition)
-        for definition in with_defaults
-    }
+def dump_values(case_fields: Iterable[CaseField], values: Mapping[str, Any]) -> dict[str, Any]:
+    """Serialise some of a case's values as its response would."""
+    outputs = {**_outputs(case_fields, partial=True), CUSTOM_VALUES: fields.Dict()}
+    dumped = {name: output.serialize(name, values) for name, output in outputs.items()}
+    return {name: value for name, value in dumped.items() if value is not missing}
 
 
-def _asked(definitions: Iterable[Field]) -> dict[str, SchemaField]:
-    return {
-        definition.name: _kept(input_field(definition), definition) for definition in definitions
-    }
+def _inputs(case_fields: Iterable[CaseField], *, for_form: bool) -> dict[str, SchemaField]:
+    schema_fields = {}
+    for field in case_fields:
+        schema_fields[field.name] = _input(field, for_form=for_form)
+        schema_fields[field.name].attribute = field.stored_as or None
+    return schema_fields
 
 
-def _kept(schema_field: SchemaField, definition: Field) -> SchemaField:
-    schema_field.attribute = definition.key or None
-    return schema_field
+def _input(field: CaseField, *, for_form: bool) -> SchemaField:
+    default = list if field.blank == [] else None if field.blank == "" else field.blank
+    options: dict[str, Any] = {"required": True} if field.needed else {"load_default": default}
+    length = validate.Length(min=max(field.least, int(field.needed)), max=field.most)
+    match field.kind:
+        case "person" if for_form:  # a name or volunteer number
+            return Text(max=40, **options)
+        case "phone":  # the repository parses it
+            return Text(max=40, **options)
+        case "money":
+            return Money(unit="元", validate=validate.Range(field.least, field.most), **options)
+        case "choices":
+            return _Choices(_one_of(field.choices), validate=length, **options)
+        case "members":
+            row = _body(f"new_{field.name}_row", _inputs(field.members, for_form=for_form))
+            return fields.List(fields.Nested(row), validate=length, **options)
+        case "file":
+            return fields.Nested(CaseUpload, **options)
+        case _:
+            return input_field(field)
+
+
+def _custom_input(case_type: CaseType, form: FormSettings | None) -> dict[str, SchemaField]:
+    if not case_type.load_form_settings:
+        return {}
+    if form is not None:
+        return {CUSTOM_VALUES: fields.Nested(form.schema(for_form=True), load_default=None)}
+    metadata = {"description": _CUSTOM_DESCRIPTION}
+    return {CUSTOM_VALUES: fields.Dict(load_default=None, metadata=metadata)}
+
+
+def _outputs(case_fields: Iterable[CaseField], *, partial: bool) -> dict[str, SchemaField]:
+    schema_fields = {}
+    for field in case_fields:
+        schema_fields[field.name] = output = _output(field)
+        output.attribute = field.stored_as or None
+        if partial:
+            output.required, output.dump_default, output.allow_none = False, missing, True
+    return schema_fields
+
+
+def _output(field: CaseField) -> SchemaField:
+    match field.kind:
+        case "money":
+            return Money(allow_none=True)
+        case "choices":
+            return fields.List(fields.String())
+        case "members":
+            members = _outputs(field.members, partial=True)
+            row = Schema.from_dict(members, name=_class_name(f"{field.name}_row"))
+            return fields.List(fields.Nested(row))
+        case "file":
+            return fields.Nested(CaseAttachment, allow_none=True)
+        case _:
+            return response_field(replace(field, blank="") if field.has_default else field)
+
+
+def _one_of(values: Iterable[str]) -> SchemaField:
+    return fields.String(required=True, validate=validate.OneOf([*values]))
 
 
 def _body(name: str, schema_fields: Mapping[str, SchemaField]) -> Schema:
-    return Input.from_dict(dict(schema_fields), name=_name(name))()
+    return Input.from_dict(dict(schema_fields), name=_class_name(name))()
 
 
-def _name(words: str) -> str:
+def _class_name(words: str) -> str:
     return "".join(part.capitalize() for part in words.replace("-", "_").split("_"))

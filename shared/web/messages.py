@@ -61,6 +61,8 @@ _CHINESE: tuple[tuple[str, str], ...] = (
     (r"String does not match expected pattern\.", "格式不正确。"),
     (r"Invalid JSON.*", "不是有效的 JSON。"),
     (r"Not a valid date and time.*", "时间需带时区，例如 2026-05-04T09:00:00+08:00。"),
+    (r"Use at most two decimal places\.", "最多保留两位小数。"),
+    (r"Not valid Base64\.", "不是有效的 Base64 内容。"),
     (r"Not a valid id\.", "编号无效，应为 24 位十六进制。"),
     (r"Contains characters that cannot be saved\.", "含有无法保存的字符。"),
 )

@@ -124,6 +124,8 @@ class Walk:
         """One of the volunteer's own, and the newest."""
         if names[0] == "job_id":
             known = [f"{self._service}.imports"]
+        elif "/stars/applications/" in path:
+            known = [_RECORDS["stars"]]
         else:
             before = path[: _PART.search(path).start()].strip("/").split("/")[-1]
             known = [_RECORDS[one] for one in (*reversed(names), before) if one in _RECORDS]

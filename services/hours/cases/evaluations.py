@@ -3,7 +3,7 @@
 Order 67, articles 10 and 11, requires a dated record within ten working days of the activity.
 Beneficiaries have no account, so an organiser enters their evaluation and their name.
 
-A case is one record in a submit-and-decide workflow (see shared.cases). Order 67 is China's
+Order 67 is China's
 regulation on volunteer service records and certificates.
 """
 
@@ -14,7 +14,8 @@ from services.hours.cases.records import (
     RECORD_OPTIONS,
     VOLUNTEER_FIELD,
     get_subject,
-    revocation_steps,
+    record_policy,
+    revocation_transitions,
 )
 from services.hours.domain.rewards.records import (
     ORGANISER,
@@ -26,44 +27,50 @@ from services.hours.domain.rewards.records import (
     WasNotThere,
 )
 from shared.auth import Identity
-from shared.cases import Case, Field, Kind
-from shared.cases.kind import Record
+from shared.cases import (
+    SYSTEM,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    Record,
+)
 from shared.pages.words import day
 
 _LOOK_BACK = timedelta(days=92)
 _MAX_ACTIVITIES = 200
 
 
-def _prepare_evaluation(case: Case) -> None:
+def _prepare_evaluation(change: CaseChange) -> None:
     """Validate a new evaluation and add its activity details and due date.
 
     Raises NoSuchActivity, OutOfScope, AboutOneself (the caller is the subject), NoSuchVolunteer,
     SpeakerMissing (the beneficiary is not named), NotOverYet, WasNotThere (no recorded attendance),
     AlreadyEvaluated.
     """
-    store, values = case.context.store, case.typed
+    store, values = change.context.store, change.values
     activity = store.copies.activity(values["activity_id"])
     if activity is None:
         raise NoSuchActivity(field="activity_id")
-    case.by.must_reach("organiser", store.copies.path_of(activity))
-    volunteer_id = get_subject(case)["_id"]
+    change.by.must_reach("organiser", store.copies.path_of(activity))
+    volunteer_id = get_subject(change)["_id"]
     if (values["kind"] == SERVED) is (values["said_by"] is None):
         raise SpeakerMissing(field="said_by")
-    if activity["end"] > case.at:
+    if activity["end"] > change.at:
         raise NotOverYet
     if not store.services.has_attended(volunteer_id, activity):
         raise WasNotThere(field="volunteer_id")
     unique_key = ":".join((activity["_id"], volunteer_id, values["kind"]))
-    if case.rows.standing(unique_key, case.session):
+    if CaseRepository.joining(change, EVALUATIONS).count({"standing": unique_key}, by=SYSTEM):
         raise AlreadyEvaluated
-    due = _due_day(activity, case.context)
-    case.record |= {
+    due = _due_day(activity, change.context)
+    change.record |= {
         "activity_title": activity["title"],
         "organisation_id": activity["organisation_id"],
         "organisation_path": activity["organisation_path"],
-        "date": case.today.isoformat(),
+        "date": change.today.isoformat(),
         "due": due.isoformat(),
-        "late": case.today > due,
+        "late": change.today > due,
         "standing": unique_key,
     }
 
@@ -88,15 +95,17 @@ def _activity_choices(by: Identity, context: Any) -> list[tuple[str, str]]:
     ]
 
 
-EVALUATIONS = Kind(
+EVALUATIONS: CaseType = CaseType(
     "evaluation",
     ("服务评价", "Evaluations"),
     "evaluations",
     fields=(
         VOLUNTEER_FIELD,
-        Field(name="activity_id", zh="活动", en="activity", kind="id", choose=_activity_choices),
-        Field(name="activity_title", zh="活动", en="activity", asked=False),
-        Field(
+        CaseField(
+            name="activity_id", zh="活动", en="activity", kind="id", options=_activity_choices
+        ),
+        CaseField(name="activity_title", zh="活动", en="activity", computed=True),
+        CaseField(
             name="kind",
             zh="评价类型",
             en="evaluation type",
@@ -106,7 +115,7 @@ EVALUATIONS = Kind(
                 SERVED: ("服务对象评价", "By a beneficiary"),
             },
         ),
-        Field(
+        CaseField(
             name="score",
             zh="评分",
             en="score",
@@ -116,8 +125,8 @@ EVALUATIONS = Kind(
             about="From 1 (lowest) to 5 (highest).",
             hint=("1 至 5，5 为最好。", "From 1 (lowest) to 5 (highest)."),
         ),
-        Field(name="late", zh="超过期限", en="late", kind="yes", asked=False),
-        Field(
+        CaseField(name="late", zh="超过期限", en="late", kind="yes", computed=True),
+        CaseField(
             name="said_by",
             zh="服务对象",
             en="beneficiary's name",
@@ -127,21 +136,21 @@ EVALUATIONS = Kind(
             blank=None,
             hint=("服务对象评价时填写。", "Only for an evaluation by a beneficiary."),
         ),
-        Field(name="text", zh="评语", en="comments", most=1000, needed=False),
-        Field(name="date", zh="日期", en="date", kind="date", asked=False),
-        Field(
+        CaseField(name="text", zh="评语", en="comments", most=1000, needed=False),
+        CaseField(name="date", zh="日期", en="date", kind="date", computed=True),
+        CaseField(
             name="due",
             zh="登记期限",
             en="due",
             kind="date",
-            asked=False,
+            computed=True,
             about="The deadline under Order 67, article 11.",
         ),
     ),
-    steps=revocation_steps(),
-    files="organiser",
-    begin=_prepare_evaluation,
-    about=(
+    transitions=revocation_transitions(),
+    policy=record_policy("organiser"),
+    on_create=_prepare_evaluation,
+    description=(
         "活动结束后十个工作日内登记（民政部令第67号第十、十一条）。",
         "Record within ten working days of the activity (Order 67, articles 10 and 11).",
     ),

@@ -2,8 +2,7 @@
 
 The coordinator who froze a wallet cannot unfreeze it.
 
-A purse is a time-credit wallet. A case is one record in a submit-and-decide workflow (see
-shared.cases).
+A purse is a time-credit wallet.
 """
 
 from typing import Any
@@ -12,45 +11,51 @@ from services.hours.domain.ledger.currency import volunteer_wallet
 from services.hours.domain.notice.refusals import AlreadyFrozen, FrozeItHerself, NotFrozen, OwnPurse
 from services.hours.domain.refusals import NoSuchVolunteer
 from shared.auth import Identity
-from shared.cases import Case, Field, Kind, Step, take
-from shared.cases.kind import Record
-from shared.cases.standing import rows_of
+from shared.cases import (
+    SYSTEM,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    Record,
+    RolePolicy,
+    Transition,
+)
 from shared.contracts.hours_people import PurseFrozen, PurseUnfrozen
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
 
 
-def _freeze(case: Case) -> Record | None:
+def _freeze(change: CaseChange) -> Record | None:
     """Freeze a wallet and notify its owner of the reason.
 
     Raises NoSuchVolunteer, OutOfScope, OwnPurse, AlreadyFrozen.
     """
     store, volunteer_id, reason = (
-        case.context.store,
-        case.record["volunteer_id"],
-        case.record["reason"],
+        change.context.store,
+        change.record["volunteer_id"],
+        change.record["reason"],
     )
-    person = _get_wallet_owner(volunteer_id, case.by, case.context)
-    for last in case.rows.latest(
-        {"volunteer_id": volunteer_id, "lifted": None}, None, 1, case.session
-    ):
+    person = _get_wallet_owner(volunteer_id, change.by, change.context)
+    in_force = {"volunteer_id": volunteer_id, "lifted": None}
+    if last := CaseRepository.joining(change, FREEZES).find_one(in_force, by=SYSTEM):
         if is_retry(last):
             return last
         raise AlreadyFrozen(reason=last["reason"])
     organisation = {name: person[name] for name in ("organisation_id", "organisation_path")}
-    case.record |= organisation
-    case.tell(PurseFrozen, volunteer_id=volunteer_id, reason=reason)
-    by = case.by.volunteer_id
+    change.record |= organisation
+    change.publish(PurseFrozen, volunteer_id=volunteer_id, reason=reason)
+    by = change.by.volunteer_id
     store.wallets.freeze(
-        volunteer_wallet(volunteer_id), by=by, at=case.at, reason=reason, session=case.session
+        volunteer_wallet(volunteer_id), by=by, at=change.at, reason=reason, session=change.session
     )
     return None
 
 
-def _unfreeze(case: Case) -> None:
-    volunteer_id, reason = case.record["volunteer_id"], case.record["lifted"]["reason"]
-    case.tell(PurseUnfrozen, volunteer_id=volunteer_id, reason=reason)
-    case.context.store.wallets.unfreeze(volunteer_wallet(volunteer_id), case.session)
+def _unfreeze(change: CaseChange) -> None:
+    volunteer_id, reason = change.record["volunteer_id"], change.record["lifted"]["reason"]
+    change.publish(PurseUnfrozen, volunteer_id=volunteer_id, reason=reason)
+    change.context.store.wallets.unfreeze(volunteer_wallet(volunteer_id), change.session)
 
 
 def unfreeze_wallet(volunteer_id: str, reason: str, *, by: Identity, context: Any) -> Document:
@@ -60,11 +65,11 @@ def unfreeze_wallet(volunteer_id: str, reason: str, *, by: Identity, context: An
     NotFrozen.
     """
     person = _get_wallet_owner(volunteer_id, by, context)
-    [step] = FREEZES.steps
-    rows = rows_of(FREEZES, context).latest({"volunteer_id": person["_id"]}, None, 1)
-    if not any(freeze["lifted"] is None or is_retry(freeze) for freeze in rows):
+    freezes = CaseRepository(FREEZES, context)
+    last = freezes.find_one({"volunteer_id": person["_id"]}, by=SYSTEM)
+    if last is None or (last["lifted"] and not is_retry(last)):
         raise NotFrozen
-    return take(step, volunteer_id, {"reason": reason}, kind=FREEZES, by=by, context=context)
+    return freezes.apply(volunteer_id, "unfreeze", {"reason": reason}, by=by)
 
 
 def _get_wallet_owner(volunteer_id: str, by: Identity, context: Any) -> Document:
@@ -81,7 +86,7 @@ def _get_wallet_owner(volunteer_id: str, by: Identity, context: Any) -> Document
     return person
 
 
-REASON = Field(
+REASON = CaseField(
     name="reason",
     zh="理由",
     en="reason",
@@ -89,35 +94,35 @@ REASON = Field(
     most=500,
     hint=("本人会看到。", "The volunteer will see this."),
 )
-FREEZES = Kind(
+FREEZES: CaseType = CaseType(
     "freeze",
     ("时间币冻结", "Frozen wallets"),
     "freezes",
     noun=("时间币冻结", "wallet freeze"),
     fields=(
-        Field(name="volunteer_id", zh="志愿者", en="volunteer", kind="person"),
+        CaseField(name="volunteer_id", zh="志愿者", en="volunteer", kind="person"),
         REASON,
-        Field(name="by", zh="冻结人", en="frozen by", kind="person", asked=False),
+        CaseField(name="by", zh="冻结人", en="frozen by", kind="person", computed=True),
     ),
     states={"frozen": ("已冻结", "Frozen"), "lifted": ("已解冻", "Unfrozen")},
-    steps=(
-        Step(
+    transitions=(
+        Transition(
             "unfreeze",
             "解冻",
             "Unfreeze",
-            to="lifted",
-            asks=(REASON,),
-            then=_unfreeze,
-            never={"volunteer_id": OwnPurse, "by": FrozeItHerself},
+            target="lifted",
+            inputs=(REASON,),
+            on_apply=_unfreeze,
+            barred={"volunteer_id": OwnPurse, "by": FrozeItHerself},
         ),
     ),
-    begin=_freeze,
-    about=(
+    policy=RolePolicy(owner_field="volunteer_id"),
+    on_create=_freeze,
+    description=(
         "冻结期间时间币不能使用，服务时长照常计入。解冻须由另一位管理员操作。",
         "Frozen credits cannot be spent; hours still count. A second coordinator must unfreeze.",
     ),
-    named_by="volunteer_id",
-    waits=False,
-    missing=NoSuchVolunteer,
-    settled=NotFrozen,
+    url_field="volunteer_id",
+    not_found_error=NoSuchVolunteer,
+    wrong_state_error=NotFrozen,
 )

@@ -4,8 +4,7 @@ The entry is held until an uninvolved coordinator decides. It is then either rev
 become final.
 
 A journal is one hours ledger entry: a credit of minutes or its reversal. Public notice is the
-period in which members can object to credited hours before they become final. A case is one record
-in a submit-and-decide workflow (see shared.cases).
+period in which members can object to credited hours before they become final.
 """
 
 from typing import Any
@@ -23,9 +22,17 @@ from services.hours.domain.refusals import NoSuchJournal
 from services.hours.operations.reverse_journal import reverse_in_transaction
 from services.hours.views.statement import serialise_entry
 from shared.auth import Identity
-from shared.cases import Case, Field, Kind, Step
-from shared.cases.kind import Record
-from shared.cases.shown import Fact
+from shared.cases import (
+    SYSTEM,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    DetailRow,
+    Record,
+    RolePolicy,
+    Transition,
+)
 from shared.contracts.hours_people import CreditHeld, HeldCreditDecided
 from shared.contracts.hours_people import ObjectionDecided as ObjectionDecidedEvent
 from shared.ids import id_from
@@ -33,28 +40,29 @@ from shared.pages import t, words
 from shared.web.problems import language
 
 
-def _open_objection(case: Case) -> Record | None:
+def _open_objection(change: CaseChange) -> Record | None:
     """Hold the entry and notify its volunteer of the reason, without naming the objector.
 
     A second objection by the same person to the same entry returns the first.
 
     Raises NoSuchJournal, OwnLine (the caller's own entry), NotOfTheOrganisation, NotInNotice.
     """
-    store, key = case.context.store, case.record["journal_id"]
-    case.record["_id"] = id_from("objection", key, case.by.volunteer_id)
-    if existing := case.rows.find(case.record["_id"], case.session):
+    store, key = change.context.store, change.record["journal_id"]
+    change.record["_id"] = id_from("objection", key, change.by.volunteer_id)
+    objections = CaseRepository.joining(change, OBJECTIONS)
+    if existing := objections.find_one({"_id": change.record["_id"]}, by=SYSTEM):
         return existing
-    journal: Journal | None = store.journals.find(key, case.session)
+    journal: Journal | None = store.journals.find(key, change.session)
     if journal is None or "volunteer_id" not in journal:
         raise NoSuchJournal
-    _must_be_a_member(case.by, journal, store)
-    if store.notices.hold(key, 1, case.session) is None:
+    _must_be_a_member(change.by, journal, store)
+    if store.notices.hold(key, 1, change.session) is None:
         raise NotInNotice
     subject = {name: journal[name] for name in ("volunteer_id", "activity_id", "activity_title")}
     organisation = {name: journal[name] for name in ("organisation_id", "organisation_path")}
-    case.record |= subject | organisation
-    minutes, reason = journal["lines"][0]["minutes"], case.record["reason"]
-    case.tell(CreditHeld, **subject, journal_id=key, minutes=minutes, reason=reason)
+    change.record |= subject | organisation
+    minutes, reason = journal["lines"][0]["minutes"], change.record["reason"]
+    change.publish(CreditHeld, **subject, journal_id=key, minutes=minutes, reason=reason)
     return None
 
 
@@ -83,28 +91,30 @@ def _must_not_have_recorded(record: Record, by: Identity, context: Any) -> None:
         raise NeedsAnotherPerson
 
 
-def _reverse_credit(case: Case) -> None:
+def _reverse_credit(change: CaseChange) -> None:
     """Reverse the credit, unless it is already reversed, and release the hold."""
-    store, key = case.context.store, case.record["journal_id"]
-    journal: Journal | None = store.journals.find(key, case.session)
-    chain = store.journals.chains([journal["attendance_id"]], case.session) if journal else []
+    store, key = change.context.store, change.record["journal_id"]
+    journal: Journal | None = store.journals.find(key, change.session)
+    chain = store.journals.chains([journal["attendance_id"]], change.session) if journal else []
     if journal and not any(entry.get("reverses") == key for entry in chain):
-        reason = case.record["decision"]["reason"]
-        reverse_in_transaction(case.session, journal, reason, context=case.context, at=case.at)
-    _release_hold(case)
+        reason = change.record["decision"]["reason"]
+        reverse_in_transaction(
+            change.session, journal, reason, context=change.context, at=change.at
+        )
+    _release_hold(change)
 
 
-def _release_hold(case: Case) -> None:
+def _release_hold(change: CaseChange) -> None:
     """Release the hold and notify both the volunteer and the objector."""
-    row = case.record
-    case.context.store.notices.hold(row["journal_id"], -1, case.session)
+    row = change.record
+    change.context.store.notices.hold(row["journal_id"], -1, change.session)
     event_data = {name: row[name] for name in ("activity_id", "activity_title", "journal_id")}
     event_data |= {"reason": row["decision"]["reason"], "verdict": row["status"]}
-    case.tell(HeldCreditDecided, **event_data, volunteer_id=row["volunteer_id"])
-    case.tell(ObjectionDecidedEvent, **event_data, volunteer_id=row["by"])
+    change.publish(HeldCreditDecided, **event_data, volunteer_id=row["volunteer_id"])
+    change.publish(ObjectionDecidedEvent, **event_data, volunteer_id=row["by"])
 
 
-def _entry_details(record: Record, context: Any) -> list[Fact]:
+def _entry_details(record: Record, context: Any) -> list[DetailRow]:
     """Return the detail rows that describe the disputed entry."""
     journal: Journal | None = context.store.journals.find(record["journal_id"])
     if journal is None:
@@ -113,16 +123,16 @@ def _entry_details(record: Record, context: Any) -> list[Fact]:
     span = f"{words.when(line['shift_start'])} – {words.clock(line['shift_end'])}"
     entry = (line["back_entry"] or {}).get("back_entry_id")
     href = f"/office/back-entries/{entry}"
-    proof = Fact(t("补录", "Back-entry"), t("查看补录与证明", "View evidence"), href)
+    proof = DetailRow(t("补录", "Back-entry"), t("查看补录与证明", "View evidence"), href)
     return [
-        Fact(t("场次", "Shift"), span),
-        Fact(t("现记时长", "Hours credited"), words.minutes(line["minutes"])),
-        Fact(t("计算说明", "Calculation"), line["explanation"]),
+        DetailRow(t("场次", "Shift"), span),
+        DetailRow(t("现记时长", "Hours credited"), words.minutes(line["minutes"])),
+        DetailRow(t("计算说明", "Calculation"), line["explanation"]),
         *([proof] if entry else []),
     ]
 
 
-_REASON = Field(
+_REASON = CaseField(
     name="reason",
     zh="理由",
     en="reason",
@@ -131,53 +141,55 @@ _REASON = Field(
     hint=("双方都会看到。", "The volunteer and the objector will see this."),
 )
 _DECISION_OPTIONS: dict[str, Any] = {
-    "at": "decide",
-    "mark": "decision",
-    "never": {"volunteer_id": NeedsAnotherPerson, "by": NeedsAnotherPerson},
-    "may": _must_not_have_recorded,
-    "asks": (_REASON,),
+    "route": "decide",
+    "stored_as": "decision",
+    "barred": {"volunteer_id": NeedsAnotherPerson, "by": NeedsAnotherPerson},
+    "guard": _must_not_have_recorded,
+    "inputs": (_REASON,),
 }
-OBJECTIONS = Kind(
+OBJECTIONS: CaseType = CaseType(
     "objection",
     ("公示异议", "Objections"),
     "objections",
     fields=(
-        Field(name="activity_title", zh="活动", en="activity", asked=False),
-        Field(name="reason", zh="异议", en="objection", least=2, most=500),
-        Field(name="volunteer_id", zh="被异议的志愿者", en="volunteer", kind="person", asked=False),
-        Field(name="journal_id", zh="时长", en="hours", kind="key", most=40),
+        CaseField(name="activity_title", zh="活动", en="activity", computed=True),
+        CaseField(name="reason", zh="异议", en="objection", least=2, most=500),
+        CaseField(
+            name="volunteer_id", zh="被异议的志愿者", en="volunteer", kind="person", computed=True
+        ),
+        CaseField(name="journal_id", zh="时长", en="hours", kind="key", most=40),
     ),
     states={
         "open": ("待处理", "Pending"),
         "upheld": ("异议成立", "Upheld"),
         "dismissed": ("不成立", "Dismissed"),
     },
-    steps=(
-        Step(
+    transitions=(
+        Transition(
             "uphold",
             "异议成立：冲销该时长",
             "Uphold and reverse the hours",
-            to="upheld",
-            then=_reverse_credit,
+            target="upheld",
+            on_apply=_reverse_credit,
             **_DECISION_OPTIONS,
         ),
-        Step(
+        Transition(
             "dismiss",
             "异议不成立：继续公示",
             "Dismiss and keep the hours",
-            to="dismissed",
-            then=_release_hold,
+            target="dismissed",
+            on_apply=_release_hold,
             **_DECISION_OPTIONS,
         ),
     ),
-    files="volunteer",
-    begin=_open_objection,
-    hers="by",
-    more=_entry_details,
-    about=(
+    policy=RolePolicy(create_role="volunteer", owner_field="by"),
+    review_queue=True,
+    on_create=_open_objection,
+    detail_rows=_entry_details,
+    description=(
         "公示期内被提出异议的时长暂缓生效，待您处理。提出人的姓名不会公开。",
         "Disputed hours are on hold until you decide. The objector's name is not shown.",
     ),
-    missing=NoSuchObjection,
-    settled=ObjectionDecided,
+    not_found_error=NoSuchObjection,
+    wrong_state_error=ObjectionDecided,
 )

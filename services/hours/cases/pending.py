@@ -1,7 +1,4 @@
-"""Counts of the items awaiting a user's decision, by kind.
-
-A case is one record in a submit-and-decide workflow (see shared.cases).
-"""
+"""Counts of the items awaiting a user's decision, by kind."""
 
 from dataclasses import dataclass
 
@@ -16,8 +13,10 @@ from services.hours.views.findings.findings import findings_in_scope
 from services.hours.views.office.lists import rules_to_confirm
 from services.hours.views.rules.long_days import list_pending_approvals
 from shared.auth import Identity
-from shared.cases import Kind
-from shared.cases.reading import within
+from shared.cases import (
+    CaseRepository,
+    CaseType,
+)
 from shared.storage.mongo import Document
 
 MAX_COUNT = 99
@@ -38,8 +37,8 @@ def count_pending_decisions(by: Identity, *, context: Context) -> list[PendingCo
     """
     limit, store = MAX_COUNT + 1, context.store
 
-    def count_cases(kind: Kind) -> list[Document]:
-        page = within(kind, kind.first, None, limit, by=by, context=context)
+    def count_cases(kind: CaseType) -> list[Document]:
+        page = CaseRepository(kind, context).page(by=by, state=kind.initial_state, limit=limit)
         return list(page["items"])
 
     def count_submissions(

@@ -1,15 +1,20 @@
-"""Applications for a star rating, used where the rule ``stars_on_application`` is on.
-
-A case is one record in a submit-and-decide workflow (see shared.cases).
-"""
+"""Applications for a star rating, used where the rule ``stars_on_application`` is on."""
 
 from dataclasses import replace
 
 from services.hours.domain.journals import volunteer_account
 from services.hours.domain.stars import current_star, star_for_minutes
 from services.hours.operations.tell import star_reached_event
-from shared.cases import Case, Field, Kind, Step
-from shared.cases.kind import Record
+from shared.cases import (
+    SYSTEM,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    Record,
+    RolePolicy,
+    Transition,
+)
 from shared.context import request_id
 from shared.contracts.hours_rewards import StarDeclined
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound, NotYet
@@ -58,47 +63,48 @@ class WhyMissing(Invalid):
     en = "Enter a reason for rejecting the application."
 
 
-def _prepare_application(case: Case) -> Record | None:
+def _prepare_application(change: CaseChange) -> Record | None:
     """Apply for the highest star the caller qualifies for, or return their open application."""
-    store, volunteer_id = case.context.store, case.by.volunteer_id
+    store, volunteer_id = change.context.store, change.by.volunteer_id
     person = store.copies.person(volunteer_id)
     if person is None:
         raise NotYet
-    rules = store.rules.book().rules_for(person["organisation_path"], case.today)
+    rules = store.rules.book().rules_for(person["organisation_path"], change.today)
     if not rules.stars_on_application:
         raise NotOnApplication
-    if pending := case.rows.standing(volunteer_id, case.session):
+    applications = CaseRepository.joining(change, STARS)
+    if pending := applications.find_one({"standing": volunteer_id}, by=SYSTEM):
         return pending
     name = volunteer_account(volunteer_id)
-    account = store.accounts.get_many([name], case.session).get(name, {"minutes": 0})
+    account = store.accounts.get_many([name], change.session).get(name, {"minutes": 0})
     star = star_for_minutes(account["minutes"], rules.stars)
     if star <= current_star(
-        account, star, store.cases.granted_star(volunteer_id, case.session), on_application=True
+        account, star, store.cases.granted_star(volunteer_id, change.session), on_application=True
     ):
         raise NoStarToApplyFor
     organisation = {name: person[name] for name in ("organisation_id", "organisation_path")}
-    case.record |= {
+    change.record |= {
         "volunteer_id": volunteer_id,
         **organisation,
         "star": star,
         "minutes": account["minutes"],
     }
-    case.record["standing"] = volunteer_id
+    change.record["standing"] = volunteer_id
     return None
 
 
-def _publish_star_awarded(case: Case) -> None:
+def _publish_star_awarded(change: CaseChange) -> None:
     """Publish the award under the event id an automatic award would have, so it is sent once."""
-    row = case.record
+    row = change.record
     event = star_reached_event(
-        row["volunteer_id"], row["star"], row["minutes"], case.at, request_id.get()
+        row["volunteer_id"], row["star"], row["minutes"], change.at, request_id.get()
     )
-    case.facts += pack_events([event])
+    change.events += pack_events([event])
 
 
-def _publish_star_declined(case: Case) -> None:
-    row = case.record
-    case.tell(
+def _publish_star_declined(change: CaseChange) -> None:
+    row = change.record
+    change.publish(
         StarDeclined,
         volunteer_id=row["volunteer_id"],
         star=row["star"],
@@ -106,33 +112,33 @@ def _publish_star_declined(case: Case) -> None:
     )
 
 
-REASON = Field(
+REASON = CaseField(
     name="reason",
     zh="理由",
     en="reason",
     least=2,
     most=500,
-    missing=WhyMissing,
+    missing_error=WhyMissing,
     hint=(
         "驳回时必填，本人会看到。",
         "Required if you reject the application. The volunteer will see this.",
     ),
 )
 _NOT_THE_APPLICANT = {"volunteer_id": OwnApplication}
-STARS = Kind(
+STARS: CaseType = CaseType(
     "application",
     ("星级申请", "Star rating applications"),
     "star_applications",
     noun=("星级申请", "star application"),
     fields=(
-        Field(name="volunteer_id", zh="志愿者", en="volunteer", kind="person", asked=False),
-        Field(name="star", zh="申请的星级", en="star rating", kind="number", asked=False),
-        Field(
+        CaseField(name="volunteer_id", zh="志愿者", en="volunteer", kind="person", computed=True),
+        CaseField(name="star", zh="申请的星级", en="star rating", kind="number", computed=True),
+        CaseField(
             name="minutes",
             zh="申请时的服务时长",
             en="hours at application",
             kind="minutes",
-            asked=False,
+            computed=True,
             about="Minutes volunteered at the time of the application.",
         ),
     ),
@@ -141,36 +147,37 @@ STARS = Kind(
         "granted": ("已授予", "Awarded"),
         "declined": ("已驳回", "Rejected"),
     },
-    steps=(
-        Step(
+    transitions=(
+        Transition(
             "grant",
             "授予",
             "Award star",
-            to="granted",
-            at="decide",
-            mark="decision",
-            asks=(replace(REASON, needed=False, blank=None),),
-            never=_NOT_THE_APPLICANT,
-            then=_publish_star_awarded,
+            target="granted",
+            route="decide",
+            stored_as="decision",
+            inputs=(replace(REASON, needed=False, blank=None),),
+            barred=_NOT_THE_APPLICANT,
+            on_apply=_publish_star_awarded,
         ),
-        Step(
+        Transition(
             "decline",
             "驳回",
             "Reject",
-            to="declined",
-            at="decide",
-            mark="decision",
-            asks=(REASON,),
-            never=_NOT_THE_APPLICANT,
-            then=_publish_star_declined,
+            target="declined",
+            route="decide",
+            stored_as="decision",
+            inputs=(REASON,),
+            barred=_NOT_THE_APPLICANT,
+            on_apply=_publish_star_declined,
         ),
     ),
-    files="volunteer",
-    begin=_prepare_application,
-    about=(
+    policy=RolePolicy(create_role="volunteer", owner_field="volunteer_id"),
+    review_queue=True,
+    on_create=_prepare_application,
+    description=(
         "在此审核志愿者的星级申请（仅适用于星级须申请的单位）。",
         "Review applications from organisations that do not award stars automatically.",
     ),
-    missing=NoSuchApplication,
-    settled=ApplicationDecided,
+    not_found_error=NoSuchApplication,
+    wrong_state_error=ApplicationDecided,
 )

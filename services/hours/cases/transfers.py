@@ -4,7 +4,7 @@ A volunteer requests a transfer, which is the consent the 2012 practice requires
 organisation decides. After a merger or dissolution (a succession) the successor certifies
 (民发〔2015〕149号). Journals are unchanged and still name the recording organisation.
 
-A case is one record in a submit-and-decide workflow (see shared.cases). Custody is the right to
+Custody is the right to
 certify a volunteer's recorded hours.
 """
 
@@ -22,46 +22,55 @@ from services.hours.domain.notice.refusals import (
     TransferDecided,
 )
 from shared.auth import Identity
-from shared.cases import HERSELF, Case, Field, Kind, Step
-from shared.cases.kind import Record
+from shared.cases import (
+    SYSTEM,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    OrganisationFields,
+    Record,
+    RolePolicy,
+    Transition,
+)
 from shared.contracts.hours_people import TransferDecided as TransferDecidedEvent
 from shared.storage.repeats import is_retry
 
 
-def _prepare_transfer(case: Case) -> Record | None:
+def _prepare_transfer(change: CaseChange) -> Record | None:
     """Validate a new transfer request.
 
     Raises ToItself (source and receiver are the same), NoSuchOrganisation, ReceiverClosed,
     TransferAsked (one is already pending), NotActive.
     """
-    copies, volunteer_id = case.context.store.copies, case.by.volunteer_id
-    from_id, to_id = case.record["from_id"], case.record["to_id"]
-    if from_id == to_id and case.context.store.cases.custodian(volunteer_id, from_id) == from_id:
+    copies, volunteer_id = change.context.store.copies, change.by.volunteer_id
+    from_id, to_id = change.record["from_id"], change.record["to_id"]
+    if from_id == to_id and change.context.store.cases.custodian(volunteer_id, from_id) == from_id:
         raise ToItself(field="to_organisation_id")
     copies.known_organisation(from_id, field="from_organisation_id")
     receiver = copies.known_organisation(to_id, field="to_organisation_id")
     if receiver["status"] != "active":
         raise ReceiverClosed
     query = {"volunteer_id": volunteer_id, "from_id": from_id, "status": "asked"}
-    for existing in case.rows.latest(query, None, 1, case.session):
+    if existing := CaseRepository.joining(change, TRANSFERS).find_one(query, by=SYSTEM):
         if is_retry(existing):
             return existing
         raise TransferAsked
-    copies.must_be_active(volunteer_id, case.session)
-    case.record |= {"volunteer_id": volunteer_id, "to_path": receiver["path"]}
+    copies.must_be_active(volunteer_id, change.session)
+    change.record |= {"volunteer_id": volunteer_id, "to_path": receiver["path"]}
     return None
 
 
-def _accept_transfer(case: Case) -> None:
+def _accept_transfer(change: CaseChange) -> None:
     """Accept a transfer and notify the volunteer. Raises NotActive."""
-    case.context.store.copies.must_be_active(case.record["volunteer_id"], case.session)
-    _publish_decision(case)
+    change.context.store.copies.must_be_active(change.record["volunteer_id"], change.session)
+    _publish_decision(change)
 
 
-def _publish_decision(case: Case) -> None:
-    row = case.record
-    receiver = case.context.store.copies.organisation(row["to_id"]) or {"name": row["to_id"]}
-    case.tell(
+def _publish_decision(change: CaseChange) -> None:
+    row = change.record
+    receiver = change.context.store.copies.organisation(row["to_id"]) or {"name": row["to_id"]}
+    change.publish(
         TransferDecidedEvent,
         volunteer_id=row["volunteer_id"],
         organisation=receiver["name"],
@@ -70,7 +79,7 @@ def _publish_decision(case: Case) -> None:
     )
 
 
-_REASON = Field(
+_REASON = CaseField(
     name="reason",
     zh="说明",
     en="reason",
@@ -79,21 +88,29 @@ _REASON = Field(
     hint=("本人会看到。", "The volunteer will see this."),
 )
 _DECISION_OPTIONS: dict[str, Any] = {
-    "at": "decide",
-    "mark": "decision",
-    "never": {"volunteer_id": OwnTransfer},
-    "asks": (_REASON,),
+    "route": "decide",
+    "stored_as": "decision",
+    "barred": {"volunteer_id": OwnTransfer},
+    "inputs": (_REASON,),
 }
 _ORGANISATION_FIELDS = (
-    Field(name="from_organisation_id", zh="原组织", en="from", kind="organisation", key="from_id"),
-    Field(name="to_organisation_id", zh="转入组织", en="to", kind="organisation", key="to_id"),
+    CaseField(
+        name="from_organisation_id",
+        zh="原组织",
+        en="from",
+        kind="organisation",
+        stored_as="from_id",
+    ),
+    CaseField(
+        name="to_organisation_id", zh="转入组织", en="to", kind="organisation", stored_as="to_id"
+    ),
 )
-TRANSFERS = Kind(
+TRANSFERS: CaseType = CaseType(
     "transfer",
     ("转入申请", "Transfers"),
     "custody",
     fields=(
-        Field(name="volunteer_id", zh="志愿者", en="volunteer", kind="person", asked=False),
+        CaseField(name="volunteer_id", zh="志愿者", en="volunteer", kind="person", computed=True),
         *_ORGANISATION_FIELDS,
     ),
     states={
@@ -102,59 +119,68 @@ TRANSFERS = Kind(
         "declined": ("不同意", "Declined"),
         "withdrawn": ("已撤回", "Withdrawn"),
     },
-    steps=(
-        Step(
+    transitions=(
+        Transition(
             "accept",
             "同意转入",
             "Accept transfer",
-            to="accepted",
-            then=_accept_transfer,
+            target="accepted",
+            on_apply=_accept_transfer,
             **_DECISION_OPTIONS,
         ),
-        Step(
+        Transition(
             "decline",
             "不同意",
             "Decline",
-            to="declined",
-            then=_publish_decision,
+            target="declined",
+            on_apply=_publish_decision,
             **_DECISION_OPTIONS,
         ),
-        Step("withdraw", "撤回", "Withdraw", to="withdrawn", role=HERSELF, mark="decision"),
+        Transition(
+            "withdraw",
+            "撤回",
+            "Withdraw",
+            target="withdrawn",
+            role="volunteer",
+            owner_only=True,
+            stored_as="decision",
+        ),
     ),
-    files="volunteer",
-    begin=_prepare_transfer,
-    alike={"kind": "transfer"},
-    place="to",
-    about=(
+    policy=RolePolicy(create_role="volunteer", owner_field="volunteer_id"),
+    review_queue=True,
+    on_create=_prepare_transfer,
+    discriminator={"kind": "transfer"},
+    organisation=OrganisationFields("to_id", "to_path"),
+    description=(
         "志愿者本人同意后申请把记录转入您的组织，由您的组织出具证明。",
         "These volunteers have asked your organisation to certify hours recorded by another.",
     ),
-    missing=NoSuchTransfer,
-    settled=TransferDecided,
+    not_found_error=NoSuchTransfer,
+    wrong_state_error=TransferDecided,
 )
 
 
-def _prepare_succession(case: Case) -> None:
+def _prepare_succession(change: CaseChange) -> None:
     """Record a successor. The caller must administer both organisations.
 
     Raises ToItself, NoSuchOrganisation, OutOfScope, ReceiverClosed, HasSuccessor, InACircle (a
     cycle of successors).
     """
-    store, from_id, to_id = case.context.store, case.record["from_id"], case.record["to_id"]
+    store, from_id, to_id = change.context.store, change.record["from_id"], change.record["to_id"]
     if from_id == to_id:
         raise ToItself(field="to_organisation_id")
     for field, key in (("from_organisation_id", from_id), ("to_organisation_id", to_id)):
         organisation = store.copies.known_organisation(key, field=field)
-        case.by.must_reach("administrator", organisation["path"])
+        change.by.must_reach("administrator", organisation["path"])
         if key == to_id and organisation["status"] != "active":
             raise ReceiverClosed
-    successors = store.cases.successors(case.session)
+    successors = store.cases.successors(change.session)
     if from_id in successors:
         raise HasSuccessor
     if final_successor(to_id, successors) == from_id:
         raise InACircle
-    case.record |= {"to_path": organisation["path"]}
-    case.record["decision"] |= {"by": case.by.volunteer_id, "at": case.at}
+    change.record |= {"to_path": organisation["path"]}
+    change.record["decision"] |= {"by": change.by.volunteer_id, "at": change.at}
 
 
 def _must_reach_predecessor(record: Record, by: Identity, context: Any) -> None:
@@ -162,37 +188,39 @@ def _must_reach_predecessor(record: Record, by: Identity, context: Any) -> None:
     by.must_reach("administrator", predecessor["path"])
 
 
-SUCCESSIONS = Kind(
+SUCCESSIONS = CaseType(
     "succession",
     ("机构合并承接", "Mergers"),
     "custody",
     noun=("机构合并承接", "merger"),
     fields=(
         *_ORGANISATION_FIELDS,
-        Field(name="reason", zh="理由", en="reason", least=2, most=500, key="decision.reason"),
+        CaseField(
+            name="reason", zh="理由", en="reason", least=2, most=500, stored_as="decision.reason"
+        ),
     ),
     states={"accepted": ("已承接", "In effect"), "revoked": ("已撤销", "Revoked")},
-    steps=(
-        Step(
+    transitions=(
+        Transition(
             "revoke",
             "撤销",
             "Revoke",
-            to="revoked",
+            target="revoked",
             role="administrator",
-            never={},
-            may=_must_reach_predecessor,
-            asks=(
-                Field(name="reason", zh="撤销原因", en="reason for revoking", least=2, most=500),
+            guard=_must_reach_predecessor,
+            inputs=(
+                CaseField(
+                    name="reason", zh="撤销原因", en="reason for revoking", least=2, most=500
+                ),
             ),
         ),
     ),
-    files="administrator",
-    begin=_prepare_succession,
-    alike={"kind": "succession"},
-    place="to",
-    about=(
+    policy=RolePolicy(create_role="administrator"),
+    on_create=_prepare_succession,
+    discriminator={"kind": "succession"},
+    organisation=OrganisationFields("to_id", "to_path"),
+    description=(
         "组织合并或撤销后，由承接的组织保存记录并出具证明（民发〔2015〕149号）。登记有误的可以撤销。",
         "After a merger the successor certifies the records. A wrong entry can be revoked.",
     ),
-    waits=False,
 )

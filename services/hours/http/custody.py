@@ -7,7 +7,7 @@ from marshmallow import Schema, fields
 
 from services.hours.cases.transfers import SUCCESSIONS, TRANSFERS
 from services.hours.context import Context
-from shared.cases.routes import add_filing, add_step, routes
+from shared.cases.routes import CaseRoutes, routes
 from shared.web.schemas import Instant
 
 _MAX_PAGE_SIZE = 200
@@ -30,7 +30,8 @@ class Custody(Schema):
 def blueprints(context: Context) -> list[Blueprint]:
     """Build the routes under /api/v1/transfers and /api/v1/successions."""
     successions = Blueprint("successions", __name__, url_prefix="/api/v1/successions")
-    add_filing(successions, SUCCESSIONS, context, Custody())
-    add_step(successions, SUCCESSIONS, context, "revoke", Custody())
+    succession_routes = CaseRoutes(successions, SUCCESSIONS, context, response=Custody())
+    succession_routes.add_create()
+    succession_routes.add_transitions()
     options: dict[str, Any] = {"answer": Custody(), "lines": _MAX_PAGE_SIZE, "key": "transfer_id"}
     return [routes(TRANSFERS, context, "transfers", **options), successions]

@@ -15,8 +15,10 @@ from services.hours.views.findings.findings import (
     read_finding,
     serialise_finding,
 )
-from shared.cases import schemas as steps
-from shared.cases import take
+from shared.cases import (
+    CaseRepository,
+)
+from shared.cases.schemas import transition_schema
 from shared.json_types import JsonDict
 from shared.web import allow, current
 
@@ -45,7 +47,7 @@ def blueprint(context: Context) -> Blueprint:
         return read_finding(finding_id, by=current(), context=context)
 
     def resolve_finding(name: str, key: str, body: JsonDict) -> JsonDict:
-        finding = take(FINDINGS.step(name), key, body, kind=FINDINGS, by=current(), context=context)
+        finding = CaseRepository(FINDINGS, context).apply(key, name, body, by=current())
         return serialise_finding(finding, store=context.store)
 
     @routes.post("/look")
@@ -57,7 +59,7 @@ def blueprint(context: Context) -> Blueprint:
 
     @routes.post("/<string:finding_id>/dismiss")
     @allow("coordinator")
-    @routes.arguments(steps.taking(FINDINGS, [FINDINGS.step("dismiss")]))
+    @routes.arguments(transition_schema(FINDINGS, [FINDINGS.transition("dismiss")]))
     @routes.response(200, schemas.Finding())
     def post_dismissal(body: JsonDict, finding_id: str) -> JsonDict:
         """Dismiss an anomaly. It is raised again only if the evidence doubles."""
@@ -65,7 +67,7 @@ def blueprint(context: Context) -> Blueprint:
 
     @routes.post("/<string:finding_id>/freeze")
     @allow("coordinator")
-    @routes.arguments(steps.taking(FINDINGS, [FINDINGS.step("freeze")]))
+    @routes.arguments(transition_schema(FINDINGS, [FINDINGS.transition("freeze")]))
     @routes.response(200, schemas.Finding())
     def post_freeze(body: JsonDict, finding_id: str) -> JsonDict:
         """Freeze the wallets involved in an anomaly.

@@ -7,7 +7,10 @@ from marshmallow import Schema, fields
 
 from services.hours.cases.freezes import FREEZES, unfreeze_wallet
 from services.hours.context import Context
-from shared.cases import file, schemas
+from shared.cases import (
+    CaseRepository,
+)
+from shared.cases.schemas import transition_schema
 from shared.web import allow, current
 from shared.web.schemas import Instant
 
@@ -26,7 +29,7 @@ class Freeze(Schema):
 def blueprint(context: Context) -> Blueprint:
     """Build the routes POST …/volunteers/{id}/freeze and …/unfreeze."""
     routes = Blueprint("freezes", __name__, url_prefix="/api/v1/hours/volunteers")
-    reason_schema = schemas.taking(FREEZES, FREEZES.steps)
+    reason_schema = transition_schema(FREEZES, FREEZES.transitions)
 
     @routes.post("/<string:volunteer_id>/freeze")
     @allow("coordinator")
@@ -38,7 +41,7 @@ def blueprint(context: Context) -> Blueprint:
         Spending is blocked until another coordinator unfreezes it. Earning continues.
         """
         values = {**body, "volunteer_id": volunteer_id}
-        return file(FREEZES, values, by=current(), context=context)
+        return CaseRepository(FREEZES, context).create(values, by=current())
 
     @routes.post("/<string:volunteer_id>/unfreeze")
     @allow("coordinator")

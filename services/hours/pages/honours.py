@@ -10,8 +10,9 @@ from services.hours.context import Context
 from services.hours.pages.common import PAGE_SIZE, cursor, next_page_url
 from services.hours.views.balance import get_balance
 from services.hours.views.stars import get_star_rating
-from shared.cases import file
-from shared.cases.reading import hers
+from shared.cases import (
+    CaseRepository,
+)
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 
@@ -31,7 +32,7 @@ def star_pages(context: Context) -> Pages:
     def apply() -> Response:
         """Apply for the star rating the caller qualifies for."""
         form, by = Form(), current()
-        if form.attempt(lambda: file(STARS, {}, by=by, context=context)):
+        if form.attempt(lambda: CaseRepository(STARS, context).create({}, by=by)):
             return done(
                 "/stars",
                 "申请已提交，审核结果会通知您。",
@@ -54,7 +55,9 @@ def honour_pages(context: Context) -> Pages:
         kinds = {kind: RECORDS[kind]} if kind in RECORDS else RECORDS
         after = cursor() if kind in RECORDS else None
         records = {
-            name: hers(record_kind, after, PAGE_SIZE, by=by, context=context)
+            name: CaseRepository(record_kind, context).own_page(
+                by=by, cursor=after, limit=PAGE_SIZE
+            )
             for name, record_kind in kinds.items()
         }
         return show(
@@ -83,5 +86,5 @@ def _render_stars(form: Form, context: Context) -> Response:
         form=form,
         balance=get_balance(by.volunteer_id, today, store=context.store),
         star=star,
-        applications=hers(STARS, None, PAGE_SIZE, by=by, context=context)["items"],
+        applications=CaseRepository(STARS, context).own_page(by=by, limit=PAGE_SIZE)["items"],
     )

@@ -10,9 +10,10 @@ from services.hours.context import Context
 from services.hours.pages.common import PAGE_SIZE, cursor, next_page_url
 from services.hours.store import Store
 from services.hours.views.notice.public_notice import line_in_notice, public_notice
-from shared.cases import file
-from shared.cases.reading import hers
-from shared.cases.schemas import filing
+from shared.cases import (
+    CaseRepository,
+)
+from shared.cases.schemas import create_schema
 from shared.pages import Form, Pages, done, show, t
 from shared.storage.mongo import Document
 from shared.web import allow, current
@@ -45,7 +46,9 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def objections() -> Response:
         """List the caller's objections and their outcomes."""
-        page = hers(OBJECTIONS, cursor(), PAGE_SIZE, by=current(), context=context)
+        page = CaseRepository(OBJECTIONS, context).own_page(
+            by=current(), cursor=cursor(), limit=PAGE_SIZE
+        )
         return show(
             "hours/objections.html",
             title=t("我提出的异议", "My objections"),
@@ -61,8 +64,8 @@ def pages(context: Context) -> Pages:
         by, form = current(), Form()
 
         def act() -> None:
-            body = form.load(type(filing(OBJECTIONS))(only=("reason",)))
-            file(OBJECTIONS, {"journal_id": journal_id, **body}, by=by, context=context)
+            body = form.load(type(create_schema(OBJECTIONS))(only=("reason",)))
+            CaseRepository(OBJECTIONS, context).create({"journal_id": journal_id, **body}, by=by)
 
         if form.sent and form.attempt(act):
             return done(

@@ -6,9 +6,10 @@ from flask import Response, request
 
 from services.hours.cases.transfers import TRANSFERS
 from services.hours.context import Context
-from shared.cases import file, take
-from shared.cases.reading import hers
-from shared.cases.schemas import filing
+from shared.cases import (
+    CaseRepository,
+)
+from shared.cases.schemas import create_schema
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.words import minutes
 from shared.web import allow, current
@@ -28,7 +29,7 @@ def pages(context: Context) -> Pages:
         by, form = current(), Form({"q": request.args.get("q", "")})
 
         def act() -> None:
-            file(TRANSFERS, form.load(filing(TRANSFERS)), by=by, context=context)
+            CaseRepository(TRANSFERS, context).create(form.load(create_schema(TRANSFERS)), by=by)
 
         if form.sent and form.attempt(act):
             return done(
@@ -42,10 +43,8 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def withdraw(transfer_id: str) -> Response:
         """Withdraw the caller's request."""
-        by, form, step = current(), Form(), TRANSFERS.step("withdraw")
-        if form.attempt(
-            lambda: take(step, transfer_id, {}, kind=TRANSFERS, by=by, context=context)
-        ):
+        by, form, transfers = current(), Form(), CaseRepository(TRANSFERS, context)
+        if form.attempt(lambda: transfers.apply(transfer_id, "withdraw", by=by)):
             return done(HREF, "已撤回。", "Request withdrawn.")
         return _render_page(form, context)
 
@@ -55,7 +54,7 @@ def pages(context: Context) -> Pages:
 def _render_page(form: Form, context: Context) -> Response:
     store, by = context.store, current()
     volunteer_id, search_term = by.volunteer_id, request.values.get("q", "").strip()[:100]
-    rows = hers(TRANSFERS, None, _MAX_REQUESTS, by=by, context=context)["items"]
+    rows = CaseRepository(TRANSFERS, context).own_page(by=by, limit=_MAX_REQUESTS)["items"]
     recorded = {
         row["_id"]: row["minutes"] for row in store.volunteer_totals.organisations(volunteer_id)
     }

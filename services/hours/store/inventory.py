@@ -90,7 +90,7 @@ INVENTORY = Inventory(
         derived("teams", "leader_ids"),
     ),
     erasure_steps=(_delete_device_traces,),
-    office=("exports", "offers", "reads", "reminders", "rules", "traces", "trials"),
+    office=("case_history", "exports", "offers", "reads", "reminders", "rules", "traces", "trials"),
     exempt=(
         *("calendar", "followed", "issuers", "knocks", "looks", "seals", "signing_keys"),
         *("proofs", "proofs.chunks", "proofs.files", "proofs.pending"),

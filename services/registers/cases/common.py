@@ -1,64 +1,67 @@
 """Options, transitions and the change event shared by this service's case kinds.
 
 A case is an office record with a form and a status workflow, such as a plan item, project or venue;
-its ``Kind`` declares the fields and transitions.
+its ``CaseType`` declares the fields and transitions.
 """
 
 from typing import Any
 
 from services.registers.cases.form_fields import load_form
-from shared.cases import Case, Field, Kind, Step
+from shared.cases import (
+    CaseChange,
+    CaseField,
+    CaseType,
+    RolePolicy,
+    Transition,
+)
 from shared.contracts.registers import CaseChanged
 
-ORGANISATION_FIELD = Field(
+ORGANISATION_FIELD = CaseField(
     name="organisation_id", zh="所属组织", en="organisation", kind="organisation"
 )
-# ``files`` and ``reads`` are the roles that may create and view the records.
-KIND_DEFAULTS: dict[str, Any] = {
-    "files": "organiser",
-    "reads": "organiser",
-    "lasts": True,
-    "waits": False,
-    "form": load_form,
+ORGANISERS = RolePolicy(create_role="organiser", read_role="organiser")
+OFFICE_RECORD: dict[str, Any] = {
+    "policy": ORGANISERS,
+    "editable": True,
+    "load_form_settings": load_form,
 }
-ORGANISER_STEP: dict[str, Any] = {"role": "organiser", "never": {}}
-"""Options for transitions that organisers may also apply to cases they filed."""
+"""Options for records that all organisers in scope may read and edit."""
 
 
-def publish_change(case: Case, kind: Kind, **extra: Any) -> None:
+def publish_change(change: CaseChange, kind: CaseType, **extra: Any) -> None:
     """Publish the case's current state, so that activities can be linked to open cases."""
-    record = case.record
+    record = change.record
     record["revision"] = record.get("revision", 0) + 1
     state = kind.state_of(record)
-    case.tell(
+    change.publish(
         CaseChanged,
         case_id=record["_id"],
         kind=kind.name,
         title=record["title"],
         organisation_id=record["organisation_id"],
         organisation_path=record["organisation_path"],
-        status=state if kind.ended(state) else "open",
+        status=state if kind.is_final(state) else "open",
         revision=record["revision"],
         **{"year": None, "address": None, "place": None, **extra},
     )
 
 
-def reopen_step(
-    *, since: tuple[str, ...] = ("done", "void"), to: str = "open", **options: Any
-) -> Step:
+def reopen_transition(
+    *, sources: tuple[str, ...] = ("done", "void"), target: str = "open", role: str = "organiser"
+) -> Transition:
     """Build the transition that reopens a finished or cancelled case."""
-    return Step(
+    return Transition(
         "reopen",
         "恢复",
         "Restore",
-        to=to,
-        since=since,
-        mark="reopened",
-        undo=True,
-        **{**ORGANISER_STEP, **options},
+        target=target,
+        sources=sources,
+        stored_as="reopened",
+        reopens=True,
+        role=role,
     )
 
 
-def cancel_step() -> Step:
+def cancel_transition() -> Transition:
     """Build the transition that cancels a case without deleting it."""
-    return Step("drop", "取消", "Mark as cancelled", to="void", **ORGANISER_STEP)
+    return Transition("drop", "取消", "Mark as cancelled", target="void", role="organiser")

@@ -1,7 +1,7 @@
 """Per-organisation form settings for each case kind: hidden fields and custom fields.
 
 A case is an office record with a form and a status workflow, such as a plan item, project or venue;
-its ``Kind`` declares the fields and transitions. Stored settings list hidden fields under
+its ``CaseType`` declares the fields and transitions. Stored settings list hidden fields under
 ``without`` and custom fields under ``own``.
 """
 
@@ -14,17 +14,20 @@ from services.registers.domain.custom_fields import (
     validate_new_field,
 )
 from shared.auth import Identity
-from shared.cases.kind import Field, Kind
-from shared.cases.own import OfficeForm, form_at
+from shared.cases import (
+    CaseField,
+    CaseType,
+)
+from shared.cases.custom_fields import FormSettings
 from shared.storage.mongo import Document
 
 
-def load_form(name: str, path: str, context: Context) -> OfficeForm:
+def load_form(name: str, path: str, context: Context) -> FormSettings:
     """Return the form that applies at ``path`` for the kind stored in collection ``name``."""
     return resolve_form(path, context.store.forms.by_organisation(name))
 
 
-def resolve_form(path: str, settings: Mapping[str, Document]) -> OfficeForm:
+def resolve_form(path: str, settings: Mapping[str, Document]) -> FormSettings:
     """Merge the form settings (by organisation id) along a path.
 
     Hidden fields come from the nearest organisation that sets them; custom fields accumulate from
@@ -32,15 +35,15 @@ def resolve_form(path: str, settings: Mapping[str, Document]) -> OfficeForm:
     """
     forms = [settings[key] for key in path.strip("/").split("/") if key in settings]
     without = next((form["without"] for form in reversed(forms) if "without" in form), ())
-    custom: dict[str, Field] = {}
+    custom: dict[str, CaseField] = {}
     for row in (row for form in forms for row in form.get("own", ())):
         custom.setdefault(row["name"], _field(row))
-    return OfficeForm(without, [*custom.values()])
+    return FormSettings(without, [*custom.values()])
 
 
-def _field(row: Document) -> Field:
+def _field(row: Document) -> CaseField:
     choices = {choice: (choice, choice) for choice in row["choices"]}
-    return Field(
+    return CaseField(
         name=row["name"],
         zh=row["name"],
         en=row["name"],
@@ -53,7 +56,7 @@ def _field(row: Document) -> Field:
 
 
 def add_field(
-    kind: Kind,
+    kind: CaseType,
     home: Document,
     name: str,
     field_type: str,
@@ -67,7 +70,7 @@ def add_field(
     Raises OutOfScope, FieldThere, NothingToChoose, TooManyFields.
     """
     by.must_reach("coordinator", home["path"])
-    custom = form_at(kind, home["path"], context).own
+    custom = kind.form_settings(home["path"], context).custom
     validate_new_field(
         name,
         field_type,

@@ -1,17 +1,13 @@
 """Venues (阵地) where activities are held: women's homes, children's homes, service stations.
 
-A venue is a permanent activity site, such as a women's centre; code and URLs call it a place. The
-shared case framework builds the forms, pages and API from the ``Kind`` declared here. A case is one
-such record, a ``Step`` is a status transition, and ``then`` runs on every save. ``more`` supplies
-extra labelled rows (``Fact``) for the detail page.
+A venue is a permanent activity site, such as a women's centre; code and URLs call it a place.
 """
 
 from services.registers.cases.common import (
-    KIND_DEFAULTS,
+    OFFICE_RECORD,
     ORGANISATION_FIELD,
-    ORGANISER_STEP,
     publish_change,
-    reopen_step,
+    reopen_transition,
 )
 from services.registers.cases.counting import replace_fact_rows
 from services.registers.context import Context
@@ -19,9 +15,7 @@ from services.registers.domain.figures import period_of
 from services.registers.domain.lines.cases import place_rows
 from services.registers.domain.places import parse_coordinates
 from services.registers.views.places import USAGE_FIGURES, venue_usage
-from shared.cases import Case, Field, Kind, Step
-from shared.cases.kind import Record
-from shared.cases.shown import Fact
+from shared.cases import CaseChange, CaseField, CaseType, DetailRow, Record, Transition
 from shared.coordinates import MAP_DESCRIPTION, MAPS, MapMissing, to_wgs84
 from shared.pages import t
 from shared.pages.words import on_day
@@ -44,23 +38,23 @@ def position_of(place: Record) -> tuple[float, float]:
     return to_wgs84(*parse_coordinates(place["point"]), place.get("map"))
 
 
-def _on_save(case: Case) -> None:
+def _on_save(change: CaseChange) -> None:
     """Publish the venue's change and update its dates and fact rows. Raises OutsideCountry."""
-    record, place = case.record, None
+    record, place = change.record, None
     if record["point"]:
-        before = case.rows.find(record["_id"], case.session) or {}
+        before = change.before
         if not record.get("map") and before.get("point") == record["point"]:
             record["map"] = before.get("map")  # clients that omit the field must not move the place
         latitude, longitude = position_of(record)
         place = {"latitude": latitude, "longitude": longitude, "radius": record["radius"]}
-    publish_change(case, PLACES, address=record["address"], place=place)
-    _update_dates(case)
-    replace_fact_rows(case, place_rows(record))
+    publish_change(change, PLACES, address=record["address"], place=place)
+    _update_dates(change)
+    replace_fact_rows(change, place_rows(record))
 
 
-def _update_dates(case: Case) -> None:
+def _update_dates(change: CaseChange) -> None:
     """Record when the venue opened, closed and became a model venue, for the statistics."""
-    record, today = case.record, case.today.isoformat()
+    record, today = change.record, change.today.isoformat()
     record.setdefault("since", today)
     if record["status"] == "done":
         record.setdefault("left_on", today)
@@ -70,37 +64,39 @@ def _update_dates(case: Case) -> None:
         record |= {"model_of": record["level"], "model_since": today}
 
 
-def _detail_rows(record: Record, context: Context) -> list[Fact]:
+def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
     """Return detail rows for this year's usage, the last activity, the public page and QR sign."""
     key, year = record["_id"], context.today.year
     last = context.store.lines.last_days([key]).get(key)
     usage = venue_usage([key], period_of(year), context=context)[key]
     return [
         *(
-            Fact(
+            DetailRow(
                 t(f"{year}年{target.zh}", f"{target.en} in {year}".capitalize()), f"{usage[name]:,}"
             )
             for name, target in USAGE_FIGURES.items()
         ),
-        Fact(
+        DetailRow(
             t("已安排到", "Scheduled until")
             if last and last > context.today.isoformat()
             else t("最近一次活动", "Last activity"),
             on_day(last) if last else t("暂无", "None yet"),
         ),
-        Fact(t("公开页面", "Public page"), t("查看", "View page"), f"/places/{key}"),
-        Fact(t("门口二维码", "Entrance QR code"), t("打印", "Print"), f"/desk/places/{key}/door"),
+        DetailRow(t("公开页面", "Public page"), t("查看", "View page"), f"/places/{key}"),
+        DetailRow(
+            t("门口二维码", "Entrance QR code"), t("打印", "Print"), f"/desk/places/{key}/door"
+        ),
     ]
 
 
-PLACES = Kind(
+PLACES = CaseType(
     "place",
     ("阵地", "Venues"),
     "places",
     noun=("阵地", "venue"),
     fields=(
-        Field(name="title", zh="名称", en="name", least=1, most=100),
-        Field(
+        CaseField(name="title", zh="名称", en="name", least=1, most=100),
+        CaseField(
             name="type",
             zh="类型",
             en="type",
@@ -113,8 +109,8 @@ PLACES = Kind(
             },
         ),
         ORGANISATION_FIELD,
-        Field(name="address", zh="地址", en="address", least=1, most=200),
-        Field(
+        CaseField(name="address", zh="地址", en="address", least=1, most=200),
+        CaseField(
             name="rooms",
             zh="场地",
             en="premises",
@@ -122,8 +118,8 @@ PLACES = Kind(
             most=200,
             hint=("例如：活动室60平方米、图书室。", "For example, 60 m² hall, library."),
         ),
-        Field(name="hours", zh="开放时间", en="opening hours", needed=False, most=100),
-        Field(
+        CaseField(name="hours", zh="开放时间", en="opening hours", needed=False, most=100),
+        CaseField(
             name="keeper_id",
             zh="负责人",
             en="person in charge",
@@ -131,7 +127,7 @@ PLACES = Kind(
             needed=False,
             blank=None,
         ),
-        Field(
+        CaseField(
             name="point",
             zh="纬度和经度",
             en="latitude and longitude",
@@ -139,7 +135,7 @@ PLACES = Kind(
             most=40,
             hint=("例如 29.4501, 119.8902", "For example, 29.4501, 119.8902"),
         ),
-        Field(
+        CaseField(
             name="map",
             zh="坐标来源",
             en="source of the coordinates",
@@ -148,11 +144,11 @@ PLACES = Kind(
             needed=False,
             blank=None,
             qualifies="point",
-            missing=MapMissing,
+            missing_error=MapMissing,
             about=MAP_DESCRIPTION,
             hint=("填写了坐标时必选。", "Required if you enter coordinates."),
         ),
-        Field(
+        CaseField(
             name="radius",
             zh="签到范围（米）",
             en="check-in radius (metres)",
@@ -162,7 +158,7 @@ PLACES = Kind(
             needed=False,
             blank=None,
         ),
-        Field(
+        CaseField(
             name="level",
             zh="示范级别",
             en="model venue level",
@@ -175,7 +171,7 @@ PLACES = Kind(
                 "province": ("省级示范", "Province"),
             },
         ),
-        Field(
+        CaseField(
             name="until",
             zh="示范有效期至",
             en="model status valid until",
@@ -184,16 +180,16 @@ PLACES = Kind(
             blank=None,
         ),
         *(
-            Field(name=name, zh=zh, en=en, kind="yes", needed=False, blank=False)
+            CaseField(name=name, zh=zh, en=en, kind="yes", needed=False, blank=False)
             for name, (zh, en) in STANDARD.items()
         ),
     ),
     states={"open": ("使用中", "In use"), "done": ("已停用", "Out of use")},
-    steps=(
-        Step("leave", "停用", "Mark as out of use", to="done", **ORGANISER_STEP),
-        reopen_step(since=("done",)),
+    transitions=(
+        Transition("leave", "停用", "Mark as out of use", target="done", role="organiser"),
+        reopen_transition(sources=("done",)),
     ),
-    then=_on_save,
-    more=_detail_rows,
-    **KIND_DEFAULTS,
+    on_save=_on_save,
+    detail_rows=_detail_rows,
+    **OFFICE_RECORD,
 )

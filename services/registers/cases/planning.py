@@ -18,52 +18,51 @@ from services.registers.domain.plan import (
     split_targets,
 )
 from shared.auth import Identity
-from shared.cases.kind import Record
-from shared.cases.own import valid
-from shared.cases.standing import found, place_of, rows_of
-from shared.cases.taking import file_in
+from shared.cases import (
+    CaseRepository,
+    CaseView,
+    Record,
+)
 from shared.ids import id_from
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
 
 
-def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context) -> list[Document]:
+def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context) -> list[CaseView]:
     """Copy the previous year's items that have not been copied yet and return the new records.
 
     Raises NoOrganisation, OutOfScope, NothingToCopy.
     """
     home = context.store.copies.known_organisation(organisation_id)
     by.must_reach("coordinator", home["path"])
-    rows = rows_of(TASKS, context)
 
-    def write(session: ClientSession) -> list[Document]:
+    def write(session: ClientSession) -> list[CaseView]:
+        tasks = CaseRepository(TASKS, context, session)
         items = context.store.cases.plan(organisation_id, year - 1, session)
         keys = {id_from("copied", item["_id"]): item for item in items}
-        existing = {row["_id"]: row for row in rows.find_many([*keys], session)}
+        existing = {row["_id"]: row for row in tasks.find_by_ids([*keys], by=by)}
         if replayed := [row for row in existing.values() if is_retry(row)]:
             return replayed
         new = {key: item for key, item in keys.items() if key not in existing}
         if not new:
             raise NothingToCopy(year=year - 1)
         return [
-            file_in(
-                session,
-                key,
-                TASKS,
+            tasks.create(
                 {**_field_values(item, context), "year": year},
                 by=by,
-                context=context,
+                case_id=key,
+                check_people=False,
             )
             for key, item in new.items()
         ]
 
-    created: list[Document] = context.store.transaction(write)
+    created: list[CaseView] = context.store.transaction(write)
     return created
 
 
 def assign_item(
     key: str, organisation_ids: Sequence[str], *, by: Identity, context: Context
-) -> list[Document]:
+) -> list[CaseView]:
     """Create a copy of the item, with a share of its targets, in each given lower organisation.
 
     An organisation that cancelled its copy can be assigned it again. Raises StepTaken if the item
@@ -72,11 +71,12 @@ def assign_item(
     """
     if not organisation_ids:
         raise NobodyChosen(field="organisation_ids")
-    rows, copies = rows_of(TASKS, context), context.store.copies
+    copies = context.store.copies
 
-    def write(session: ClientSession) -> list[Document]:
-        item = found(TASKS, key, context, session)
-        path = place_of(TASKS, item, context)
+    def write(session: ClientSession) -> list[CaseView]:
+        tasks = CaseRepository(TASKS, context, session)
+        item = tasks.get(key, by=by)
+        path = TASKS.organisation.current_path(item, context)
         by.must_reach("coordinator", path)
         cancellations = context.store.cases.count_cancelled_assignments(key, session)
         keys = {
@@ -85,14 +85,14 @@ def assign_item(
             ): organisation_id
             for organisation_id in organisation_ids
         }
-        if existing := rows.find_many([*keys], session):
+        if existing := tasks.find_by_ids([*keys], by=by):
             if all(is_retry(row) for row in existing):
                 return existing
             units = copies.organisations({keys[row["_id"]] for row in existing}).values()
             names = "、".join(organisation["name"] for organisation in units)
             raise HandedDown(field="organisation_ids", names=names)
-        if TASKS.state_of(item) != TASKS.first:
-            raise TASKS.settled
+        if TASKS.state_of(item) != TASKS.initial_state:
+            raise TASKS.wrong_state_error
         for organisation_id in keys.values():
             child_path = copies.known_organisation(organisation_id, "organisation_ids")["path"]
             if child_path == path or not child_path.startswith(path):
@@ -105,24 +105,22 @@ def assign_item(
         }
         values["above"] = [key, *item.get("above", ())]
         return [
-            file_in(
-                session,
-                new,
-                TASKS,
+            tasks.create(
                 {**values, "organisation_id": organisation_id},
                 by=by,
-                context=context,
+                case_id=new,
+                check_people=False,
             )
             for new, organisation_id in keys.items()
         ]
 
-    created: list[Document] = context.store.transaction(write)
+    created: list[CaseView] = context.store.transaction(write)
     return created
 
 
 def assignable_children(item: Record, context: Context) -> list[tuple[str, str]]:
     """Return (id, name) of the active child organisations not yet assigned this item."""
-    path = place_of(TASKS, item, context)
+    path = TASKS.organisation.current_path(item, context)
     assigned = {
         copy["organisation_id"] for copy in context.store.cases.direct_assignments(item["_id"])
     }
@@ -138,5 +136,12 @@ def assignable_children(item: Record, context: Context) -> list[tuple[str, str]]
 
 def _field_values(item: Record, context: Context) -> Document:
     """Return the item's field values, keeping only custom values that are still valid."""
-    own = valid(TASKS, item.get("own", {}), place_of(TASKS, item, context), context)
-    return {**{field.kept: item.get(field.kept, field.blank) for field in TASKS.asked}, "own": own}
+    settings = TASKS.form_settings(TASKS.organisation.current_path(item, context), context)
+    own = settings.valid_values(item.get("own", {}))
+    return {
+        **{
+            field.stored_name: item.get(field.stored_name, field.blank)
+            for field in TASKS.input_fields
+        },
+        "own": own,
+    }

@@ -1,28 +1,29 @@
-"""Manually reported figures that cannot be computed from records, with their source documents.
+"""Manually reported figures that cannot be computed from records, with their source documents."""
 
-The shared case framework builds the forms, pages and API from the ``Kind`` declared here. A case is
-one such record, a ``Step`` is a status transition, and ``then`` runs on every save.
-"""
-
-from services.registers.cases.common import reopen_step
+from services.registers.cases.common import reopen_transition
 from services.registers.cases.counting import replace_fact_rows
 from services.registers.cases.form_fields import load_form
 from services.registers.domain.lines.cases import reported_rows
 from services.registers.domain.reported import INDICATORS
 from services.registers.store.cases import reported_read_filter
-from shared.cases import Field, Kind, Step
+from shared.cases import (
+    CaseField,
+    CaseType,
+    RolePolicy,
+    Transition,
+)
 
-_VOID = Step("take_back", "作废", "Void this entry", to="void", role="coordinator", never={})
+_VOID = Transition("take_back", "作废", "Void this entry", target="void", role="coordinator")
 
 
-REPORTED = Kind(
+REPORTED = CaseType(
     "reported",
     ("数据填报", "Reported figures"),
     "reported",
     noun=("填报数据", "reported figure"),
     fields=(
-        Field(name="organisation_id", zh="单位", en="organisation", kind="organisation"),
-        Field(
+        CaseField(name="organisation_id", zh="单位", en="organisation", kind="organisation"),
+        CaseField(
             name="fact",
             zh="指标",
             en="indicator",
@@ -35,7 +36,7 @@ REPORTED = Kind(
                 for name, indicator in INDICATORS.items()
             },
         ),
-        Field(
+        CaseField(
             name="number",
             zh="数值",
             en="value",
@@ -45,7 +46,7 @@ REPORTED = Kind(
             most=10**12,
             unit="个|元",
         ),
-        Field(
+        CaseField(
             name="day",
             zh="截止日期",
             en="period end date",
@@ -55,7 +56,7 @@ REPORTED = Kind(
                 "The figure counts towards the half-year and year of this date.",
             ),
         ),
-        Field(
+        CaseField(
             name="paper",
             zh="依据",
             en="source document",
@@ -68,12 +69,11 @@ REPORTED = Kind(
         ),
     ),
     states={"open": ("有效", "Valid"), "void": ("已作废", "Voided")},
-    steps=(_VOID, reopen_step(since=("void",), role="coordinator")),
-    then=lambda case: replace_fact_rows(case, reported_rows(case.record)),
-    waits=False,
-    form=load_form,
-    readable=reported_read_filter,
-    about=(
+    transitions=(_VOID, reopen_transition(sources=("void",), role="coordinator")),
+    on_save=lambda change: replace_fact_rows(change, reported_rows(change.record)),
+    load_form_settings=load_form,
+    policy=RolePolicy(restriction=reported_read_filter),
+    description=(
         "系统自动统计的数据无需填报。此处仅填报其他单位提供的数据，或系统启用前的数据。",
         "Only enter figures from other bodies, or from before you used this system.",
     ),

@@ -1,42 +1,34 @@
-"""Work plan items (工作事项): an organisation's tasks for a year, with months and targets.
-
-The shared case framework builds the forms, pages and API from the ``Kind`` declared here. A case is
-one such record, a ``Step`` is a status transition, and ``then`` runs on every save. ``more``
-supplies extra labelled rows (``Fact``) for the detail page.
-"""
+"""Work plan items (工作事项): an organisation's tasks for a year, with months and targets."""
 
 from services.registers.cases.common import (
-    KIND_DEFAULTS,
+    OFFICE_RECORD,
     ORGANISATION_FIELD,
-    ORGANISER_STEP,
-    cancel_step,
+    cancel_transition,
     publish_change,
-    reopen_step,
+    reopen_transition,
 )
 from services.registers.context import Context
 from services.registers.domain.plan import TARGETS, validate_months
 from services.registers.views.figures import figure_page_url
 from services.registers.views.plan import progress_below, progress_of
-from shared.cases import Case, Field, Kind, Step
-from shared.cases.kind import Record
-from shared.cases.shown import Fact
+from shared.cases import CaseChange, CaseField, CaseType, DetailRow, Record, Transition
 from shared.pages import t
 from shared.web import current
 
 
-def _on_save(case: Case) -> None:
+def _on_save(change: CaseChange) -> None:
     """Validate the months, default the owner and publish the change. Raises MonthsTurned."""
-    record = case.record
+    record = change.record
     validate_months(record["first_month"], record["last_month"])
     record["owner_id"] = record["owner_id"] or record["by"]
-    publish_change(case, TASKS, year=record["year"])
+    publish_change(change, TASKS, year=record["year"])
 
 
-def _detail_rows(record: Record, context: Context) -> list[Fact]:
+def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
     """Return detail rows for the item's progress and related links."""
     by, key = current(), record["_id"]
     details = [
-        Fact(
+        DetailRow(
             t(target.zh, target.en[:1].upper() + target.en[1:]),
             f"{progress.reached:,} / {progress.wanted:,}",
             figure_page_url(progress.lines)
@@ -47,24 +39,26 @@ def _detail_rows(record: Record, context: Context) -> list[Fact]:
         for target in [TARGETS[progress.name]]
     ]
     plan = f"/desk/plan/{record['year']}?organisation_id={record['organisation_id']}"
-    details.append(Fact(t("计划", "Plan"), str(record["year"]), plan))
+    details.append(DetailRow(t("计划", "Plan"), str(record["year"]), plan))
     details += _assignee_rows(record, context)
     if by.reaches("coordinator", record["organisation_path"]) and record["status"] == "open":
         assign_url = f"/desk/plan/items/{key}/hand-down"
         details.append(
-            Fact(t("下级组织", "Sub-organisations"), t("下达给下级", "Assign item"), assign_url)
+            DetailRow(
+                t("下级组织", "Sub-organisations"), t("下达给下级", "Assign item"), assign_url
+            )
         )
     return details
 
 
-def _assignee_rows(record: Record, context: Context) -> list[Fact]:
+def _assignee_rows(record: Record, context: Context) -> list[DetailRow]:
     """Return a progress row for each organisation the item was assigned to."""
     assigned = progress_below(dict(record), by=current(), context=context)
     organisations = context.store.copies.organisations(
         {item["organisation_id"] for item, _ in assigned}
     )
     return [
-        Fact(
+        DetailRow(
             organisations[item["organisation_id"]]["name"],
             t("，", ", ").join(
                 t(
@@ -80,17 +74,19 @@ def _assignee_rows(record: Record, context: Context) -> list[Fact]:
     ]
 
 
-TASKS = Kind(
+TASKS = CaseType(
     "task",
     ("工作事项", "Plan items"),
     "tasks",
     noun=("工作事项", "plan item"),
     fields=(
-        Field(name="title", zh="工作任务", en="task", least=1, most=100),
-        Field(name="chapter", zh="板块", en="section", needed=False, most=50),
+        CaseField(name="title", zh="工作任务", en="task", least=1, most=100),
+        CaseField(name="chapter", zh="板块", en="section", needed=False, most=50),
         ORGANISATION_FIELD,
-        Field(name="year", zh="年度", en="year", unit="年", kind="number", least=2000, most=2100),
-        Field(
+        CaseField(
+            name="year", zh="年度", en="year", unit="年", kind="number", least=2000, most=2100
+        ),
+        CaseField(
             name="first_month",
             zh="开始月份",
             en="start month",
@@ -99,7 +95,7 @@ TASKS = Kind(
             most=12,
             unit="月|月份",
         ),
-        Field(
+        CaseField(
             name="last_month",
             zh="完成月份",
             en="end month",
@@ -109,7 +105,7 @@ TASKS = Kind(
             unit="月|月份",
         ),
         *(
-            Field(
+            CaseField(
                 name=name,
                 zh=f"目标：{target.zh}（{target.unit}）",
                 en=f"target: {target.en}",
@@ -122,7 +118,7 @@ TASKS = Kind(
             )
             for name, target in TARGETS.items()
         ),
-        Field(
+        CaseField(
             name="unit",
             zh="责任单位",
             en="responsible organisation",
@@ -130,17 +126,17 @@ TASKS = Kind(
             most=100,
             hint=("默认为所属组织。", "Defaults to the item's organisation."),
         ),
-        Field(
+        CaseField(
             name="owner_id",
             zh="负责人",
             en="person in charge",
             kind="person",
             needed=False,
             blank=None,
-            filled=True,
+            has_default=True,
             hint=("默认为登记人。", "Defaults to the person who adds the item."),
         ),
-        Field(
+        CaseField(
             name="weight",
             zh="考核分值",
             en="assessment points",
@@ -157,12 +153,12 @@ TASKS = Kind(
         "done": ("已完成", "Completed"),
         "void": ("已取消", "Cancelled"),
     },
-    steps=(
-        Step("finish", "完成", "Mark as completed", to="done", **ORGANISER_STEP),
-        cancel_step(),
-        reopen_step(),
+    transitions=(
+        Transition("finish", "完成", "Mark as completed", target="done", role="organiser"),
+        cancel_transition(),
+        reopen_transition(),
     ),
-    then=_on_save,
-    more=_detail_rows,
-    **KIND_DEFAULTS,
+    on_save=_on_save,
+    detail_rows=_detail_rows,
+    **OFFICE_RECORD,
 )

@@ -8,7 +8,6 @@ from marshmallow import Schema, fields
 from services.registers.cases import KINDS
 from services.registers.context import Context
 from services.registers.views.organisations import resolve_organisation
-from shared.cases.own import form_at
 from shared.cases.refusals import NoSuchCase
 from shared.web import allow, current
 from shared.web.schemas import Id, Input
@@ -52,6 +51,7 @@ def blueprint(context: Context) -> Blueprint:
             raise NoSuchCase
         by, organisation_id = current(), args["organisation_id"]
         organisation = resolve_organisation(organisation_id, by, context=context, role="organiser")
-        return form_at(KINDS[name], organisation["path"], context)._asdict()
+        settings = KINDS[name].form_settings(organisation["path"], context)
+        return {"without": settings.hidden, "own": settings.custom}
 
     return routes

@@ -18,9 +18,11 @@ from services.registers.views.projects import (
     project_results,
     sessions_of,
 )
-from shared.cases import reading
-from shared.cases.kind import Record
-from shared.cases.shown import Names
+from shared.cases import (
+    CaseRepository,
+    Record,
+)
+from shared.cases.display import Names
 from shared.english import agree
 from shared.pages import Pages, t
 from shared.web import allow, current
@@ -44,12 +46,12 @@ def pages(context: Context) -> Pages:
     def download_closing_report(key: str) -> Response:
         """Download the project's closing report."""
         by = current()
-        project = reading.one(PROJECTS, key, by=by, context=context)
+        project = CaseRepository(PROJECTS, context).get(key, by=by)
         numbers = project_results(project, by=by, context=context)
         sessions = sessions_of(project, by=by, context=context)
         names = Names(PROJECTS, [project], context)
         details = [
-            (t(*field.words), cell_of(field, project.get(field.kept), names))
+            (t(*field.words), cell_of(field, project.get(field.stored_name), names))
             for field in PROJECTS.fields
         ]
         tables = [

@@ -1,6 +1,6 @@
 """The form fields page, where coordinators hide or add fields. Read-only for organisers.
 
-Each record type (``Kind``), such as projects or venues, has its own form per organisation.
+Each record type (``CaseType``), such as projects or venues, has its own form per organisation.
 """
 
 from flask import Response, request
@@ -10,8 +10,9 @@ from services.registers.cases.form_fields import add_field
 from services.registers.context import Context
 from services.registers.domain.custom_fields import TYPES
 from services.registers.pages.selection import selected_organisation
-from shared.cases.kind import Kind
-from shared.cases.own import form_at
+from shared.cases import (
+    CaseType,
+)
 from shared.pages import Both, EditForm, Form, Pages, done, show, t
 from shared.storage.mongo import Document
 from shared.web import allow, current
@@ -32,11 +33,13 @@ _REMOVED = (
 )
 
 
-def pages(path: str, kind: Kind, context: Context) -> Pages:
+def pages(path: str, kind: CaseType, context: Context) -> Pages:
     """Build the form fields route for the kind served at /desk/<path>."""
     routes = Pages(f"asked_{path}", __name__, url_prefix=f"/desk/{path}")
     optional = [
-        field for field in kind.asked if not (field.needed or field.filled or field.qualifies)
+        field
+        for field in kind.input_fields
+        if not (field.needed or field.has_default or field.qualifies)
     ]
 
     @routes.route("/asked", methods=["GET", "POST"])
@@ -45,8 +48,8 @@ def pages(path: str, kind: Kind, context: Context) -> Pages:
         """Show the form's fields, and hide, add or remove fields on POST."""
         home, by = selected_organisation(context), current()
         lock_for_edit(f"{home['_id']}/{path}")
-        office_form = form_at(kind, home["path"], context)
-        hidden = [field.name for field in optional if field.name in office_form.without]
+        office_form = kind.form_settings(home["path"], context)
+        hidden = [field.name for field in optional if field.name in office_form.hidden]
         ticked = EditForm(
             {"fields": [field.name for field in optional if field.name not in hidden]}, "fields"
         )
@@ -80,14 +83,14 @@ def pages(path: str, kind: Kind, context: Context) -> Pages:
             may_change=by.reaches("coordinator", home["path"]),
             optional=[(field.name, t(*field.words)) for field in optional],
             types=[(key, t(*labels)) for key, labels in TYPES.items()],
-            own=[(field, t(*TYPES[field.kind])) for field in office_form.own],
+            own=[(field, t(*TYPES[field.kind])) for field in office_form.custom],
             mine={field["name"] for field in custom},
         )
 
     return routes
 
 
-def _add(form: Form, kind: Kind, home: Document, context: Context) -> None:
+def _add(form: Form, kind: CaseType, home: Document, context: Context) -> None:
     data = form.load(NewField())
     add_field(
         kind, home, data["name"], data["kind"], data["choices"], by=current(), context=context

@@ -12,9 +12,11 @@ from flask import Response
 from services.registers.cases.places import PLACES, position_of
 from services.registers.context import Context
 from services.registers.store.activities import next_shift
-from shared.cases import reading
-from shared.cases.kind import Record
-from shared.cases.standing import found, rows_of
+from shared.cases import (
+    SYSTEM,
+    CaseRepository,
+    Record,
+)
 from shared.contracts.envelope import format_instant
 from shared.pages import Pages, show, t
 from shared.web import allow, current
@@ -25,11 +27,12 @@ _MAX_PLACES = 500
 def public_pages(context: Context) -> Pages:
     """Build the public venue list and detail routes."""
     routes = Pages("public_places", __name__, url_prefix="/places")
+    places = CaseRepository(PLACES, context)  # the templates show only the public fields
 
     @routes.get("")
     @allow("public")
     def list_venues() -> Response:
-        venues = rows_of(PLACES, context).latest({"status": PLACES.first}, None, _MAX_PLACES)
+        venues = places.find({"status": PLACES.initial_state}, by=SYSTEM, limit=_MAX_PLACES)
         return show(
             "registers/places.html",
             title=t("阵地", "Venues"),
@@ -40,7 +43,7 @@ def public_pages(context: Context) -> Pages:
     @routes.get("/<string:key>")
     @allow("public")
     def place(key: str) -> Response:
-        venue = found(PLACES, key, context)
+        venue = places.get(key, by=SYSTEM)
         return show(
             "registers/place.html",
             title=venue["title"],
@@ -61,7 +64,7 @@ def sign_pages(context: Context) -> Pages:
     @routes.get("/<string:key>/door")
     @allow("organiser")
     def show_entrance_sign(key: str) -> Response:
-        venue = reading.one(PLACES, key, by=current(), context=context)
+        venue = CaseRepository(PLACES, context).get(key, by=current())
         code = segno.make(f"{context.url}/places/{key}", error="m", micro=False)
         return show(
             "registers/entrance_sign.html",

@@ -15,9 +15,10 @@ from services.registers.pages.selection import selected_organisation
 from services.registers.pages.sheets import BackLink, table_label, table_response
 from services.registers.views.papers.tables import Table
 from services.registers.views.plan import plan_of
-from shared.cases import reading
-from shared.cases.own import form_at
-from shared.cases.shown import Names
+from shared.cases import (
+    CaseRepository,
+)
+from shared.cases.display import Names
 from shared.english import agree
 from shared.pages import Form, Pages, done, show, t
 from shared.storage.mongo import Document
@@ -82,7 +83,7 @@ def pages(context: Context) -> Pages:
 
 def _assign_page(context: Context, key: str) -> Response:
     by, form = current(), Form()
-    item = reading.one(TASKS, key, by=by, context=context)
+    item = CaseRepository(TASKS, context).get(key, by=by)
     selected = form.list("organisation_ids")
     if form.sent and form.attempt(lambda: assign_item(key, selected, by=by, context=context)):
         count = len(form.result)
@@ -192,7 +193,7 @@ def _with_custom_columns(
     table: Table, lines: list[PlanRow], home: Document, context: Context
 ) -> Table:
     """Append the organisation's custom fields as columns."""
-    custom, names = form_at(TASKS, home["path"], context).own, Names(TASKS, (), context)
+    custom, names = TASKS.form_settings(home["path"], context).custom, Names(TASKS, (), context)
     cells = (
         [cell_of(field, line.item.get("own", {}).get(field.name), names) for field in custom]
         for line in lines

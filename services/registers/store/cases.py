@@ -1,7 +1,7 @@
 """The case collections (kinds are defined in services/registers/cases).
 
 A case is an office record with a form and a status workflow, such as a plan item, project or venue;
-its ``Kind`` declares the fields and transitions.
+its ``CaseType`` declares the fields and transitions.
 
 tasks         plan items; ``above``: the items it was assigned from, nearest first;
               ``reminded``: its deadline, once the owner has been reminded
@@ -29,7 +29,7 @@ from shared.cases.refusals import NoSuchCase
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry
-from shared.storage.rows import Rows, indexes_by
+from shared.storage.rows import NEWEST_FIRST, indexes_by
 
 TASKS, PROJECTS, PLACES, REPORTED = "tasks", "projects", "places", "reported"
 EXPENSES, CALLS, APPLICATIONS = "expenses", "calls", "applications"
@@ -41,7 +41,8 @@ INDEXES = {
     EXPENSES: [*INDEXES[EXPENSES], *indexes_by("project_id")],
     APPLICATIONS: [*INDEXES[APPLICATIONS], *indexes_by("call_id")],
 }
-_MAX_LISTED = 200
+MAX_LISTED = 200
+ACTIVE_PROJECTS = {"status": {"$in": ["open", "midway"]}}
 _MONTH_ORDER = [(name, ASCENDING) for name in ("first_month", "last_month", "_id")]
 
 
@@ -59,27 +60,26 @@ def reported_read_filter(by: Identity) -> Document:
     }
 
 
+def active_during(organisation_ids: Iterable[str], period: Period) -> Document:
+    """Return the filter for these organisations' venues or projects active in the period."""
+    return {
+        "organisation_id": {"$in": [*organisation_ids]},
+        "status": {"$ne": "void"},
+        "starts": {"$not": {"$gt": period.last}},
+        "ends": {"$not": {"$lt": period.first}},
+        "left_on": {"$not": {"$lt": period.first}},
+    }
+
+
 class Cases:
-    """Case queries beyond those that the shared case framework provides."""
+    """Statistics and reminders for ordinary office records. Never query a confidential type."""
 
     def __init__(self, database: Db) -> None:
         self._database, self._tasks = database, database[TASKS]
 
-    def _rows(self, collection: str) -> Rows:
-        return Rows(self._database, collection, NoSuchCase)
-
-    def active_during(
-        self, collection: str, organisation_ids: Iterable[str], period: Period, limit: int
-    ) -> list[Document]:
-        """List these organisations' venues or projects active in the period, newest first."""
-        query = {
-            "organisation_id": {"$in": [*organisation_ids]},
-            "status": {"$ne": "void"},
-            "starts": {"$not": {"$gt": period.last}},
-            "ends": {"$not": {"$lt": period.first}},
-            "left_on": {"$not": {"$lt": period.first}},
-        }
-        return self._rows(collection).latest(query, None, limit)
+    def _newest(self, collection: str, query: Document) -> list[Document]:
+        rows = self._database[collection].find(query, {FIELD: 0}, limit=MAX_LISTED)
+        return list(rows.sort(NEWEST_FIRST))
 
     def batch_after(
         self, name: str, after: str, limit: int, session: ClientSession
@@ -109,21 +109,17 @@ class Cases:
             due += [(row, row[name]) for row in rows if (row.get("reminded") or "") < row[name]]
         return due
 
-    def active_projects(self, organisation_ids: Iterable[str]) -> list[Document]:
-        """List these organisations' projects in progress, newest first."""
-        query = {
-            "organisation_id": {"$in": [*organisation_ids]},
-            "status": {"$in": ["open", "midway"]},
-        }
-        return self._rows(PROJECTS).latest(query, None, _MAX_LISTED)
-
     def get_call(self, call_id: str, session: ClientSession | None = None) -> Document:
         """Return a call for projects. Raises NoSuchCase."""
-        return self._rows(CALLS).get(call_id, session)
+        if call := self._database[CALLS].find_one({"_id": call_id}, {FIELD: 0}, session=session):
+            return call
+        raise NoSuchCase
 
     def set_granted(self, call_id: str, yuan: int, session: ClientSession) -> None:
         """Store the total of a call's signed grants."""
-        self._rows(CALLS).save(call_id, {"$set": {"granted": yuan}}, session)
+        self._database[CALLS].update_one(
+            {"_id": call_id}, {"$set": {"granted": yuan}}, session=session
+        )
 
     def calls_accepting_applications(
         self, organisation_ids: Iterable[str], today: str
@@ -135,11 +131,11 @@ class Cases:
             "starts": {"$lte": today},
             "apply_by": {"$gte": today},
         }
-        return self._rows(CALLS).latest(query, None, _MAX_LISTED)
+        return self._newest(CALLS, query)
 
     def applications_to(self, call_id: str) -> list[Document]:
         """List the applications to a call, newest first."""
-        return self._rows(APPLICATIONS).latest({"call_id": call_id}, None, _MAX_LISTED)
+        return self._newest(APPLICATIONS, {"call_id": call_id})
 
     def open_calls(self, today: str) -> list[Document]:
         """List open calls that still have a deadline ahead."""

@@ -5,6 +5,7 @@ See CONTRIBUTING.md for how to add a migration.
 
 from services.registers.store import activities, cases, forms, layouts, lines, replicas, reports
 from services.registers.store.recount import recount_rows
+from shared.cases.indexes import SHARED_INDEXES
 from shared.storage import data_keys, kernel
 from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
@@ -21,6 +22,7 @@ FORMAT = Format(
         lines.INDEXES,
         reports.INDEXES,
         cases.INDEXES,
+        SHARED_INDEXES,
         layouts.INDEXES,
         forms.INDEXES,
     ),

@@ -9,7 +9,9 @@ from services.registers.domain.plan import Target
 from services.registers.domain.projects import FIGURES
 from services.registers.views.figures import FigureScope, figure_api_url, figure_page_url
 from shared.auth import Identity
-from shared.cases.kind import Record
+from shared.cases import (
+    Record,
+)
 
 _MAX_SESSIONS = 500
 

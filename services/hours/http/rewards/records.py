@@ -8,8 +8,12 @@ from marshmallow import Schema, fields, validate
 from services.hours.cases import RECORDS
 from services.hours.cases.records import TRAININGS, list_records, record_training
 from services.hours.context import Context
-from shared.cases import Kind, schemas
-from shared.cases.routes import add_filing, add_step
+from shared.cases import (
+    CasePage,
+    CaseType,
+    schemas,
+)
+from shared.cases.routes import CaseRoutes
 from shared.numbers import MINUTES
 from shared.web import allow, current
 from shared.web.schema_fields import Day
@@ -41,25 +45,27 @@ def blueprints(context: Context) -> list[Blueprint]:
     return [_build_blueprint(kind, context) for kind in RECORDS.values()]
 
 
-def _build_blueprint(kind: Kind, context: Context) -> Blueprint:
-    name, record_schema = kind.collection, schemas.answer(kind)
+def _build_blueprint(kind: CaseType, context: Context) -> Blueprint:
+    name, record_schema = kind.collection, schemas.response_schema(kind)
     routes = Blueprint(name, __name__, url_prefix=f"/api/v1/{name}", description=kind.title[1])
-    _add_read_routes(routes, kind, context, schemas.page(record_schema))
+    _add_read_routes(routes, kind, context, schemas.page_schema(record_schema))
+    case_routes = CaseRoutes(routes, kind, context, response=record_schema)
     if kind is TRAININGS:
         _add_training_route(routes, context, record_schema)
     else:
-        add_filing(routes, kind, context, record_schema)
-    for step_path in kind.addresses():
-        add_step(routes, kind, context, step_path, record_schema)
+        case_routes.add_create()
+    case_routes.add_transitions()
     return routes
 
 
-def _add_read_routes(routes: Blueprint, kind: Kind, context: Context, page_schema: Schema) -> None:
+def _add_read_routes(
+    routes: Blueprint, kind: CaseType, context: Context, page_schema: Schema
+) -> None:
     @routes.get("/me")
     @allow("volunteer")
     @routes.arguments(CursorArgs(), location="query")
     @routes.response(200, page_schema)
-    def get_my_records(args: dict[str, Any]) -> dict[str, Any]:
+    def get_my_records(args: dict[str, Any]) -> CasePage:
         """List your records, newest first."""
         by = current()
         return list_records(kind, by.volunteer_id, **args, by=by, context=context)
@@ -68,7 +74,7 @@ def _add_read_routes(routes: Blueprint, kind: Kind, context: Context, page_schem
     @allow("volunteer")
     @routes.arguments(OfArgs(), location="query")
     @routes.response(200, page_schema)
-    def get_volunteer_records(args: dict[str, Any]) -> dict[str, Any]:
+    def get_volunteer_records(args: dict[str, Any]) -> CasePage:
         """List a volunteer's records (the volunteer or their coordinators)."""
         return list_records(kind, args.pop("volunteer_id"), **args, by=current(), context=context)
 

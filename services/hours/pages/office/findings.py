@@ -18,8 +18,10 @@ from services.hours.pages.office.labels import STATES
 from services.hours.store.findings.rows import FindingFilter
 from services.hours.views.findings.findings import findings_in_scope, read_finding
 from shared.auth import Identity
-from shared.cases import take
-from shared.cases.schemas import taking
+from shared.cases import (
+    CaseRepository,
+)
+from shared.cases.schemas import transition_schema
 from shared.pages import Both, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.web import allow, current
@@ -100,13 +102,12 @@ def _submit_decision(forms: dict[str, Form], key: str, context: OfficeContext) -
 
 
 def _apply_decision(form: Form, key: str, context: OfficeContext) -> Any:
-    step = FINDINGS.step(form.name)
-    values = form.load(taking(FINDINGS, [step]))
+    values = form.load(transition_schema(FINDINGS, [FINDINGS.transition(form.name)]))
     if form.name == "freeze" and not values["volunteer_ids"]:
         # An empty list means "everyone" in the API, but here it means nothing was ticked.
         form.wrong("volunteer_ids", t("请至少选择一人。", "Choose at least one person."))
         return None
-    return take(step, key, values, kind=FINDINGS, by=current(), context=context)
+    return CaseRepository(FINDINGS, context).apply(key, form.name, values, by=current())
 
 
 def _denial_reason(finding: Any, by: Identity) -> str | None:

@@ -2,7 +2,7 @@
 
 A register is a table of an organisation's activities, venues or other records for a period, which
 offices print or export. A case is an office record with a form and a status workflow, such as a
-plan item, project or venue; its ``Kind`` declares the fields and transitions.
+plan item, project or venue; its ``CaseType`` declares the fields and transitions.
 """
 
 from collections.abc import Mapping
@@ -16,12 +16,17 @@ from services.registers.context import Context
 from services.registers.domain.headings import Column
 from services.registers.domain.plan import Target
 from services.registers.http.registers.register import MAX_ROWS, UNIT, Register, Row
+from services.registers.store.cases import active_during
 from services.registers.views.figures import FigureScope
 from services.registers.views.places import USAGE_FIGURES, venue_usage
-from shared.cases import Field, Kind
-from shared.cases.kind import Record
-from shared.cases.own import OfficeForm
-from shared.cases.shown import Names, state_of, text_of
+from shared.cases import (
+    CaseField,
+    CaseRepository,
+    CaseType,
+    Record,
+)
+from shared.cases.custom_fields import FormSettings
+from shared.cases.display import Names, format_state, format_value
 
 _EXCLUDED = ("organisation", "yes", "point", "map", "radius", "budget")
 """Field types and names that get no column."""
@@ -54,13 +59,13 @@ _STATUS = Column(
 )
 
 
-def cell_of(field: Field, value: Any, names: Names) -> str | int | None:
+def cell_of(field: CaseField, value: Any, names: Names) -> str | int | None:
     """Return a field's table cell: numbers and ISO dates unchanged, anything else as text."""
     is_raw = field.kind in ("number", "measure", "date")
-    return value if is_raw else text_of(field, value, names)
+    return value if is_raw else format_value(field, value, names)
 
 
-def _column_fields(kind: Kind) -> list[Field]:
+def _column_fields(kind: CaseType) -> list[CaseField]:
     """Return the fields that get a column."""
     return [
         field
@@ -69,24 +74,26 @@ def _column_fields(kind: Kind) -> list[Field]:
     ]
 
 
-def _criteria_fields(kind: Kind) -> list[str]:
+def _criteria_fields(kind: CaseType) -> list[str]:
     return [field.name for field in kind.fields if field.kind == "yes"]
 
 
-def _criteria_met(kind: Kind, row: Record, form: OfficeForm) -> str:
+def _criteria_met(kind: CaseType, row: Record, form: FormSettings) -> str:
     """Return "met/total" for the venue criteria that the organisation's form includes."""
-    criteria = [row[name] for name in _criteria_fields(kind) if name not in form.without]
+    criteria = [row[name] for name in _criteria_fields(kind) if name not in form.hidden]
     criteria += [
-        row.get("own", {}).get(field.name, False) for field in form.own if field.kind == "yes"
+        row.get("own", {}).get(field.name, False) for field in form.custom if field.kind == "yes"
     ]
     return f"{sum(criteria)}/{len(criteria)}"
 
 
-def _rows(kind: Kind, use: bool, scope: FigureScope) -> list[Row]:
+def _rows(kind: CaseType, use: bool, scope: FigureScope) -> list[Row]:
     """Return the cases active during the period; ``use`` adds their activity figures."""
     store, period = scope.context.store, scope.period
     units = {organisation["_id"]: organisation["name"] for organisation in scope.members}
-    records = store.cases.active_during(kind.collection, units, period, MAX_ROWS)
+    records = CaseRepository(kind, scope.context).find(
+        active_during(units, period), by=scope.by, limit=MAX_ROWS
+    )
     names, form_settings = (
         Names(kind, records, scope.context),
         store.forms.by_organisation(kind.collection),
@@ -102,28 +109,29 @@ def _rows(kind: Kind, use: bool, scope: FigureScope) -> list[Row]:
         {
             **usage.get(row["_id"], {}),
             **{
-                field.name: cell_of(field, row.get(field.kept), names)
+                field.name: cell_of(field, row.get(field.stored_name), names)
                 for field in _column_fields(kind)
             },
             "organisation": units[row["organisation_id"]],
             "standard": _criteria_met(kind, row, form),
             **{
-                f"own.{field.name}": cell_of(field, value, names) for field, value in form.said(row)
+                f"own.{field.name}": cell_of(field, value, names)
+                for field, value in form.values_of(row)
             },
-            "state": state_of(kind, row),
+            "state": format_state(kind, row),
         }
         for row in records
         for form in [forms[row["organisation_path"]]]
     ]
 
 
-def _custom_columns(kind: Kind, path: str, context: Context) -> list[Column]:
+def _custom_columns(kind: CaseType, path: str, context: Context) -> list[Column]:
     """Return the columns for the organisation's custom fields."""
-    custom = load_form(kind.collection, path, context).own
+    custom = load_form(kind.collection, path, context).custom
     return [Column(f"own.{field.name}", field.name, field.name) for field in custom]
 
 
-def _field_column(field: Field) -> Column:
+def _field_column(field: CaseField) -> Column:
     return Column(
         field.name,
         *field.words,
@@ -132,7 +140,9 @@ def _field_column(field: Field) -> Column:
     )
 
 
-def _register(kind: Kind, zh: str, en: str, use: Mapping[str, Target] | None = None) -> Register:
+def _register(
+    kind: CaseType, zh: str, en: str, use: Mapping[str, Target] | None = None
+) -> Register:
     """Build a case kind's register; ``use`` adds columns for activity figures."""
     head, *others = (_field_column(field) for field in _column_fields(kind))
     others += [_CRITERIA] if _criteria_fields(kind) else []

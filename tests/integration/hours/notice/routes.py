@@ -33,6 +33,9 @@ ROUTES = {
     "objections to decide": Route(
         "GET", "/api/v1/objections", [401, 403, 403, 403, 403, 200, 200, 200, 200]
     ),
+    "one objection": Route(
+        "GET", "/api/v1/objections/{objection}", [401, 403, 403, 403, 403, 200, 403, 200, 200]
+    ),
     "deciding an objection": Route(
         "POST",
         "/api/v1/objections/{objection}/decide",
@@ -62,6 +65,9 @@ ROUTES = {
     ),
     "transfers to decide": Route(
         "GET", "/api/v1/transfers", [401, 403, 403, 403, 403, 200, 200, 200, 200]
+    ),
+    "one transfer": Route(
+        "GET", "/api/v1/transfers/{transfer}", [401, 403, 403, 403, 403, 200, 403, 200, 200]
     ),
     "deciding a transfer": Route(
         "POST",

@@ -124,6 +124,11 @@ STARS = {
         f"/api/v1/stars/applications?organisation_id={TOWN}",
         [401, 403, 403, 403, 403, 200, 403, 200, 200],
     ),
+    "one application": Route(
+        "GET",
+        "/api/v1/stars/applications/{application}",
+        [401, 403, 403, 403, 403, 200, 403, 200, 200],
+    ),
     "applying for a star": Route(
         "POST",
         "/api/v1/stars/applications",
@@ -159,7 +164,7 @@ def _record(bank: Bank) -> dict[str, str]:
     [trained] = record_training({**TRAINING, "unit": None}, [HER], **by)
     [revoked] = record_training({**TRAINING, "unit": None}, [HER], **by)
     kind = RECORDED["trainings"]
-    take(kind.step("revoke"), revoked["_id"], {"reason": "重复登记"}, kind=kind, **by)
+    take(kind.transition("revoke"), revoked["_id"], {"reason": "重复登记"}, kind=kind, **by)
     keep_activity(bank)
     if bank.database["journals"].find_one({"activity_id": ACTIVITY}) is None:
         bank.hear(attend(HER))

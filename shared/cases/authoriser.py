@@ -1,0 +1,175 @@
+"""Apply a case type's policy for one principal. Every case is selected through this module."""
+
+from collections.abc import Callable, Sequence
+from datetime import datetime
+from typing import NamedTuple
+
+from shared.auth import Identity, RoleMissing
+from shared.cases.case_type import CaseType
+from shared.cases.context import CaseContext, Filter, Record, value_at
+from shared.cases.indexes import ACCESS_REQUESTS
+from shared.cases.policy import Access, AccessRules, Caller
+from shared.cases.principals import Principal, System, actor_id
+from shared.cases.refusals import ActionNotAllowed, CaseLocked
+from shared.cases.storage import SORTS, CaseStorage, Order
+from shared.cases.transitions import Transition
+from shared.storage.mongo import Document
+
+
+class Match(NamedTuple):
+    """A stored case and the principal's access to it."""
+
+    document: Document
+    access: Access
+
+
+class Authoriser:
+    """One principal's access to the cases of one type, for the duration of one operation."""
+
+    def __init__(
+        self, case_type: CaseType, context: CaseContext, storage: CaseStorage, by: Principal
+    ) -> None:
+        self._type, self._policy, self._context = case_type, case_type.policy, context
+        self.storage, self.principal = storage, by
+        self.caller = Caller(by, context, case_type.organisation)
+        self.is_system = isinstance(by, System)
+
+    def select(
+        self,
+        filters: Sequence[Filter],
+        limit: int,
+        *,
+        minimum: Access = Access.METADATA,
+        order: Order = "newest",
+        after: tuple[datetime, str] | None = None,
+        single: bool = False,
+    ) -> list[Match]:
+        """Return the first matching cases to which the principal has at least ``minimum`` access.
+
+        Each rule is queried by itself, so that it can use its own index. A case among the first
+        overall is also among the first of every rule it matches, so its best access is found.
+        ``single`` is for cases addressed by id or owner.
+        """
+        matches: dict[str, Match] = {}
+        for access, rule in self._filters(self._rules(single=single), minimum):
+            for document in self.storage.find([rule, *filters], limit, order, after):
+                effective = Access.METADATA if document.get("locked_at") else access
+                matches.setdefault(document["_id"], Match(document, effective))
+        name, direction = SORTS[order][0]
+        return sorted(
+            matches.values(),
+            key=lambda match: (match.document.get(name), match.document["_id"]),
+            reverse=direction < 0,
+        )[:limit]
+
+    def count(self, filters: Sequence[Filter], minimum: Access) -> int:
+        rules = [rule for _, rule in self._filters(self._rules(single=False), minimum)]
+        return self.storage.count([{"$or": rules}, *filters]) if rules else 0
+
+    def load(self, case_id: str) -> Match:
+        """Return a case for a write, which a policy check must follow. Raises not found."""
+        for match in self.select([{self._type.url_field: {"$eq": case_id}}], 1, single=True):
+            return match
+        raise self._type.not_found_error
+
+    def load_readable(self, case_id: str, minimum: Access = Access.METADATA) -> Match:
+        match = self.load(case_id)
+        self.check(self._policy.check_read, match.document)
+        if minimum > Access.METADATA:
+            self.require(match, minimum)
+        return match
+
+    def access_to(self, document: Record) -> Access:
+        matches = self.select([{"_id": document["_id"]}], 1, single=True)
+        return matches[0].access if matches else Access.NONE
+
+    def require(self, match: Match, minimum: Access) -> None:
+        """Require an unlocked case and a level of access. Raises CaseLocked, ActionNotAllowed."""
+        if match.document.get("locked_at"):
+            raise CaseLocked
+        if match.access < minimum:
+            raise ActionNotAllowed
+
+    def check(self, policy_check: Callable[[Caller, Record], None], record: Record) -> None:
+        if not self.is_system:
+            policy_check(self.caller, record)
+
+    def check_system(self) -> None:
+        if not self.is_system:
+            raise ActionNotAllowed
+
+    def check_edit(self, match: Match) -> None:
+        self.require(match, Access.CONTENT)
+        if self._policy.conceals_cases and not self._type.editable:
+            self.check_system()
+        self.check(self._policy.check_edit, match.document)
+
+    def check_export(self, match: Match) -> None:
+        self.require(match, Access.READ_ONLY)
+        self.check(self._policy.check_export, match.document)
+
+    def check_access_request(self, match: Match) -> None:
+        self.require(match, Access.METADATA)
+        rules = self._rules(single=True).on_request if self.caller.identity else ()
+        if not (rules and self.storage.count([{"_id": match.document["_id"]}, {"$or": [*rules]}])):
+            raise ActionNotAllowed
+
+    def check_transition(self, transition: Transition, match: Match) -> None:
+        """Check that the principal may apply the transition, whatever the case's state."""
+        self.require(match, transition.access)
+        if self.is_system:
+            return
+        record, identity = match.document, self.caller.identity
+        if transition.role == "system" or (identity is None and transition.role != "public"):
+            raise ActionNotAllowed
+        if not transition.owner_only:
+            self._policy.check_transition(self.caller, record, transition.name, transition.role)
+        elif not self.caller.is_person(record.get(self._policy.owner_field or "")):
+            raise self._type.not_found_error
+        if identity:
+            self._check_person(transition, record, identity)
+
+    def _check_person(self, transition: Transition, record: Record, identity: Identity) -> None:
+        if transition.role != "public" and not identity.has(transition.role):
+            raise RoleMissing(role=transition.role)
+        for path, error in transition.barred.items():
+            barred = value_at(record, path)
+            if identity.volunteer_id in (barred if isinstance(barred, list) else [barred]):
+                raise error
+        if transition.guard:
+            transition.guard(record, identity, self._context)
+
+    def _rules(self, *, single: bool) -> AccessRules:
+        if self.is_system:
+            return AccessRules(content=[{}])
+        if self._policy.conceals_cases:
+            return self._policy.rules(self.caller) if self._is_trusted() else AccessRules()
+        return (self._policy.single_case_rules if single else self._policy.rules)(self.caller)
+
+    def _is_trusted(self) -> bool:
+        """Return False for a suspended account, or one that another person may have taken over."""
+        identity = self.caller.identity
+        if identity is None:
+            return True
+        person = self._context.store.copies.person(identity.volunteer_id) or {}
+        return not identity.provisional and person.get("status") == "active"
+
+    def _filters(self, rules: AccessRules, minimum: Access) -> list[tuple[Access, Filter]]:
+        """Return a complete filter for each rule that gives enough access, best access first."""
+        request = {"by": actor_id(self.principal), "until": {"$gt": self._context.clock()}}
+        requested = {ACCESS_REQUESTS: {"$elemMatch": request}}
+        opened = [{"$and": [rule, requested]} for rule in rules.on_request]
+        levels: dict[Access, Sequence[Filter]] = {
+            Access.CONTENT: rules.content,
+            Access.READ_ONLY: [*rules.read_only, *opened],
+            Access.METADATA: [*rules.on_request, *rules.metadata],
+        }
+        limits: list[Filter] = [{"$nor": [*rules.excluded]}] if rules.excluded else []
+        if minimum > Access.METADATA:
+            limits.append({"locked_at": None})
+        return [
+            (access, {"$and": [rule, *limits]})
+            for access, level_rules in levels.items()
+            for rule in level_rules
+            if access >= minimum
+        ]

@@ -1,0 +1,290 @@
+"""Format case views for pages and tables, in the user's language."""
+
+from collections.abc import Callable, Iterable, Sequence
+from datetime import datetime
+from typing import Any, NamedTuple
+
+from shared.cases.case_type import CaseType, DetailRow
+from shared.cases.context import CaseContext, Record, is_empty, value_at
+from shared.cases.custom_fields import FormSettings
+from shared.cases.fields import CaseField, walk_values
+from shared.cases.schemas import CORRECTION, REASON
+from shared.cases.transitions import merged_inputs
+from shared.cases.views import CaseView, HistoryEntry
+from shared.fields import Words
+from shared.pages import t, words
+from shared.phones import national_digits
+from shared.web import current
+
+_SUMMARY_FIELDS, _SUMMARY_LENGTH = 5, 80
+_MASK = "***"
+_ACTORS = {"public": ("群众", "Member of the public"), "system": ("系统", "System")}
+_ACTIONS: dict[str, Words] = {
+    "transition": ("办理", "Action"),
+    "edit": ("修改", "Edited"),
+    "correction": ("更正", "Correction"),
+    "access_request": ("说明理由后查看", "Opened with a reason"),
+    "lock": ("封存", "Locked"),
+    "unlock": ("解除封存", "Unlocked"),
+    "destroy": ("销毁", "Destroyed"),
+}
+_FORMATTERS: dict[str, Callable[[Any], str]] = {
+    "minutes": words.minutes,
+    "date": words.on_day,
+    "moment": words.when,
+    "yes": lambda yes: t("是", "yes") if yes else t("否", "no"),
+    "money": lambda fen: words.amount(fen / 100) + t("元", " yuan"),
+    "phone": lambda phone: national_digits(phone) if phone.startswith("+86") else phone,
+    "texts": lambda texts: t("、", ", ").join(texts),
+    "file": lambda file: file["name"],
+    "case": lambda _: t("查看", "View"),
+    "id": lambda _: "",
+    "ids": lambda _: "",
+    "key": lambda _: "",
+}
+
+
+class Names:
+    """The names of the people and organisations that cases refer to, loaded in two queries."""
+
+    def __init__(
+        self,
+        case_type: CaseType,
+        records: Iterable[Record],
+        context: CaseContext,
+        actors: Iterable[str | None] = (),
+    ) -> None:
+        ids: dict[str, set[str]] = {"person": {*filter(None, actors)}, "organisation": set()}
+        fields = [field for field in case_type.all_fields if field.kind in (*ids, "members")]
+        summaries = case_type.summaries
+        for record in records:
+            ids["organisation"].add(case_type.organisation.id_of(record))
+            for holder in (record, *map(record.get, summaries)):
+                for item in walk_values(fields, holder) if isinstance(holder, dict) else ():
+                    if item.field.kind in ids:
+                        ids[item.field.kind].add(item.value)
+        self._people = context.store.copies.people(ids["person"])
+        self._organisations = context.store.copies.organisations(ids["organisation"])
+
+    def person(self, person_id: str) -> str:
+        person = self._people.get(person_id) or {}
+        label = " ".join(person[name] for name in ("name", "number") if person.get(name))
+        return label or t(*_ACTORS.get(person_id, ("（未知）", "(unknown)")))
+
+    def organisation(self, organisation_id: str) -> str:
+        return str((self._organisations.get(organisation_id) or {}).get("name", "?"))
+
+
+class FieldRow(NamedTuple):
+    """A detail row. If its value is masked, ``reveals`` names the field."""
+
+    label: str
+    text: str
+    href: str = ""
+    reveals: str = ""
+
+
+class ListRow(NamedTuple):
+    heading: str
+    summary: str
+    state: str
+    at: datetime
+    due: datetime | None
+    href: str
+    needs_review: bool
+
+
+class TimelineItem(NamedTuple):
+    entry: HistoryEntry
+    label: str
+    actor: str
+    rows: list[FieldRow]
+    corrected_by: list[int]
+
+
+def format_value(field: CaseField, value: Any, names: Names) -> str:
+    """Format a value as text. Ids and empty values give ""."""
+    if is_empty(value):
+        return ""
+    match field.kind:
+        case "choice" | "choices":
+            chosen = value if field.kind == "choices" else [value]
+            return t("、", ", ").join(t(*field.choices.get(key, (key, key))) for key in chosen)
+        case "person":
+            return names.person(value)
+        case "organisation":
+            return names.organisation(value)
+        case "members":
+            return "\n".join(" · ".join(_summary(field.members, row, names)) for row in value)
+        case kind:
+            return (words.amount if field.amount else _FORMATTERS.get(kind, str))(value)
+
+
+def format_state(case_type: CaseType, record: Record) -> str:
+    return t(*case_type.states[case_type.state_of(record)])
+
+
+def format_title(case_type: CaseType, record: Record) -> str:
+    """Return a page title. Browsers store titles, so a confidential one is only type and number."""
+    if record.get("title") and not case_type.confidential:
+        return str(record["title"])
+    label = t(*case_type.label())
+    return f"{label} {record['number']}" if case_type.number_prefix else label
+
+
+def list_row(case_type: CaseType, case: CaseView, names: Names, url: str) -> ListRow:
+    by_name = {field.name: field for field in case_type.fields}
+    fields = [by_name[name] for name in case_type.list_fields] or [
+        field for field in case_type.fields if field.kind not in ("id", "key", "case")
+    ][:_SUMMARY_FIELDS]
+    texts = [case["number"]] if case_type.number_prefix else []
+    texts += [
+        text if len(text) <= _SUMMARY_LENGTH else f"{text[:_SUMMARY_LENGTH]}…"
+        for text in _summary(fields, case, names)
+    ]
+    return ListRow(
+        heading=texts[0] if texts else t(*case_type.label()),
+        summary=" · ".join(texts[1:]),
+        state=format_state(case_type, case),
+        at=case["at"],
+        due=case.get("next_due") if case_type.deadlines else None,
+        href=f"{url}/{case_type.id_of(case)}",
+        needs_review=case_type.review_queue and not case_type.is_final(case_type.state_of(case)),
+    )
+
+
+def entry_fields(case_type: CaseType, entry: HistoryEntry) -> Sequence[CaseField]:
+    """Return the fields that describe a history entry's values."""
+    for transition in case_type.transitions:
+        if transition.name == entry.transition:
+            return transition.inputs
+    return case_type.fields if entry.action == "edit" else (CORRECTION, REASON)
+
+
+class CaseDisplay:
+    """The rows and timeline of the detail page at ``url``."""
+
+    def __init__(
+        self,
+        case_type: CaseType,
+        case: CaseView,
+        history: Sequence[HistoryEntry],
+        url: str,
+        context: CaseContext,
+    ) -> None:
+        self._type, self._case, self._history, self._url = case_type, case, history, url
+        values = [values for entry in history for values in (entry.values, entry.previous)]
+        actors = [case.get("by"), *(entry.by for entry in history)]
+        self.names = Names(case_type, [case, *values], context, actors)
+        path = case.get(case_type.organisation.path) or ""
+        self._settings: FormSettings = case_type.form_settings(path, context)
+
+    def details(self) -> list[FieldRow]:
+        case_type, case, rows = self._type, self._case, []
+        for field in case_type.fields:
+            if field.name in case.masked:
+                mask = case[field.stored_name] or _MASK
+                rows.append(FieldRow(t(*field.words), mask, reveals=field.name))
+            elif field.name not in self._settings.hidden or case.get(field.stored_name):
+                rows += self._rows([field], case)
+        rows += [self._row(field, value) for field, value in self._settings.values_of(case)]
+        if all(field.stored_name != case_type.organisation.id for field in case_type.fields):
+            organisation = self.names.organisation(case_type.organisation.id_of(case))
+            rows.append(FieldRow(t("组织", "Organisation"), organisation))
+        rows.append(FieldRow(t("提交时间", "Submitted"), words.when(case["at"])))
+        return [*rows, FieldRow(t("状态", "Status"), format_state(case_type, case))]
+
+    def outcome(self) -> list[FieldRow]:
+        """Return the inputs and time of each decision that is in force."""
+        rows = []
+        for name, transitions in self._type.summaries.items():
+            if (summary := self._case.get(name)) and not transitions[0].reopens:
+                rows += self._rows(merged_inputs(transitions), summary)
+                rows.append(FieldRow(t("处理时间", "Processed"), words.when(summary["at"])))
+        return rows
+
+    def deadlines(self) -> list[DetailRow]:
+        rows = []
+        for deadline in self._type.deadlines:
+            state = self._case.get("deadlines", {}).get(deadline.name)
+            if state and (state["met_at"] or self._case.get("next_due")):
+                is_late = (state["met_at"] or words.now()) > state["due"]
+                if state["met_at"]:
+                    note = t("逾期完成", "Met late") if is_late else t("按期完成", "Met")
+                else:
+                    note = t("已逾期", "Overdue") if is_late else t("待办", "Pending")
+                text = f"{words.when(state['due'])} · {note}"
+                rows.append(DetailRow(t(deadline.zh, deadline.en), text))
+        return rows
+
+    def timeline(self) -> list[TimelineItem]:
+        labels = {item.name: (item.zh, item.en) for item in self._type.transitions}
+        return [
+            TimelineItem(
+                entry,
+                label=t(*labels.get(entry.transition or "", _ACTIONS[entry.action])),
+                actor=self.names.person(entry.by) if entry.by else "",
+                rows=self._entry_rows(entry),
+                corrected_by=[
+                    later.sequence for later in self._history if later.corrects == entry.sequence
+                ],
+            )
+            for entry in self._history
+        ]
+
+    def _entry_rows(self, entry: HistoryEntry) -> list[FieldRow]:
+        if entry.action != "edit":
+            return self._rows(entry_fields(self._type, entry), entry.values)
+        old, new = self._edited_texts(entry.previous), self._edited_texts(entry.values)
+        masked = {t(*field.words) for field in self._type.masked_fields}
+        rows = []
+        for label in old | new:
+            empty = _MASK if label in masked else t("（空）", "(empty)")
+            if old.get(label) != new.get(label) or label in masked:
+                rows.append(
+                    FieldRow(label, f"{old.get(label) or empty} → {new.get(label) or empty}")
+                )
+        return rows
+
+    def _edited_texts(self, values: Record) -> dict[str, str]:
+        fields = (field for field in self._type.fields if field.stored_name in values)
+        pairs = [(field, values[field.stored_name]) for field in fields]
+        rows = (self._row(*pair) for pair in pairs + self._settings.values_of(values))
+        return {row.label: row.text for row in rows}
+
+    def _rows(self, fields: Iterable[CaseField], values: Record) -> list[FieldRow]:
+        rows = (self._row(field, value_at(values, field.stored_name)) for field in fields)
+        return [row for row in rows if row.text]
+
+    def _row(self, field: CaseField, value: Any) -> FieldRow:
+        text = format_value(field, value, self.names)
+        href = self._href(field, value) if text else ""
+        return FieldRow(t(*field.words), text.capitalize() if field.kind == "yes" else text, href)
+
+    def _href(self, field: CaseField, value: Any) -> str:
+        match field.kind:
+            # Opening a profile appears in that person's access log, which could alert them.
+            case "person" if current().has("coordinator") and not self._type.confidential:
+                return f"/office/people/{value}"
+            case "case":
+                return f"{self._type.links[field.name].url}/{value}"
+            case "file":
+                return f"{self._url}/attachments/{value['attachment_id']}"
+            case "phone" if "*" not in value:
+                return f"tel:{value}"
+            case _:
+                return ""
+
+
+def _summary(fields: Iterable[CaseField], values: Record, names: Names) -> list[str]:
+    """Format the non-empty values for one line, labelling those that are unclear alone."""
+    texts = []
+    for field in fields:
+        value = value_at(values, field.stored_name)
+        text = format_value(field, value, names)
+        if field.kind == "yes":
+            text = t(*field.words) if value else ""
+        elif text and field.kind in ("number", "measure", "date"):
+            text = t(*field.words) + t("：", ": ") + text
+        texts.append(text)
+    return [*filter(None, texts)]

@@ -1,0 +1,42 @@
+"""The names and indexes of the collections that cases use, for a service's database format."""
+
+from pymongo import IndexModel
+
+from shared.storage import attachments
+from shared.storage.audit import RETENTION_SECONDS
+from shared.storage.indexes import Indexes
+from shared.storage.outbox import outbox_index
+
+HISTORY, COUNTERS = "case_history", "case_counters"
+ACCESS_LOG, FILES = "case_accesses", "case_files"
+LOOKUPS, ACCESS_REQUESTS = "_lookups", "_access_requests"
+NEWEST_FIRST = [("at", -1), ("_id", -1)]
+EARLIEST_DUE_FIRST = [("next_due", 1), ("_id", 1)]
+
+SHARED_INDEXES: Indexes = {
+    ACCESS_LOG: [
+        IndexModel([("case_id", 1), ("_id", -1)], name="case"),
+        IndexModel("at", name="expiry", expireAfterSeconds=RETENTION_SECONDS),
+    ],
+    **attachments.indexes(FILES),
+}
+"""Needed once by a service that has confidential cases or attachments."""
+
+
+def case_indexes(*policy_fields: str) -> list[IndexModel]:
+    """Return the indexes of a collection whose policy filters cases by these fields."""
+    indexes = [
+        outbox_index(),
+        IndexModel("number", name="number", unique=True, sparse=True),
+        IndexModel(LOOKUPS, name="lookups", sparse=True),
+        IndexModel(f"{ACCESS_REQUESTS}.by", name="access_requests", sparse=True),
+        IndexModel(EARLIEST_DUE_FIRST, name="due"),
+        IndexModel(NEWEST_FIRST, name="newest"),
+    ]
+    for field in policy_fields:
+        indexes += [
+            IndexModel([(field, 1), *NEWEST_FIRST], name=field),
+            IndexModel([(field, 1), ("status", 1), *NEWEST_FIRST], name=f"{field}_status"),
+            IndexModel([(field, 1), *EARLIEST_DUE_FIRST], name=f"{field}_due"),
+        ]
+    return indexes

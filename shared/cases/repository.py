@@ -1,0 +1,447 @@
+"""The one way to read and write cases."""
+
+from collections.abc import Callable, Collection, Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Any, Self
+
+from pymongo.client_session import ClientSession
+
+from shared import paging
+from shared.auth import OutOfScope, RoleMissing
+from shared.cases.attachments import CaseFiles, File
+from shared.cases.authoriser import Authoriser, Match
+from shared.cases.case_type import CaseType
+from shared.cases.changes import CaseChange, Hook
+from shared.cases.context import CaseContext, Filter, Record
+from shared.cases.indexes import LOOKUPS
+from shared.cases.policy import Access
+from shared.cases.principals import Principal, actor_id
+from shared.cases.refusals import ActionNotAllowed, CaseLocked, FieldMissing
+from shared.cases.storage import FILES, SORTS, CaseStorage, Order
+from shared.cases.transitions import Transition
+from shared.cases.views import (
+    AccessLogPage,
+    CasePage,
+    CaseView,
+    Detail,
+    HistoryEntry,
+    HistoryPage,
+    build_view,
+    mask_values,
+)
+from shared.cases.writer import CaseWriter
+from shared.ids import command_id
+from shared.phones import parse_phone
+from shared.refusal import NotFound, Refusal
+from shared.storage.mongo import Document
+
+PAGE_SIZE, _BATCH_SIZE = 50, 500
+_NOT_WORTH_EXPLAINING = (OutOfScope, RoleMissing, ActionNotAllowed, CaseLocked, NotFound)
+
+
+@dataclass(frozen=True, slots=True)
+class Permissions:
+    """The actions that a principal may take on a case in its current state."""
+
+    transitions: list[Transition]
+    obstacle: Refusal | None
+    """The reason why a transition is missing, such as a conflict of interest."""
+    can_edit: bool
+    can_correct_others: bool
+    can_export: bool
+    can_request_access: bool
+
+
+class CaseRepository:
+    """The cases of one type. Every access names a principal, ``by``, and applies the policy.
+
+    A case that the principal may not see raises the type's ``not_found_error`` (under a RolePolicy,
+    OutOfScope). Too little access to a visible case raises ActionNotAllowed or CaseLocked.
+
+    Each write is one transaction with its hooks, history and events, or joins ``session``. It is
+    idempotent under the request's command id, and returns what the principal may see afterwards.
+    """
+
+    def __init__(
+        self, case_type: CaseType, context: CaseContext, session: ClientSession | None = None
+    ) -> None:
+        self.case_type, self._context, self._session = case_type, context, session
+
+    @classmethod
+    def joining(cls, change: CaseChange, case_type: CaseType) -> Self:
+        """Return a repository within a hook's transaction, for cases other than the changed one."""
+        return cls(case_type, change.context, change.session)
+
+    # One case.
+
+    def get(self, case_id: str, *, by: Principal) -> CaseView:
+        authoriser = self._authoriser(by)
+        return self._disclose(authoriser, authoriser.load_readable(case_id), "masked", "view")
+
+    def get_for_edit(self, case_id: str, *, by: Principal) -> CaseView:
+        """Return a case unmasked to someone who may edit it."""
+        authoriser = self._authoriser(by)
+        match = authoriser.load_readable(case_id)
+        authoriser.check_edit(match)
+        return self._disclose(authoriser, match, "unmasked", "edit")
+
+    def reveal(self, case_id: str, field_name: str, reason: str = "", *, by: Principal) -> Any:
+        """Return the value of a masked field, and log that."""
+        authoriser = self._authoriser(by)
+        document = authoriser.load_readable(case_id, Access.READ_ONLY).document
+        for field in self.case_type.masked_fields:
+            if field.name == field_name:
+                self._log(authoriser, document, "reveal", field_name, reason)
+                return authoriser.storage.decrypt(document).get(field.stored_name, field.blank)
+        raise self.case_type.not_found_error
+
+    def permissions(self, case_id: str, *, by: Principal) -> Permissions:
+        case_type, authoriser = self.case_type, self._authoriser(by)
+        match = authoriser.load_readable(case_id)
+        allowed, obstacle = [], None
+        for transition in case_type.transitions:
+            if case_type.is_applicable(transition, match.document):
+                refusal = _refusal_of(authoriser.check_transition, transition, match)
+                if refusal is None:
+                    allowed.append(transition)
+                elif match.access is Access.CONTENT:
+                    obstacle = obstacle if isinstance(refusal, _NOT_WORTH_EXPLAINING) else refusal
+        is_open = not case_type.is_final(case_type.state_of(match.document))
+        is_editor = match.access is Access.CONTENT and not _refusal_of(
+            authoriser.check, case_type.policy.check_edit, match.document
+        )
+        return Permissions(
+            transitions=allowed,
+            obstacle=obstacle,
+            can_edit=case_type.editable and is_open and is_editor,
+            can_correct_others=is_editor,
+            can_export=not _refusal_of(authoriser.check_export, match),
+            can_request_access=match.access is Access.METADATA
+            and not _refusal_of(authoriser.check_access_request, match),
+        )
+
+    def history(
+        self,
+        case_id: str,
+        *,
+        by: Principal,
+        transitions: Collection[str] | None = None,
+        cursor: str | None = None,
+        limit: int = PAGE_SIZE,
+    ) -> HistoryPage:
+        """Return a case's changes, newest first, or only the uses of some ``transitions``.
+
+        Metadata access shows only the policy's ``shared_transitions``, without their actors.
+        """
+        authoriser = self._authoriser(by)
+        document, access = authoriser.load_readable(case_id)
+        if document.get("locked_at"):
+            return {"items": [], "next_cursor": None}
+        if access is Access.METADATA:
+            shared = {*self.case_type.policy.shared_transitions(authoriser.caller)}
+            transitions = shared if transitions is None else shared & {*transitions}
+        before = _decode_sequence(cursor)
+        entries = authoriser.storage.history(document["_id"], limit + 1, before, transitions)
+        items = [self._mask_entry(entry, access) for entry in entries[:limit]]
+        self._hide_unreadable_links([entry.values for entry in items], by)
+        if items:
+            self._log(authoriser, document, "history")
+        next_cursor = paging.encode([items[-1].sequence]) if entries[limit:] else None
+        return {"items": items, "next_cursor": next_cursor}
+
+    def attachment(self, case_id: str, attachment_id: str, *, by: Principal) -> File:
+        authoriser = self._authoriser(by)
+        document = authoriser.load_readable(case_id, Access.READ_ONLY).document
+        stored = authoriser.storage.decrypt(document).get(FILES, {}).get(attachment_id)
+        if stored is None:
+            raise self.case_type.not_found_error
+        self._log(authoriser, document, "download", attachment_id)
+        return CaseFiles(self._context).read(stored)
+
+    def access_log(
+        self, case_id: str, *, by: Principal, cursor: str | None = None, limit: int = PAGE_SIZE
+    ) -> AccessLogPage:
+        """Return the disclosures of a confidential case, to someone who may export it."""
+        authoriser = self._authoriser(by)
+        match = authoriser.load_readable(case_id)
+        authoriser.check_export(match)
+        return authoriser.storage.access_log(match.document["_id"], cursor, limit)
+
+    # Several cases.
+
+    def page(
+        self,
+        *,
+        by: Principal,
+        state: str | None = None,
+        organisation_id: str | None = None,
+        where: Filter | None = None,
+        order: Order = "newest",
+        cursor: str | None = None,
+        limit: int = PAGE_SIZE,
+    ) -> CasePage:
+        """List cases newest first, or those with a running deadline by ``next_due``.
+
+        A ``where`` on anything but metadata matches only cases whose content the principal may
+        read, because the result would reveal that content. Raises CursorInvalid.
+        """
+        authoriser = self._authoriser(by)
+        filters = [self.case_type.state_filter(state), where or {}]
+        if organisation_id:
+            filters.append(self._organisation_filter(authoriser, organisation_id))
+        minimum, after = self._access_for(where, authoriser), paging.decode_time_cursor(cursor)
+        matches = authoriser.select(filters, limit + 1, minimum=minimum, order=order, after=after)
+        return self._page_of(authoriser, matches, order, limit)
+
+    def own_page(
+        self, *, by: Principal, cursor: str | None = None, limit: int = PAGE_SIZE
+    ) -> CasePage:
+        """List the principal's own cases, as far as the policy lets them read those."""
+        authoriser, owner_field = self._authoriser(by), self.case_type.policy.owner_field
+        after = paging.decode_time_cursor(cursor)
+        if not (owner_field and authoriser.caller.identity):
+            return {"items": [], "next_cursor": None}
+        owned = [{owner_field: actor_id(by)}]
+        matches = authoriser.select(
+            owned, limit + 1, minimum=Access.READ_ONLY, after=after, single=True
+        )
+        return self._page_of(authoriser, matches, "newest", limit)
+
+    def find(self, where: Filter, *, by: Principal, limit: int) -> list[CaseView]:
+        """Return the newest cases that match, as ``page`` would list them."""
+        return self.page(by=by, where=where, limit=limit)["items"]
+
+    def find_one(self, where: Filter, *, by: Principal) -> CaseView | None:
+        return next(iter(self.find(where, by=by, limit=1)), None)
+
+    def find_by_ids(self, ids: Sequence[str], *, by: Principal) -> list[CaseView]:
+        """Return the visible cases with these ids, in the same order."""
+        cases = self.find({"_id": {"$in": [*ids]}}, by=by, limit=len(ids))
+        by_id = {case["_id"]: case for case in cases}
+        return [by_id[case_id] for case_id in ids if case_id in by_id]
+
+    def count(self, where: Filter | None = None, *, by: Principal) -> int:
+        authoriser = self._authoriser(by)
+        return authoriser.count([where or {}], self._access_for(where, authoriser))
+
+    def lookup_filter(self, index: str, text: str) -> Filter:
+        """Return a ``where`` for a "number" or a value in a blind index. Raises PhoneUnreadable."""
+        if index == "number":
+            prefix = self.case_type.number_prefix
+            return {"number": prefix + "".join(text.split()).removeprefix(prefix)}
+        if self.case_type.blind_indexes[index].kind == "phone":
+            text = parse_phone(text, "CN", field="text")
+        return {LOOKUPS: self.keyed_hash(index, text)}
+
+    def keyed_hash(self, purpose: str, text: str) -> str:
+        """Hash a secret, such as a receipt, for storing in clear. It survives key rotation."""
+        return self._storage().cipher.blind_hash(purpose, text)
+
+    def export(self, where: Filter, reason: str = "", *, by: Principal) -> Iterator[CaseView]:
+        """Yield, unmasked and newest first, the matching cases that the principal may export.
+
+        Each confidential case is logged with the reason. Raises FieldMissing without one.
+        """
+        if self.case_type.confidential and not reason.strip():
+            raise FieldMissing(field="reason")
+        return self._export(where, reason, by)
+
+    # Writes.
+
+    def create(
+        self,
+        values: Record,
+        *,
+        by: Principal,
+        case_id: str | None = None,
+        check_people: bool = True,
+    ) -> CaseView:
+        """Create a case from validated values, or return the one that already has ``case_id``.
+
+        ``check_people=False`` is for values copied from another case.
+        """
+        command = command_id()
+
+        def create(writer: CaseWriter) -> Document:
+            new_id = case_id or writer.derive_id(command, values)
+            return writer.create(new_id, values, check_people=check_people)
+
+        return self._write(by, create, values)
+
+    def edit(self, case_id: str, values: Record, *, by: Principal) -> CaseView:
+        """Replace the given values and keep the earlier ones in the history."""
+        return self._write(by, lambda writer: writer.edit(case_id, values))
+
+    def apply(
+        self, case_id: str, name: str, values: Record | None = None, *, by: Principal
+    ) -> CaseView:
+        """Apply the transition ``name``. Raises the type's ``wrong_state_error``."""
+        transition, inputs = self.case_type.transition(name), values or {}
+        return self._write(by, lambda writer: writer.apply(case_id, transition, inputs), inputs)
+
+    def correct(self, case_id: str, sequence: int, text: str, *, by: Principal) -> CaseView:
+        """Append a correction to a history entry, as its author or as someone who may edit."""
+        return self._write(by, lambda writer: writer.correct(case_id, sequence, text))
+
+    def request_access(self, case_id: str, reason: str, *, by: Principal) -> CaseView:
+        """Open an ``on_request`` case read-only for an hour. The reason enters its history."""
+        return self._write(by, lambda writer: writer.request_access(case_id, reason))
+
+    # Writes that only SYSTEM may make.
+
+    def update(self, case_id: str, hook: Hook | None = None, *, by: Principal) -> CaseView:
+        """Do bookkeeping and recompute the deadlines, without history or ``on_save``.
+
+        In a locked case, the hook can neither see nor change the encrypted values.
+        """
+        return self._write(by, lambda writer: writer.update(case_id, hook))
+
+    def lock(self, case_id: str, *, by: Principal) -> CaseView:
+        """Limit everyone, including SYSTEM, to the case's metadata."""
+        return self._write(by, lambda writer: writer.set_locked(case_id, locked=True))
+
+    def unlock(self, case_id: str, *, by: Principal) -> CaseView:
+        return self._write(by, lambda writer: writer.set_locked(case_id, locked=False))
+
+    def destroy(self, case_id: str, *, by: Principal) -> CaseView:
+        """Delete a locked case's key, ciphertexts, blind hashes and files. Clear values remain."""
+        return self._write(by, lambda writer: writer.destroy(case_id))
+
+    def _storage(self) -> CaseStorage:
+        return CaseStorage(self.case_type, self._context, self._session)
+
+    def _authoriser(self, by: Principal) -> Authoriser:
+        return Authoriser(self.case_type, self._context, self._storage(), by)
+
+    def _write(
+        self,
+        by: Principal,
+        operation: Callable[[CaseWriter], Document],
+        values: Record | None = None,
+    ) -> CaseView:
+        values = values or {}
+        if self._session and any(isinstance(value, File) for value in values.values()):
+            raise ValueError("files cannot be uploaded within another transaction")
+        with CaseFiles(self._context).upload(values) as uploads:
+
+            def attempt(session: ClientSession) -> CaseView:
+                writer = CaseWriter(self.case_type, self._context, session, by, uploads)
+                document, access = operation(writer), Access.CONTENT
+                if self.case_type.policy.conceals_cases:
+                    access = writer.authoriser.access_to(document)
+                return self._disclose(writer.authoriser, Match(document, access), "masked", "write")
+
+            if self._session:
+                return attempt(self._session)
+            return self._context.store.transaction(attempt)
+
+    def _export(self, where: Filter, reason: str, by: Principal) -> Iterator[CaseView]:
+        after = None
+        while True:
+            authoriser = self._authoriser(by)
+            matches = authoriser.select([where], _BATCH_SIZE, minimum=Access.READ_ONLY, after=after)
+            allowed = [
+                match for match in matches if not _refusal_of(authoriser.check_export, match)
+            ]
+            for view in self._views(authoriser, allowed, "unmasked"):
+                self._log(authoriser, view, "export", reason=reason)
+                yield view
+            if len(matches) < _BATCH_SIZE:
+                return
+            after = (matches[-1].document["at"], matches[-1].document["_id"])
+
+    def _organisation_filter(self, authoriser: Authoriser, organisation_id: str) -> Filter:
+        organisation = self._context.store.copies.known_organisation(organisation_id)
+        authoriser.check(self.case_type.policy.check_list, organisation)
+        if self.case_type.policy.conceals_cases:
+            return {self.case_type.organisation.id: organisation_id}
+        return self.case_type.organisation.filter([organisation])
+
+    def _access_for(self, where: Filter | None, authoriser: Authoriser) -> Access:
+        """Return the access that a case must give for the principal to filter it by ``where``."""
+        visible = build_view(self.case_type, where or {}, Access.METADATA, "list")
+        is_metadata = authoriser.is_system or len(visible) == len(where or {})
+        return Access.METADATA if is_metadata else Access.READ_ONLY
+
+    def _page_of(
+        self, authoriser: Authoriser, matches: list[Match], order: Order, limit: int
+    ) -> CasePage:
+        items, next_cursor = self._views(authoriser, matches[:limit], "list"), None
+        if items and matches[limit:]:
+            next_cursor = paging.encode([items[-1][name] for name, _ in SORTS[order]])
+        return {"items": items, "next_cursor": next_cursor}
+
+    def _disclose(
+        self, authoriser: Authoriser, match: Match, detail: Detail, action: str
+    ) -> CaseView:
+        [view] = self._views(authoriser, [match], detail)
+        if view.has_content:
+            self._log(authoriser, view, action)
+        return view
+
+    def _views(
+        self, authoriser: Authoriser, matches: Sequence[Match], detail: Detail
+    ) -> list[CaseView]:
+        storage, views = authoriser.storage, []
+        readable = {match.document["_id"] for match in matches if match.access >= Access.READ_ONLY}
+        if self.case_type.confidential:
+            storage.cipher.load_keys(readable)
+        for document, access in matches:
+            record = storage.decrypt(document) if document["_id"] in readable else document
+            views.append(build_view(self.case_type, record, access, detail))
+        if self.case_type.links:
+            summaries = [
+                view.get(name) or {} for view in views for name in self.case_type.summaries
+            ]
+            self._hide_unreadable_links([*views, *summaries], authoriser.principal)
+        return views
+
+    def _hide_unreadable_links(self, holders: Sequence[Any], by: Principal) -> None:
+        """Clear the links to concealed cases that the principal may not read."""
+        for field in self.case_type.all_fields:
+            name = field.stored_name
+            linking = [holder for holder in holders if field.kind == "case" and holder.get(name)]
+            target = self.case_type.links[field.name].case_type if linking else None
+            if target is None or not target.policy.conceals_cases:
+                continue
+            authoriser = CaseRepository(target, self._context, self._session)._authoriser(by)
+            linked = {"_id": {"$in": [holder[name] for holder in linking]}}
+            matches = authoriser.select([linked], len(linking), minimum=Access.READ_ONLY)
+            readable = {match.document["_id"] for match in matches}
+            for holder in linking:
+                if holder[name] not in readable:
+                    holder[name] = None
+
+    def _mask_entry(self, entry: HistoryEntry, access: Access) -> HistoryEntry:
+        return replace(
+            entry,
+            by=entry.by if access > Access.METADATA else None,
+            values=mask_values(self.case_type, entry.values),
+            previous=mask_values(self.case_type, entry.previous),
+        )
+
+    def _log(
+        self, authoriser: Authoriser, case: Record, action: str, field: str = "", reason: str = ""
+    ) -> None:
+        """Log a disclosure before it is returned. The system's routine reads are left out."""
+        is_routine = authoriser.is_system and action in ("view", "history", "write")
+        if self.case_type.confidential and not is_routine:
+            actor, now = actor_id(authoriser.principal), self._context.clock()
+            authoriser.storage.log_access(case["_id"], actor, now, action, field, reason)
+
+
+def _refusal_of(check: Callable[..., None], *arguments: object) -> Refusal | None:
+    try:
+        check(*arguments)
+    except Refusal as refusal:
+        return refusal
+    return None
+
+
+def _decode_sequence(cursor: str | None) -> int | None:
+    if cursor is None:
+        return None
+    [sequence] = paging.decode(cursor, 1)
+    if not isinstance(sequence, int) or sequence < 1:
+        raise paging.CursorInvalid(field="cursor")
+    return sequence

@@ -1,0 +1,242 @@
+"""Store cases, their history and their access log. This module checks no permissions.
+
+<collection>    _id, by, at, status, the organisation, the fields, one summary per transition,
+                outbox, commands; where declared: number, deadlines, next_due, own, locked_at,
+                destroyed_at. No view contains _encrypted (all encrypted values), _lookups (blind
+                hashes), _history (the number of entries), _files or _access_requests.
+case_history    _id "<collection>/<case id>/<sequence>", the fields of a HistoryEntry, command;
+                in a confidential case, ``encrypted`` replaces ``values`` and ``previous``
+case_counters   _id "<collection>/<prefix><year>", last
+case_accesses   by, at, collection, case_id, action, field, encrypted (the reason)
+"""
+
+from collections.abc import Collection, Sequence
+from dataclasses import asdict
+from datetime import datetime
+from typing import Literal
+
+from pymongo import ReturnDocument
+from pymongo.client_session import ClientSession
+
+from shared.cases import indexes
+from shared.cases.case_type import CaseType
+from shared.cases.context import CaseContext, Filter, Record
+from shared.cases.custom_fields import CUSTOM_VALUES
+from shared.cases.encryption import CaseCipher
+from shared.cases.fields import walk_values
+from shared.cases.indexes import LOOKUPS
+from shared.cases.views import AccessLogEntry, AccessLogPage, HistoryEntry
+from shared.storage import outbox, repeats
+from shared.storage.audit import AuditLog
+from shared.storage.mongo import Document
+
+ENCRYPTED, HISTORY_LENGTH, FILES = "_encrypted", "_history", "_files"
+Order = Literal["newest", "due"]
+SORTS = {"newest": indexes.NEWEST_FIRST, "due": indexes.EARLIEST_DUE_FIRST}
+_WITHOUT_OUTBOX = {outbox.FIELD: 0}
+_LAST_SEQUENCE = 999_999_999
+
+
+class CaseStorage:
+    """The stored cases of one type. A *document* is as stored; a *record* is decrypted."""
+
+    def __init__(
+        self, case_type: CaseType, context: CaseContext, session: ClientSession | None
+    ) -> None:
+        self._type, self._session, self._database = case_type, session, context.store.database
+        self._cases = self._database[case_type.collection]
+        self._history = self._database[indexes.HISTORY]
+        self._access_log = AuditLog(self._database, indexes.ACCESS_LOG)
+        self.cipher = CaseCipher(case_type.collection, context, session)
+
+    def find(
+        self,
+        filters: Sequence[Filter],
+        limit: int,
+        order: Order = "newest",
+        after: tuple[datetime, str] | None = None,
+    ) -> list[Document]:
+        """Return the documents that match all filters. ``after`` is the previous page's end."""
+        conditions = [*filters]
+        if order == "due":
+            conditions.append({"next_due": {"$type": "date"}})
+        if after:
+            (name, direction), (moment, case_id) = SORTS[order][0], after
+            beyond, reached = ("$gt", "$lte") if direction > 0 else ("$lt", "$gte")
+            # A range and a negation, because an $or would keep the index from being scanned once.
+            conditions.append({name: {f"{beyond}e": moment}})
+            conditions.append({"$nor": [{name: moment, "_id": {reached: case_id}}]})
+        documents = self._cases.find(
+            self._query(conditions), _WITHOUT_OUTBOX, limit=limit, session=self._session
+        )
+        return list(documents.sort(SORTS[order]))
+
+    def count(self, filters: Sequence[Filter]) -> int:
+        return self._cases.count_documents(self._query(filters), session=self._session)
+
+    def decrypt(self, document: Record) -> Document:
+        record = without_encrypted_values(document)
+        if ENCRYPTED in document:
+            record |= self.cipher.decrypt(document["_id"], "fields", document[ENCRYPTED])
+        return record
+
+    def insert(self, record: Record, events: list[outbox.OutboxEntry]) -> Document:
+        if self._type.confidential:
+            self.cipher.create_key(record["_id"])
+        document = {**self._encrypt(record), HISTORY_LENGTH: 0, **repeats.command_id_field()}
+        pending = {outbox.FIELD: events} if events else {}
+        self._cases.insert_one(document | pending, session=self._session)
+        return document
+
+    def update(
+        self, document: Document, record: Record, events: list[outbox.OutboxEntry]
+    ) -> Document:
+        """Write the differences from ``document``. A locked case's ciphertext stays as it is."""
+        if document.get("locked_at"):
+            retained = {name: document[name] for name in (ENCRYPTED, LOOKUPS) if name in document}
+            new = self.clear_values(record) | ({} if record.get("destroyed_at") else retained)
+        else:
+            new = self._encrypt(record)
+        pending = {outbox.FIELD: {"$each": events}} if events else {}
+        operators = {
+            "$set": {name: value for name, value in new.items() if document.get(name) != value},
+            "$unset": dict.fromkeys(document.keys() - new.keys(), ""),
+            "$push": pending | repeats.push_command_id(),
+        }
+        if not any(operators.values()):
+            return document
+        saved = self._cases.find_one_and_update(
+            {"_id": document["_id"]},
+            {operator: operand for operator, operand in operators.items() if operand},
+            _WITHOUT_OUTBOX,
+            return_document=ReturnDocument.AFTER,
+            session=self._session,
+        )
+        return saved or document
+
+    def clear_values(self, record: Record) -> Document:
+        """Return the part of a record that is stored unencrypted."""
+        if not self._type.confidential:
+            return dict(record)
+        encrypted = {CUSTOM_VALUES, FILES} | {
+            field.stored_name for field in self._type.fields if self._type.is_encrypted(field)
+        }
+        return {name: value for name, value in record.items() if name not in encrypted}
+
+    def next_number(self, year: int) -> str:
+        """Take the year's next case number. An aborted transaction leaves no gap."""
+        series = f"{self._type.number_prefix}{year}"
+        counter = self._database[indexes.COUNTERS].find_one_and_update(
+            {"_id": f"{self._type.collection}/{series}"},
+            {"$inc": {"last": 1}},
+            upsert=True,
+            session=self._session,
+        )
+        return f"{series}-{counter['last'] + 1 if counter else 1:04}"
+
+    def append_history(self, record: Document, entry: HistoryEntry, command: str = "") -> None:
+        """Append an entry and count it in ``record``, whose update serialises concurrent writes."""
+        sequence = record[HISTORY_LENGTH] = self.last_sequence(record["_id"]) + 1
+        row = asdict(entry) | {"sequence": sequence, "command": command}
+        if self._type.confidential and (entry.values or entry.previous):
+            content = {name: row.pop(name) for name in ("values", "previous")}
+            row["encrypted"] = self.cipher.encrypt(record["_id"], f"history/{sequence}", content)
+        row["_id"] = self._entry_id(record["_id"], sequence)
+        self._history.insert_one(row, session=self._session)
+
+    def last_sequence(self, case_id: str) -> int:
+        """Return the history's length, even if a job has replaced the case's document."""
+        last = self._history.find_one(
+            self._entries_of(case_id), {"sequence": 1}, sort=[("_id", -1)], session=self._session
+        )
+        return int(last["sequence"]) if last else 0
+
+    def history(
+        self,
+        case_id: str,
+        limit: int,
+        before: int | None = None,
+        transitions: Collection[str] | None = None,
+    ) -> list[HistoryEntry]:
+        """Return entries newest first, optionally only the uses of some transitions."""
+        query = self._entries_of(case_id, before)
+        if transitions is not None:
+            query["transition"] = {"$in": [*transitions]}
+        rows = self._history.find(query, {"_id": 0, "command": 0}, session=self._session)
+        entries = []
+        for row in rows.sort("_id", -1).limit(limit):
+            if encrypted := row.pop("encrypted", None):
+                row.update(self.cipher.decrypt(case_id, f"history/{row['sequence']}", encrypted))
+            entries.append(HistoryEntry(**row))
+        return entries
+
+    def has_command(self, case_id: str, command: str) -> bool:
+        query = {**self._entries_of(case_id), "command": command}
+        return self._history.find_one(query, {"_id": 1}, session=self._session) is not None
+
+    def destroy_content(self, case_id: str) -> None:
+        """Delete the case's key and the ciphertexts in its history and access log."""
+        self.cipher.destroy_key(case_id)
+        erase = {"$unset": {"encrypted": "", "command": ""}}
+        self._history.update_many(self._entries_of(case_id), erase, session=self._session)
+        self._access_log.collection.update_many(
+            self._log_key(case_id), erase, session=self._session
+        )
+
+    def log_access(
+        self, case_id: str, by: str, at: datetime, action: str, field: str, reason: str
+    ) -> None:
+        details = {**self._log_key(case_id), "action": action, "field": field}
+        if reason:
+            details["encrypted"] = self.cipher.encrypt(case_id, "access", {"reason": reason})
+        self._access_log.append(by, at, details, self._session)
+
+    def access_log(self, case_id: str, cursor: str | None, limit: int) -> AccessLogPage:
+        rows, next_cursor = self._access_log.newest(self._log_key(case_id), cursor, limit)
+        entries = [
+            AccessLogEntry(
+                by=row["by"],
+                at=row["at"],
+                action=row["action"],
+                field=row["field"],
+                reason=self._decrypt_reason(row),
+            )
+            for row in rows
+        ]
+        return {"items": entries, "next_cursor": next_cursor}
+
+    def _decrypt_reason(self, row: Record) -> str:
+        if "encrypted" not in row:
+            return ""
+        return str(self.cipher.decrypt(row["case_id"], "access", row["encrypted"])["reason"])
+
+    def _encrypt(self, record: Record) -> Document:
+        document = self.clear_values(record)
+        if self._type.confidential:
+            secrets = {name: value for name, value in record.items() if name not in document}
+            hashes = {
+                self.cipher.blind_hash(item.field.blind_index, str(item.value))
+                for item in walk_values(self._type.fields, record)
+                if item.field.blind_index
+            }
+            document[ENCRYPTED] = self.cipher.encrypt(record["_id"], "fields", secrets)
+            document[LOOKUPS] = sorted(hashes)
+        return document
+
+    def _query(self, filters: Sequence[Filter]) -> Document:
+        # Never merge the filters as dicts: one on "_id" would replace the requested id.
+        return {"$and": [self._type.discriminator, *filters]}
+
+    def _entry_id(self, case_id: str, sequence: int) -> str:
+        return f"{self._type.collection}/{case_id}/{sequence:09}"
+
+    def _entries_of(self, case_id: str, before: int | None = None) -> Document:
+        end = _LAST_SEQUENCE if before is None else min(before, _LAST_SEQUENCE)
+        return {"_id": {"$gt": self._entry_id(case_id, 0), "$lt": self._entry_id(case_id, end)}}
+
+    def _log_key(self, case_id: str) -> Document:
+        return {"collection": self._type.collection, "case_id": case_id}
+
+
+def without_encrypted_values(document: Record) -> Document:
+    return {name: value for name, value in document.items() if name not in (ENCRYPTED, LOOKUPS)}

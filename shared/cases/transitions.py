@@ -1,0 +1,106 @@
+"""Declare transitions: the named actions on a case, which may or may not change its state."""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import KW_ONLY, dataclass, replace
+from dataclasses import field as dataclass_field
+from typing import Any
+
+from shared.auth import Identity
+from shared.cases.changes import Hook
+from shared.cases.context import Record
+from shared.cases.fields import CaseField
+from shared.cases.policy import Access
+from shared.cases.refusals import OwnCase
+from shared.refusal import Forbidden
+
+NOT_THE_CREATOR: Mapping[str, type[Forbidden]] = {"by": OwnCase}
+"""A value for ``barred``, for decisions that need a second person."""
+
+
+@dataclass(frozen=True)
+class Transition:
+    """An action such as approving or adding a note. ``zh`` and ``en`` label its button.
+
+    Each use is appended to the history. The latest is also summarised in the record under
+    ``stored_name``, as its actor, time and unencrypted inputs.
+    """
+
+    name: str
+    zh: str
+    en: str
+    _: KW_ONLY
+    target: str | None = None
+    """The new state. Without one, the state stays and the transition can be repeated."""
+    sources: tuple[str, ...] = ()
+    """By default the initial state or, without a target, every state that is not final."""
+    when: Callable[[Record], bool] = lambda record: True
+    """A further condition on the case's unencrypted values."""
+    role: str = "coordinator"
+    """The role needed. Transitions for "public" and "system" get no route or button."""
+    owner_only: bool = False
+    """Only the owner may apply it. This replaces the policy's ``check_transition``."""
+    access: Access = Access.CONTENT
+    """The access needed. Accepting a hand-over, for example, needs only metadata."""
+    barred: Mapping[str, type[Forbidden]] = dataclass_field(default_factory=dict)
+    """Errors by the field, such as "checked.by", whose people must not apply it."""
+    guard: Callable[[Record, Identity, Any], None] | None = None
+    """A further check of a signed-in caller, which raises to refuse."""
+    inputs: tuple[CaseField, ...] = ()
+    on_apply: Hook | None = None
+    route: str = ""
+    """The API path segment. If transitions share one, the request's ``verdict`` selects."""
+    stored_as: str = ""
+    reopens: bool = False
+    """It leaves a final state and clears the summary of the transition that led there."""
+
+    @property
+    def route_name(self) -> str:
+        return self.route or self.name
+
+    @property
+    def stored_name(self) -> str:
+        return self.stored_as or self.target or self.name
+
+    @property
+    def is_internal(self) -> bool:
+        return self.role in ("public", "system")
+
+
+NOTE = Transition(
+    "note",
+    "添加记录",
+    "Add note",
+    inputs=(CaseField(name="text", zh="记录内容", en="note", least=1, most=5000),),
+)
+ATTACH = Transition(
+    "attach",
+    "添加附件",
+    "Add attachment",
+    inputs=(
+        CaseField(name="file", zh="文件", en="file", kind="file"),
+        CaseField(name="text", zh="说明", en="description", needed=False),
+    ),
+)
+
+
+def by_verdict(transitions: Sequence[Transition]) -> dict[str, Transition]:
+    """Key alternative transitions by target state or, where that is ambiguous, by name."""
+    targets = [transition.target for transition in transitions]
+    names = [transition.name for transition in transitions]
+    verdicts = [
+        target if target and target not in targets[:index] else name
+        for index, (target, name) in enumerate(zip(targets, names, strict=True))
+    ]
+    is_unique = len(set(verdicts)) == len(verdicts)
+    return dict(zip(verdicts if is_unique else names, transitions, strict=True))
+
+
+def merged_inputs(transitions: Sequence[Transition]) -> list[CaseField]:
+    """Merge the inputs of alternatives. An input is required only if all of them require it."""
+    inputs = [field for transition in transitions for field in transition.inputs]
+    required = [field.name for field in inputs if field.needed]
+    by_name = {field.name: field for field in sorted(inputs, key=lambda field: not field.needed)}
+    return [
+        replace(field, needed=required.count(name) == len(transitions))
+        for name, field in by_name.items()
+    ]

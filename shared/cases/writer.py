@@ -1,0 +1,417 @@
+"""Carry out one write to a case: authorise it, validate it, run the hooks and save it."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from copy import deepcopy
+from datetime import timedelta
+from typing import Any
+
+from pymongo.client_session import ClientSession
+
+from shared.cases.attachments import MAX_FILES, CaseFiles, File, StoredFile
+from shared.cases.authoriser import Authoriser, Match
+from shared.cases.case_type import CaseType
+from shared.cases.changes import CaseChange, Hook
+from shared.cases.context import CaseContext, Record, is_empty
+from shared.cases.custom_fields import CUSTOM_VALUES
+from shared.cases.deadlines import update_deadlines
+from shared.cases.events import check_no_free_text
+from shared.cases.fields import CaseField, FieldValue, walk_values
+from shared.cases.indexes import ACCESS_REQUESTS
+from shared.cases.policy import Access
+from shared.cases.principals import Principal, actor_id
+from shared.cases.refusals import (
+    CaseLocked,
+    FieldMissing,
+    TooManyAttachments,
+    UnknownLinkedCase,
+    UnknownPerson,
+)
+from shared.cases.storage import FILES, HISTORY_LENGTH, CaseStorage, without_encrypted_values
+from shared.cases.transitions import Transition
+from shared.cases.views import Action, HistoryEntry, mask_values
+from shared.context import command_key
+from shared.ids import id_from
+from shared.phones import parse_phone
+from shared.refusal import Forbidden, NotFound
+from shared.storage.mongo import Document
+from shared.storage.repeats import is_retry
+
+ACCESS_REQUEST_DURATION = timedelta(hours=1)
+_UNIQUE_WHILE_OPEN = "standing"
+
+
+class CaseWriter:
+    """One attempt at a transaction. Each public method returns the stored document.
+
+    ``CaseRepository`` documents the operations and turns their results into views.
+    """
+
+    def __init__(
+        self,
+        case_type: CaseType,
+        context: CaseContext,
+        session: ClientSession,
+        by: Principal,
+        uploads: Mapping[str, StoredFile],
+    ) -> None:
+        self._type, self._context, self._session = case_type, context, session
+        self._principal, self._actor, self._uploads = by, actor_id(by), uploads
+        self._storage = CaseStorage(case_type, context, session)
+        self._now = context.clock()
+        self.authoriser = Authoriser(case_type, context, self._storage, by)
+
+    def derive_id(self, command: str, values: Record) -> str:
+        """Return the id of the case that a command creates.
+
+        Anonymous callers share their idempotency keys, and the requests for concealed cases are not
+        stored for comparison. Without the values in the id, a different submission under a used key
+        would pass for a retry and be lost.
+        """
+        return self._fingerprint(command, values) if self._type.policy.conceals_cases else command
+
+    def create(self, case_id: str, values: Record, *, check_people: bool) -> Document:
+        case_type = self._type
+        for document in self._storage.find([{"_id": case_id}], 1):
+            return self._authorise_repeat(document)
+        self._check_declared(case_type.fields, values)
+        change = self._begin({}, case_type.fields, values)
+        change.record |= {"_id": case_id, **case_type.discriminator, "by": self._actor}
+        change.record |= deepcopy(change.values)
+        change.record |= {"at": self._now, "status": case_type.initial_state}
+        change.record |= dict.fromkeys(case_type.summaries)
+        if case_type.on_create and (existing := case_type.on_create(change)):
+            return self._storage.find([{"_id": existing["_id"]}], 1)[0]
+        if case_type.organisation.path not in change.record:
+            change.move_to(change.record[case_type.organisation.id])
+        self.authoriser.check(
+            case_type.policy.check_create, self._storage.clear_values(change.record)
+        )
+        if case_type.number_prefix:
+            change.record["number"] = self._storage.next_number(change.today.year)
+        self._merge_custom_values(change)
+        self._check_links(case_type.input_fields, change)
+        self._complete(change, case_type.on_save)
+        if check_people:
+            self._check_people(case_type.input_fields, change)
+        return self._storage.insert(change.record, change.events)
+
+    def edit(self, case_id: str, values: Record) -> Document:
+        case_type, match = self._type, self.authoriser.load(case_id)
+        self.authoriser.check_edit(match)
+        document, command = match.document, self._command("edit", values)
+        if self._is_repeat(document, command):
+            return document
+        if case_type.is_final(case_type.state_of(document)):
+            raise case_type.wrong_state_error
+        self._check_declared(case_type.editable_fields, values)
+        change = self._begin(document, case_type.fields, self._without_masks(document, values))
+        self._check_people(case_type.editable_fields, change)
+        change.record |= deepcopy(change.values)
+        self._merge_custom_values(change)
+        if case_type.on_edit:
+            case_type.on_edit(change)
+        self._complete(change, case_type.on_save)
+        new, previous = self._edited_values(change)
+        if new:
+            self._append(change, "edit", command, values=new, previous=previous)
+        return self._save(document, change)
+
+    def apply(self, case_id: str, transition: Transition, values: Record) -> Document:
+        match = self.authoriser.load(case_id)
+        self.authoriser.check_transition(transition, match)
+        document, command = match.document, self._command(f"apply {transition.name}", values)
+        if self._is_repeat(document, command):
+            return document
+        if not self._type.is_applicable(transition, document):
+            raise self._type.wrong_state_error
+        for field in transition.inputs:
+            if field.needed and values.get(field.stored_name) in (None, ""):
+                raise field.missing_error(field=field.name)
+        change = self._begin(document, transition.inputs, values)
+        self._check_people(transition.inputs, change)
+        self._check_links(transition.inputs, change)
+        inputs = {
+            field.stored_name: change.values.get(field.stored_name, field.blank)
+            for field in transition.inputs
+        }
+        self._enter_state(change, transition, deepcopy(inputs))
+        if transition.on_apply:
+            transition.on_apply(change)
+        self._complete(change, self._type.on_save)
+        self._append(change, "transition", command, transition=transition.name, values=inputs)
+        return self._save(document, change)
+
+    def correct(self, case_id: str, sequence: int, text: str) -> Document:
+        match = self.authoriser.load_readable(case_id, Access.CONTENT)
+        document = match.document
+        if not 0 < sequence <= document.get(HISTORY_LENGTH, 0):
+            raise self._type.not_found_error
+        [entry] = self._storage.history(document["_id"], 1, before=sequence + 1)
+        if not self.authoriser.caller.is_person(entry.by):
+            self.authoriser.check(self._type.policy.check_edit, document)
+        values = _required_text("text", text)
+        command = self._command(f"correct {sequence}", values)
+        if self._is_repeat(document, command):
+            return document
+        change = self._begin(document, (), values)
+        self._append(change, "correction", command, corrects=sequence, values=values)
+        return self._save(document, change)
+
+    def request_access(self, case_id: str, reason: str) -> Document:
+        match = self.authoriser.load(case_id)
+        self.authoriser.check_access_request(match)
+        if match.access >= Access.READ_ONLY:
+            return match.document
+        change = self._begin(match.document, (), _required_text("reason", reason))
+        requests = change.record.get(ACCESS_REQUESTS, ())
+        change.record[ACCESS_REQUESTS] = [
+            *(request for request in requests if request["until"] > self._now),
+            {"by": self._actor, "until": self._now + ACCESS_REQUEST_DURATION},
+        ]
+        self._complete(change, self._type.on_access_request)
+        self._append(change, "access_request", values=change.values)
+        return self._save(match.document, change)
+
+    def update(self, case_id: str, hook: Hook | None) -> Document:
+        document = self._load_as_system(case_id).document
+        change = self._begin(document, (), {})
+        if hook:
+            hook(change)
+        self._complete(change, None)
+        return self._save(document, change)
+
+    def set_locked(self, case_id: str, *, locked: bool) -> Document:
+        document = self._load_as_system(case_id).document
+        if locked == bool(document.get("locked_at")):
+            return document
+        if document.get("destroyed_at"):
+            raise CaseLocked
+        change = self._begin(document, (), {})
+        change.record["locked_at"] = self._now if locked else None
+        self._complete(change, None)
+        self._append(change, "lock" if locked else "unlock")
+        saved = self._save(document, change)
+        return saved if locked else self.update(case_id, None)  # resumes the deadlines
+
+    def destroy(self, case_id: str) -> Document:
+        document = self._load_as_system(case_id).document
+        if document.get("destroyed_at"):
+            return document
+        if not (self._type.confidential and document.get("locked_at")):
+            raise self._type.wrong_state_error
+        files = self._storage.decrypt(document).get(FILES, {})
+        change = self._begin(document, (), {})
+        change.record["destroyed_at"] = self._now
+        self._append(change, "destroy")
+        self._storage.destroy_content(document["_id"])
+        saved = self._save(document, change)
+        # Deleting files is not transactional. After the write above, no unlock can overtake it.
+        for file in files.values():
+            CaseFiles(self._context).delete(file)
+        return saved
+
+    # The phases of a write.
+
+    def _load_as_system(self, case_id: str) -> Match:
+        self.authoriser.check_system()
+        return self.authoriser.load(case_id)
+
+    def _begin(self, document: Record, fields: Sequence[CaseField], values: Record) -> CaseChange:
+        is_locked = document.get("locked_at")
+        before = (without_encrypted_values if is_locked else self._storage.decrypt)(document)
+        record, values = deepcopy(before), deepcopy(dict(values))
+        for item in walk_values(fields, values):
+            name = item.field.stored_name
+            if item.field.kind == "phone":
+                item.holder[name] = parse_phone(item.value, "CN", field=item.input_name)
+            elif item.field.kind == "file":
+                item.holder[name] = self._uploads[name]["reference"]
+                files = record.setdefault(FILES, {})
+                files[item.holder[name]["attachment_id"]] = self._uploads[name]
+        return CaseChange(
+            record=record,
+            before=before,
+            values=values,
+            principal=self._principal,
+            at=self._now,
+            context=self._context,
+            session=self._session,
+            collection=self._type.collection,
+            confidential=self._type.confidential,
+            organisation=self._type.organisation,
+            deadlines=self._type.deadlines,
+        )
+
+    def _enter_state(self, change: CaseChange, transition: Transition, inputs: Document) -> None:
+        case_type, record = self._type, change.record
+        source = case_type.state_of(record)
+        for field in filter(case_type.is_encrypted, transition.inputs):
+            del inputs[field.stored_name]
+        if transition.reopens:
+            record |= dict.fromkeys(case_type.summaries_leading_to(source))
+        record[transition.stored_name] = {"by": self._actor, "at": self._now, **inputs}
+        record["status"], change.transition = transition.target or source, transition.name
+        if case_type.is_final(record["status"]):
+            record.pop(_UNIQUE_WHILE_OPEN, None)
+
+    def _merge_custom_values(self, change: CaseChange) -> None:
+        if self._type.load_form_settings:
+            path = self._type.organisation.current_path(change.record, self._context)
+            change.record[CUSTOM_VALUES] = self._type.form_settings(path, self._context).merge(
+                change.values.get(CUSTOM_VALUES), change.before.get(CUSTOM_VALUES) or {}
+            )
+
+    def _complete(self, change: CaseChange, last_hook: Hook | None) -> None:
+        """Update the deadlines, run the last hook, and check and link what the hooks produced."""
+        case_type, record = self._type, change.record
+        if case_type.deadlines and not change.before.get("locked_at"):
+            update_deadlines(
+                case_type.deadlines, record, change.transition, self._now, self._context
+            )
+            if case_type.is_final(record["status"]) or record.get("locked_at"):
+                record["next_due"] = None
+        if last_hook:
+            last_hook(change)
+        if case_type.confidential:
+            check_no_free_text(change.events)
+            # The ETag would otherwise be a digest of the view, which misses masked values.
+            record["revision"] = change.before.get("revision", 0) + 1
+        files = record.get(FILES, {})
+        if len(files) > MAX_FILES:
+            raise TooManyAttachments(limit=MAX_FILES)
+        for attachment_id in files.keys() - change.before.get(FILES, {}).keys():
+            CaseFiles(self._context).link(files[attachment_id], self._session)
+
+    def _append(
+        self, change: CaseChange, action: Action, command: str = "", **details: Any
+    ) -> None:
+        is_from_earlier_release = HISTORY_LENGTH not in change.record
+        if is_from_earlier_release and not self._storage.last_sequence(change.record["_id"]):
+            for earlier in _history_from_summaries(self._type, change.before):
+                self._storage.append_history(change.record, earlier)
+        state = self._type.state_of(change.record)
+        entry = HistoryEntry(action=action, by=self._actor, at=self._now, state=state, **details)
+        self._storage.append_history(change.record, entry, command)
+
+    def _save(self, document: Document, change: CaseChange) -> Document:
+        return self._storage.update(document, change.record, change.events)
+
+    # Edits.
+
+    def _without_masks(self, document: Record, values: Record) -> Record:
+        """Drop the masks that a client sends back unchanged, which would overwrite the values."""
+        record = self._storage.decrypt(document)
+        shown = mask_values(self._type, record)
+        return {
+            name: value
+            for name, value in values.items()
+            if shown.get(name) == record.get(name) or value != shown[name]
+        }
+
+    def _edited_values(self, change: CaseChange) -> tuple[Document, Document]:
+        new, previous = {}, {}
+        for name in (*(field.stored_name for field in self._type.editable_fields), CUSTOM_VALUES):
+            value, earlier = change.record.get(name), change.before.get(name)
+            if value != earlier and not (is_empty(value) and is_empty(earlier)):
+                new[name], previous[name] = value, earlier
+        return new, previous
+
+    # Retries.
+
+    def _command(self, action: str, values: Record) -> str:
+        """Identify one action of the current command, which may take several on the same case."""
+        key = command_key.get()
+        return self._fingerprint(f"{key} {action}", values) if key else ""
+
+    def _fingerprint(self, command: str, values: Record) -> str:
+        if not self._type.policy.conceals_cases:
+            return id_from(command)
+        content = {
+            name: value.digest if isinstance(value, File) else value
+            for name, value in sorted(values.items())
+        }
+        if self._type.confidential:
+            return self._storage.cipher.fingerprint("command", command, content)[:24]
+        return id_from(command, repr(content))
+
+    def _is_repeat(self, document: Record, command: str) -> bool:
+        if HISTORY_LENGTH not in document:  # last written by an earlier release
+            return is_retry(document)
+        return bool(command) and self._storage.has_command(document["_id"], command)
+
+    def _authorise_repeat(self, document: Document) -> Document:
+        """Check a repeated creation. For a concealed case, the view is limited instead."""
+        if not self._type.policy.conceals_cases:
+            if not self.authoriser.access_to(document):
+                raise self._type.not_found_error
+            self.authoriser.check(self._type.policy.check_create, document)
+        return document
+
+    # Validation.
+
+    def _check_declared(self, fields: Iterable[CaseField], values: Record) -> None:
+        """Raise ValueError for an undeclared value, which would be stored in clear."""
+        unknown = values.keys() - {CUSTOM_VALUES, *(field.stored_name for field in fields)}
+        if unknown and self._type.confidential:
+            raise ValueError(f"{self._type.name} does not accept {sorted(unknown)}")
+
+    def _check_people(self, fields: Sequence[CaseField], change: CaseChange) -> None:
+        """Raise UnknownPerson unless the caller may name each person, as pages will show them."""
+        if self.authoriser.is_system:
+            return
+        named = [self._actor, *(item.value for item in _people(fields, change.before))]
+        policy = self._type.policy
+        checked_by_hook = self._type.on_create and not (change.before or policy.conceals_cases)
+        for item in _people(fields, change.values):
+            is_owner = item.field.stored_name == policy.owner_field
+            if item.value in named or (is_owner and checked_by_hook):
+                continue
+            person = self._context.store.copies.person(item.value)
+            paths = tuple(policy.people_paths(self.authoriser.caller))
+            if person is None or not person["organisation_path"].startswith(paths):
+                raise UnknownPerson(field=item.input_name)
+
+    def _check_links(self, fields: Iterable[CaseField], change: CaseChange) -> None:
+        for item in walk_values(fields, change.values):
+            if item.field.kind == "case":
+                target = self._type.links[item.field.name].case_type
+                storage = CaseStorage(target, self._context, self._session)
+                authoriser = Authoriser(target, self._context, storage, self._principal)
+                try:
+                    authoriser.load_readable(item.value, Access.READ_ONLY)
+                except (NotFound, Forbidden, CaseLocked):
+                    raise UnknownLinkedCase(field=item.input_name) from None
+
+
+def _history_from_summaries(case_type: CaseType, record: Record) -> list[HistoryEntry]:
+    """Reconstruct the history of a case from a release that stored only the summaries."""
+    entries, state = [], case_type.state_of(record)
+    for name, transitions in case_type.summaries.items():
+        if len(transitions) > 1:
+            candidates = [candidate for candidate in transitions if candidate.target == state]
+        else:
+            candidates = transitions
+        summary = record.get(name)
+        if summary and "at" in summary and len(candidates) == 1:
+            [transition] = candidates
+            names = (field.stored_name for field in transition.inputs)
+            entry = HistoryEntry(
+                action="transition",
+                transition=transition.name,
+                by=summary.get("by"),
+                at=summary["at"],
+                state=transition.target or state,
+                values={name: summary.get(name) for name in names},
+            )
+            entries.append(entry)
+    return sorted(entries, key=lambda entry: entry.at)
+
+
+def _people(fields: Iterable[CaseField], values: Record) -> list[FieldValue]:
+    return [item for item in walk_values(fields, values) if item.field.kind == "person"]
+
+
+def _required_text(name: str, text: str) -> Record:
+    if not text.strip():
+        raise FieldMissing(field=name)
+    return {name: text}
