@@ -11,7 +11,7 @@ def check_directory_totals(databases: Databases) -> Iterator[str]:
     """Check that each volunteer's hours in the directory equal their account's balance."""
     accounts = databases.hours["accounts"].find({"_id": {"$regex": "^volunteer:"}}, ["minutes"])
     balances = {row["_id"].removeprefix("volunteer:"): row["minutes"] for row in accounts}
-    for person in databases.volunteers["people"].find({"erased_at": None}, ["service.minutes"]):
+    for person in databases.volunteers["people"].find({}, ["service.minutes"]):
         listed, balance = (
             person.get("service", {}).get("minutes", 0),
             balances.get(person["_id"], 0),

@@ -10,9 +10,9 @@ from services.activities.http import roster_schemas as schemas
 from services.activities.operations.rosters.authorise_roster import Criteria
 from services.activities.operations.rosters.export_roster import export_roster
 from services.activities.operations.rosters.read_roster import read_roster_page
-from services.activities.operations.rosters.saved_views import delete_roster_view, save_roster_view
 from services.activities.views.access_log import list_access_log
 from shared.json_types import JsonDict
+from shared.storage.saved_views import SavedView
 from shared.web import allow, current, sends
 from shared.web.problems import language
 
@@ -69,17 +69,17 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(schemas.ViewInput())
     @routes.response(200, schemas.ViewAnswer())
-    def save_view(given: JsonDict) -> JsonDict:
+    def save_view(given: JsonDict) -> SavedView:
         """Save a view, replacing any with the same name."""
         volunteer_id = current().volunteer_id
-        return save_roster_view(given["name"], given["words"], volunteer_id, store=context.store)
+        return context.store.roster_views.save(volunteer_id, given["name"], given["words"])
 
     @routes.delete("/views/<string:view_id>")
     @allow("volunteer")
     @routes.response(204)
     def delete_view(view_id: str) -> None:
         """Delete a saved view. Safe to repeat."""
-        delete_roster_view(view_id, current().volunteer_id, store=context.store)
+        context.store.roster_views.delete(current().volunteer_id, view_id)
 
     return routes
 

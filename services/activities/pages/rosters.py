@@ -15,7 +15,6 @@ from services.activities.http.rosters import download_response
 from services.activities.operations.rosters.authorise_roster import Criteria
 from services.activities.operations.rosters.export_roster import export_roster
 from services.activities.operations.rosters.read_roster import read_roster_page
-from services.activities.operations.rosters.saved_views import delete_roster_view, save_roster_view
 from services.activities.settings import ActivitySettings
 from services.activities.store import Store
 from services.activities.views.access_log import list_access_log
@@ -191,7 +190,7 @@ def _add_saved_view_routes(routes: Pages, store: Store) -> None:
 
         def work() -> None:
             view = ViewInput().load({"name": request.form.get("name", ""), "words": saved_filters})
-            save_roster_view(view["name"], view["words"], current().volunteer_id, store=store)
+            store.roster_views.save(current().volunteer_id, view["name"], view["words"])
 
         back = f"{BASE_PATH}?{urlencode(saved_filters) or 'show=1'}"
         if form.attempt(work):
@@ -208,7 +207,7 @@ def _add_saved_view_routes(routes: Pages, store: Store) -> None:
     @routes.post("/views/<string:view_id>/delete")
     @allow("volunteer")
     def delete_view(view_id: str) -> Response:
-        delete_roster_view(view_id, current().volunteer_id, store=store)
+        store.roster_views.delete(current().volunteer_id, view_id)
         return done(BASE_PATH, "查询已删除。", "View deleted.")
 
 

@@ -29,7 +29,6 @@ from services.activities.store.places import Places
 from services.activities.store.programme import Programme
 from services.activities.store.reminders import Reminders
 from services.activities.store.replicas import Replicas
-from services.activities.store.roster_views import RosterViews
 from services.activities.store.rosters import Rosters
 from services.activities.store.series import SeriesQueries
 from services.activities.store.sign_up_sync import SignUpSync
@@ -40,6 +39,7 @@ from shared.merges import Merges
 from shared.storage.format import migrate
 from shared.storage.kernel import DATA_REPLIES
 from shared.storage.mongo import RETRY_TIMEOUT_SECONDS, Busy, Db, transaction
+from shared.storage.saved_views import SavedViews
 
 Result = TypeVar("Result")
 
@@ -72,7 +72,7 @@ class Store:
         self.rosters = Rosters(database, clock)
         self.access_log = AccessLog(database)
         self.overview = Overview(database)
-        self.roster_views = RosterViews(database)
+        self.roster_views = SavedViews(database, "roster_views", "roster view")
         self.on_site = OnSite(database, clock)
         self.people = People(database)
         self.learners = Learners(database)

@@ -17,7 +17,6 @@ from services.activities.store import (
     photos,
     places,
     reminders,
-    roster_views,
     rosters,
     series,
     sign_ups,
@@ -25,7 +24,7 @@ from services.activities.store import (
 from services.activities.store import replicas as own_copies
 from shared import copies
 from shared.imports import jobs
-from shared.storage import kernel
+from shared.storage import kernel, saved_views
 from shared.storage.format import Format, Migration, Progress, rewrite
 from shared.storage.indexes import merge_indexes
 from shared.storage.mongo import Db
@@ -38,7 +37,7 @@ def _add_plan_item_years(database: Db, progress: Progress) -> None:
 
 
 STEPS = (Migration(2, "items of the plan have a year", _add_plan_item_years),)
-_COLLECTIONS = (activities, places, sign_ups, people, access_log, messages, photos, roster_views)
+_COLLECTIONS = (activities, places, sign_ups, people, access_log, messages, photos)
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,
@@ -48,7 +47,7 @@ FORMAT = Format(
         own_copies.INDEXES,
         {module.COLLECTION: module.INDEXES for module in _COLLECTIONS},
         {sign_ups.COLLECTION: attendance.INDEXES + rosters.INDEXES},
-        {invitations.COLLECTION: invitations.INDEXES},
+        {invitations.COLLECTION: invitations.INDEXES, "roster_views": saved_views.INDEXES},
         news.INDEXES,
         organiser_queries.INDEXES,
         learners.INDEXES,

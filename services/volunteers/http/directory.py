@@ -15,9 +15,10 @@ from services.volunteers.store.office_messages import OfficeMessage
 from services.volunteers.views.directory import build_search
 from shared.identity_numbers import redact
 from shared.imports.http import file_response
+from shared.imports.sheets import XLSX
 from shared.json_types import JsonDict
 from shared.storage.saved_views import SavedView
-from shared.web import allow, current
+from shared.web import allow, current, sends
 from shared.web.problems import language
 
 
@@ -28,7 +29,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/export")
     @allow("coordinator")
     @routes.arguments(schemas.DirectoryExportArgs(exclude=PAGING), location="query")
-    @routes.response(200, description="A CSV or XLSX file.")
+    @sends(routes, "text/csv", XLSX)
     def export_volunteers(args: JsonDict) -> Response:
         """Export the matching volunteers with their totals. This is logged."""
         filters, kind = build_search(args, current(), context), args["format"]
