@@ -16,6 +16,7 @@ from typing import Any
 from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
+from shared.contracts.volunteer_fields import MERGE_FIELDS
 from shared.messaging.batch import Batch, Handler
 from shared.organisation_history import former_parent, former_path
 from shared.refusal import NotFound
@@ -120,7 +121,9 @@ class Replicas:
             "teams": Replica(database, "teams", "team_id", TEAM_FIELDS),
         }
         if people:
-            self.kept["people"] = Replica(database, "people", "volunteer_id", people)
+            self.kept["people"] = Replica(
+                database, "people", "volunteer_id", (*people, *MERGE_FIELDS)
+            )
 
     def person(self, volunteer_id: str) -> Document | None:
         return self.kept["people"].get(volunteer_id)

@@ -31,7 +31,7 @@ def check_merges_followed(databases: Databases) -> Iterator[str]:
     """Check that the credits posted before a merge or undo have followed it."""
     people = _merged_people(databases)
     for origin, chains in journals(databases, by_origin=True) if people else ():
-        if person := people.get(origin):
+        if (person := people.get(origin)) and person.get("merge_history"):  # erasure removes it
             holder, since = person["merged_into"] or origin, person["merge_history"][-1]["at"]
             for credit in filter(None, map(active_credit, chains.values())):
                 if credit["volunteer_id"] != holder and credit["at"] < since:

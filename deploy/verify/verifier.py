@@ -13,6 +13,7 @@ from deploy.verify import (
     directory,
     erasures,
     ledger,
+    merges,
     messages,
     registers,
 )
@@ -75,6 +76,7 @@ def verify(databases: Databases, amqp_uri: str, evidence: Evidence = Evidence())
         "I2": [lambda: ledger.check_no_double_counting(databases)],
         "I3": [
             lambda: attendance.check_credits_supported(databases),
+            lambda: merges.check_moves_supported(databases),
             lambda: currency.check_earnings(databases),
         ],
         "I4": [
@@ -99,6 +101,7 @@ def verify(databases: Databases, amqp_uri: str, evidence: Evidence = Evidence())
             lambda: bus.check_outboxes(databases),
             lambda: bus.check_queues(amqp_uri),
             lambda: bus.check_dead_letters(amqp_uri, evidence.poison),
+            lambda: merges.check_merges_followed(databases),
             lambda: bus.check_replicas(databases),
             lambda: erasures.check_erasures(databases),
         ],

@@ -21,6 +21,7 @@ from services.hours.operations.credit_or_hold import (
 )
 from services.hours.operations.keep_activity import keep_activity
 from services.hours.operations.keep_volunteer import keep_volunteer
+from services.hours.operations.merges.follow_merges import follow_merges
 from services.hours.operations.rewards.keep_training import keep_training
 from services.hours.store import OUTBOXES
 from services.hours.store.inventory import INVENTORY
@@ -47,7 +48,10 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
 
     def people(batch: Batch) -> None:
         keep_volunteer(batch.events, store=context.store, zone=context.zone)
-        credit_identified(volunteer_ids_in(batch.events), credit_now, store=context.store)
+        ids = volunteer_ids_in(batch.events)
+        merged = {merge.origin for merge in context.store.merges.involving(ids)}
+        credit_identified(ids | merged, credit_now, store=context.store)
+        follow_merges(merged, context=context)
 
     def activities(batch: Batch) -> None:
         keep_activity(batch.events, store=context.store)

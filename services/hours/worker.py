@@ -12,6 +12,7 @@ from services.hours.operations.certificates.renew_signing_keys import renew_sign
 from services.hours.operations.findings.detect import detect
 from services.hours.operations.ledger.expire_minutes import expire_minutes
 from services.hours.operations.ledger.seal_books import seal_books
+from services.hours.operations.merges.follow_merges import move_leftovers
 from services.hours.operations.notice.finalise_notices import finalise_notices
 from services.hours.operations.notice.open_notices import open_new_notices
 from services.hours.operations.notice.remind_of_duties import remind_of_duties
@@ -60,6 +61,7 @@ def _jobs(context: Context) -> tuple[Job, ...]:
         Job("expire_reservations", 60, lambda: expire_reservations(context=context)),
         Job("recount_by_rules", 1, lambda: recount_by_rules(context=context)),
         Job("renew_signing_keys", 300, lambda: renew_signing_keys(store=context.store)),
+        Job("move_leftovers", 600, lambda: move_leftovers(context=context)),
         Job("seal_books", 300, lambda: seal_books(context=context)),
         Job("expire_minutes", 1_800, lambda: expire_minutes(context=context)),
     )

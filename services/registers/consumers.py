@@ -17,6 +17,7 @@ from services.registers.operations.count_attendance import count_attendance
 from services.registers.operations.count_honour import count_honour
 from services.registers.operations.count_hours import count_hours
 from services.registers.operations.count_unit import count_unit
+from services.registers.operations.follow_merges import follow_merges
 from services.registers.store import OUTBOXES
 from services.registers.store.inventory import INVENTORY
 from shared import site
@@ -35,6 +36,19 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         """Wrap a fact row update as a batch handler."""
         return Handler(lambda batch: operation(batch.events, context=context), gathers=True)
 
+    def personal(operation: Callable[..., None]) -> Handler:
+        """Wrap an update of fact rows that name a volunteer, who may have been merged."""
+
+        def work(batch: Batch) -> None:
+            operation(batch.events, context=context)
+            follow_merges(batch.events, context=context)
+
+        return Handler(work, gathers=True)
+
+    def people(batch: Batch) -> None:
+        replicas["people"].keep(event["data"] for event in batch.events)
+        follow_merges(batch.events, context=context)
+
     def unit(batch: Batch, what: str) -> None:
         """Replicate and count organisations or teams, as ``what`` says."""
         replicas[f"{what}s"].keep(event["data"] for event in batch.events)
@@ -48,7 +62,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "registers.end_access": replication_handler(
             partial(revocations.save_revocations, context.store.database)
         ),
-        "registers.keep_volunteer": replication_handler(replicas["people"].keep),
+        "registers.keep_volunteer": Handler(people),
         "registers.keep_organisation": Handler(partial(unit, what="organisation")),
         "registers.keep_calendar": replication_handler(context.store.calendar.replica.keep),
         "registers.keep_site": replication_handler(
@@ -56,7 +70,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         ),
         "registers.keep_team": Handler(partial(unit, what="team")),
         "registers.count_activity": counting(count_activity),
-        "registers.count_attendance": counting(count_attendance),
-        "registers.count_hours": counting(count_hours),
-        "registers.count_honour": counting(count_honour),
+        "registers.count_attendance": personal(count_attendance),
+        "registers.count_hours": personal(count_hours),
+        "registers.count_honour": personal(count_honour),
     }

@@ -32,6 +32,9 @@ class HoursFact(Contract):
     check_out_at = Instant(required=True)
     minutes = integer(metadata={"description": "Minutes now credited for this attendance."})
     explanation = fields.Nested(Explanation(), required=True)
+    merged_from = fields.String(
+        metadata={"description": "After a merge, the volunteer it was first recorded for."}
+    )
     attendance_revision = fields.Integer(
         strict=True, metadata={"description": "The attendance revision that was credited."}
     )
@@ -51,6 +54,13 @@ class HoursCorrected(HoursFact):
 
     type = "hours.hours_corrected"
     minutes_before = integer()
+    merged_ids = fields.List(
+        fields.String(),
+        metadata={
+            "description": "Present if a merge or its undo caused this: the volunteers whose "
+            "certificates stay valid."
+        },
+    )
     reason = text()
 
 

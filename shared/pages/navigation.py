@@ -38,6 +38,7 @@ MENU = (
         (
             MenuEntry("/office/people", "志愿者", "Volunteers"),
             MenuEntry("/office/people/import", "导入志愿者", "Import volunteers"),
+            MenuEntry("/office/people/duplicates", "重复资料", "Duplicates"),
             MenuEntry("/office/teams", "服务队", "Teams"),
             MenuEntry("/office/organisations", "组织机构", "Organisations"),
             MenuEntry("/office/grants", "权限管理", "Roles and permissions"),

@@ -15,8 +15,19 @@ Parts = dict[str, SignUp]
 """The sign-ups that make up one row, by the id of the record that each was made for."""
 
 _STATUS_ORDER = ("accepted", "no_show", "waitlisted", "applied", "declined")
-_PLACE_FIELDS = ("status", "queue", "reason", "ended", "marks", "role_id", "role", "gives")
-_FORM_FIELDS = ("guardian_id", "answers")
+_PLACE_FIELDS = (
+    "status",
+    "queue",
+    "reason",
+    "ended",
+    "marks",
+    "role_id",
+    "role",
+    "gives",
+    "guardian_id",
+    "signed_up_by",
+)
+_PRIVATE_FIELDS = ("answers", "emergency_contact", "guardian_id")
 _DERIVED_FIELDS = ("merged_from", "attendance_origins", "displaced", "first_in_at")
 
 
@@ -27,13 +38,12 @@ def split(row: SignUp) -> Parts:
     opened, displaced = row["open"], row.get("displaced", {})
     owners = {key: origins.get(key, holder) for key in _attendance_ids(row)}
     parts = {}
-    for origin in {row.get("merged_from", holder), *displaced, *owners.values()}:
-        part = cast(SignUp, dict(common))
+    best = row.get("merged_from", holder)
+    for origin in {best, *displaced, *owners.values()}:
+        hidden = () if origin == best else _PRIVATE_FIELDS
+        part = cast(SignUp, {name: value for name, value in common.items() if name not in hidden})
         if origin in displaced and row["status"] != "cancelled" and not row.get("voided"):
             part.pop("gives", None)
-            part.pop("guardian_id", None)
-            part.pop("answers", None)
-            part.pop("emergency_contact", None)  # not kept in ``displaced``, as it must expire
             part |= displaced[origin]
         part["intervals"] = [
             interval for interval in row["intervals"] if owners[interval["attendance_id"]] == origin
@@ -98,6 +108,4 @@ def _rank(row: SignUp) -> tuple[bool, int, bool, int]:
 
 
 def _place(row: SignUp) -> SignUp:
-    return cast(
-        SignUp, {name: value for name, value in row.items() if name in _PLACE_FIELDS + _FORM_FIELDS}
-    )
+    return cast(SignUp, {name: value for name, value in row.items() if name in _PLACE_FIELDS})

@@ -76,6 +76,9 @@ def _move_sign_up(key: str, origin: str, context: Context, session: ClientSessio
     parts[origin] = part
     if not merges.can_combine(parts):
         return
+    if part.get("guardian_id") == source["volunteer_id"]:
+        part["guardian_id"] = holder
+        store.merged_sign_ups.move_children(part, source["volunteer_id"], session)
     _replace(source, staying, source["volunteer_id"], (), transaction)
     _replace(target, parts, holder, events, transaction)
     activity = store.activities.require(source["activity_id"], session)

@@ -52,6 +52,12 @@ class MergedSignUps:
             raise Hold(f"sign-up {row['_id']} has unpublished events")
         self._remember(row, session)
 
+    def move_children(self, guardian: SignUp, previous_id: str, session: ClientSession) -> None:
+        """Link the children who were signed up together with this row to its new guardian id."""
+        family = {name: guardian.get(name) for name in ("shift_id", "signed_up_by")}
+        change = {"$set": {"guardian_id": guardian["guardian_id"]}}
+        self._rows.update_many({**family, "guardian_id": previous_id}, change, session=session)
+
     def _remember(self, row: SignUp, session: ClientSession) -> None:
         owner = {"volunteer_id": row["volunteer_id"]}
         self._ids.replace_one({"_id": row["_id"]}, owner, upsert=True, session=session)

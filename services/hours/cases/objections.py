@@ -10,6 +10,7 @@ period in which members can object to credited hours before they become final.
 from typing import Any
 
 from services.hours.domain.journal_types import Journal
+from services.hours.domain.merges import active_successor
 from services.hours.domain.notice.refusals import (
     NeedsAnotherPerson,
     NoSuchObjection,
@@ -96,7 +97,7 @@ def _reverse_credit(change: CaseChange) -> None:
     store, key = change.context.store, change.record["journal_id"]
     journal: Journal | None = store.journals.find(key, change.session)
     chain = store.journals.chains([journal["attendance_id"]], change.session) if journal else []
-    if journal and not any(entry.get("reverses") == key for entry in chain):
+    if journal := active_successor(key, chain):
         reason = change.record["decision"]["reason"]
         reverse_in_transaction(
             change.session, journal, reason, context=change.context, at=change.at

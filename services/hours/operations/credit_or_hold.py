@@ -45,7 +45,7 @@ def credit_or_hold(events: Sequence[Event], credit: Credit, *, store: Store) -> 
 def credit_identified(volunteer_ids: Iterable[str], credit: Credit, *, store: Store) -> None:
     """Credit the held attendances of volunteers who are now identified. Safe to rerun.
 
-    A merge into an identified volunteer counts as identification.
+    A merge into an identified volunteer counts as identification; the merge then moves the credit.
     """
     rows = store.unidentified.list_for_volunteers(volunteer_ids)
     people = store.copies.people({row["volunteer_id"] for row in rows})
@@ -54,13 +54,5 @@ def credit_identified(volunteer_ids: Iterable[str], credit: Credit, *, store: St
     identified = {key for key, person in people.items() if person.get("identified", True)}
     ready = [row for row in rows if holders.get(row["volunteer_id"]) in identified]
     if ready:
-        credit([_for_holder(row["event"], holders[row["volunteer_id"]]) for row in ready])
+        credit([row["event"] for row in ready])
         store.unidentified.drop(ready)
-
-
-def _for_holder(event: Event, holder: str) -> Event:
-    """Return the attendance event addressed to the record that now holds it."""
-    data = {**event["data"], "volunteer_id": holder, "merged_from": origin_of(event["data"])}
-    if data["merged_from"] == holder:
-        del data["merged_from"]
-    return {**event, "data": data}

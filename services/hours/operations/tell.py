@@ -37,6 +37,8 @@ def hours_corrected_event(
     minutes = minutes_of(journal) if journal["kind"] == "credit" else 0
     data = _journal_payload(journal, minutes, zone)
     data |= {"minutes_before": before, "reason": reason}
+    if "merged_ids" in journal:
+        data["merged_ids"] = journal["merged_ids"]
     return _build_event(HoursCorrected, new_id(), journal["_id"], journal["at"], data, request_id)
 
 
@@ -71,6 +73,7 @@ def _journal_payload(journal: Journal, minutes: int, zone: tzinfo) -> dict[str, 
         "explanation": explain_in_all_languages(journal, zone),
         "attendance_revision": journal["attendance_revision"],
         "kind": journal["activity_kind"],
+        **({"merged_from": journal["merged_from"]} if "merged_from" in journal else {}),
         "day": to_local_time(journal["day"], zone)[0].isoformat(),
         "void": journal["void"],
     }

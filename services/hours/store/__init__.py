@@ -19,6 +19,7 @@ from services.hours.store.findings.rows import Findings
 from services.hours.store.findings.traces import Traces
 from services.hours.store.format import FORMAT
 from services.hours.store.imported import ImportedJournals
+from services.hours.store.inventory import INVENTORY
 from services.hours.store.journals import Journals
 from services.hours.store.ledger.chains import CURRENCY, RECORD, Chain
 from services.hours.store.ledger.currency_journals import CurrencyJournals
@@ -39,6 +40,7 @@ from services.hours.store.rules.rows import RuleRows
 from services.hours.store.rules.trials import Trials
 from services.hours.store.unidentified import Unidentified
 from services.hours.store.volunteer_totals import VolunteerTotals
+from shared.merges import Merges
 from shared.settings import Keys as MasterKeys
 from shared.storage.format import migrate
 from shared.storage.kernel import DATA_REPLIES
@@ -83,6 +85,7 @@ class Store:
         self.wallets = Wallets(database, currency)
         self.seals = Seals(database)
         self.copies = Replicas(database)
+        self.merges = Merges(database, INVENTORY)
         self.rules = RuleRows(database, rules or Rules())
         self.approvals = Approvals(database)
         self.recounts = RecountQueries(database)

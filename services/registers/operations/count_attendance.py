@@ -19,7 +19,9 @@ def count_attendance(events: Sequence[Event], *, context: Context) -> None:
     Roles that earn neither service nor training hours are skipped.
     """
     keyed_events = [
-        (_row_id(event), event) for event in events if _credit_type(event) in ROW_TYPE_BY_CREDIT
+        (_row_id(event), event)
+        for event in map(_for_origin, events)
+        if _credit_type(event) in ROW_TYPE_BY_CREDIT
     ]
     apply_events(
         keyed_events,
@@ -27,6 +29,12 @@ def count_attendance(events: Sequence[Event], *, context: Context) -> None:
         context=context,
         attendances=True,
     )
+
+
+def _for_origin(event: Event) -> Event:
+    """Address a merged volunteer's corrected attendance to the row that first counted it."""
+    origin = event["data"].get("merged_from")
+    return {**event, "data": {**event["data"], "volunteer_id": origin}} if origin else event
 
 
 def _credit_type(event: Event) -> str:

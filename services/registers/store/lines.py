@@ -46,6 +46,7 @@ INDEXES = {
         IndexModel([("ids", ASCENDING), *_NEWEST], name="ids"),
         IndexModel([("what", ASCENDING), *_NEWEST], name="newest"),
         IndexModel([("path", ASCENDING)], name="path"),
+        IndexModel([("who", ASCENDING)], name="who", sparse=True),
         # Covering indexes for session and course sums, distinct people by kind, and the sessions of
         # a plan item or project.
         IndexModel(
@@ -86,6 +87,11 @@ class Lines:
     def get_many(self, keys: Iterable[str], session: ClientSession) -> dict[str, Line]:
         """Return the stored rows by id."""
         rows = self._collections[COLLECTION].find({"_id": {"$in": [*keys]}}, session=session)
+        return {line["_id"]: line for line in rows}
+
+    def list_for_people(self, ids: Iterable[str], session: ClientSession) -> dict[str, Line]:
+        """Return these volunteers' rows by id."""
+        rows = self._collections[COLLECTION].find({"who": {"$in": [*ids]}}, session=session)
         return {line["_id"]: line for line in rows}
 
     def batch_at_path(self, path: str, limit: int, session: ClientSession) -> dict[str, Line]:

@@ -16,7 +16,7 @@ from services.volunteers.domain.records import (
     Volunteer,
     VolunteerChanges,
 )
-from shared.contracts.volunteer_fields import FIELDS, ON_ROSTER
+from shared.contracts.volunteer_fields import FIELDS, MERGE_FIELDS, ON_ROSTER
 from shared.fields import field_values
 from shared.refusal import Conflict, Forbidden, Invalid
 
@@ -96,6 +96,13 @@ class StandingUnfit(Conflict):
     en = "This action is not available for the volunteer's current status."
 
 
+class AlreadyMerged(Conflict):
+    """Raised when acting on a record that is merged into another."""
+
+    zh = "{number}已并入另一份资料，请使用保留的资料，或先撤销合并。"
+    en = "Volunteer {number} was merged into another profile. Use that one, or undo the merge."
+
+
 class OwnQualification(Forbidden):
     """Raised when a coordinator tries to verify their own qualification."""
 
@@ -154,6 +161,8 @@ def status_changes(
     A volunteer who leaves loses their roles, teams and password, but the record is retained (10
     years, GB/T 40143-2021). Raises StandingUnfit.
     """
+    if person.get("merged_into"):
+        raise AlreadyMerged(number=person["number"])
     allowed_from = {"suspended": ("active",), "left": ("active", "suspended")}.get(
         step, ("suspended", "left")
     )
@@ -187,5 +196,6 @@ def event_payload(person: Volunteer) -> dict[str, Any]:
         "availability": person.get("availability", []),
         "accepts_invitations": person.get("accepts_invitations", True),
         **({"closed": person["closed"]} if "closed" in person else {}),
+        **{key: person.get(key) for key in MERGE_FIELDS if key in person},
         "identified": not person.get("by_name_only"),
     }

@@ -59,6 +59,10 @@ class _Person(Schema):
     phone = _text(null=True)
 
 
+class DuplicateAnswer(_Person):
+    """One of two profiles that may belong to the same person."""
+
+
 class GuardianAnswer(Schema):
     name = _text()
     relation = _text()

@@ -14,6 +14,7 @@ from services.volunteers.operations.people.change_status import change_status
 from services.volunteers.operations.people.view_volunteer import view_volunteer
 from services.volunteers.pages.me import profile_context
 from services.volunteers.views import people
+from services.volunteers.views.duplicates import merge_history
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 
@@ -34,6 +35,7 @@ def pages(context: Context) -> Pages:
             status=form.status,
             back=("/office/people", t("志愿者", "Volunteers")),
             person=person,
+            merge_history=merge_history(document, context.store),
             closed=document.get("closed"),
             died_on=document.get("died_on"),
             by_name_only=document.get("by_name_only", False),

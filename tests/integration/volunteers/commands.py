@@ -6,7 +6,15 @@ from dataclasses import dataclass
 from typing import Any
 
 from tests.integration.shared.repeating import Send
-from tests.integration.volunteers.matrix import Scene, erasure, provisional, recorded_death
+from tests.integration.volunteers.matrix import (
+    Scene,
+    erasure,
+    provisional,
+    recorded_death,
+    to_dismiss,
+    to_merge,
+    to_unmerge,
+)
 from tests.integration.volunteers.test_second_factor import code_of, set_up
 from tests.unit.volunteers.samples import PASSWORD, typed
 
@@ -94,6 +102,21 @@ def ask_for_code(scene: Scene) -> Send:
 
 def vouch(scene: Scene) -> Send:
     return sending(scene, "POST", provisional(scene)[0], "coordinator")
+
+
+def merge(scene):
+    path, request = to_merge(scene)
+    return sending(scene, "POST", path, "coordinator", **request)
+
+
+def unmerge(scene):
+    path, request = to_unmerge(scene)
+    return sending(scene, "POST", path, "coordinator", **request)
+
+
+def dismiss(scene):
+    path, request = to_dismiss(scene)
+    return sending(scene, "POST", path, "coordinator", **request)
 
 
 def suspend(scene: Scene) -> Send:
@@ -285,6 +308,9 @@ COMMANDS: dict[str, Bears] = {
         SECRET, [ask_for_code], new=("code", "expires_at"), noted=("people", "accesses")
     ),
     "POST /volunteers/<volunteer_id>/vouch": Bears("mark", [vouch], noted=("accesses",)),
+    "POST /volunteers/<volunteer_id>/merge": Bears("mark", [merge]),
+    "POST /volunteers/<volunteer_id>/unmerge": Bears("mark", [unmerge]),
+    "POST /volunteers/<volunteer_id>/not-duplicate": Bears("mark", [dismiss]),
     "POST /volunteers/<volunteer_id>/suspend": Bears("mark", [suspend, suspend_herself]),
     "POST /volunteers/<volunteer_id>/leave": Bears("mark", [leave]),
     "POST /volunteers/<volunteer_id>/return": Bears("mark", [return_]),

@@ -153,6 +153,21 @@ def recorded_death(scene: Scene) -> tuple[str, Request]:
     return path, {}
 
 
+def to_merge(scene):
+    body = {"into": scene.person(), "reason": "当面核对", "documents_checked": True}
+    return f"/volunteers/{scene.person()}/merge", {"json": body}
+
+
+def to_unmerge(scene):
+    path, request = to_merge(scene)
+    assert scene.house.call("POST", path, "root", **request).status_code == 200
+    return path.replace("/merge", "/unmerge"), {"json": {"reason": "有误"}}
+
+
+def to_dismiss(scene):
+    return f"/volunteers/{scene.person()}/not-duplicate", {"json": {"other_id": scene.person()}}
+
+
 def member(scene: Scene) -> tuple[str, Request]:
     """A member of a team of the town."""
     person = scene.person()
@@ -218,6 +233,10 @@ ROUTES: dict[str, Entry] = {
     f"GET /volunteers/{ONE}": Entry(COORDINATORS, on_person()),
     f"PATCH /volunteers/{ONE}": Entry(COORDINATORS, on_person(name="王大芳")),
     f"POST /volunteers/{ONE}/sign-in-code": Entry(COORDINATORS, on_person("/sign-in-code")),
+    "GET /volunteers/duplicates": Entry(ANY_COORDINATOR, get("/volunteers/duplicates")),
+    f"POST /volunteers/{ONE}/merge": Entry(COORDINATORS, to_merge),
+    f"POST /volunteers/{ONE}/unmerge": Entry(COORDINATORS, to_unmerge),
+    f"POST /volunteers/{ONE}/not-duplicate": Entry(COORDINATORS, to_dismiss),
     f"POST /volunteers/{ONE}/vouch": Entry(COORDINATORS, provisional),
     f"POST /volunteers/{ONE}/suspend": Entry(COORDINATORS, on_person("/suspend", reason="x")),
     f"POST /volunteers/{ONE}/leave": Entry(COORDINATORS, on_person("/leave", reason="x")),

@@ -1,7 +1,8 @@
 """Put new credits on public notice, and reverse the time credits earned by reversed ones.
 
 Reads the hours ledger's blocks in order in the background, so it adds no cost to crediting.
-Processing a block is idempotent, so a crash is harmless.
+Processing a block is idempotent, so a crash is harmless. Credits posted for a volunteer who has
+been merged into another are moved from here too.
 
 A journal is one hours ledger entry: a credit of minutes or its reversal. A block is a batch of
 ledger entries written together; blocks are linked in hash chains. Public notice is the period in
@@ -16,8 +17,10 @@ from services.hours.context import Context
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.ledger.blocks import Block
 from services.hours.domain.ledger.earning import build_earning_reversal
+from services.hours.domain.merges import noticed_id, origin_of
 from services.hours.domain.notice.batches import build_batches
 from services.hours.operations.ledger.post_currency import post_currency
+from services.hours.operations.merges.follow_merges import follow_merges
 from services.hours.store.ledger.chains import RECORD
 
 BLOCKS_PER_ROUND = 50
@@ -35,17 +38,24 @@ def _process_chain(chain: str, context: Context) -> int:
         journals = context.store.notices.journals_in_block(block)
         _open_notices(block, journals, context)
         for journal in journals:
-            if journal["kind"] == "reversal":
-                context.store.notices.remove_line(journal["reverses"])
-                context.store.transaction(partial(_reverse_earning, journal, context))
+            if journal["kind"] == "reversal" and not journal.get("continued"):
+                [key] = map(noticed_id, context.store.notices.journals([journal["reverses"]]))
+                context.store.notices.remove_line(key)
+                context.store.transaction(partial(_reverse_earning, key, journal, context))
+        late = {origin_of(journal) for journal in journals if "merged_ids" not in journal}
+        follow_merges(late, context=context)
         context.store.notices.mark_processed(block)
     return len(blocks)
 
 
 def _open_notices(block: Block, journals: list[Journal], context: Context) -> None:
-    """Open notices for the block's credits, except those reversed in the same block."""
+    """Open notices for the block's credits, except those reversed in it or only moved."""
     reversed_ids = {journal["reverses"] for journal in journals if journal["kind"] == "reversal"}
-    fresh = [journal for journal in journals if journal["_id"] not in reversed_ids]
+    fresh = [
+        journal
+        for journal in journals
+        if journal["_id"] not in reversed_ids and "continues" not in journal
+    ]
     context.store.notices.open(
         build_batches(
             block, fresh, context.store.rules.book(), context.store.calendar.days(), context.zone
@@ -53,9 +63,8 @@ def _open_notices(block: Block, journals: list[Journal], context: Context) -> No
     )
 
 
-def _reverse_earning(reversal: Journal, context: Context, session: ClientSession) -> None:
+def _reverse_earning(key: str, reversal: Journal, context: Context, session: ClientSession) -> None:
     """Reverse the credit's earning, if any; a credit not yet final is skipped when it falls due."""
-    key = reversal["reverses"]
     earn = context.store.currency_journals.find(f"earn:{key}", session)
     if earn is None:
         return

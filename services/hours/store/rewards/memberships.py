@@ -60,6 +60,7 @@ class Memberships:
             {"$match": {"at": {"$not": {"$gte": end}}}},
             {"$project": {"at": 1, "latest": {"$max": {"$filter": until_then}}}},
             {"$match": {"latest.v.organisation_id": {"$in": list(organisation_ids)}}},
+            {"$match": {"latest.v.merged": None}},  # a merged duplicate is not a new volunteer
             {"$group": {"_id": None, **sums}},
         ]
         row = next(self._rows.aggregate(pipeline), None)
@@ -72,6 +73,7 @@ def _state(person: Mapping[str, Any]) -> Document:
         "revision": person["revision"],
         "organisation_id": person["organisation_id"],
         "left": person["status"] == "left",
+        **({"merged": True} if person.get("merged_into") else {}),
     }
 
 

@@ -126,7 +126,7 @@ def attendance_rows(line: Line, course: Line | None) -> dict[str, Line]:
 
 def _learner_totals(line: Line, course: Line | None) -> Line:
     days = [part["day"] for part in line["parts"].values() if not part["void"]]
-    if not days:
+    if not days or line.get("repeated"):  # repeated: counted under another of their merged records
         return {}
     day, ends = (course["day"], course["ends"]) if course else (max(days), "")
     return {"what": "learner", "day": day, "ends": ends, "people": 1, "minutes": 0}

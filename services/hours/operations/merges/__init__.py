@@ -1,0 +1,1 @@
+"""Move hours, time credits and records between merged volunteer records."""

@@ -1,0 +1,22 @@
+"""Find the volunteers whose names sound alike, as candidates for merging."""
+
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+from operator import itemgetter
+
+from services.volunteers.domain.records import Volunteer
+from services.volunteers.store.people import People
+from services.volunteers.store.records import within
+
+_FIELDS = (
+    *("name", "sort_name", "sex", "birth_date", "phone", "status", "organisation_path"),
+    *("identity.kind", "by_name_only", "not_duplicates"),
+)
+
+
+def iter_namesakes(people: People, paths: Sequence[str]) -> Iterator[list[Volunteer]]:
+    """Yield the unmerged records in these subtrees, grouped by pinyin, with only some fields."""
+    query = {**within(paths), "merged_into": None, "closed": None}
+    rows = people.collection.find(query, _FIELDS, batch_size=5_000, allow_disk_use=True)
+    for _, group in groupby(rows.sort([("sort_name", 1), ("_id", 1)]), itemgetter("sort_name")):
+        yield list(group)

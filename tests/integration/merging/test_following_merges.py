@@ -1,0 +1,327 @@
+"""Hours, time credits, sign-ups and statistics follow a merge and its undo."""
+
+import io
+from hashlib import sha256
+
+import pytest
+
+from services.activities.domain.taps import Tap
+from services.activities.operations.presence.prepare_roster import prepare_roster
+from services.activities.operations.presence.sync_taps import Batch, sync_taps
+from services.activities.operations.publishing.end_activities import end_activities
+from services.hours.operations.merges import follow_merges
+from shared.auth import Grant, Identity
+from tests.integration.activities.samples import shift_fields
+from tests.integration.activities.test_courses import AID, LEARN
+
+PDF = b"%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF\n"
+
+
+def correct(system, attendance_id, **body):
+    route = f"POST /attendances/{attendance_id}/correct"
+    system.call("activities", route, "organiser", reason="核对签到表", **body)
+
+
+def first_attendance(system, shift_id, person):
+    return system.sign_up(shift_id, person)["intervals"][0]["attendance_id"]
+
+
+def counted(system, what, *people):
+    lines = system.db.registers["lines"]
+    return [lines.count_documents({"what": what, "who": person}) for person in people]
+
+
+def test_overlap_counts_once_and_certificates_survive_a_merge_and_its_undo(system):
+    old, new = system.register(2)
+    system.serve((old, 0, 1))
+    shift = system.serve((old, 0, 2), (new, 1, 4))
+    system.call("hours", "POST /honours", volunteer_id=old, title="优秀志愿者", date="2026-05-03")
+    system.deliver()
+    system.end_notices()
+    earlier = [system.certify(old), system.certify(new)]
+    journals = list(system.db.hours["journals"].find({"volunteer_id": {"$in": [old, new]}}))
+
+    system.merge(old, new)
+    assert any("has not moved" in finding for finding in system.verify())
+    system.deliver()
+    system.end_notices()
+    assert system.minutes(old, new) == system.wallets(old, new) == [0, 300]
+    assert system.sign_up(shift, old) is None
+    assert [row["credited"] for row in system.sign_up(shift, new)["intervals"]] == [120, 120]
+    assert counted(system, "presence", old, new) == [0, 2]
+    assert counted(system, "honour", old, new) == [0, 1]
+    assert len(system.call("hours", "GET /certificates", new)["items"]) == 2
+    combined = system.certify(new)
+    assert system.states(*earlier, combined) == ["stands"] * 3
+    kinds = system.db.notifications["messages"].distinct("kind", {"volunteer_id": new})
+    assert "profiles_merged" in kinds
+    assert "hours_corrected" not in kinds
+    assert system.verify() == []
+
+    system.serve((new, 0, 1))
+    system.undo(old)
+    system.deliver()
+    system.end_notices()
+    assert system.minutes(old, new) == system.wallets(old, new) == [180, 240]
+    assert [len(system.sign_up(shift, key)["intervals"]) for key in (old, new)] == [1, 1]
+    assert system.db.hours["honours"].count_documents({"volunteer_id": old}) == 1
+    assert counted(system, "honour", old, new) == [1, 0]
+    assert system.states(*earlier, combined) == ["stands", "stands", "superseded"]
+    assert [system.db.hours["journals"].find_one(row["_id"]) for row in journals] == journals
+
+
+def test_a_walk_in_gets_held_hours_by_merging_and_they_are_held_again_after_an_undo(system):
+    [registered] = system.register(1)
+    shift = system.serve(("孙桂花 女 62岁", 0, 2), (registered, 1, 3))
+    system.deliver()
+    certificate = system.certify(registered)
+    walk_in = system.db.activities["sign_ups"].find_one({"shift_id": shift, "identified": False})[
+        "volunteer_id"
+    ]
+    held = system.contexts["hours"].store.unidentified
+    for _ in range(2):
+        system.merge(walk_in, registered)
+        system.deliver()
+        system.end_notices()
+        assert (
+            system.minutes(walk_in, registered) == system.wallets(walk_in, registered) == [0, 180]
+        )
+        assert held.minutes(walk_in) == 0
+        system.undo(walk_in)
+        system.deliver()
+        system.end_notices()
+        assert (
+            system.minutes(walk_in, registered) == system.wallets(walk_in, registered) == [0, 120]
+        )
+        assert system.states(certificate) == ["stands"]
+        assert held.minutes(walk_in) == 120
+
+
+def test_late_attendance_and_corrections_reach_the_survivor(system):
+    old, new = system.register(2)
+    attendance = first_attendance(system, system.serve((old, 0, 2)), old)
+    system.deliver()
+    system.end_notices()
+    certificate = system.certify(old)
+    system.serve((old, 0, 1))
+    late, system.queue = system.publish(), []
+    system.merge(old, new)
+    system.deliver()
+    system.queue += late
+    system.deliver()
+    assert system.minutes(old, new) == [0, 180]
+    correct(system, attendance, void=True)
+    system.deliver()
+    system.end_notices()
+    assert system.minutes(old, new) == system.wallets(old, new) == [0, 60]
+    assert system.states(certificate) == ["superseded"]
+
+
+@pytest.mark.parametrize("seed", [1])
+def test_chains_converge_in_any_order_and_on_replay(system, seed):
+    people = first, second, third = system.register(3)
+    shift = system.serve((first, 0, 2), (second, 1, 3), (third, 2, 3))
+    attendance = first_attendance(system, shift, first)
+    system.merge(second, first)
+    system.undo(second)
+    system.merge(first, second)
+    system.merge(second, third)
+    system.deliver(seed)
+    assert system.minutes(*people) == [0, 0, 180]
+    correct(system, attendance, check_out_at=system.at(seconds=-8).isoformat())
+    system.undo(second)
+    system.enqueue(system.history)
+    system.deliver(seed)
+    system.end_notices()
+    assert system.minutes(*people) == system.wallets(*people) == [0, 240, 60]
+    system.undo(first)
+    system.deliver(seed)
+    system.end_notices()
+    assert system.minutes(*people) == system.wallets(*people) == [240, 120, 60]
+    assert [len(system.sign_up(shift, key)["intervals"]) for key in people] == [1, 1, 1]
+
+
+def test_an_interrupted_merge_is_finished_by_redelivery(system, monkeypatch):
+    old, new = system.register(2)
+    for _ in range(3):
+        system.serve((old, 0, 1))
+    system.deliver()
+    system.merge(old, new)
+    post, calls = follow_merges.post_journals, []
+
+    def die_in_second_batch(*args, **kwargs):
+        calls.append(post(*args, **kwargs))
+        if len(calls) == 2:
+            raise SystemExit
+
+    monkeypatch.setattr(follow_merges, "BATCH_SIZE", 1)
+    monkeypatch.setattr(follow_merges, "post_journals", die_in_second_batch)
+    unacknowledged = list(system.publish())
+    with pytest.raises(SystemExit):
+        system.deliver()
+    assert system.minutes(old, new) == [120, 60]
+    system.queue += unacknowledged
+    system.deliver()
+    assert system.minutes(old, new) == [0, 180]
+
+
+def test_two_places_become_one_and_the_survivor_can_check_out(system):
+    old, new, waiting = system.register(3)
+    shift = system.shift(places=2)
+    for person in (old, new, waiting):
+        system.call("activities", f"POST /shifts/{shift}/sign-ups", person)
+    system.merge(old, new)
+    system.deliver()
+    assert system.sign_up(shift, waiting)["status"] == "accepted"
+    system.undo(old)
+    system.deliver()
+    system.clock.advance(hours=1)
+    roll_call = f"POST /shifts/{shift}/roll-call"
+    system.call(
+        "activities", roll_call, rows=[{"volunteer_id": key, "action": "in"} for key in (old, new)]
+    )
+    system.clock.advance(hours=1)
+    system.merge(old, new)
+    system.deliver()
+    system.clock.advance(hours=1)
+    system.call("activities", roll_call, rows=[{"volunteer_id": new, "action": "out"}])
+    system.deliver()
+    assert system.minutes(old, new) == [0, 120]
+
+
+def test_nobody_gains_hours_that_they_recorded(system):
+    [invented], organiser = system.register(1), system.house.who("organiser")["_id"]
+    system.serve((invented, 0, 2))
+    system.deliver()
+    system.end_notices()
+    system.merge(invented, organiser)
+    system.deliver()
+    assert system.minutes(invented, organiser) == system.wallets(invented, organiser) == [0, 0]
+    system.undo(invented)
+    system.deliver()
+    assert system.minutes(invented, organiser) == [120, 0]
+
+
+def test_approved_extra_hours_and_a_pending_back_entry_follow(system):
+    old, new, other = system.register(3)
+    system.serve((old, 0, 10), length=10)
+    shift = system.serve((other, 0, 1))
+    system.deliver()
+    day = system.db.hours["approvals"].find_one({"volunteer_id": old})["date"]
+    system.call("hours", f"POST /approvals/{old}/{day}", decision="approve", reason="防汛值守")
+    times = {
+        "check_in_at": system.at(hours=-2).isoformat(),
+        "check_out_at": system.at(hours=-1).isoformat(),
+    }
+    entry = system.call(
+        "hours",
+        "POST /back-entries",
+        "organiser",
+        shift_id=shift,
+        volunteer_id=old,
+        reason="手机没电",
+        **times,
+    )
+    path = f"/back-entries/{entry['back_entry_id']}"
+    proof = {"file": (io.BytesIO(PDF), "proof.pdf")}
+    system.clients["hours"].post(
+        f"/api/v1{path}/proof", data=proof, headers=system.headers("organiser")
+    )
+    system.merge(old, new)
+    system.deliver()
+    system.call("hours", f"POST {path}/approve", proof_sha256=sha256(PDF).hexdigest())
+    system.deliver()
+    assert system.minutes(old, new) == [0, 660]
+    assert [bool(system.sign_up(shift, key)) for key in (old, new)] == [False, True]
+    system.undo(old)
+    system.deliver()
+    assert system.minutes(old, new) == [660, 0]
+    assert [bool(system.sign_up(shift, key)) for key in (old, new)] == [True, False]
+
+
+def test_a_course_pass_follows_and_the_learner_counts_once(system):
+    old, new = system.register(2)
+    lesson = shift_fields(system, 25, 4, roles=[LEARN | {"places": 5}])
+    system.serve((old, 0, 4), (new, 0, 0.5), shifts=[lesson], course=AID)
+    system.clock.advance(days=2)
+    end_activities(context=system.contexts["activities"])
+    system.deliver()
+    trainings = system.contexts["hours"].store.trainings
+    system.merge(old, new)
+    system.deliver()
+    assert [[row["minutes"] for row in trainings.valid(key)] for key in (old, new)] == [[], [240]]
+    assert counted(system, "learner", old, new) == [0, 1]
+    assert [len(system.house.store.people.get(key).get("earned", [])) for key in (old, new)] == [
+        0,
+        1,
+    ]
+    system.undo(old)
+    system.deliver()
+    assert [len(trainings.valid(key)) for key in (old, new)] == [1, 0]
+    assert counted(system, "learner", old, new) == [1, 1]
+
+
+def test_a_family_and_a_roster_saved_offline_follow_the_guardian(system):
+    old, new = system.register(2)
+    person, context = system.house.store.people.get(old), system.contexts["activities"]
+    guardian = {
+        "name": person["name"],
+        "phone": person["phone"],
+        "relation": "mother",
+        "accompanies": True,
+    }
+    child = system.house.register(birth_date="2012-03-04", guardian=guardian).json["volunteer_id"]
+    system.deliver()
+    shift = system.shift()
+    system.call("activities", f"POST /shifts/{shift}/sign-ups", old, child_ids=[child])
+    system.call("activities", f"POST /shifts/{shift}/sign-ups", new)
+    organiser = Identity(system.house.who("organiser")["_id"], "", (Grant("organiser", "/"),), "zh")
+    roster, saved_at = prepare_roster(shift, organiser, context=context), system.at()
+    key = system.sign_up(shift, old)["_id"]
+    taps = [Tap("1", "in", system.at(hours=1), key), Tap("2", "out", system.at(hours=2), key)]
+    system.merge(old, new)
+    system.deliver()
+    assert [system.sign_up(shift, key)["guardian_id"] for key in (new, child)] == [new, new]
+    system.clock.advance(hours=3)
+    sync_taps(
+        Batch(shift, roster["prepared"], saved_at, system.at(), taps, organiser), context=context
+    )
+    system.deliver()
+    assert system.minutes(old, new) == [0, 60]
+    system.undo(old)
+    system.deliver()
+    guardians = [system.sign_up(shift, key).get("guardian_id") for key in (old, new, child)]
+    assert guardians == [old, None, old]
+
+
+def test_spending_freezes_reversals_and_objections_outlast_a_merge(system):
+    old, new = system.register(2)
+    system.serve((old, 0, 2))
+    system.deliver()
+    system.end_notices()
+    system.call("hours", "POST /currency/donations", old, minutes=50)
+    system.call("hours", f"POST /hours/volunteers/{old}/freeze", reason="核查中")
+    wrong, disputed = (first_attendance(system, system.serve((old, 0, 1)), old) for _ in range(2))
+    system.deliver()
+    system.call("hours", f"POST /journals/{wrong}-000/reverse", reason="没有来")
+    objection = system.call(
+        "hours", "POST /objections", "volunteer", journal_id=f"{disputed}-000", reason="没有见到"
+    )
+    system.merge(old, new)
+    system.deliver()
+    system.end_notices()
+    assert (system.minutes(new), system.wallets(old, new)) == ([180], [70, 0])
+    assert system.certify(new)["minutes"] == 120
+    system.call(
+        "hours",
+        f"POST /objections/{objection['objection_id']}/decide",
+        verdict="upheld",
+        reason="属实",
+    )
+    system.call("hours", f"POST /hours/volunteers/{old}/unfreeze", "administrator", reason="已查清")
+    follow_merges.move_leftovers(context=system.contexts["hours"])
+    assert (system.minutes(new), system.wallets(old, new)) == ([120], [0, 70])
+    system.call("hours", "POST /currency/donations", new, minutes=70)
+    system.undo(old)
+    system.deliver()
+    assert system.wallets(old, new) == [70, -70]
