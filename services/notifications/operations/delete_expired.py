@@ -6,6 +6,7 @@ from shared.logs import logger
 
 def delete_expired(*, context: Context) -> None:
     """Delete expired messages and finished deliveries. Recorded hours are unaffected."""
+    context.store.purge_erased()
     now = context.clock()
     messages = context.store.inbox.delete_before(now - context.settings.message_retention)
     before = now - context.settings.delivery_retention

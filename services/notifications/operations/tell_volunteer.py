@@ -1,13 +1,12 @@
 """Notify volunteers in their inbox, and by email or SMS according to their settings."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from services.notifications.context import Context
 from services.notifications.domain.channels import EMAIL, SMS, SMS_KINDS, Channel
 from services.notifications.domain.messages import Message, build_message
-from services.notifications.domain.people import wants_email
-from services.notifications.store import Store
+from services.notifications.domain.people import Person, Preferences, wants_email
 from shared.contracts.envelope import Event
 
 
@@ -18,24 +17,21 @@ def tell_volunteer(events: Sequence[Event], *, context: Context, by: Collection[
     the configured channels.
     """
     messages = [build_message(event, context.zone) for event in events]
-    closed = context.store.people.find_closed(message.volunteer_id for message in messages)
+    people = context.store.people.look_up(message.volunteer_id for message in messages)
+    closed = {key for key, (person, _) in people.items() if person and person.closed}
     messages = [message for message in messages if message.volunteer_id not in closed]
     if EMAIL in by:
-        context.store.deliveries.add(_select_for_email(messages, context.store))
+        context.store.deliveries.add(_select_for_email(messages, people))
     if SMS in by:
         urgent = [replace(message, to=None) for message in messages if message.kind in SMS_KINDS]
         context.store.queues[SMS.name].add(urgent)
     context.store.inbox.put(messages)
-    # An erasure that ran since the check above has missed these messages.
-    if erased := context.store.people.find_closed(
-        (message.volunteer_id for message in messages), ["erased"]
-    ):
-        context.store.delete_personal_data(sorted(erased))
 
 
-def _select_for_email(messages: Sequence[Message], store: Store) -> list[Message]:
+def _select_for_email(
+    messages: Sequence[Message], people: Mapping[str, tuple[Person | None, Preferences]]
+) -> list[Message]:
     """Select the messages to email. Recipients not yet replicated are checked at sending time."""
-    people = store.people.look_up(message.volunteer_id for message in messages)
     selected = []
     for message in messages:
         person, preferences = people[message.volunteer_id]

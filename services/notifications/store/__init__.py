@@ -29,10 +29,11 @@ class Store:
         self.deliveries = self.queues[EMAIL.name]
         self.sending = ChannelSettings(database, settings or NotificationSettings())
 
-    def delete_personal_data(self, volunteer_ids: list[str]) -> None:
-        """Delete these people's messages, deliveries and preferences."""
+    def purge_erased(self) -> None:
+        """Delete messages that were being written while their recipient was erased."""
+        volunteer_ids = self.people.rows.distinct("_id", {"closed": "erased"})
         for entry in INVENTORY.personal:
-            if entry.erasure == "delete":
+            if volunteer_ids and entry.erasure == "delete":
                 self.database[entry.collection].delete_many(entry.query(volunteer_ids))
 
     def prepare(self) -> None:

@@ -33,13 +33,6 @@ class People(Replica):
             for key in unique_ids
         }
 
-    def find_closed(
-        self, ids: Iterable[str], causes: Iterable[str] = ("erased", "deceased")
-    ) -> set[str]:
-        """Return the ids of those who have died or deleted their account."""
-        query = {"_id": {"$in": list(set(ids))}, "closed": {"$in": list(causes)}}
-        return set(self.rows.distinct("_id", query))
-
     def save_preferences(self, volunteer_id: str, preferences: Preferences) -> None:
         """Replace the volunteer's preferences."""
         self._preferences.replace_one(

@@ -1,5 +1,6 @@
 """Nobody who has died or deleted their account receives a message."""
 
+from services.notifications.operations.delete_expired import delete_expired
 from shared.contracts.hours import HoursCredited
 from tests.unit.notifications.events import event
 
@@ -24,3 +25,10 @@ def test_a_death_stops_all_messages_until_it_is_undone(desk, store):
     notify(3)
     desk.send()
     assert len(desk.office.letters) == 1
+
+
+def test_a_message_that_raced_with_an_erasure_is_purged(desk, store):
+    desk.tell("v1", "v2")
+    desk.know("v1", status="left", closed="erased")
+    delete_expired(context=desk.mailing.context)
+    assert store.database["messages"].distinct("volunteer_id") == list(desk.states()) == ["v2"]

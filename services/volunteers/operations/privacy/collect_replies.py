@@ -39,7 +39,7 @@ def _erase(request: DataRequest, store: Store, amqp_uri: str) -> Reply:
     data = ServiceData("volunteers", store.database, INVENTORY, OUTBOXES, amqp_uri)
     retained = erase(data, Redactor(request["record_ids"], request["contacts"]))
     records = [store.people.get(key) for key in request["record_ids"]]
-    has_served = any(reply["retained"] for reply in request["replies"].values())
+    has_served = retained or any(reply["retained"] for reply in request["replies"].values())
     if not has_served and not any(record.get("role_history") for record in records):
         for record in records:
             anonymous = store.vault.seal(archive_document(record, None), record["_id"])
