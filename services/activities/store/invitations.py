@@ -91,7 +91,8 @@ class Invitations:
             for name in activity["qualifications"]
         ]
         local = subtree_conditions("organisation_path", [activity["organisation_path"]])
-        for times in ({"$all": sorted(slots)}, {"$in": [None, []]}):
+        not_stated: Document = {"$in": [None, []]}
+        for times in ({"$all": sorted(slots)}, not_stated):
             for place in ({"$or": local}, {"$nor": local}):
                 query = {"$and": [*conditions, place], "availability": times}
                 with self._people.find(query, {"outbox": 0}, batch_size=500) as rows:
