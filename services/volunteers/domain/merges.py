@@ -15,6 +15,7 @@ from shared.refusal import Conflict, Forbidden, Invalid
 
 MAX_MERGED = 50
 _LISTS: Final = ("team_ids", "qualifications", "skills", "service_kinds")
+_OPT_OUTS: Final = ("accepts_invitations", "accepts_messages")
 _NEVER = "9999-12-31"
 Holdings = dict[tuple[str, str], str]
 """A record's list entries: the expiry date, or ``_NEVER``, by field and value."""
@@ -124,7 +125,7 @@ def chain_changes(person: Volunteer, chain: Sequence[str]) -> VolunteerChanges:
 
 
 def inherit(survivor: Volunteer, duplicate: Volunteer) -> VolunteerChanges:
-    """Add the duplicate's list entries; the later expiry date wins. Raises MergeTooLarge."""
+    """Add the duplicate's opt-outs and list entries; the later expiry wins. Raises MergeTooLarge."""
     holdings, inherited = _holdings(survivor), _inherited(survivor)
     for key, until in _holdings(duplicate).items():
         if holdings.get(key, "") < until:
@@ -134,7 +135,11 @@ def inherit(survivor: Volunteer, duplicate: Volunteer) -> VolunteerChanges:
         limit = MAX_TEAMS if field == "team_ids" else MAX_TAGS
         if sum(name == field for name, _ in holdings) > limit:
             raise MergeTooLarge(most=limit)
-    return _to_changes(holdings, inherited)
+    changes = _to_changes(holdings, inherited)
+    for preference in _OPT_OUTS:
+        if duplicate.get(preference) is False:
+            changes[preference] = False
+    return changes
 
 
 def disinherit(

@@ -98,7 +98,9 @@ def test_an_undo_removes_only_what_that_duplicate_brought(house):
         return people.get(key)["team_ids"], people.get(key)["qualification_expiry"][0]["until"]
 
     merge(house, first, survivor)
+    people.change_silently(people.get(second), {"accepts_messages": False})
     merge(house, second, survivor)
+    assert people.get(survivor)["accepts_messages"] is False
     assert holdings(survivor) == ([own, shared, single], "2030-01-01")
     undo(house, first)
     assert holdings(survivor) == ([own, shared], "2028-01-01")
