@@ -3,6 +3,7 @@
 import time
 from pathlib import Path
 from typing import Any
+from urllib.parse import quote
 
 import click
 import requests
@@ -12,8 +13,9 @@ from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, T
 from deploy.local import run_file
 from deploy.local.discovery import STATE
 from deploy.local.service_environment import ROOT
+from shared.english import agree
 
-_KINDS = click.Choice(("volunteers", "activities"))
+_KINDS = click.Choice(("volunteers", "activities", "hours"))
 _TIMEOUT_SECONDS = 60
 _MAX_ERRORS_SHOWN = 20
 _MAY_IMPORT = ("coordinator", "administrator")
@@ -31,7 +33,7 @@ _EXAMPLES = ROOT / "docs" / "examples" / "imports"
 @click.option("--language", type=click.Choice(("zh", "en")), default="en", show_default=True)
 @click.pass_context
 def command(context: click.Context, /, language: str, **sign_in: str | None) -> None:
-    """Import volunteers or activities from a CSV or XLSX file.
+    """Import volunteers, activities or earlier hours from a CSV or XLSX file.
 
     Requires a coordinator's account. See docs/lists.md for mapping files.
     """
@@ -76,15 +78,18 @@ def _build_import_command(kind: str) -> click.Command:
     @click.pass_obj
     def run(
         client: "Client",
+        /,
         file: Path,
         mapping: Path | None,
         organisation: str | None,
         dry_run: bool,
         accept_valid: bool,
         problems: Path | None,
+        **extra: str,
     ) -> None:
         client.sign_in()
         form = {
+            **extra,
             "organisation_id": organisation or client.organisation(),
             "dry_run": str(dry_run).lower(),
             "accept_valid": str(accept_valid).lower(),
@@ -100,12 +105,56 @@ command.add_command(_build_import_command("volunteers"))
 command.add_command(_build_import_command("activities"))
 
 
+_source_option = click.option(
+    "--source", required=True, help="Where the hours come from, as certificates will name it."
+)
+command.add_command(_source_option(_build_import_command("hours")))
+
+
+@command.command("approve-hours")
+@click.argument("import_id", metavar="ID")
+@click.pass_obj
+def approve_hours(client: "Client", import_id: str) -> None:
+    """Approve hours that another coordinator imported."""
+    client.sign_in()
+    record = client.decide_hours(import_id, "approve", {})
+    click.echo(f"approved {_hours(record['credited_minutes'], record['credited_people'])}")
+    if record["status"] == "pending":
+        click.echo("your own hours still need another coordinator's approval")
+
+
+@command.command("reverse-hours")
+@click.argument("import_id", metavar="ID")
+@click.option("--reason", required=True, help="Shown to the volunteers.")
+@click.pass_obj
+def reverse_hours(client: "Client", import_id: str, reason: str) -> None:
+    """Reverse a whole import of hours."""
+    client.sign_in()
+    client.decide_hours(import_id, "reverse", {"reason": reason})
+    click.echo("the import is reversed")
+
+
+def _hours(minutes: int, people: int) -> str:
+    return agree(f"{minutes // 60:,} h {minutes % 60} min for {people:,} volunteer[s]", people)
+
+
+def _report_hours(job: dict[str, Any], language: str) -> None:
+    summary = job["summary"]
+    click.echo(_hours(summary["minutes"], summary["people"]))
+    for warning in summary["warnings"]:
+        click.echo(f"check row {warning['rows']}: {warning[language]}")
+    if job["state"] == "done" and job["accepted"] and not job["dry_run"]:
+        click.echo(f"awaiting another coordinator: kindhours import approve-hours {job['id']}")
+
+
 def _report(client: "Client", kind: str, job: dict[str, Any], problems: Path) -> None:
     verb = "imported" if job["state"] == "done" and not job["dry_run"] else "would be imported"
     click.echo(
         f"{_rows(job['accepted'])} {verb}, {job['repeated']} already present, "
         f"{job['refused']} rejected, {job['skipped']} skipped by the mapping"
     )
+    if "summary" in job:
+        _report_hours(job, client.language)
     if job["ignored"]:
         click.echo(f"ignored columns: {', '.join(job['ignored'])}")
     for problem in job["left_out"]:
@@ -186,6 +235,22 @@ class Client:
                 job = self._request("GET", f"imports/{kind}/{job['id']}").json()
                 progress.update(task, completed=job["done"])
         return job
+
+    def decide_hours(self, import_id: str, action: str, body: dict[str, str]) -> dict[str, Any]:
+        """Send a decision on imported hours and wait until it is applied."""
+        path = f"imports/hours/{quote(import_id, safe='')}"
+        record = self._request("POST", f"{path}/{action}", json=body).json()
+        seen, deadline = None, 0.0
+        with Console(stderr=True).status(record["status"]) as status:
+            while record["status"] in ("approving", "reversing"):
+                if record != seen:
+                    seen, deadline = record, time.monotonic() + _TIMEOUT_SECONDS
+                elif time.monotonic() > deadline:
+                    raise click.ClickException("saved, but stalled: check that the worker runs")
+                time.sleep(0.2)
+                record = self._request("GET", f"{path}/approval").json()
+                status.update(f"volunteers credited: {record['credited_people']:,}")
+        return dict(record)
 
     def save(self, path: str, file: Path) -> None:
         kind = "csv" if file.suffix.lower() == ".csv" else "xlsx"

@@ -12,6 +12,7 @@ from deploy.verify import (
     currency,
     directory,
     erasures,
+    imported,
     ledger,
     merges,
     messages,
@@ -69,12 +70,17 @@ def verify(databases: Databases, amqp_uri: str, evidence: Evidence = Evidence())
     """Check all invariants. The system should be idle: in-flight events count as missing."""
     checks: dict[str, list[Callable[[], list[Finding]]]] = {
         "I1": [
+            lambda: imported.check_imports_posted(databases),
             lambda: attendance.check_attendances_credited(
                 databases, evidence.answered, evidence.taken_back
-            )
+            ),
         ],
-        "I2": [lambda: ledger.check_no_double_counting(databases)],
+        "I2": [
+            lambda: imported.check_imports_counted_once(databases),
+            lambda: ledger.check_no_double_counting(databases),
+        ],
         "I3": [
+            lambda: imported.check_imports_approved(databases),
             lambda: attendance.check_credits_supported(databases),
             lambda: merges.check_moves_supported(databases),
             lambda: currency.check_earnings(databases),

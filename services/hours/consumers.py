@@ -22,6 +22,7 @@ from services.hours.operations.credit_or_hold import (
 from services.hours.operations.keep_activity import keep_activity
 from services.hours.operations.keep_volunteer import keep_volunteer
 from services.hours.operations.merges.follow_merges import follow_merges
+from services.hours.operations.post_earlier_hours import post_earlier_hours
 from services.hours.operations.rewards.keep_training import keep_training
 from services.hours.store import OUTBOXES
 from services.hours.store.inventory import INVENTORY
@@ -74,6 +75,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "hours.keep_team": replication_handler(replicas["teams"].keep),
         "hours.keep_activity": Handler(activities),
         "hours.credit_attendance": Handler(credit),
+        "hours.post_earlier_hours": Handler(
+            lambda batch: post_earlier_hours(batch.events, context=context)
+        ),
         "hours.keep_training": store_handler(keep_training),
         "hours.supersede_certificates": store_handler(supersede_certificates),
     }

@@ -5,6 +5,7 @@ from shared.worker import WorkerConfig, run  # isort: skip  (first: it prepares 
 from services.volunteers import settings
 from services.volunteers.consumers import handlers
 from services.volunteers.context import Context
+from services.volunteers.operations.earlier_hours.publishing import import_hours
 from services.volunteers.operations.forget_past_states import forget_past_states
 from services.volunteers.operations.organisations.follow_moves import follow_moves
 from services.volunteers.operations.organisations.set_up_office import issue_setup_link
@@ -32,6 +33,7 @@ def build(general: Settings) -> WorkerConfig:
         jobs=(
             Job("follow_moves", 1, lambda: follow_moves(context=context)),
             Job("import_volunteers", 1, lambda: import_volunteers(context=context)),
+            Job("import_hours", 1, lambda: import_hours(context=context)),
             Job("renew_identity_keys", 300, lambda: renew_identity_keys(store=context.store)),
             Job("forget_past_states", 600, lambda: forget_past_states(context=context)),
         ),

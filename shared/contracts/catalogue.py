@@ -10,12 +10,14 @@ from shared.contracts import (
     activities_invitations,
     activities_sign_ups,
     hours,
+    hours_imports,
     hours_people,
     hours_rewards,
     notifications,
     privacy,
     registers,
     volunteers,
+    volunteers_imports,
 )
 from shared.contracts.envelope import Contract
 
@@ -61,6 +63,8 @@ _ACTIVITY_EVENTS: tuple[type[Contract], ...] = (
 _HOURS_EVENTS: tuple[type[Contract], ...] = (
     hours.HoursCredited,
     hours.HoursCorrected,
+    hours_imports.EarlierHoursCredited,
+    hours_imports.EarlierHoursReversed,
     hours.StarReached,
     hours.CertificateSuperseded,
     hours.CertificateRevoked,
@@ -101,6 +105,8 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "volunteers.collect_data_replies": tuple(privacy.REPLIES.values()),
     "volunteers.keep_sending": (notifications.SendingChanged,),
     "volunteers.replicate_service": (
+        hours_imports.EarlierHoursCredited,
+        hours_imports.EarlierHoursReversed,
         hours.HoursCredited,
         hours.HoursCorrected,
         activities_courses.CoursePassed,
@@ -128,7 +134,8 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "hours.keep_activity": _ACTIVITY_EVENTS,
     "hours.credit_attendance": (activities.AttendanceRecorded,),
     "hours.keep_training": (activities_courses.CoursePassed,),
-    "hours.supersede_certificates": (hours.HoursCorrected,),
+    "hours.post_earlier_hours": (volunteers_imports.EarlierHoursDecided,),
+    "hours.supersede_certificates": (hours.HoursCorrected, hours_imports.EarlierHoursReversed),
     "notifications.keep_volunteer": _VOLUNTEER_EVENTS,
     "notifications.keep_phone": _VOLUNTEER_EVENTS,
     "notifications.keep_site": (volunteers.SiteChanged,),
@@ -161,7 +168,12 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "registers.keep_team": (volunteers.TeamChanged,),
     "registers.count_activity": _ACTIVITY_EVENTS,
     "registers.count_attendance": (activities.AttendanceRecorded,),
-    "registers.count_hours": (hours.HoursCredited, hours.HoursCorrected),
+    "registers.count_hours": (
+        hours_imports.EarlierHoursCredited,
+        hours_imports.EarlierHoursReversed,
+        hours.HoursCredited,
+        hours.HoursCorrected,
+    ),
     "registers.count_honour": (hours_rewards.HonourAwarded, hours_rewards.HonourRevoked),
 }
 

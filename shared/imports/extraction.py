@@ -33,6 +33,7 @@ from shared.imports.rows import (
     separate_notes,
 )
 from shared.imports.surveys import WENJUANXING_MARK, AnswersAreNumbers
+from shared.memory import release_free_memory
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.tables import NotATable, Sheet, read_sheets
@@ -92,6 +93,7 @@ def extract_table(
     rules = read_choices(mapping, columns) or read_mapping(mapping or b"", columns)
     table, errors, headers = ExtractedTable(), list[Invalid](), 0
     sheets = read_sheets(*file, max_rows)
+    release_free_memory()  # the reader's buffers are as large as the rows built from here on
     several = sum(bool(sheet.lines) for sheet in sheets) > 1
     for sheet in sheets:
         if sheet.hidden:

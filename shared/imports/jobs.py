@@ -20,6 +20,8 @@ A job's document:
     preview            True for a dry run that awaits confirmation
     kept_until         when the file of an unconfirmed preview is deleted
     unmapped           True for a preview that lacks required columns until its headings are matched
+    earlier_by         who uploaded or mapped the previews that this one replaces
+    summary            the totals and warnings of a SummarisingImporter
     replaced_by        the preview of the same file with other column choices
 """
 
@@ -154,6 +156,7 @@ def remap(
     upload = read_upload(importer, job["_id"], database=database, now=now)
     own_fields = ("_id", "state", "unmapped", "kept_until", "summary")
     facts = {name: value for name, value in job.items() if name not in own_fields} | {"by": by}
+    facts["earlier_by"] = [*job.get("earlier_by", ()), job["by"]]
     replacement = start(importer, upload.file, mapping, facts, database=database, now=now)
     database[COLLECTION].update_one(
         {"_id": job["_id"], "dry_run": True},

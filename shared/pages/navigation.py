@@ -68,6 +68,7 @@ MENU = (
         (
             MenuEntry("/office/back-entries", "补录", "Back-entries", "organiser"),
             MenuEntry("/office/corrections", "更正申请", "Corrections", "organiser"),
+            MenuEntry("/office/people/import-hours", "导入历史时长", "Import earlier hours"),
             MenuEntry("/office/approvals", "超限时长", "Hours over the daily limit"),
             MenuEntry("/office/objections", "公示异议", "Objections"),
             MenuEntry("/office/findings", "异常线索", "Anomalies"),

@@ -27,11 +27,12 @@ def read_csv(data: bytes, make_error: ErrorFactory, max_rows: int) -> list[Sheet
     else:
         separator = _detect_separator(text)
     lines: list[Line] = []
+    texts: dict[str, str] = {}  # a register repeats its names and dates: hold each text once
     for number, cells in enumerate(_split(text, separator, make_error), 1):
         if any(cells):
             check_width(len(cells))
             check_length(len(lines), max_rows)
-            lines.append(Line(number, cells))
+            lines.append(Line(number, [texts.setdefault(cell, cell) for cell in cells]))
     return [Sheet("", lines)]
 
 

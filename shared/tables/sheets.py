@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any
 
 from shared import refusal
 from shared.refusal import Invalid
@@ -30,8 +29,8 @@ class TableTooLarge(refusal.TooLarge):
         "and 50 MB uncompressed. Split it into smaller files."
     )
 
-    def __init__(self, *, rows: int = MAX_ROWS, **details: Any) -> None:
-        super().__init__(rows=rows, **details)
+    def __init__(self, *, field: str | None = None, **facts: object) -> None:
+        super().__init__(field=field, **{"rows": MAX_ROWS, **facts})
 
 
 @dataclass(frozen=True, slots=True)

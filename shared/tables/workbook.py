@@ -70,14 +70,17 @@ def _too_large_uncompressed() -> TableTooLarge:
 
 
 def _read_lines(sheet: CalamineSheet, flags: SheetFlags, max_rows: int) -> list[Line]:
-    rows: list[list[object]] = [[*row] for row in sheet.to_python(skip_empty_area=False)]
+    texts: dict[str, str] = {}  # a register repeats its names and dates: hold each text once
+    margin = [""] * (sheet.start[1] if sheet.start else 0)
+    rows = [
+        margin + [texts.setdefault(text, text) for text in map(_cell_text, values)]
+        for values in (sheet.iter_rows() if sheet.start else ())
+    ]
     for (row, column), error in flags.errors.items():  # the reader returns these cells empty
         rows[row][column] = error
     _fill_down(rows, sheet.merged_cell_ranges or ())
     lines: list[Line] = []
-    for index, values in enumerate(rows):
-        cells = [_cell_text(value) for value in values]
-        values.clear()  # a long sheet is not held twice
+    for index, cells in enumerate(rows):
         if any(cells):
             check_width(len(cells))
             check_length(len(lines), max_rows)
@@ -85,7 +88,7 @@ def _read_lines(sheet: CalamineSheet, flags: SheetFlags, max_rows: int) -> list[
     return lines
 
 
-def _fill_down(rows: list[list[object]], merged: Sequence[tuple[tuple[int, int], ...]]) -> None:
+def _fill_down(rows: list[list[str]], merged: Sequence[tuple[tuple[int, int], ...]]) -> None:
     """Copy the value of vertically merged cells into each of their non-empty rows."""
     filled = [any(value != "" for value in row) for row in rows]
     for (top, left), (bottom, _) in merged:

@@ -45,6 +45,7 @@ _PARTS = {
     "/office/hours/lines/<string:key>": {"key": "journal_id"},
     "/office/records/honours/<string:key>": {"key": "honour_id"},
     "/office/activities/import/<string:job_id>": {"job_id": "activities_job_id"},
+    "/office/people/import-hours/<string:job_id>": {"job_id": "import_id"},
     "/office/people/import/<string:job_id>": {"job_id": "volunteers_job_id"},
     "/certificates/<string:number>": {"number": "certificate_number"},
     "/desk/plan/items/<string:key>/hand-down": {"key": "task_id"},

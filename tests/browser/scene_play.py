@@ -30,6 +30,7 @@ def play(scene: Scene) -> None:
     _rules(scene)
     _shop_and_papers(scene)
     _import(scene)
+    _import_hours(scene)
     _plan(scene)
     _news(scene)
     _ahead(scene)
@@ -226,6 +227,21 @@ def _import(scene: Scene) -> None:
             headers=kind,
         )
         scene.known[f"{name}_job_id"] = job["id"]
+
+
+def _import_hours(scene: Scene) -> None:
+    """Submit earlier hours for the coordinator to approve."""
+    fields = {"organisation_id": scene.coordinator.organisation_id, "source": "Register 2019"}
+    table = f"志愿者编号,服务日期,服务时长\n{scene.people['volunteer'].number},2019-03-05,13\n"
+    job = scene.client.send_ok(
+        "POST",
+        "/api/v1/imports/hours",
+        _form(fields, table),
+        token=scene.people["administrator"].token,
+        headers={"Content-Type": "multipart/form-data; boundary=scene"},
+    )
+    path, scene.known["import_id"] = f"imports/hours/{job['id']}", job["id"]
+    wait_for(lambda: scene.get(path, scene.coordinator)["state"] == "done", "the import of hours")
 
 
 def _form(fields: dict[str, str], table: str) -> bytes:

@@ -7,6 +7,14 @@ from tests.contracts.examples_activities import END, OF_ACTIVITIES, START
 
 AT = datetime(2026, 11, 21, 1, 0, tzinfo=UTC)
 
+_IMPORT = {
+    "import_id": "i1",
+    "volunteer_id": "v1",
+    "organisation_id": "o1",
+    "organisation_path": "/o1/",
+    "source": "志愿汇",
+}
+_AMOUNT = {"date": "2019-03-05", "title": "敬老探访", "minutes": 150}
 _VOLUNTEER: dict[str, Any] = {
     "volunteer_id": "v1",
     "number": "V000001",
@@ -136,6 +144,25 @@ EXAMPLES: dict[str, dict[str, Any]] = {
     },
     "hours.hours_credited": _HOURS,
     "hours.hours_corrected": {**_HOURS, "minutes_before": 200, "reason": "签退时间有误"},
+    "volunteers.earlier_hours_decided": {
+        **_IMPORT,
+        "rows": [{**_AMOUNT, "key": "k1", "source": "志愿汇", "honorary": False}],
+        "submitted_by": "v2",
+        "approved_by": "v3",
+        "reason": None,
+    },
+    "hours.earlier_hours_credited": {
+        **_IMPORT,
+        "minutes": 150,
+        "entries": [{**_AMOUNT, "journal_id": "e1-000"}],
+        "star": None,
+    },
+    "hours.earlier_hours_reversed": {
+        **_IMPORT,
+        "minutes": 150,
+        "entries": [{**_AMOUNT, "journal_id": "e1-001", "minutes": 0}],
+        "reason": "表格有误",
+    },
     "hours.star_reached": {"volunteer_id": "v1", "star": 1, "minutes": 6000},
     "hours.credit_held": {**_CREDIT, "minutes": 120},
     "hours.held_credit_decided": {**_CREDIT, "verdict": "dismissed"},

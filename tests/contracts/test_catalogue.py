@@ -12,11 +12,13 @@ from shared.contracts import (
     activities_sign_ups,
     catalogue,
     hours,
+    hours_imports,
     hours_people,
     hours_rewards,
     notifications,
     registers,
     volunteers,
+    volunteers_imports,
     volunteers_privacy,
 )
 from shared.contracts.catalogue import CONTRACTS, SERVICES, SUBSCRIPTIONS, UNSUBSCRIBED
@@ -27,6 +29,8 @@ PAST = ("ed", "withdrawn", "moved_up", "sent", "held", "frozen", "due")
 
 
 FILES = (
+    hours_imports,
+    volunteers_imports,
     volunteers_privacy,
     activities_invitations,
     volunteers,

@@ -20,6 +20,7 @@ _TRIED = 3
 # The records whose ids stand in an address: by the part's name, or by what stands before it.
 _RECORDS = {
     "organisation_id": "volunteers.organisations",
+    "import_id": "volunteers.hour_imports",
     "team_id": "volunteers.teams",
     "volunteer_id": "volunteers.people",
     "activity_id": "activities.activities",
@@ -136,6 +137,8 @@ class Walk:
         wanted: Plain = {"kind": {"$ne": "page"}}
         if "/successions/" in path:
             wanted["kind"] = "succession"
+        if names[0] == "job_id" and re.search("import(s/|-)hours", path):
+            wanted["name"] = "hours"
         if path.endswith("/proof"):
             wanted["proof"] = {"$ne": None}
         hers = rows.find(wanted | {"volunteer_id": self._old.volunteer_id}).limit(1)

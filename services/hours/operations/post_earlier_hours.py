@@ -28,8 +28,8 @@ from services.hours.operations.post_journals import star_thresholds
 from services.hours.store.accounts import Change
 from shared.context import request_id
 from shared.contracts.catalogue import CONTRACTS
-from shared.contracts.earlier_hours import EarlierHoursCredited, EarlierHoursReversed
 from shared.contracts.envelope import Event, new_event
+from shared.contracts.hours_imports import EarlierHoursCredited, EarlierHoursReversed
 from shared.ids import id_from, new_id
 
 _ROWS_PER_TRANSACTION = 500  # check-outs are credited in between

@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from typing import Any
 
+from services.hours.domain.accounts import imported_part
 from services.hours.domain.periods import Period
 from services.hours.store import Store
 from shared.auth import Identity
@@ -95,7 +96,9 @@ def _ids(organisations: Iterable[Document]) -> list[str]:
 
 def _sums(rows: Iterable[Document]) -> dict[str, int]:
     all_rows = list(rows)
-    return {name: sum(row.get(name, 0) for row in all_rows) for name in _SUMS}
+    return {name: sum(row.get(name, 0) for row in all_rows) for name in _SUMS} | imported_part(
+        *all_rows
+    )
 
 
 def _with_total(lines: Iterable[dict[str, Any]]) -> dict[str, Any]:

@@ -66,6 +66,38 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "{because} {explanation}",
         ),
     },
+    "earlier_hours_credited": {
+        "zh": MessageTemplate(
+            "历史时长已计入：{hours}",
+            "您在「{source}」的历史时长{hours}已计入服务时长。如有出入，请联系管理员。",
+        ),
+        "en": MessageTemplate(
+            "Earlier hours added: {hours}",
+            "Your record now includes {hours} from “{source}”. "
+            "Contact a coordinator if this is wrong.",
+        ),
+    },
+    "earlier_hours_credited.star": {
+        "zh": MessageTemplate(
+            "历史时长已计入：{hours}",
+            "您在「{source}」的历史时长{hours}已计入服务时长，您已达到{star}星级志愿者标准。"
+            "如有出入，请联系管理员。",
+        ),
+        "en": MessageTemplate(
+            "Earlier hours added: {hours}",
+            "Your record now includes {hours} from “{source}”, which makes you a {star}-star "
+            "volunteer. Contact a coordinator if this is wrong.",
+        ),
+    },
+    "earlier_hours_reversed": {
+        "zh": MessageTemplate(
+            "历史时长已冲销：{hours}", "从「{source}」导入的历史时长{hours}已冲销。{because}"
+        ),
+        "en": MessageTemplate(
+            "Earlier hours reversed: {hours}",
+            "The import of {hours} from “{source}” was reversed.{because}",
+        ),
+    },
     "star_reached": {
         "zh": MessageTemplate(
             "恭喜您成为{star}星级志愿者",

@@ -74,6 +74,8 @@ CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
         {
             "hours_credited": _kind("时长已计入", "Hours credited", _HOURS),
             "hours_corrected": _kind("时长已更正", "Hours corrected", _HOURS),
+            "earlier_hours_credited": _kind("历史时长已计入", "Earlier hours added", _HOURS),
+            "earlier_hours_reversed": _kind("历史时长已冲销", "Earlier hours reversed", _HOURS),
             "credit_held": _kind("公示期内有异议", "Objection during public notice", _HOURS),
             "held_credit_decided": _kind("异议已处理", "Objection to your hours decided", _HOURS),
             "objection_decided": _kind("我的异议已处理", "Your objection decided", _HOURS),

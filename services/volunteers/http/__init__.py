@@ -5,6 +5,7 @@ from flask_smorest import Blueprint
 from services.volunteers.context import Context
 from services.volunteers.http import (
     directory,
+    earlier_hours,
     grants,
     imports,
     me,
@@ -35,5 +36,6 @@ def blueprints(context: Context) -> list[Blueprint]:
         organisations.blueprint(context),
         teams.blueprint(context),
         grants.blueprint(context),
+        earlier_hours.blueprint(context),
         imports.blueprint(context),
     ]

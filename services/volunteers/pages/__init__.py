@@ -4,6 +4,7 @@ from services.volunteers.context import Context
 from services.volunteers.pages import (
     availability,
     consent,
+    earlier_hours,
     grants,
     health,
     imports,
@@ -59,7 +60,8 @@ def blueprints(context: Context) -> list[Pages]:
         organisations.pages(context),
         organisations_new.pages(context),
         grants.pages(context),
-        imports.pages(context),
+        earlier_hours.pages(context),
+        *imports.pages(context),
         settings.pages(context),
         parts.pages(context),
         health.pages(context.store),

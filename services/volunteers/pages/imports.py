@@ -1,16 +1,19 @@
 """Pages under /office/people/import for uploading, previewing and confirming an import."""
 
+from dataclasses import replace
+
 from services.volunteers.context import Context
+from services.volunteers.operations.earlier_hours.importer import HoursImporter
 from services.volunteers.operations.people.import_volunteers import VolunteerImporter
-from services.volunteers.pages import organisation_picker
+from services.volunteers.pages import earlier_hours, organisation_picker
 from services.volunteers.views import organisations as views
 from shared.imports import pages as imports
 from shared.pages import Both, Form, Pages
 from shared.web import current
 
 
-def pages(context: Context) -> Pages:
-    """Build the shared import pages, configured for volunteers."""
+def pages(context: Context) -> list[Pages]:
+    """Build the shared import pages, configured for volunteers and earlier hours."""
 
     def scope_of(organisation_id: str) -> str:
         path: str = context.store.organisations.get_active(
@@ -35,4 +38,12 @@ def pages(context: Context) -> Pages:
         database=context.store.database,
         clock=context.clock,
     )
-    return imports.pages(config)
+    hours = replace(
+        config,
+        importer=HoursImporter(context),
+        href=earlier_hours.UPLOAD_URL,
+        title=earlier_hours.UPLOAD_TITLE,
+        form_schema=earlier_hours.HoursUpload,
+        templates=earlier_hours.TEMPLATES,
+    )
+    return [imports.pages(config), imports.pages(hours)]

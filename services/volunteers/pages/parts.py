@@ -11,6 +11,7 @@ from services.volunteers.pages.directory_filters import parse_search_term
 from services.volunteers.pages.queries import parse_query
 from services.volunteers.store.search import Search
 from services.volunteers.views import organisations, people, teams
+from services.volunteers.views.earlier_hours import list_imports
 from services.volunteers.views.pending import count_pending
 from shared.pages import Pages, fragment
 from shared.pages.rendering import empty_fragment
@@ -29,6 +30,8 @@ def pages(context: Context) -> Pages:
         """Render the coordinator's to-do items, such as pending imports and identity checks."""
         actor, at = current(), context.clock()
         counts = count_pending(context.store, actor.paths("coordinator"), at)
+        pending = list_imports(context.store, actor.paths("coordinator"), "pending")
+        counts["hours"] = sum(actor.volunteer_id not in record["submitters"] for record in pending)
         person, root = (
             context.store.people.get(actor.volunteer_id),
             context.store.organisations.root(),

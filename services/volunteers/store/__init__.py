@@ -6,7 +6,14 @@ from typing import TypeVar
 from pymongo.client_session import ClientSession
 
 from services.volunteers.settings import VolunteerSettings
-from services.volunteers.store import office_messages, organisations, people, site, teams
+from services.volunteers.store import (
+    earlier_hours,
+    office_messages,
+    organisations,
+    people,
+    site,
+    teams,
+)
 from services.volunteers.store.accesses import AccessLog
 from services.volunteers.store.channels import ChannelReplica
 from services.volunteers.store.data_requests import DataRequests
@@ -33,6 +40,7 @@ from shared.storage.saved_views import SavedViews
 Result = TypeVar("Result")
 
 OUTBOXES = (
+    earlier_hours.ROWS,
     office_messages.COLLECTION,
     people.COLLECTION,
     organisations.COLLECTION,
@@ -49,6 +57,7 @@ class Store:
         self.vault = Vault(settings.identity_keys, settings.blind_index_keys)
         self.passwords = Passwords(settings.password_profile, settings.password_workers)
         self.people = People(database)
+        self.earlier_hours = earlier_hours.EarlierHours(database)
         self.import_lookups = ImportLookups(database)
         self.organisations = Organisations(database)
         self.service_records = ServiceRecords(database)

@@ -6,6 +6,7 @@ See CONTRIBUTING.md for how to add a migration.
 from services.volunteers.store import (
     accesses,
     data_requests,
+    earlier_hours,
     office_messages,
     organisations,
     people,
@@ -32,7 +33,7 @@ def build_format(accesses_days: int) -> Format:
     indexes = {module.COLLECTION: module.INDEXES for module in collections}
     indexes[data_requests.COLLECTION] = data_requests.INDEXES
     indexes[accesses.COLLECTION] = accesses.indexes(accesses_days)
-    indexes |= service_records.INDEXES
+    indexes |= service_records.INDEXES | earlier_hours.INDEXES
     indexes[office_messages.COLLECTION] = office_messages.INDEXES
     indexes["saved_searches"] = saved_views.INDEXES
     return Format(merge_indexes(kernel.INDEXES, store.INDEXES, jobs.INDEXES, indexes), STEPS)

@@ -28,6 +28,7 @@ INVENTORY = Inventory(
             hidden=("about",),
         ),
         derived("own_codes", "volunteer_ids", erasure="delete"),
+        Personal("earlier_hours", "导入的历史时长", "Imported hours", "retain", immutable=True),
         derived("credits"),
         derived("course_passes"),
         Personal("saved_searches", "常用查询", "Saved searches", "delete", owner=("owner",)),
@@ -40,5 +41,6 @@ INVENTORY = Inventory(
         ),
         derived("teams", "leader_ids"),
     ),
+    office=("hour_imports",),
     exempt=("data_requests", "sending", "setup", "throttles", "trees"),
 )

@@ -35,7 +35,7 @@ def test_a_page_of_a_statement_reads_its_lines_only(ledger: Bank) -> None:
         page = read_statement(VOLUNTEER, cursor, 20, context=ledger.context, language="zh")
         cursor = page["next_cursor"]
     reads = profiled(ledger, "journals")
-    assert len(reads) == 5
+    assert len(reads) == 6  # the first page also looks for imported hours
     for read in reads:
         assert read["docsExamined"] <= 22
         assert not read.get("hasSortStage")

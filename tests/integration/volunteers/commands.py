@@ -255,6 +255,24 @@ def decide(scene: Scene) -> Send:
     return sending(scene, "POST", path, "coordinator", json=body)
 
 
+def upload_hours(scene: Scene) -> Send:
+    who, form = scene.house.signed_in("coordinator"), scene.hours_form()
+    table = form.pop("file")[0].getvalue()
+    return lambda key: scene.house.call(
+        "POST",
+        "/imports/hours",
+        headers=who | key,
+        data={**form, "file": (io.BytesIO(table), "hours.csv")},
+    )
+
+
+def on_hours(ending: str, **body: Any) -> Callable[[Scene], Send]:
+    def decide_hours(scene: Scene) -> Send:
+        return sending(scene, "POST", scene.hours_import(ending), "coordinator", json=body)
+
+    return decide_hours
+
+
 def offer_second_factor(scene: Scene) -> Send:
     return sending(scene, "POST", "/volunteers/me/second-factor", "volunteer", json={})
 
@@ -350,6 +368,11 @@ COMMANDS: dict[str, Bears] = {
     "PATCH /teams/<team_id>": Bears("mark", [change_team, dissolve_team]),
     "PUT /teams/<team_id>/members/<volunteer_id>": Bears(THE_SAME, [join_team]),
     "DELETE /teams/<team_id>/members/<volunteer_id>": Bears(THE_SAME, [leave_team]),
+    "POST /imports/hours": Bears("id", [upload_hours]),
+    "POST /imports/hours/<job_id>/decision": Bears("mark", [on_hours("/decision")]),
+    "POST /imports/hours/<import_id>/approve": Bears("mark", [on_hours("/approve")]),
+    "POST /imports/hours/<import_id>/reject": Bears("mark", [on_hours("/reject", reason="有误")]),
+    "POST /imports/hours/<import_id>/reverse": Bears("mark", [on_hours("/reverse", reason="有误")]),
     "POST /grants": Bears("mark", [grant]),
     "DELETE /grants/<volunteer_id>/<role>/<organisation_id>": Bears(
         THE_SAME, [withdraw_role, lay_down_role]

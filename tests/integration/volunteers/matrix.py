@@ -10,6 +10,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, ClassVar
 
+from services.volunteers.operations.earlier_hours.publishing import import_hours
 from services.volunteers.operations.people.import_volunteers import import_volunteers
 from tests.integration.volunteers.conftest import House
 from tests.unit.volunteers.samples import PASSWORD, typed
@@ -100,6 +101,27 @@ class Scene:
         import_volunteers(context=house.context)
         return job
 
+    def hours_form(self) -> dict[str, Any]:
+        """Build an upload of one volunteer's earlier hours."""
+        table = (
+            f"志愿者编号,服务时长\n{self.house.who('volunteer')['number']},{self.next_count()}分钟"
+        )
+        file = (io.BytesIO(table.encode()), "hours.csv")
+        return {"organisation_id": self.town, "source": "志愿汇", "file": file}
+
+    def next_count(self) -> int:
+        Scene._count += 1
+        return Scene._count
+
+    def hours_import(self, ending: str = "") -> str:
+        """Prepare an import of hours for the route with this ending, and return its path."""
+        form = self.hours_form() | {"preview": str(ending == "/decision").lower()}
+        job = self.house.call("POST", "/imports/hours", "root", data=form).get_json()
+        import_hours(context=self.house.context)
+        if ending == "/reverse":
+            self.house.call("POST", f"/imports/hours/{job['id']}/approve", "administrator")
+        return f"/imports/hours/{job['id']}{ending}"
+
     def tokens(self) -> dict[str, str]:
         """A fresh sign-in of somebody."""
         sent = {"phone": "13900000005", "password": PASSWORD}
@@ -129,6 +151,11 @@ def sent(path: str, **body: Any) -> Callable[[Scene], tuple[str, Request]]:
 def on_person(rest: str = "", **body: Any) -> Callable[[Scene], tuple[str, Request]]:
     """Somebody of the town."""
     return lambda scene: (f"/volunteers/{scene.person()}{rest}", {"json": body} if body else {})
+
+
+def on_hours(ending: str = "", **body: Any) -> Entry:
+    """Describe a route below an import of hours."""
+    return Entry(COORDINATORS, lambda s: (s.hours_import(ending), {"json": body} if body else {}))
 
 
 def provisional(scene: Scene) -> tuple[str, Request]:
@@ -285,6 +312,21 @@ ROUTES: dict[str, Entry] = {
     ),
     f"PUT /teams/{TEAM}/members/{ONE}": Entry(ORGANISERS, member),
     f"DELETE /teams/{TEAM}/members/{ONE}": Entry(ORGANISERS, member),
+    "GET /imports/hours": Entry(
+        ANY_COORDINATOR, lambda s: (s.hours_import().rpartition("/")[0], {}), hides=True
+    ),
+    "GET /imports/hours/template": Entry(ANY_COORDINATOR, get("/imports/hours/template")),
+    "POST /imports/hours": Entry(
+        COORDINATORS, lambda s: ("/imports/hours", {"data": s.hours_form()})
+    ),
+    "GET /imports/hours/<job_id>": on_hours(),
+    "GET /imports/hours/<job_id>/problems": on_hours("/problems"),
+    "POST /imports/hours/<job_id>/decision": on_hours("/decision", accept_valid=True),
+    "GET /imports/hours/<import_id>/approval": on_hours("/approval"),
+    "GET /imports/hours/<import_id>/rows": on_hours("/rows"),
+    "POST /imports/hours/<import_id>/approve": on_hours("/approve"),
+    "POST /imports/hours/<import_id>/reject": on_hours("/reject", reason="有误"),
+    "POST /imports/hours/<import_id>/reverse": on_hours("/reverse", reason="有误"),
     "GET /grants": Entry(ANY_COORDINATOR, get("/grants"), hides=True),
     f"GET /grants/{ONE}/uses": Entry(COORDINATORS, lambda s: (f"/grants/{s.organiser()}/uses", {})),
     "POST /grants": Entry(COORDINATORS, grant),

@@ -22,7 +22,8 @@ def annual_statistics(
     """Return the year's statistics for an organisation and its descendants.
 
     Minutes and attendances come from the monthly totals, by the month a shift began. The breakdown
-    by kind comes from the journals and has the same sum. Raises NoSuchOrganisation, OutOfScope.
+    by kind comes from the journals and has the same sum, less ``imported_minutes``, which have no
+    kind. Raises NoSuchOrganisation, OutOfScope.
     """
     organisation = get_authorised_organisation(organisation_id, READER, by, store=context.store)
     period = Period(f"{year}-01", f"{year}-12")
@@ -67,5 +68,7 @@ def _ledger_totals(
     credited_kinds = [kind for (kind, _), minutes in activities.items() if minutes > 0]
     for kind in credited_kinds:
         kinds[kind]["activities"] += 1
+    for credit in store.imported.active_in_years(ids, year, year):
+        people[credit["volunteer_id"]] += 1
     active = sum(count > 0 for count in people.values())
     return [kinds[kind] for kind in sorted(kinds)], active, len(credited_kinds)

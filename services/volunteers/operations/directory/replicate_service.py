@@ -7,8 +7,8 @@ from functools import partial
 from services.volunteers.context import Context
 from services.volunteers.domain.service_totals import Credit
 from shared.contracts.activities_courses import CoursePassed
-from shared.contracts.earlier_hours import EarlierHoursCredited, EarlierHoursReversed
 from shared.contracts.envelope import Event
+from shared.contracts.hours_imports import EarlierHoursCredited, EarlierHoursReversed
 from shared.contracts.hours_rewards import TrainingReinstated, TrainingRevoked
 
 _CREDITS_PER_TRANSACTION = 200

@@ -1,0 +1,1 @@
+"""Rules for importing hours from earlier records."""

@@ -1,0 +1,186 @@
+"""Time an office's move: ``python -m tests.benchmarks.imports --people 10000``.
+
+It imports a workbook of people and one with ten rows of hours for each through the API of a whole
+stack, while volunteers check in and out. Memory is the growth of the services' processes (PSS),
+without MongoDB and RabbitMQ. ``--kill`` also kills the workers in every phase of the hours import.
+"""
+
+import threading
+import time
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from datetime import date, timedelta
+
+import click
+import psutil
+import requests
+from rich.console import Console
+
+from deploy.demo.temporary_stack import open_demo_stack
+from deploy.verify.idle import verify_when_idle
+from deploy.verify.verifier import Evidence
+from shared.contracts.catalogue import SERVICES
+from shared.identity_numbers import check_character
+from shared.json_types import JsonDict
+from shared.tables import write_xlsx
+from tests.benchmarks.result import percentile
+from tests.browser.scene import Scene
+
+_ROWS_EACH, _MINUTES, _PATIENCE = 10, 150, 900
+
+
+def _person(index: int) -> tuple[str, str, str]:
+    digits = f"330603{date(1950, 1, 1) + timedelta(days=index):%Y%m%d}002"
+    name = "王李张刘陈"[index % 5] + chr(0x5A00 + index % 97) + chr(0x82B0 + index % 89)
+    return name, digits + check_character(digits), f"1370{index:07}"
+
+
+def build_workbooks(size: int) -> tuple[bytes, bytes]:
+    """Return the people and their hours, which are sorted by year as a register would be."""
+    people, headings = [_person(index) for index in range(size)], ("姓名", "身份证号", "手机号")
+    hours = (
+        (*person, f"{2015 + year}-{index % 12 + 1:02}-05", f"敬老探访{index % 50}", _MINUTES / 60)
+        for year in range(_ROWS_EACH)
+        for index, person in enumerate(people)
+    )
+    return (
+        write_xlsx(
+            (*headings, "居住区域代码", "本人同意"),
+            [(*row, "330603", "是") for row in people],
+            "名单",
+        ),
+        write_xlsx((*headings, "服务日期", "活动名称", "服务时长"), hours, "时长"),
+    )
+
+
+class Move:
+    """One run on a started stack."""
+
+    def __init__(self, scene: Scene, *, kill: bool) -> None:
+        self.scene, self._kill, self._stack = scene, kill, scene.theatre.stack
+        self.finished = threading.Event()
+        self.idle_memory = self.peak_memory = self._memory()
+        self._started = time.monotonic()
+
+    def run(self, people: bytes, hours: bytes, size: int) -> None:
+        scene, rows = self.scene, size * _ROWS_EACH
+        databases = scene.theatre.stage.databases
+        path = self._upload("volunteers", people)
+        self._wait("people written", lambda: self._get(path)["written"], size)
+        path = self._upload("hours", hours, source="志愿汇")
+        self._wait("rows checked", lambda: self._get(path)["done"], rows, "volunteers")
+        self._wait("rows submitted", lambda: self._get(path)["written"], rows, "volunteers")
+        self._wait("job finished", lambda: int(self._get(path)["state"] == "done"), 1)
+        scene.post(f"{path}/approve", None, scene.people["administrator"])
+        self._wait(
+            "people approved",
+            lambda: self._get(f"{path}/approval")["credited_people"],
+            size,
+            "volunteers",
+        )
+        exact, message = (
+            {"imported_minutes": _ROWS_EACH * _MINUTES},
+            {"kind": "earlier_hours_credited"},
+        )
+        self._wait(
+            "people credited",
+            lambda: databases.hours["accounts"].count_documents(exact),
+            size,
+            "hours",
+        )
+        self._wait(
+            "people notified",
+            lambda: databases.notifications["messages"].count_documents(message),
+            size,
+        )
+
+    def check_in_and_out(self, activity: JsonDict, sign_ups: list[JsonDict]) -> list[float]:
+        """Call each volunteer in and out in turn until the end; return the response times."""
+        seconds: list[float] = []
+        while not self.finished.wait(2.5) and len(seconds) < 6 * len(sign_ups):  # 3 visits a day
+            turn, is_out = divmod(len(seconds), 2)
+            started = time.monotonic()
+            self.scene.call(activity, "out" if is_out else "in", [sign_ups[turn % len(sign_ups)]])
+            seconds.append(time.monotonic() - started)
+        return seconds
+
+    def watch_memory(self) -> None:
+        while not self.finished.wait(1):
+            self.peak_memory = max(self.peak_memory, self._memory())
+
+    def _upload(self, kind: str, file: bytes, **form: str) -> str:
+        by = self.scene.coordinator
+        response = requests.post(
+            f"{self.scene.url}/api/v1/imports/{kind}",
+            data={"organisation_id": by.organisation_id, **form},
+            files={"file": (f"{kind}.xlsx", file)},
+            headers={"Authorization": f"Bearer {by.token}"},
+            timeout=120,
+        )
+        if not response.ok:
+            raise click.ClickException(response.text)
+        self._report(f"{kind} uploaded")
+        return f"imports/{kind}/{response.json()['id']}"
+
+    def _get(self, path: str) -> JsonDict:
+        job = self.scene.get(path, self.scene.coordinator)
+        if job.get("state") in ("refused", "failed"):
+            raise click.ClickException(f"{job['state']}: {job['problems'][:3]}")
+        return job
+
+    def _wait(self, label: str, progress: Callable[[], int], total: int, service: str = "") -> None:
+        while (count := progress()) < total:
+            if time.monotonic() - self._started > _PATIENCE:
+                raise click.ClickException(f"stalled at {count:,} {label}")
+            if self._kill and service and count:
+                psutil.Process(self._stack.process(f"{service}.worker").pid).kill()
+                self._report(f"killed the {service} worker at {count:,} {label}")
+                service = ""
+            time.sleep(0.05 if self._kill else 0.5)
+        self._report(f"{total:,} {label}")
+
+    def _report(self, text: str) -> None:
+        grown = (self.peak_memory - self.idle_memory) / 1e6
+        click.echo(f"{time.monotonic() - self._started:6.1f} s  +{grown:3.0f} MB  {text}")
+
+    def _memory(self) -> int:
+        total = 0
+        for name in (f"{service}.{part}" for service in SERVICES for part in ("web", "worker")):
+            with suppress(psutil.Error):  # killed
+                process = psutil.Process(self._stack.process(name).pid)
+                total += sum(part.memory_full_info().pss for part in (process, *process.children()))
+        return total
+
+
+@click.command()
+@click.option("--people", type=click.IntRange(1, 10_000), default=10_000, show_default=True)
+@click.option("--kill", is_flag=True, help="Kill the workers in the middle.")
+def main(people: int, kill: bool) -> None:
+    """Import people and their hours, then verify every invariant."""
+    workbooks = build_workbooks(people)
+    with open_demo_stack(0, Console(quiet=True)) as demo, ThreadPoolExecutor(2) as pool:
+        scene = Scene(demo)
+        present = [scene.newcomer() for _ in range(20)]
+        activity = scene.publish("巡河", begins=timedelta(minutes=10), lasts=timedelta(hours=3))
+        sign_ups = scene.sign_up(activity, *present)
+        scene.pass_by(minutes=10)
+        move = Move(scene, kill=kill)
+        pool.submit(move.watch_memory)
+        calls = pool.submit(move.check_in_and_out, activity, sign_ups)
+        try:
+            move.run(*workbooks, people)
+        finally:
+            move.finished.set()
+        seconds = calls.result()
+        click.echo(f"{len(seconds)} check-ins and -outs, p99 {percentile(seconds, 0.99):.2f} s")
+        verdict, settled = verify_when_idle(
+            demo.stage.databases, demo.stack.run.amqp_uri, Evidence(), patience=120
+        )
+        if not verdict.exact:
+            raise click.ClickException(str(verdict.findings[:5]))
+        click.echo(f"every service had caught up {settled:.0f} s later; verify found no faults")
+
+
+if __name__ == "__main__":
+    main()

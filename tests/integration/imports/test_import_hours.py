@@ -1,0 +1,347 @@
+"""Earlier hours, from the uploaded file through approval to the ledger and its documents."""
+
+import io
+import zipfile
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, replace
+from functools import partial
+
+import pytest
+from webtest import Upload
+
+from deploy.verify import imported, ledger
+from deploy.verify.chain import check_hash_chains
+from deploy.verify.readers import Databases
+from services.hours.operations.notice.open_notices import open_new_notices
+from services.hours.operations.post_earlier_hours import move_imported_hours
+from services.volunteers.operations.earlier_hours import publishing
+from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
+from shared.messaging.batch import process_events
+from shared.messaging.outcomes import Done
+from shared.storage.outbox import unpack_events
+from shared.tables import write_csv, write_xlsx
+from tests.contexts import context_of
+from tests.integration.hours import conftest as hours
+from tests.integration.hours.certificates.conftest import SIGNS, text_of
+from tests.integration.imports.conftest import OWN, Office
+from tests.integration.imports.lists import HEAD, TOWN, VILLAGE, card, counts, line
+from tests.integration.volunteers.pages.walking import form_with, open_browser
+
+hours_database, bank, standing, app = hours.hours_database, hours.bank, hours.standing, hours.app
+SHEN, LI = "沈桂香,13800000002", "李梅,13800000004"
+HEADINGS = "姓名,手机号,服务日期,活动名称,服务时长\n"
+TABLE = f"{HEADINGS}{SHEN},2019-03-05,敬老探访,2.5\n{SHEN},2012,,120\n{SHEN},,,10\n{LI},2026-05,,3"
+
+
+@dataclass
+class Services:
+    """The volunteers and hours services, with the test as their bus."""
+
+    office: Office
+    bank: hours.Bank
+    bearer: Callable
+    people: list[dict]
+
+    def coordinator(self, volunteer_id="d" * 24):
+        return self.bearer(volunteer_id, [("coordinator", f"/{TOWN}/")])
+
+    def upload(self, table=TABLE, **form):
+        return self.office.bring(table, **{"source": "志愿汇", **form})
+
+    def decide(self, job, action="approve", by="d" * 24):
+        path = f"{self.office.path}/{job['id']}/{action}"
+        return self.office.client.post(
+            path, json={"reason": "表格有误"}, headers=self.coordinator(by)
+        )
+
+    def apply(self, job, action="approve", by="d" * 24):
+        response = self.decide(job, action, by)
+        assert response.status_code in (200, 202), response.text
+        self.office.work()
+        self.deliver()
+        return self.office.get(f"{job['id']}/approval").json
+
+    def events(self):
+        groups = self.office.store.database["earlier_hours"].find()
+        return [event for group in groups for event in unpack_events(group.get("outbox", ()))]
+
+    def deliver(self, events=None, name="hours.post_earlier_hours"):
+        """Deliver the events twice; by default, replay all there have been."""
+        events = 2 * (events or self.events())
+        assert process_events(name, self.bank.handlers[name], events) == [Done()] * len(events)
+
+    def balances(self):
+        return [self.bank.minutes(person["_id"]) for person in self.people[:2]]
+
+    def faults(self):
+        databases = Databases(self.office.store.database, None, self.bank.database, None, None)
+        checks = (
+            imported.check_imports_posted,
+            imported.check_imports_counted_once,
+            imported.check_imports_approved,
+            ledger.check_no_double_counting,
+            ledger.check_zero_sums,
+            ledger.check_balances,
+            check_hash_chains,
+        )
+        self.bank.recount()
+        return {finding.invariant for check in checks for finding in check(databases)}
+
+
+@pytest.fixture
+def services(volunteers, bank, bearer, clock):
+    namesakes = [line(turn, 姓名="王芳", 手机号="13800000006") for turn in (6, 8)]
+    volunteers.bring(write_csv(HEAD, [line(2, 姓名="沈桂香"), line(4, 姓名="李梅"), *namesakes]))
+    people = list(volunteers.store.database["people"].find().sort("_id"))
+    bank.keep(OrganisationChanged, hours.organisation("幸福镇", f"/{TOWN}/"))
+    bank.keep(VolunteerRegistered, *(hours.person(person["_id"], f"/{TOWN}/") for person in people))
+    work = partial(publishing.import_hours, context=context_of(volunteers.store, clock, OWN))
+    return Services(replace(volunteers, name="hours", work=work), bank, bearer, people)
+
+
+def test_hours_count_after_a_second_person_approves(services):
+    job = services.upload(f"姓名,身份证号,活动名称,认定时数\n沈桂香,{card(2)},探访{card(4)},320")
+    assert services.decide(job, by="c" * 24).status_code == 403
+    assert services.decide(services.upload(dry_run=True)).status_code == 409
+    assert services.events() == []
+    assert services.apply(job)["status"] == "approved"
+    assert services.balances() == [19_200, 0]
+    [message] = services.bank.events()
+    assert message["data"]["star"] == 2
+    open_new_notices(context=services.bank.context)
+    assert services.bank.database["notices"].count_documents({}) == 0  # hence no time credits
+    for database in (services.office.store.database, services.bank.database):
+        stored = str([list(database[name].find()) for name in database.list_collection_names()])
+        assert card(2)[:14] not in stored
+
+
+def test_nobody_approves_their_own_hours(services):
+    job, approver = services.upload(), services.people[1]["_id"]
+    assert services.apply(job, by=approver)["status"] == "pending"
+    assert services.balances() == [7_950, 0]
+    assert services.decide(job, by=approver).status_code == 403
+    assert services.apply(job)["status"] == "approved"
+    assert services.balances() == [7_950, 180]
+
+
+def test_sheet_layouts(services):
+    years = ",".join(f"{year}年" for year in range(2012, 2026))
+    for headings, rows, expected in (
+        ("信用时数,荣誉时数,总时长", [f"{SHEN},1.5,2,3.5", f"{LI},0,0,0"], {None: 210}),
+        ("服务时长,认定时数", [f"{SHEN},5,4"], {None: 240}),
+        ("时长,累计时长", [f"{SHEN},1,1", f"{SHEN},2,3", "合 计,,3,"], {None: 180}),
+        ("活动,时长", [f"{SHEN},探访,2:30", f"{SHEN},小计,2.5", f"{LI},,1.33"], {None: 230}),
+        ("年度,时长（单位：分钟）", [f"{SHEN},2019年度,95"], {"2019": 95}),
+        ("日期,时长", [f"{SHEN},2019/3/5 9:00-11:30,两个半小时"], {"2019": 150}),
+        (years, [f"{SHEN},1{',0' * 13}", f"{LI},,2"], {"2012": 60, "2013": 120}),
+    ):
+        job = services.upload("\n".join([f"学生姓名,手机号,{headings}", *rows]), dry_run=True)
+        assert job["problems"] == [], headings
+        assert {row["year"]: row["minutes"] for row in job["summary"]["years"]} == expected
+
+
+def test_doubtful_rows_are_refused_with_their_cause(services):
+    causes = {
+        "沈桂香,,,,1": "Enter the volunteer number",
+        "王芳,13800000006,,,1": "Several volunteers",
+        f"沈桂香,,{card(10)},,1": "No one",  # the same name, birthday and sex
+        f"{SHEN},{card(10)},,1": "same volunteer",
+        f"{SHEN},{card(4)},,1": "same volunteer",
+        f"{SHEN},1101011980****,,1": "not valid",
+        f"{SHEN},,2019-03-05,25": "impossible",
+        f"{SHEN},,2027,1": "future",
+        f"{SHEN},,2016-2019,1": "not recognised",
+        f"{SHEN},,2019.1,1": "could be",
+        f"{SHEN},,,-2": "0 or more",
+        f"{SHEN},,,半天": "0 or more",
+        f"{SHEN},,,": "Enter the hours",
+        f"{SHEN},,,5,2": "not the sum",
+    }
+    with_old_phone = f"王芳,13911112222,{card(8)},,1"
+    job = services.upload(
+        "\n".join(["姓名,手机号,身份证号,日期,时长,信用时数", *causes, with_old_phone])
+    )
+    assert counts(job) == ("refused", 1, 0, len(causes))
+    for problem, cause in zip(job["problems"], causes.values(), strict=True):
+        assert cause in problem["en"]
+    assert services.decide(job).status_code == 409
+    assert counts(services.upload(organisation_id=VILLAGE)) == ("refused", 0, 0, 4)
+    assert services.office.upload(TABLE, source=" ").status_code == 422
+
+
+def test_preview_warns_of_large_amounts_and_overlaps(services):
+    services.apply(services.upload(f"{HEADINGS}{SHEN},2018,,20"))
+    credit = {
+        "_id": "a",
+        "journal_id": "a-000",
+        "day": "2026-05-04",
+        "minutes": 60,
+        "imported": False,
+    }
+    services.office.store.service_records.save_credits(
+        [credit | {"volunteer_id": services.people[1]["_id"]}], None
+    )
+    rows = [
+        f"{LI},2026,,9",
+        f"{SHEN},2018-02-03,,1",
+        *[f"{SHEN},2019-03-05,,7"] * 2,
+        f"{SHEN},2019,,14",
+    ]
+    warnings = services.upload(HEADINGS + "\n".join(rows), preview=True)["summary"]["warnings"]
+    assert {warning["kind"]: warning["rows"] for warning in warnings} == {
+        "overlaps_recorded": "2",
+        "overlaps_imported": "3",
+        "identical": "5",
+        "implausible": "5",
+        "overlaps_file": "6",
+    }
+
+
+def test_a_reordered_and_resaved_file_counts_once(services):
+    first = services.upload(HEADINGS + f"{SHEN},2019-03-05,敬老探访,2.5\n" * 2 + f"{LI},2018,,1")
+    shen, li = (person["number"] for person in services.people[:2])
+    rows = [("60分钟", li, "2018年", ""), *[("2:30", shen, "2019/3/5", "敬老 探访")] * 2]
+    resaved = write_xlsx(("认定时数", "志愿者编号", "日期", "活动"), rows, "表")
+    second = services.upload(resaved, source="台账")
+    with ThreadPoolExecutor() as pool:
+        responses = list(pool.map(services.decide, [first, first, second]))
+        list(pool.map(lambda _: services.office.work(), range(2)))
+    assert sorted(response.status_code for response in responses) == [202, 202, 409]
+    assert counts(services.upload(resaved)) == ("done", 0, 3, 0)
+    services.apply(services.upload(f"姓名,手机号,2018,2019\n{LI},1,2"))
+    assert services.balances() == [300, 180]
+
+
+def test_a_crash_while_publishing_is_resumed(services, monkeypatch):
+    services.decide(services.upload())
+    repository = services.office.store.earlier_hours
+    save = repository.save_step
+
+    def crash_in_second_batch(record, *rest):
+        save(record, *rest)
+        if record["credited_people"] == 2:
+            raise ConnectionAbortedError
+
+    with monkeypatch.context() as patch:
+        patch.setattr(publishing, "PEOPLE_PER_BATCH", 1)
+        patch.setattr(repository, "save_step", crash_in_second_batch)
+        with pytest.raises(ConnectionAbortedError):
+            services.office.work()
+    assert len(services.events()) == 1
+    assert services.faults() == {"I1"}
+    services.office.work()
+    services.deliver()
+    assert (services.balances(), len(services.events())) == ([7_950, 180], 2)
+    assert services.faults() == set()
+    services.office.store.database["earlier_hours"].update_one({}, {"$inc": {"rows.0.minutes": 1}})
+    assert services.faults() == {"I3"}
+
+
+def test_a_reversal_may_overtake_its_approval(services):
+    job = services.upload()
+    assert services.decide(job, "reverse").status_code == 409
+    for action in ("approve", "reverse"):
+        services.decide(job, action)
+        services.office.work()
+    for event in reversed(services.events()):
+        services.deliver([event])
+    assert services.apply(services.upload(), "reject")["status"] == "rejected"
+    assert services.balances() == [0, 0]
+    services.apply(services.upload())
+    assert (services.balances(), services.faults()) == ([7_950, 180], set())
+
+
+def test_merged_records_count_a_shared_row_once(services):
+    job = services.upload(f"{HEADINGS}{SHEN},2018,,1\n{LI},2018,,1\n{LI},2019,,2")
+    services.apply(job)
+    bank, ids = services.bank, [person["_id"] for person in services.people[:2]]
+    for chain, expected in ((ids[:1], [180, 0]), ([], [60, 180]), (ids[:1], [180, 0])):
+        bank.database["people"].update_one({"_id": ids[1]}, {"$set": {"merge_chain": chain}})
+        bank.store.transaction(partial(move_imported_hours, ids, bank.context))
+        services.deliver()
+        assert (services.balances(), services.faults()) == (expected, set())
+    services.apply(job, "reverse")
+    assert (services.balances(), services.faults()) == ([0, 0], set())
+
+
+def test_statements_and_figures(services, app):
+    services.apply(services.upload())
+    own, client = services.bearer(services.people[0]["_id"]), app.test_client()
+    balance = client.get("/api/v1/hours/me", headers=own).json
+    assert (balance["imported_minutes"], balance["star"], balance["attendances"]) == (7_950, 1, 0)
+    entries = client.get("/api/v1/hours/me/statement", headers=own).json["imported"]
+    assert [entry["date"] for entry in entries] == ["2019-03-05", "2012", None]
+    browser = browse(app, own)
+    assert "来源：志愿汇" in browser.get("/hours").text
+    browser.get(f"/hours/{entries[0]['journal_id']}", status=404)
+
+    def get(query):
+        return client.get(f"/api/v1/{query}&organisation_id={TOWN}", headers=services.coordinator())
+
+    for first, last, minutes in (
+        ("2012-01", "2019-03", 7_350),
+        ("2012-02", "2019-02", 0),
+        ("2012-01", "2012-11", 0),
+        ("2026-01", "2026-12", 180),
+    ):
+        assert get(f"hours/totals?from={first}&to={last}").json["total"]["minutes"] == minutes
+    year = get("records/year?year=2012").json
+    assert (year["minutes"], year["imported_minutes"], year["active"]) == (7_200, 7_200, 1)
+    export = get("records/export?from=2012-01-01&to=2012-12-31&format=csv")
+    with zipfile.ZipFile(io.BytesIO(export.data)) as archive:
+        assert "2012,,志愿汇,幸福镇,7200" in archive.read(archive.namelist()[5]).decode()
+
+
+def test_certificates_list_imports_until_they_are_reversed(services, app):
+    services.apply(job := services.upload())
+    own, client = services.bearer(services.people[0]["_id"]), app.test_client()
+    client.put(f"/api/v1/certificates/issuers/{TOWN}", json=SIGNS, headers=services.coordinator())
+
+    def issue(first, last):
+        return client.post("/api/v1/certificates", json={"from": first, "to": last}, headers=own)
+
+    today = str(services.bank.context.today)
+    assert "items" not in issue("2026-01-01", today).json
+    assert issue("2012-06-01", "2019-12-31").json["items"][0]["minutes"] == 150
+    [certificate] = issue("2012-01-01", today).json["items"]
+    assert certificate["minutes"] == certificate["imported_minutes"] == 7_950
+    path = f"/api/v1/certificates/{certificate['number']}"
+    printed = text_of(client.get(f"{path}.pdf", headers=own).data)
+    for text in (printed, client.get(certificate["check_url"]).text):
+        assert "志愿汇" in text
+        assert "10 小时 未注明日期，可能早于" in text
+    services.apply(job, "reverse")
+    assert client.get(f"{path}/check?c={certificate['code']}").json["state"] == "superseded"
+    services.deliver(services.bank.events("_reversed"), "hours.supersede_certificates")
+    assert services.bank.database["certificates"].count_documents({"superseded_at": None}) == 0
+
+
+def browse(app, headers):
+    return open_browser(app, headers["Authorization"].removeprefix("Bearer "))
+
+
+def test_pages_from_upload_to_reversal(services):
+    office = services.office
+    uploader = browse(office.client.application, office.mine)
+    approver = browse(office.client.application, services.coordinator())
+    form = form_with(uploader.get("/office/people/import-hours"), "file")
+    form["organisation_id"], form["source"] = TOWN, "<b>台账"
+    form["file"] = Upload("时长.csv", TABLE.encode())
+    url = form.submit().location
+    office.work()
+    preview = uploader.get(url)
+    assert "&lt;b&gt;台账" in preview.text
+    next(form for form in preview.forms.values() if form.action.endswith("/decide")).submit()
+    office.work()
+    assert "通过并计入" not in uploader.get(url).click("查看审核情况").text
+    for field, expected in (("decision", [7_950, 180]), ("reason", [0, 0])):
+        page = approver.get("/office/people/import-hours/records").click("时长.csv")
+        form = form_with(page, field)
+        if field == "reason":
+            form["reason"] = "表格有误"
+        assert "进度" in form.submit().follow().text
+        office.work()
+        services.deliver()
+        assert services.balances() == expected
+    assert services.upload(page.click("下载全部明细").body)["summary"]["minutes"] == 8_130
