@@ -125,7 +125,7 @@ def chain_changes(person: Volunteer, chain: Sequence[str]) -> VolunteerChanges:
 
 
 def inherit(survivor: Volunteer, duplicate: Volunteer) -> VolunteerChanges:
-    """Add the duplicate's opt-outs and list entries; the later expiry wins. Raises MergeTooLarge."""
+    """Add the duplicate's opt-outs and lists; the later expiry wins. Raises MergeTooLarge."""
     holdings, inherited = _holdings(survivor), _inherited(survivor)
     for key, until in _holdings(duplicate).items():
         if holdings.get(key, "") < until:
