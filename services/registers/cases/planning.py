@@ -17,6 +17,7 @@ from services.registers.domain.plan import (
     NothingToCopy,
     split_targets,
 )
+from services.registers.store.cases import copy_id, position_of
 from shared.auth import Identity
 from shared.cases import (
     CaseRepository,
@@ -31,6 +32,7 @@ from shared.storage.repeats import is_retry
 def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context) -> list[CaseView]:
     """Copy the previous year's items that have not been copied yet and return the new records.
 
+    Copies keep their order, and are linked as their originals were, whichever level copies first.
     Raises NoOrganisation, OutOfScope, NothingToCopy.
     """
     home = context.store.copies.known_organisation(organisation_id)
@@ -39,21 +41,29 @@ def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context
     def write(session: ClientSession) -> list[CaseView]:
         tasks = CaseRepository(TASKS, context, session)
         items = context.store.cases.plan(organisation_id, year - 1, session)
-        keys = {id_from("copied", item["_id"]): item for item in items}
+        keys = {copy_id(item["_id"]): item for item in items}
         existing = {row["_id"]: row for row in tasks.find_by_ids([*keys], by=by)}
         if replayed := [row for row in existing.values() if is_retry(row)]:
             return replayed
-        new = {key: item for key, item in keys.items() if key not in existing}
+        planned = context.store.cases.plan(organisation_id, year, session)
+        assigned = {item["above"][0] for item in planned if item.get("above")}
+        new = {}
+        for key, item in keys.items():
+            links = context.store.cases.links_within(item.get("above", ()), home["path"])
+            above = [*map(copy_id, links)]
+            if key not in existing and assigned.isdisjoint(above[:1]):
+                kept = {"above": above, "position": position_of(item)}
+                new[key] = {**_field_values(item, context), **kept, "year": year}
         if not new:
             raise NothingToCopy(year=year - 1)
         return [
             tasks.create(
-                {**_field_values(item, context), "year": year},
+                values,
                 by=by,
                 case_id=key,
                 check_people=False,
             )
-            for key, item in new.items()
+            for key, values in new.items()
         ]
 
     created: list[CaseView] = context.store.transaction(write)
@@ -78,14 +88,9 @@ def assign_item(
         item = tasks.get(key, by=by)
         path = TASKS.organisation.current_path(item, context)
         by.must_reach("coordinator", path)
-        cancellations = context.store.cases.count_cancelled_assignments(key, session)
-        keys = {
-            id_from(
-                "handed", key, organisation_id, *["again"] * cancellations[organisation_id]
-            ): organisation_id
-            for organisation_id in organisation_ids
-        }
-        if existing := tasks.find_by_ids([*keys], by=by):
+        keys = _assignment_ids(item, organisation_ids, context, session)
+        stored = {row["_id"]: row for row in tasks.find_by_ids([*keys], by=by)}
+        if existing := [row for row in stored.values() if key in row.get("above", ())]:
             if all(is_retry(row) for row in existing):
                 return existing
             units = copies.organisations({keys[row["_id"]] for row in existing}).values()
@@ -103,9 +108,12 @@ def assign_item(
             "unit": "",
             "owner_id": None,
         }
-        values["above"] = [key, *item.get("above", ())]
+        values |= {"above": [key, *item.get("above", ())], "position": position_of(item)}
+        for unlinked in stored:  # copied by an earlier release, which dropped the links
+            context.store.cases.link_assignment(unlinked, values["above"], session)
         return [
-            tasks.create(
+            stored.get(new)
+            or tasks.create(
                 {**values, "organisation_id": organisation_id},
                 by=by,
                 case_id=new,
@@ -116,6 +124,29 @@ def assign_item(
 
     created: list[CaseView] = context.store.transaction(write)
     return created
+
+
+def _assignment_ids(
+    item: Record, organisation_ids: Sequence[str], context: Context, session: ClientSession
+) -> dict[str, str]:
+    """Map the id of each assignee's item to its organisation.
+
+    An item that was also assigned last year gets the id of that assignment's copy, so that
+    assigning and copying cannot both create it.
+    """
+    cases, key = context.store.cases, item["_id"]
+    cancellations = cases.count_cancelled_assignments(key, session)
+    ids = {
+        assignee: id_from("handed", key, assignee, *["again"] * cancellations[assignee])
+        for assignee in organisation_ids
+    }
+    for original in cases.plan(item["organisation_id"], item["year"] - 1, session):
+        if copy_id(original["_id"]) == key:
+            for row in cases.direct_assignments(original["_id"]):
+                if not cases.is_cancelled_item(copy_id(row["_id"]), session):
+                    ids[row["organisation_id"]] = copy_id(row["_id"])
+    ids |= {row["organisation_id"]: row["_id"] for row in cases.direct_assignments(key)}
+    return {ids[assignee]: assignee for assignee in organisation_ids}
 
 
 def assignable_children(item: Record, context: Context) -> list[tuple[str, str]]:

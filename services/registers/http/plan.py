@@ -60,6 +60,9 @@ class TargetAnswer(Schema):
     reached = fields.Integer(required=True)
     arranged = fields.Integer(required=True)
     behind = fields.Integer(required=True)
+    last_year = fields.Integer(
+        allow_none=True, metadata={"description": "The result of the item it was copied from."}
+    )
     lines = fields.String(
         required=True, metadata={"description": "The URL of the underlying rows."}
     )

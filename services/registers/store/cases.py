@@ -18,6 +18,7 @@ their kind's fields. Each transition stores its actor, time and input in its own
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
 
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
@@ -26,9 +27,11 @@ from services.registers.domain.figures import Period
 from services.registers.domain.reported import CONFIDENTIAL
 from shared.auth import Identity
 from shared.cases.refusals import NoSuchCase
+from shared.ids import id_from
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry
+from shared.storage.repeats import push_command_id
 from shared.storage.rows import NEWEST_FIRST, indexes_by
 
 TASKS, PROJECTS, PLACES, REPORTED = "tasks", "projects", "places", "reported"
@@ -43,7 +46,6 @@ INDEXES = {
 }
 MAX_LISTED = 200
 ACTIVE_PROJECTS = {"status": {"$in": ["open", "midway"]}}
-_MONTH_ORDER = [(name, ASCENDING) for name in ("first_month", "last_month", "_id")]
 
 
 def reported_read_filter(by: Identity) -> Document:
@@ -71,6 +73,16 @@ def active_during(organisation_ids: Iterable[str], period: Period) -> Document:
     }
 
 
+def copy_id(item_id: str) -> str:
+    """Return the id of a plan item's copy in the following year, whether or not it exists yet."""
+    return id_from("copied", item_id)
+
+
+def position_of(item: Mapping[str, Any]) -> str:
+    """Return a plan item's sort key among those of the same months. A copy inherits it."""
+    return str(item.get("position", item["_id"]))
+
+
 class Cases:
     """Statistics and reminders for ordinary office records. Never query a confidential type."""
 
@@ -93,7 +105,27 @@ class Cases:
     ) -> list[Document]:
         """List an organisation's own plan items for a year, in month order."""
         query = {"organisation_id": organisation_id, "year": year, "status": {"$ne": "void"}}
-        return list(self._tasks.find(query, {"outbox": 0}, session=session).sort(_MONTH_ORDER))
+        items = self._tasks.find(query, {"outbox": 0}, session=session)
+        return sorted(
+            items, key=lambda item: (item["first_month"], item["last_month"], position_of(item))
+        )
+
+    def links_within(self, above: Sequence[str], path: str) -> list[str]:
+        """Filter an item's ``above`` to the items of organisations that are still on its path."""
+        query = {"_id": {"$in": [*above]}, "organisation_id": {"$in": path.split("/")}}
+        on_path = self._tasks.distinct("_id", query) if above else []
+        return [key for key in above if key in on_path]
+
+    def is_cancelled_item(self, key: str, session: ClientSession) -> bool:
+        return self._tasks.find_one({"_id": key, "status": "void"}, session=session) is not None
+
+    def link_assignment(self, key: str, above: Sequence[str], session: ClientSession) -> None:
+        """Make an unassigned item, and those assigned from it, count towards ``above``."""
+        query = {"$or": [{"_id": key}, {"above": key}]}
+        change = {"$addToSet": {"above": {"$each": [*above]}}}
+        if commands := push_command_id():
+            change["$push"] = commands
+        self._tasks.update_many(query, change, session=session)
 
     def tasks_ending_in(self, year: int, month: int) -> list[Document]:
         """List open plan items that end in this month and have had no reminder."""

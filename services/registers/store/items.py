@@ -1,4 +1,4 @@
-"""Read the titles of plan items and projects for the work report."""
+"""Read the titles of projects for the work report."""
 
 from collections.abc import Iterable
 
@@ -9,17 +9,10 @@ from shared.storage.mongo import Db, Document
 
 
 class Items:
-    """Queries for the _id and title of an organisation's own plan items and projects."""
+    """Queries for the _id and title of an organisation's own projects."""
 
     def __init__(self, database: Db) -> None:
-        self._tasks, self._projects = database["tasks"], database["projects"]
-
-    def planned(self, organisation_id: str, year: int) -> Iterable[Document]:
-        """List a year's plan items by start month."""
-        query = {"organisation_id": organisation_id, "year": year, "status": {"$ne": "void"}}
-        return self._tasks.find(query, {"title": 1}).sort(
-            [("first_month", ASCENDING), ("_id", ASCENDING)]
-        )
+        self._projects = database["projects"]
 
     def projects(self, organisation_id: str, period: Period) -> Iterable[Document]:
         """List the projects that overlap the period."""

@@ -7,6 +7,7 @@ from services.registers.context import Context
 from services.registers.domain.figures import TIMED_TYPES, period_of
 from services.registers.domain.linked_figures import completed, value_from_sums
 from services.registers.domain.plan import TARGETS, Progress, pro_rata_goal
+from services.registers.store.cases import copy_id
 from services.registers.views.figures import FigureScope, figure_api_url
 from shared.auth import Identity
 from shared.storage.mongo import Document
@@ -15,9 +16,21 @@ from shared.storage.mongo import Document
 def plan_of(
     organisation: Document, year: int, *, by: Identity, context: Context
 ) -> list[tuple[Document, list[Progress]]]:
-    """List an organisation's plan items for a year, each with its progress."""
+    """List an organisation's plan items for a year, with progress and last year's results."""
     items = context.store.cases.plan(organisation["_id"], year)
     progress = _progress(items, organisation, year, by, context)
+    originals = context.store.cases.plan(organisation["_id"], year - 1)
+    figures = {
+        (copy_id(original["_id"]), target.name): TARGETS[target.name].figure(original["_id"])
+        for original in originals
+        for target in progress.get(copy_id(original["_id"]), ())
+    }
+    results = FigureScope(organisation, period_of(year - 1), by, context).compute_many(figures)
+    for (key, name), value in results.items():
+        progress[key] = [
+            target._replace(last_year=int(value or 0)) if target.name == name else target
+            for target in progress[key]
+        ]
     return [(item, progress[item["_id"]]) for item in items]
 
 

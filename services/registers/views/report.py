@@ -64,7 +64,7 @@ class Report:
     def sentences(self) -> list[Sentence]:
         """Return the sentence templates, including one per plan item and project."""
         items, home = self.context.store.items, self.organisation["_id"]
-        plan = list(items.planned(home, self.year))
+        plan = self.context.store.cases.plan(home, self.year)
         goods = self.scope.goods([item["_id"] for item in plan])
         planned = [
             yearly.plan_item_sentence(item["_id"], item["title"], goods[item["_id"]])

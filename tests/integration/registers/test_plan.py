@@ -12,6 +12,7 @@ from flask.testing import FlaskClient
 
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
+from services.registers.store.cases import copy_id
 from services.registers.views.plan import plan_of
 from shared.auth import Grant, Identity
 from shared.ids import id_from
@@ -209,6 +210,41 @@ def test_many_items_take_no_more_questions_than_one(
     with counted(settings.mongo_uri, settings.mongo_database) as (database, commands):
         context = context_of(Store(database), settings=RegistersSettings())
         found = plan_of(home, 2026, by=by, context=context)
-        assert len(commands.names) <= 7, commands.names
+        assert len(commands.names) <= 8, commands.names
     people = {row["_id"]: progress[1].reached for row, progress in found}
     assert people == {key: 10 + at for at, key in enumerate(keys)}
+
+
+@pytest.mark.parametrize(
+    "order",
+    ["town village assign", "village town", "town assign village", "village unlink town assign"],
+)
+def test_a_copied_plan_keeps_order_links_and_results(
+    send, item, deliver, client, bearer, clock, store, order
+):
+    for number in range(5):
+        send("", {**TASK, "organisation_id": TOWN, "title": f"工作{number}"})
+    send(f"/{item}/hand-down", {"organisation_ids": [VILLAGE]})
+    deliver([talk(name, MARCH, item) for name in ("first", "second")])
+    clock.now = datetime(2027, 6, 1, tzinfo=UTC)
+
+    def plan(organisation_id, year):
+        url = f"/api/v1/plans/{year}?organisation_id={organisation_id}"
+        return client.get(url, headers=bearer(HER, COORDINATOR)).json["items"]
+
+    steps = {
+        "town": lambda: send("/copies", {"organisation_id": TOWN, "year": 2027}),
+        "village": lambda: send("/copies", {"organisation_id": VILLAGE, "year": 2027}),
+        "assign": lambda: send(f"/{copy_id(item)}/hand-down", {"organisation_ids": [VILLAGE]}),
+        # Earlier releases stored copies without their links.
+        "unlink": lambda: store.database["tasks"].update_many(
+            {"year": 2027}, {"$unset": {"above": ""}}
+        ),
+    }
+    for name in order.split():
+        steps[name]()
+    [below] = plan(VILLAGE, 2027)
+    deliver([talk("third", MARCH.replace(year=2027), below["task_id"])])
+    copies = plan(TOWN, 2027)
+    assert [row["title"] for row in copies] == [row["title"] for row in plan(TOWN, 2026)]
+    assert copies[0]["targets"][0].items() >= {"reached": 1, "last_year": 2}.items()
