@@ -206,6 +206,10 @@ class Replicas:
         members = (row for row in candidates if row["year_path"].startswith(roots))
         return sorted(members, key=itemgetter("year_path"))
 
+    def merged_ids(self) -> list[str]:
+        """Return the ids of the organisations that have a successor."""
+        return self.kept["organisations"].rows.distinct("_id", {"successor_id": {"$ne": None}})
+
     def final_successor(self, organisation_id: str) -> Document | None:
         """Return the organisation itself or, after mergers, the one that carries on its work."""
         organisation, seen = self.organisation(organisation_id), {organisation_id}

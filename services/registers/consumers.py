@@ -18,6 +18,7 @@ from services.registers.operations.count_honour import count_honour
 from services.registers.operations.count_hours import count_hours
 from services.registers.operations.count_unit import count_unit
 from services.registers.operations.follow_merges import follow_merges
+from services.registers.operations.follow_moves import follow_moves
 from services.registers.store import OUTBOXES
 from services.registers.store.inventory import INVENTORY
 from shared import site
@@ -53,6 +54,8 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         """Replicate and count organisations or teams, as ``what`` says."""
         replicas[f"{what}s"].keep(event["data"] for event in batch.events)
         count_unit(batch.events, what, context=context)
+        if any(event["data"].get("former_parents") for event in batch.events):
+            follow_moves(context=context)  # now, or figures would be wrong until the job runs
 
     return {
         "registers.handle_data_request": data_request_handler(

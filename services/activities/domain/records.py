@@ -164,6 +164,7 @@ class ActivityBase(TypedDict, total=False):
     course: dict[str, Any] | None  # see courses.DEFAULT_TERMS
     in_charge_gone: bool  # the person in charge has left or is suspended
     cancelled_at: datetime | None
+    handed_over_from: str | None  # its organisation before a merger
     by_closure: bool  # cancelled because its organisation closed
     before: UndoSnapshot | None
     summary: str

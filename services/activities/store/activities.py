@@ -177,6 +177,15 @@ class Activities:
             list[Activity], list(self.rows.find(query, {"outbox": 0}).sort("starts_at", ASCENDING))
         )
 
+    def ids_to_hand_over(self, merged_ids: Sequence[str], now: datetime) -> list[str]:
+        """List drafts and future activities of merged organisations, or handed over from one."""
+        states = [
+            {"status": "draft"},
+            {"status": {"$in": ["published", "cancelled"]}, "starts_at": {"$gt": now}},
+        ]
+        owners = [{"organisation_id": {"$in": merged_ids}}, {"handed_over_from": {"$ne": None}}]
+        return self.rows.distinct("_id", {"$and": [{"$or": states}, {"$or": owners}]})
+
     def list_due_to_end(self, now: datetime) -> Iterable[Activity]:
         """Return published activities whose last shift is over."""
         return cast(

@@ -59,6 +59,13 @@ class OrganisationClosed(Conflict):
     en = "This organisation is closed. Choose another."
 
 
+class OrganisationMerged(Conflict):
+    """Raised on an attempt to move or reopen an organisation that has a successor."""
+
+    zh = "该组织已合并到其他组织。如需移动或启用，请先在“机构合并承接”中撤销合并。"
+    en = "This organisation was merged into another. To move or reopen it, revoke the merger first."
+
+
 class ParentClosed(Conflict):
     """Raised when an organisation would be opened under a closed one."""
 
@@ -180,6 +187,8 @@ def event_payload(node: Organisation) -> dict[str, Any]:
         "organisation_id": node["_id"],
         **{key: node[key] for key in ("name", "level", "code", "parent_id", "path")},
         **{key: node[key] for key in ("status", "revision")},
+        "successor_id": merger["successor_id"] if (merger := node.get("merger")) else None,
+        "former_parents": node.get("former_parents", []),
     }
 
 

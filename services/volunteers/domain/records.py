@@ -3,6 +3,8 @@
 from datetime import datetime
 from typing import NotRequired, TypedDict
 
+from shared.organisation_history import FormerParent
+
 
 class EncryptedIdentity(TypedDict):
     """An ID document with its number encrypted."""
@@ -12,6 +14,19 @@ class EncryptedIdentity(TypedDict):
     cipher: bytes  # nonce and ciphertext
     key_version: int
     indexes: list[str]  # a "version:digest" blind index per active key
+
+
+class Handover(TypedDict):
+    """The trace of a merger on a volunteer, team or sub-organisation, so that it can be undone."""
+
+    from_id: str  # its own organisation, before any merger
+    to_id: str  # the successor that it was handed to
+
+
+class Merger(TypedDict):
+    successor_id: str
+    parent_id: str | None  # before the merger
+    status: str  # before the merger
 
 
 class Guardian(TypedDict):
@@ -184,6 +199,7 @@ class AccountState(MergeFields, SearchFields):
     created_at: datetime
     created_by: str | None  # None after self-registration
     role_history: NotRequired[list[RoleChange]]  # read it with roles.history
+    handover: NotRequired[Handover | None]
     by_name_only: NotRequired[bool]  # entered on site and still without an ID document
     imported: NotRequired[ImportOrigin]
     second_factor: NotRequired[SecondFactor | None]
@@ -246,6 +262,7 @@ class VolunteerChanges(MergeFields, ProfileFields, SearchFields, total=False):
     provisional_by: str | None
     reached_by: dict[str, str | None]
     by_name_only: bool
+    handover: Handover | None
     closed: str | None
     erased_at: datetime
     died_on: str | None
@@ -271,6 +288,10 @@ class Organisation(TypedDict):
     revision: int
     created_at: datetime
     moved_from: NotRequired[list[Move]]  # kept until volunteers, teams and roles are updated
+    former_parents: NotRequired[list[FormerParent]]  # oldest first
+    merger: NotRequired[Merger | None]
+    merger_revision: NotRequired[int]  # of the last successor_changed event applied
+    handover: NotRequired[Handover | None]
     untold: NotRequired[bool]  # changed with an ancestor; the event is not yet published
 
 
@@ -283,6 +304,10 @@ class OrganisationChanges(TypedDict, total=False):
     path: str
     status: str
     moved_from: list[Move]
+    merger: Merger | None
+    merger_revision: int
+    handover: Handover | None
+    former_parents: list[FormerParent]
 
 
 class Team(TypedDict):
@@ -293,6 +318,7 @@ class Team(TypedDict):
     organisation_id: str
     organisation_path: str
     ancestors: NotRequired[list[str]]  # the IDs in organisation_path, added by the store
+    handover: NotRequired[Handover | None]
     leader_ids: list[str]
     status: str  # "active" or "dissolved"
     revision: int
@@ -303,6 +329,8 @@ class TeamChanges(TypedDict, total=False):
     """A partial update of a Team."""
 
     name: str
+    organisation_id: str
+    handover: Handover | None
     organisation_path: str
     ancestors: list[str]
     leader_ids: list[str]

@@ -180,6 +180,9 @@ class OrganisationInput(Input):
     name = Text(max=100)
     code = Text(allow_none=True, max=20)
     parent_id = Id()
+    all_years = fields.Boolean(
+        metadata={"description": "The move corrects a mistake: earlier years' figures move too."}
+    )
     status = fields.String(validate=validate.OneOf(("active", "closed")))
 
 

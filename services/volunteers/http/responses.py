@@ -208,6 +208,9 @@ class OrganisationAnswer(Schema):
     level = _text()
     code = _text(null=True)
     parent_id = _text(null=True)
+    successor_id = fields.String(
+        allow_none=True, metadata={"description": "The organisation it was merged into."}
+    )
     path = _text()
     status = _text()
     revision = fields.Integer(required=True)

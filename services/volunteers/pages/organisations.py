@@ -4,6 +4,7 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from flask import Response, request
+from marshmallow import fields
 
 from services.volunteers.context import Context
 from services.volunteers.domain.records import Organisation
@@ -32,6 +33,7 @@ class MovePage(Input):
     """The form for selecting a new parent."""
 
     organisation_id = Id(required=True)
+    all_years = fields.Boolean(load_default=False)
 
 
 def pages(context: Context) -> Pages:
@@ -145,7 +147,8 @@ def _add_move_route(routes: Pages, store: Store, change: Change) -> None:
         form = EditForm({"organisation_id": node["parent_id"]}, record=node)
 
         def submit() -> Organisation:
-            return change(organisation_id, {"parent_id": form.load(MovePage())["organisation_id"]})
+            values = form.load(MovePage())
+            return change(organisation_id, {"parent_id": values.pop("organisation_id"), **values})
 
         if organisation_picker.submit_unless_search(form, submit):
             return _redirect_after_save(organisation_id)

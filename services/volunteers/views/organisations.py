@@ -18,6 +18,7 @@ class OrganisationView(TypedDict):
     level: str
     code: str | None
     parent_id: str | None
+    successor_id: str | None
     path: str
     status: str
     revision: int
@@ -39,6 +40,7 @@ def serialise_organisation(node: Organisation) -> OrganisationView:
         "level": node["level"],
         "code": node["code"],
         "parent_id": node["parent_id"],
+        "successor_id": merger["successor_id"] if (merger := node.get("merger")) else None,
         "path": node["path"],
         "status": node["status"],
         "revision": node["revision"],

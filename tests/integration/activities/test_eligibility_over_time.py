@@ -221,3 +221,24 @@ def test_closing_an_organisation_cancels_and_reopening_restores(office):
     office.hear()
     assert statuses(office, volunteer_id) == ["cancelled", "accepted"]
     assert read(office, called_off["activity_id"])["status"] == "cancelled"
+
+
+def test_a_merger_hands_over_upcoming_activities_and_lets_running_ones_finish(office):
+    shifts = [shift_fields(office), shift_fields(office, 200)]
+    running = office.published(organisation_id=TOWN, shifts=shifts)
+    upcoming = office.published(organisation_id=TOWN, shifts=[shift_fields(office, 300)])
+    activities, volunteer_id = (
+        [running, upcoming, office.draft(organisation_id=TOWN)],
+        office.volunteer(),
+    )
+    office.sign_up(ids(upcoming)[0], volunteer_id)
+    office.clock.now = office.at(hours=100)
+    for revision, status, successor in ((2, "closed", COUNTY), (3, "active", None)):
+        office.organisation(TOWN, status=status, successor_id=successor, revision=revision)
+        office.hear()
+        owner = successor or TOWN
+        rows = [office.store.activities.require(row["activity_id"]) for row in activities]
+        assert [row["organisation_id"] for row in rows] == [TOWN, owner, owner]
+        assert [row["status"] for row in rows] == ["published", "published", "draft"]
+        sign_up = office.store.database["sign_ups"].find_one({"volunteer_id": volunteer_id})
+        assert (sign_up["status"], sign_up["organisation_id"]) == ("accepted", owner)

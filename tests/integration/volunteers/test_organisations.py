@@ -29,6 +29,8 @@ def test_an_organisation_is_added_and_told(house: House) -> None:
     (event,) = house.events("organisations", _id=body["organisation_id"])
     assert event["type"] == "volunteers.organisation_changed"
     assert event["data"] == {
+        "former_parents": [],
+        "successor_id": None,
         "organisation_id": body["organisation_id"],
         "name": "妇联机关",
         "level": "unit",

@@ -102,10 +102,10 @@ def merge_edit(old: Activity, message: ChangeActivity, store: Store) -> Activity
     fields = with_venue_details(message.fields, old, store)
     if "point" in fields:
         fields["point"] = as_point(fields["point"])
-    if "organisation_id" in fields:
+    if fields.get("organisation_id", old["organisation_id"]) != old["organisation_id"]:
         path = organisation_path(fields["organisation_id"], message.by, store)
         message.by.must_reach("organiser", path)
-        fields["organisation_path"] = path
+        fields |= {"organisation_path": path, "handed_over_from": None}
     if "title" in fields:
         fields["search"] = title_search_keys(fields["title"])
     if fields.get("person_in_charge_id", old["person_in_charge_id"]) != old["person_in_charge_id"]:

@@ -8,6 +8,7 @@ from pymongo.client_session import ClientSession
 from services.volunteers.context import Context
 from services.volunteers.domain.organisations import (
     MAX_DESCENDANTS,
+    OrganisationMerged,
     ParentClosed,
     TooManyBelow,
     build_path,
@@ -20,6 +21,7 @@ from services.volunteers.store import Store
 from services.volunteers.store.districts import is_district
 from services.volunteers.store.records import changed_fields
 from shared.auth import Identity
+from shared.organisation_history import record_move
 
 
 def change_organisation(
@@ -29,7 +31,8 @@ def change_organisation(
 
     Descendants are moved or closed in the same transaction. Within seconds their events are
     published and the paths of volunteers, teams and roles are updated. Raises OutOfScope,
-    MovedUnderItself, LevelMisplaced, ParentClosed, TooManyBelow, OrganisationExists.
+    MovedUnderItself, LevelMisplaced, ParentClosed, TooManyBelow, OrganisationExists,
+    OrganisationMerged.
     """
 
     def work(session: ClientSession) -> Organisation:
@@ -44,8 +47,18 @@ def change_organisation(
         if "code" in patch:
             updates["code"] = parse_area_code(node["level"], patch["code"], is_district)
         if patch.get("parent_id", node["parent_id"]) != node["parent_id"]:
-            updates |= _plan_move(node, patch["parent_id"], actor, context.store, session)
-            updates["moved_from"] = [*node.get("moved_from", ()), {"path": node["path"], "at": at}]
+            parent = context.store.organisations.get_active(
+                patch["parent_id"], session, field="parent_id"
+            )
+            actor.must_reach("administrator", parent["path"])
+            check_move(
+                node, parent, context.store.organisations.levels_below(node["path"], session)
+            )
+            updates |= move_changes(node, parent, context)
+            if patch.get("all_years"):
+                updates["former_parents"] = []
+        if node.get("merger") and ("parent_id" in updates or updates.get("status") == "active"):
+            raise OrganisationMerged
         if updates.get("status") == "active":
             _check_parent_open({**node, **updates}, context.store, session)
         changes = changed_fields(node, updates)
@@ -73,17 +86,19 @@ def _cascade(
     store.organisations.cascade(node["path"], path, closing=closing, session=session)
 
 
-def _plan_move(
-    node: Organisation,
-    parent_id: str,
-    actor: Identity,
-    store: Store,
-    session: ClientSession,
+def move_changes(
+    node: Organisation, parent: Organisation | None, context: Context
 ) -> OrganisationChanges:
-    parent = store.organisations.get_active(parent_id, session, field="parent_id")
-    actor.must_reach("administrator", parent["path"])
-    check_move(node, parent, store.organisations.levels_below(node["path"], session))
-    return {"parent_id": parent_id, "path": build_path(node["_id"], parent)}
+    """Return the fields that put a node under ``parent``, leaving earlier years where they were."""
+    changes: OrganisationChanges = {
+        "parent_id": parent["_id"] if parent else None,
+        "path": build_path(node["_id"], parent),
+        "moved_from": [*node.get("moved_from", ()), {"path": node["path"], "at": context.clock()}],
+    }
+    if node["parent_id"]:
+        history = node.get("former_parents", ())
+        changes["former_parents"] = record_move(history, node["parent_id"], context.today.year)
+    return changes
 
 
 def _check_parent_open(node: Organisation, store: Store, session: ClientSession) -> None:

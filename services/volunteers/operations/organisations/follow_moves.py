@@ -8,7 +8,8 @@ from contextlib import suppress
 from datetime import timedelta
 
 from services.volunteers.context import Context
-from services.volunteers.domain.records import RoleGrant, VolunteerChanges
+from services.volunteers.domain.records import RoleGrant
+from services.volunteers.operations.organisations.placement import Placement
 from services.volunteers.operations.organisations.publish_cascade import publish_cascaded_changes
 from services.volunteers.store import Store
 from shared.refusal import Changed
@@ -29,55 +30,23 @@ def follow_moves(*, context: Context) -> int:
         at = context.clock()
         old_paths = {move["path"] for move in node["moved_from"]} - {node["path"]}
         for path in sorted(old_paths):
-            paths = _PathCache(context.store)
-            changed += _update_people(path, paths, context)
-            changed += _update_teams(path, paths, context)
-            changed += _update_roles(path, paths, context.store)
+            placement = Placement(context)
+            for person in context.store.people.iter_in_subtree(path):
+                with suppress(Changed):
+                    changed += placement.update_person(person)
+            for team in context.store.teams.iter_in_subtree(path):
+                with suppress(Changed):
+                    changed += placement.update_team(team)
+            changed += _update_roles(path, placement, context.store)
         context.store.organisations.prune_moves(node, at - _RECHECK_PERIOD)
     return changed
 
 
-class _PathCache:
-    """A cache of current organisation paths."""
-
-    def __init__(self, store: Store) -> None:
-        self._store = store
-        self._paths: dict[str, str] = {}
-
-    def get(self, organisation_id: str) -> str:
-        if organisation_id not in self._paths:
-            self._paths[organisation_id] = self._store.organisations.get(organisation_id)["path"]
-        return self._paths[organisation_id]
-
-
-def _update_people(old_path: str, paths: _PathCache, context: Context) -> int:
-    changed = 0
-    for person in context.store.people.iter_in_subtree(old_path):
-        path = paths.get(person["organisation_id"])
-        if path != person["organisation_path"]:
-            with suppress(Changed):
-                changes: VolunteerChanges = {"organisation_path": path}
-                context.store.people.change(person, changes, told="details", at=context.clock())
-                changed += 1
-    return changed
-
-
-def _update_teams(old_path: str, paths: _PathCache, context: Context) -> int:
-    changed = 0
-    for team in context.store.teams.iter_in_subtree(old_path):
-        path = paths.get(team["organisation_id"])
-        if path != team["organisation_path"]:
-            with suppress(Changed):
-                context.store.teams.change(team, {"organisation_path": path}, at=context.clock())
-                changed += 1
-    return changed
-
-
-def _update_roles(old_path: str, paths: _PathCache, store: Store) -> int:
+def _update_roles(old_path: str, placement: Placement, store: Store) -> int:
     changed = 0
     for person in store.people.with_roles_below(old_path):
         grants: list[RoleGrant] = [
-            {**grant, "organisation_path": paths.get(grant["organisation_id"])}
+            {**grant, "organisation_path": placement.node(grant["organisation_id"])["path"]}
             for grant in person["grants"]
         ]
         if grants != person["grants"]:
