@@ -72,8 +72,8 @@ class ColumnsNotChosen(Conflict):
 class PreviewGone(Conflict):
     """Raised when confirming a preview that has expired."""
 
-    zh = "这份预览已超过一天，文件已删除。请重新上传。"
-    en = "This preview is more than a day old and has expired. Upload the file again."
+    zh = "这份预览已失效（超过一天，或期间有账号注销），文件已删除。请重新上传。"
+    en = "This preview has expired, after a day or an account deletion. Upload the file again."
 
 
 class StillExamined(Conflict):

@@ -30,7 +30,9 @@ def pages(context: Context) -> Pages:
         document = view_volunteer(volunteer_id, actor=current(), context=context)
         person = people.serialise_profile(document, context.settings, context.clock())
         return show(
-            "volunteers/person.html",
+            "volunteers/person_deleted.html"
+            if "erased_at" in document
+            else "volunteers/person.html",
             title=person["name"],
             status=form.status,
             back=("/office/people", t("志愿者", "Volunteers")),

@@ -9,16 +9,11 @@ from pymongo.client_session import ClientSession
 from services.volunteers.domain.privacy import RETAINED_FIELDS
 from services.volunteers.domain.records import Volunteer, VolunteerChanges
 from services.volunteers.store.people import People
-from services.volunteers.store.records import WITHOUT_OUTBOX
 
 
 def with_duplicates(people: People, person: Volunteer, session: ClientSession) -> list[Volunteer]:
     """Return the person's record and those merged into it, directly or in several steps."""
-    records = [person]
-    for record in records:
-        query = {"merged_into": record["_id"]}
-        records.extend(people.collection.find(query, WITHOUT_OUTBOX, session=session))
-    return records
+    return [person, *(people.get(key, session) for key in person.get("merged_ids", ()))]
 
 
 def unshared_contacts(
