@@ -1,6 +1,7 @@
 """``kindhours import``: import a spreadsheet through the HTTP API of a running stack."""
 
 import time
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
@@ -15,25 +16,49 @@ from deploy.local.discovery import STATE
 from deploy.local.service_environment import ROOT
 from shared.english import agree
 
-_KINDS = click.Choice(("volunteers", "activities", "hours"))
+_PLAIN_KINDS = (
+    "volunteers",
+    "activities",
+    "organisations",
+    "teams",
+    "qualifications",
+    "trainings",
+    "honours",
+    "places",
+)
+_KINDS = click.Choice((*_PLAIN_KINDS, "hours"))
 _TIMEOUT_SECONDS = 60
 _MAX_ERRORS_SHOWN = 20
 _MAY_IMPORT = ("coordinator", "administrator")
 _EXAMPLES = ROOT / "docs" / "examples" / "imports"
 
 
+def sign_in_options(function: Callable[..., None]) -> Callable[..., None]:
+    """Add the options that ``Client`` takes."""
+    options = (
+        click.option(
+            "--url",
+            envvar="KINDHOURS_URL",
+            help="URL of the installation.  [default: the local one]",
+        ),
+        click.option(
+            "--phone", envvar="KINDHOURS_PHONE", help=("Phone to sign in with; prompts if omitted.")
+        ),
+        click.option("--password", envvar="KINDHOURS_PASSWORD", help="Prompts if omitted."),
+        click.option(
+            "--language", type=click.Choice(("zh", "en")), default="en", show_default=True
+        ),
+    )
+    for option in reversed(options):
+        function = option(function)
+    return function
+
+
 @click.group("import")
-@click.option(
-    "--url", envvar="KINDHOURS_URL", help="URL of the installation.  [default: the local one]"
-)
-@click.option(
-    "--phone", envvar="KINDHOURS_PHONE", help=("Phone to sign in with; prompts if omitted.")
-)
-@click.option("--password", envvar="KINDHOURS_PASSWORD", help="Prompts if omitted.")
-@click.option("--language", type=click.Choice(("zh", "en")), default="en", show_default=True)
+@sign_in_options
 @click.pass_context
 def command(context: click.Context, /, language: str, **sign_in: str | None) -> None:
-    """Import volunteers, activities or earlier hours from a CSV or XLSX file.
+    """Import volunteers, activities, earlier hours and other records from a CSV or XLSX file.
 
     Requires a coordinator's account. See docs/lists.md for mapping files.
     """
@@ -101,8 +126,8 @@ def _build_import_command(kind: str) -> click.Command:
     return click.command(kind)(run)
 
 
-command.add_command(_build_import_command("volunteers"))
-command.add_command(_build_import_command("activities"))
+for _kind in _PLAIN_KINDS:
+    command.add_command(_build_import_command(_kind))
 
 
 _source_option = click.option(
@@ -173,6 +198,10 @@ def _rows(count: int) -> str:
     return "1 row" if count == 1 else f"{count} rows"
 
 
+class CodeNeeded(click.ClickException):
+    """Raised when the account has two-step verification."""
+
+
 class Client:
     """An API client that raises error responses as ClickException."""
 
@@ -198,7 +227,11 @@ class Client:
             "phone": phone or click.prompt("Phone"),
             "password": password or click.prompt("Password", hide_input=True),
         }
-        response = self._request("POST", "sessions", json=fields)
+        try:
+            response = self._request("POST", "sessions", json=fields)
+        except CodeNeeded:
+            fields["one_time_code"] = click.prompt("Two-step verification code")
+            response = self._request("POST", "sessions", json=fields)
         self._http.headers["Authorization"] = f"Bearer {response.json()['access_token']}"
 
     def organisation(self) -> str:
@@ -254,7 +287,10 @@ class Client:
 
     def save(self, path: str, file: Path) -> None:
         kind = "csv" if file.suffix.lower() == ".csv" else "xlsx"
-        file.write_bytes(self._request("GET", path, params={"format": kind}).content)
+        file.write_bytes(self.download(path, {"format": kind}))
+
+    def download(self, path: str, query: dict[str, str]) -> bytes:
+        return self._request("GET", path, params=query).content
 
     def _request(self, method: str, path: str, **more: Any) -> requests.Response:
         try:
@@ -264,4 +300,7 @@ class Client:
             problem = response.json()
         except (requests.RequestException, ValueError):
             raise click.ClickException(f"no valid Kindhours response from {self._url}") from None
-        raise click.ClickException(str(problem.get("detail", response.status_code)))
+        needs_code = problem.get("type") == "/problems/one-time-code-needed"
+        raise (CodeNeeded if needs_code else click.ClickException)(
+            str(problem.get("detail", response.status_code))
+        )

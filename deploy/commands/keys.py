@@ -62,7 +62,8 @@ def rotate(key: str) -> None:
     if is_rotating(key, secrets):
         secret_store.require_services_restarted()
     try:
-        if key == "identity" and has_pending_import(database_of):
+        service = {"identity": "volunteers", "certificates": "hours"}.get(key)
+        if service and has_pending_import(database_of, service):
             raise RotationBlocked(
                 "a running import is encrypted with the current key: try again when it ends"
             )

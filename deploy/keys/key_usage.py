@@ -76,9 +76,9 @@ def _count_optional(rows: Any, version: str) -> KeyUsage:
     return KeyUsage(rows.count_documents(query), _counts_by_version(groups))
 
 
-def has_pending_import(database_of: DatabaseOf) -> bool:
+def has_pending_import(database_of: DatabaseOf, service: str = "volunteers") -> bool:
     """Check for a stored import file. These last a day at most and are never re-encrypted."""
-    return database_of("volunteers")[jobs.COLLECTION].find_one({"file": {"$ne": None}}) is not None
+    return database_of(service)[jobs.COLLECTION].find_one({"file": {"$ne": None}}) is not None
 
 
 def reencrypt_all(database_of: DatabaseOf, keys: Mapping[str, Keys]) -> Iterator[int]:

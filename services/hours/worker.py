@@ -4,6 +4,7 @@ from shared.worker import WorkerConfig, owner, run  # isort: skip  (first: it pr
 
 
 from services.hours import settings
+from services.hours.cases.record_imports import import_records
 from services.hours.consumers import handlers
 from services.hours.context import Context
 from services.hours.operations.amendments.clear_proofs import clear_proofs
@@ -62,6 +63,7 @@ def _jobs(context: Context) -> tuple[Job, ...]:
         Job("recount_by_rules", 1, lambda: recount_by_rules(context=context)),
         Job("renew_signing_keys", 300, lambda: renew_signing_keys(store=context.store)),
         Job("move_leftovers", 600, lambda: move_leftovers(context=context)),
+        Job("import_records", 2, lambda: import_records(context=context), rest=60),
         Job("seal_books", 300, lambda: seal_books(context=context)),
         Job("expire_minutes", 1_800, lambda: expire_minutes(context=context)),
     )

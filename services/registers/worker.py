@@ -6,6 +6,7 @@ from shared.worker import WorkerConfig, run  # isort: skip  (first: it prepares 
 import os
 
 from services.registers import settings
+from services.registers.cases.place_sheets import import_places
 from services.registers.consumers import handlers
 from services.registers.context import Context
 from services.registers.operations.count_cases import count_cases
@@ -31,6 +32,7 @@ def build(general: Settings) -> WorkerConfig:
             Job("remind_of_quiet", 600, lambda: send_reminders(context=context), rest=3600),
             Job("follow_moves", 30, lambda: follow_moves(context=context), rest=30),
             Job("renew_case_keys", 300, context.store.data_keys.renew, rest=3600),
+            Job("import_places", 2, lambda: import_places(context=context), rest=60),
             Job("count_cases", 3600, lambda: count_cases(context=context)),
         ),
     )

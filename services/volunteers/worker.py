@@ -7,9 +7,9 @@ from services.volunteers.consumers import handlers
 from services.volunteers.context import Context
 from services.volunteers.operations.earlier_hours.publishing import import_hours
 from services.volunteers.operations.forget_past_states import forget_past_states
+from services.volunteers.operations.move_in import run_imports
 from services.volunteers.operations.organisations.follow_moves import follow_moves
 from services.volunteers.operations.organisations.set_up_office import issue_setup_link
-from services.volunteers.operations.people.import_volunteers import import_volunteers
 from services.volunteers.operations.people.renew_identity_keys import renew_identity_keys
 from services.volunteers.store import OUTBOXES, Store
 from services.volunteers.store.format import FORMAT
@@ -32,7 +32,7 @@ def build(general: Settings) -> WorkerConfig:
         outboxes=OUTBOXES,
         jobs=(
             Job("follow_moves", 1, lambda: follow_moves(context=context)),
-            Job("import_volunteers", 1, lambda: import_volunteers(context=context)),
+            Job("import_volunteers", 1, lambda: run_imports(context=context)),
             Job("import_hours", 1, lambda: import_hours(context=context)),
             Job("renew_identity_keys", 300, lambda: renew_identity_keys(store=context.store)),
             Job("forget_past_states", 600, lambda: forget_past_states(context=context)),

@@ -112,6 +112,7 @@ def blueprint(
     clock: Clock,
     upload_schema: type[List] = List,
     job_schema: type[Job] = Job,
+    decision_schema: type[Decision] = Decision,
 ) -> Blueprint:
     """Build the routes. ``scope_of`` returns an organisation's path or raises NotFound."""
     name = importer.name
@@ -165,7 +166,7 @@ def blueprint(
 
     @routes.post("/<job_id>/decision")
     @allow("coordinator")
-    @routes.arguments(Decision())
+    @routes.arguments(decision_schema())
     @routes.response(202, job_schema())
     def decide(args: dict[str, bool], job_id: str) -> Document:
         """Confirm a previewed import. Repeating this has no effect."""

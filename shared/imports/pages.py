@@ -22,6 +22,7 @@ from shared.web.problems import language
 from shared.web.schemas import Id, Input
 
 _FORMATS = ("xlsx", "csv")
+MOVE_IN = ("/office/move-in", Both("数据迁入", "Move in"))
 STATES = {
     "waiting": Both("正在检查", "Checking"),
     "writing": Both("正在导入", "Importing"),

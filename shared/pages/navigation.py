@@ -104,6 +104,8 @@ MENU = (
                 "Email, SMS and WeCom",
                 "administrator",
             ),
+            MenuEntry("/office/move-in", "数据迁入", "Move in"),
+            MenuEntry("/office/move-out", "数据迁出", "Move out"),
             MenuEntry("/office/health", "系统状态", "System status"),
             MenuEntry("/office/settings/looks", "界面样式", "Style guide", "administrator"),
         ),

@@ -66,7 +66,7 @@ def derived(
 INFRASTRUCTURE = (
     *("outbox_history", "idempotency", "letters_aside", "imports", "imports_staged"),
     *("bus_seen", "bus_wishes", "downloads", "endings", "format", "leases", "worker_beats"),
-    *("data_keys", "data_replies", "organisations", "site"),
+    *("data_keys", "data_replies", "move_outs", "organisations", "site"),
 )
 
 

@@ -76,13 +76,19 @@ _QUERIES = {
 
 # What has an address and is no page: files, and what our own scripts and pages ask for.
 _FILES = re.compile(
-    r"/parts/|\.(pdf|ics|svg|jpg|js|csv|xlsx|docx)$|<string:kind>$|/proof$|/photos/|/now$|/fresh$"
+    r"/parts/|\.(pdf|ics|svg|jpg|js|csv|xlsx|zip|docx)$|<string:kind>$|/proof$|/photos/|/now$|/fresh$"
     r"|/template|/session/renew$"
 )
 # Where a browser lands that loads a form's address again: it is sent on, to a page listed here.
 _SENT_ON = re.compile(r"/(sign-up|withdraw|renew|decide|read-all)$|<any\('in','out'\):way>$")
 # Pages about what takes a season to come about; tests/integration/hours/pages opens them.
 _NOT_HERE = {
+    "/office/organisations/import/<string:job_id>": "as an import of volunteers",
+    "/office/teams/import/<string:job_id>": "as an import of volunteers",
+    "/office/people/import-qualifications/<string:job_id>": "as an import of volunteers",
+    "/office/records/import-honours/<string:job_id>": "as an import of volunteers",
+    "/office/records/import-trainings/<string:job_id>": "as an import of volunteers",
+    "/desk/places/import/<string:job_id>": "as an import of volunteers",
     "/office/hours/stars/<string:key>": "an application for a star: after 100 hours",
     "/office/shop/reservations/<string:key>": "something reserved: after the public notice",
     "/office/records/trainings/<string:key>": "as an honour",

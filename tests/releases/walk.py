@@ -10,6 +10,7 @@ from urllib.parse import urlencode
 import requests
 
 from tests.answers import Documented
+from tests.moving import IMPORTS
 from tests.releases.installation import ROLES, Installation
 
 Plain = dict[str, Any]
@@ -137,8 +138,8 @@ class Walk:
         wanted: Plain = {"kind": {"$ne": "page"}}
         if "/successions/" in path:
             wanted["kind"] = "succession"
-        if names[0] == "job_id" and re.search("import(s/|-)hours", path):
-            wanted["name"] = "hours"
+        if names[0] == "job_id" and (kind := re.search("|".join(["hours", *IMPORTS]), path)):
+            wanted["name"] = kind[0]
         if path.endswith("/proof"):
             wanted["proof"] = {"$ne": None}
         hers = rows.find(wanted | {"volunteer_id": self._old.volunteer_id}).limit(1)

@@ -22,12 +22,15 @@ from services.activities.http import (
     transitions,
     voiding,
 )
+from services.activities.operations.move_out import build_exporter
+from shared.exports import routes as exports
 
 
 def blueprints(context: Context) -> list[Blueprint]:
     """Return the service's API blueprints."""
     return [
         imports.blueprint(context),
+        exports.blueprint(build_exporter(context)),
         past_activities.blueprint(context),
         activities.blueprint(context),
         voiding.blueprint(context),

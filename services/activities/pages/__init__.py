@@ -1,6 +1,7 @@
 """The activities service's pages. Handlers validate forms and call operations or views."""
 
 from services.activities.context import Context
+from services.activities.operations.move_out import build_exporter
 from services.activities.pages import (
     activity_page,
     add_people_page,
@@ -44,6 +45,7 @@ from services.activities.pages import (
     voiding,
     walk_in,
 )
+from shared.exports import routes as exports
 from shared.pages import Pages
 
 
@@ -79,6 +81,7 @@ def blueprints(context: Context) -> list[Pages]:
         archive_page.pages(context),
         voiding.pages(context),
         import_lists.pages(context),
+        exports.pages(build_exporter(context)),
         office_part.pages(context),
         health.pages(context.store),
         tour.pages(context),

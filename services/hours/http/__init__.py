@@ -14,6 +14,7 @@ from services.hours.http import (
     freezes,
     hours,
     journals,
+    moving,
     notices,
     rewards,
     rules,
@@ -42,6 +43,7 @@ def blueprints(context: Context) -> list[Blueprint]:
         back_entries.blueprint(context),
         corrections.blueprint(context),
         certificates.blueprint(context),
+        *moving.blueprints(context),
         *rewards.blueprints(context),
         *(routes(kind, context, path) for path, kind in cases.ROUTES.items()),
     ]

@@ -8,6 +8,7 @@ from services.hours.pages import (
     health,
     honours,
     long_days,
+    moving,
     my_certificates,
     my_hours,
     notice,
@@ -36,6 +37,7 @@ def blueprints(context: Context) -> list[Pages]:
         transfer.pages(context),
         public.pages(context),
         long_days.pages(context.store),
+        *moving.blueprints(context),
         account.pages(context),
         *health.routes(context.store),
         *office.routes(

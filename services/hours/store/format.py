@@ -20,6 +20,7 @@ from services.hours.store import (
 from services.hours.store.rewards.memberships import record_initial_memberships
 from services.hours.store.rewards.records import publish_revocations
 from services.hours.store.rules import approvals, rows, trials
+from shared.imports import jobs
 from shared.storage import kernel
 from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
@@ -32,6 +33,7 @@ STEPS = (
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,
+        jobs.INDEXES,
         store.INDEXES,
         replicas.INDEXES,
         {

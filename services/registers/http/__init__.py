@@ -4,7 +4,7 @@ from flask_smorest import Blueprint
 
 from services.registers.cases import KINDS
 from services.registers.context import Context
-from services.registers.http import figures, form_fields, plan, registers, reports
+from services.registers.http import figures, form_fields, moving, plan, registers, reports
 from shared.cases.routes import routes
 
 
@@ -15,6 +15,7 @@ def blueprints(context: Context) -> list[Blueprint]:
     return [
         *(module.blueprint(context) for module in modules),
         plan.annual_plan_blueprint(context),
+        *moving.blueprints(context),
         reports.blueprint(context),
         *case_routes,
     ]

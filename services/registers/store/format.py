@@ -6,6 +6,7 @@ See CONTRIBUTING.md for how to add a migration.
 from services.registers.store import activities, cases, forms, layouts, lines, replicas, reports
 from services.registers.store.recount import recount_rows
 from shared.cases.indexes import SHARED_INDEXES
+from shared.imports import jobs
 from shared.storage import data_keys, kernel
 from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
@@ -15,6 +16,7 @@ STEPS: tuple[Migration, ...] = (Migration(2, "figures agree with the ledger", re
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,
+        jobs.INDEXES,
         data_keys.INDEXES,
         store.INDEXES,
         replicas.INDEXES,

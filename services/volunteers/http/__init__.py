@@ -37,5 +37,5 @@ def blueprints(context: Context) -> list[Blueprint]:
         teams.blueprint(context),
         grants.blueprint(context),
         earlier_hours.blueprint(context),
-        imports.blueprint(context),
+        *imports.blueprints(context),
     ]

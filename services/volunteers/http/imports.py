@@ -1,13 +1,15 @@
-"""API routes for bulk import of volunteers by coordinators."""
+"""API routes that import and export organisations, volunteers, teams and qualifications."""
 
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
-from services.volunteers.operations.people.import_volunteers import VolunteerImporter
+from services.volunteers.operations.move_in import IMPORTERS
+from services.volunteers.operations.move_out import build_exporter
+from shared.exports import routes as exports
 from shared.imports import http
 
 
-def blueprint(context: Context) -> Blueprint:
+def blueprints(context: Context) -> list[Blueprint]:
     """Build the template, upload, job and error sheet routes. See shared.imports.http."""
 
     def scope_of(organisation_id: str) -> str:
@@ -16,5 +18,11 @@ def blueprint(context: Context) -> Blueprint:
         )["path"]
         return path
 
-    importer = VolunteerImporter(context)
-    return http.blueprint(importer, scope_of, database=context.store.database, clock=context.clock)
+    database, clock = context.store.database, context.clock
+    return [
+        *(
+            http.blueprint(importer(context), scope_of, database=database, clock=clock)
+            for importer in IMPORTERS
+        ),
+        exports.blueprint(build_exporter(context), exports.MoveOutPeopleArgs),
+    ]

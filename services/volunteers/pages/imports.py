@@ -1,19 +1,23 @@
-"""Pages under /office/people/import for uploading, previewing and confirming an import."""
+"""Pages for uploading, previewing and confirming the imports of this service."""
 
 from dataclasses import replace
 
 from services.volunteers.context import Context
 from services.volunteers.operations.earlier_hours.importer import HoursImporter
+from services.volunteers.operations.organisations.import_organisations import OrganisationImporter
+from services.volunteers.operations.organisations.import_teams import TeamImporter
+from services.volunteers.operations.people.import_qualifications import QualificationImporter
 from services.volunteers.operations.people.import_volunteers import VolunteerImporter
-from services.volunteers.pages import earlier_hours, organisation_picker
+from services.volunteers.pages import earlier_hours, moving, organisation_picker
 from services.volunteers.views import organisations as views
 from shared.imports import pages as imports
+from shared.imports.importer import Importer
 from shared.pages import Both, Form, Pages
 from shared.web import current
 
 
 def pages(context: Context) -> list[Pages]:
-    """Build the shared import pages, configured for volunteers and earlier hours."""
+    """Build the shared import pages for each importer, and Move in and Move out."""
 
     def scope_of(organisation_id: str) -> str:
         path: str = context.store.organisations.get_active(
@@ -46,4 +50,21 @@ def pages(context: Context) -> list[Pages]:
         form_schema=earlier_hours.HoursUpload,
         templates=earlier_hours.TEMPLATES,
     )
-    return [imports.pages(config), imports.pages(hours)]
+    others: list[tuple[Importer, str, Both]] = [
+        (
+            OrganisationImporter(context),
+            "/office/organisations/import",
+            Both("导入组织机构", "Import organisations"),
+        ),
+        (TeamImporter(context), "/office/teams/import", Both("导入服务队", "Import teams")),
+        (
+            QualificationImporter(context),
+            "/office/people/import-qualifications",
+            Both("导入资格", "Import qualifications"),
+        ),
+    ]
+    configs = [config, hours] + [
+        replace(config, importer=importer, href=href, title=title, back=imports.MOVE_IN)
+        for importer, href, title in others
+    ]
+    return [*map(imports.pages, configs), *moving.pages(context, organisation_options)]

@@ -58,6 +58,10 @@ ACCESS_LOG_ACTIONS = {
     "hours": Both("查看了您的服务时长", "Viewed your hours"),
     "list": Both("查看了包含您的名单", "Viewed a list that includes you"),
     "details": Both("查看了您的资料", "Viewed your profile"),
+    "move_out": Both(
+        "导出了您的资料（不含证件号码）", "Exported your profile without your ID number"
+    ),
+    "move_out_identity": Both("导出了您的资料和证件号码", "Exported your profile and ID number"),
     "change": Both("修改了您的资料", "Edited your profile"),
     "sign_in_code": Both("为您开具了登录码", "Issued a sign-in code for you"),
     "sign_in_code_used": Both("所开具的登录码被使用", "Their sign-in code was used"),
@@ -71,6 +75,8 @@ AUDIT_ACTIONS = {
     "hours": Both("查看服务时长", "Viewed hours"),
     "list": Both("查看名单", "Viewed a list"),
     "details": Both("查看资料", "Viewed a profile"),
+    "move_out": Both("导出资料", "Exported profiles"),
+    "move_out_identity": Both("导出资料和证件号码", "Exported profiles and ID numbers"),
     "change": Both("修改资料", "Edited a profile"),
     "sign_in_code": Both("开具登录码", "Issued a sign-in code"),
     "sign_in_code_used": Both("所开具的登录码被使用", "Their sign-in code was used"),

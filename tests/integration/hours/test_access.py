@@ -16,6 +16,7 @@ from tests.integration.hours.matrix import COUNTY, HER, PATH, TOWN, WHO, Route
 from tests.integration.hours.notice import routes as notice
 from tests.integration.hours.rewards import routes as rewards
 from tests.integration.hours.rules import routes as rules
+from tests.moving import MOVING_ROUTES
 from tests.unit.hours.attendances import attendance
 
 SUBJECTS: tuple[ModuleType, ...] = (certificates, findings, late, ledger, rewards, rules, notice)
@@ -98,7 +99,7 @@ def test_every_route_is_in_the_matrix(api: FlaskClient) -> None:
     known = {
         (method, rule.endpoint)
         for rule in api.application.url_map.iter_rules()
-        if rule.rule.startswith("/api/v1/")
+        if rule.rule.startswith("/api/v1/") and not rule.rule.startswith(MOVING_ROUTES)
         for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}
     }
     walked = {

@@ -10,6 +10,7 @@ from services.registers.cases import KINDS
 from tests.conftest import SettableClock
 from tests.integration.registers.conftest import Deliver
 from tests.integration.shared.walk import strays
+from tests.moving import MOVING_ROUTES
 from tests.unit.registers import heard
 from tests.unit.registers.heard import ABOVE, TOWN, event
 
@@ -35,7 +36,9 @@ def test_the_matrix_names_every_route(app: Flask) -> None:
     found = {
         f"{method} {rule.rule}"
         for rule in app.url_map.iter_rules()
-        if rule.rule.startswith("/api/v1/") and not rule.rule.startswith(_CASES)
+        if rule.rule.startswith("/api/v1/")
+        and not rule.rule.startswith(MOVING_ROUTES)
+        and not rule.rule.startswith(_CASES)
         for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}
     }
     assert found == set(ROUTES)

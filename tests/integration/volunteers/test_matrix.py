@@ -6,6 +6,7 @@ import pytest
 
 from tests.integration.volunteers.conftest import House, open_house
 from tests.integration.volunteers.matrix import EVERYBODY, REFUSED, ROUTES, Scene
+from tests.moving import MOVING_ROUTES
 
 Peopled = tuple[House, dict[str, str]]
 WHERE = {"organiser": "镇", "coordinator": "区", "administrator": "区"}
@@ -58,7 +59,7 @@ def test_every_route_is_in_the_table(peopled: Peopled) -> None:
     there = {
         f"{method} {rule.rule.removeprefix('/api/v1')}"
         for rule in peopled[0].app.url_map.iter_rules()
-        if rule.rule.startswith("/api/v1/")
+        if rule.rule.startswith("/api/v1/") and not rule.rule.startswith(MOVING_ROUTES)
         for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}
     }
     assert there == set(ROUTES)

@@ -14,7 +14,7 @@ evaluations  activity_id, activity_title, kind ("organiser", "served"), said_by 
              voided (revoked with its activity)
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 
 from pymongo import ASCENDING, IndexModel
@@ -53,6 +53,11 @@ class Records(Rows):
     def valid(self, volunteer_id: str) -> list[Document]:
         """Return a volunteer's latest 100 unrevoked records."""
         return self.latest({"volunteer_id": volunteer_id, "revoked": None}, None, _MAX_LISTED)
+
+    def of_volunteers(self, volunteer_ids: Iterable[str]) -> list[Document]:
+        """Return all records of these volunteers, including revoked ones, by date."""
+        query = {"volunteer_id": {"$in": list(volunteer_ids)}}
+        return list(self._rows.find(query, {"outbox": 0}).sort("date"))
 
     def apply_voiding(
         self, activity_id: str, reason: str | None, at: datetime, session: ClientSession

@@ -10,6 +10,7 @@ from marshmallow import ValidationError, validate
 
 from services.volunteers.domain.documents import KINDS
 from services.volunteers.domain.numbers import is_volunteer_number
+from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.imports.columns import (
     CellUnreadable,
     Column,
@@ -45,6 +46,14 @@ def _parse_number(text: str, _formats: Sequence[str] = ()) -> str:
     return number
 
 
+def _parse_slots(text: str, _formats: Sequence[str] = ()) -> list[str]:
+    slots = {label: slot for slot, labels in WEEKLY_SLOTS.items() for label in labels}
+    try:
+        return list(dict.fromkeys(slots[label] for label in parse_list(text)))
+    except KeyError:
+        raise CellUnreadable(zh="时段，如 周六上午", en="times such as Saturday morning") from None
+
+
 _MOVED = ("由“数据迁出”填写。", "Filled in by Move out.")
 COLUMNS = (
     Column("name", "姓名", "Name", "证件上的真实姓名。", "As on the ID document.", required=True,
@@ -60,8 +69,8 @@ COLUMNS = (
            "Leave blank for a resident identity card.",
            choices=dict(zip(KINDS, _DOCUMENT_LABELS, strict=True)), example="居民身份证",
            also=("证件种类", "证件名称")),
-    Column("identity_number", "证件号码", "Document number", "加密保存，不对外提供。",
-           "Stored encrypted and never shared.", parse=parse_code, secret=True,
+    Column("identity_number", "证件号码", "Document number", "加密保存。",
+           "Stored encrypted.", parse=parse_code, secret=True,
            example="110101198002010027",
            also=("证件号", "身份证号码", "身份证号", "身份证", "居民身份证号码", "居民身份证号",
                  "公民身份号码", "公民身份证号码", "身份证件号码", "身份号码", "ID number")),
@@ -127,4 +136,10 @@ COLUMNS = (
                     "left": ("已退出", "Left")}),
     Column("by_name_only", "仅按姓名登记", "Entered by name only", *_MOVED, parse=parse_yes_no,
            listed=False),
+    Column("availability", "每周可服务时段", "Weekly availability", *_MOVED, parse=_parse_slots,
+           listed=False),
+    Column("accepts_invitations", "接收活动邀请", "Accepts invitations", *_MOVED,
+           parse=parse_yes_no, listed=False),
+    Column("accepts_messages", "接收群发消息", "Accepts office messages", *_MOVED,
+           parse=parse_yes_no, listed=False),
 )  # fmt: skip

@@ -9,7 +9,7 @@ import secrets
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from typing import Any
+from typing import Any, Final
 
 from pymongo.client_session import ClientSession
 
@@ -33,6 +33,14 @@ from shared.people.matching import differences
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
+
+_EXPORTED_FIELDS: Final = (
+    "number",
+    "status",
+    "availability",
+    "accepts_invitations",
+    "accepts_messages",
+)
 
 
 class NoSuchTeam(Invalid):
@@ -71,7 +79,9 @@ class AlreadyEnteredByName(Invalid):
 
 def _restore_exported_state(person: Volunteer, values: Mapping[str, Any]) -> None:
     """Apply the columns that only an export from another installation has."""
-    person["number"], person["status"] = values["number"], values["status"] or "active"
+    for name in _EXPORTED_FIELDS:
+        if values[name] is not None:
+            person[name] = values[name]
     if values["by_name_only"] and not values["identity_number"]:
         person["by_name_only"] = True
 
@@ -139,8 +149,8 @@ class VolunteerImporter:
         if external_key:
             keys.append(id_from("listed person", external_key))
             person["imported"] = {"key": keys[-1], "source": source, "job_id": job["_id"]}
+        _restore_exported_state(person, values)
         if values["number"]:
-            _restore_exported_state(person, values)
             keys.append(person["number"])
         self._check_person(person, keys, job)
         if person["phone"] and person["status"] != "left":

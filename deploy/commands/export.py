@@ -1,0 +1,54 @@
+"""``kindhours export``: save all years' records as workbooks, through the HTTP API."""
+
+import io
+import tempfile
+from pathlib import Path
+from zipfile import ZipFile
+
+import click
+
+from deploy.commands.import_ import Client, sign_in_options
+
+_SERVICES = ("volunteers", "hours", "activities", "registers")
+
+
+@click.command("export")
+@click.argument("folder", type=click.Path(file_okay=False, resolve_path=True, path_type=Path))
+@sign_in_options
+@click.option("--organisation", help="Organisation ID.  [default: your own]")
+@click.option("--identity-numbers", is_flag=True, help="Include ID numbers (administrators only).")
+@click.option("--reason", default="", help="Reason for the log; required for ID numbers.")
+def command(
+    folder: Path,
+    organisation: str | None,
+    identity_numbers: bool,
+    reason: str,
+    language: str,
+    **sign_in: str | None,
+) -> None:
+    """Export people, teams, activities and all years' hours to FOLDER.
+
+    `kindhours import` reads the files back. Requires a coordinator's account, and is logged.
+    """
+    if folder.exists() and any(folder.iterdir()):
+        raise click.ClickException(f"{folder} is not empty: choose a new folder")
+    client = Client(language=language, **sign_in)
+    client.sign_in()
+    scope = {"organisation_id": organisation or client.organisation()}
+    people = scope | {"identity_numbers": str(identity_numbers).lower(), "reason": reason}
+    try:
+        with tempfile.TemporaryDirectory(prefix=".export-", dir=folder.parent) as temporary:
+            partial = Path(temporary) / "files"  # FOLDER appears only when it is complete
+            partial.mkdir(mode=0o700)
+            for service in _SERVICES:
+                click.echo(f"exporting {service}", err=True)
+                data = client.download(
+                    f"exports/{service}", people if service == "volunteers" else scope
+                )
+                with ZipFile(io.BytesIO(data)) as archive:
+                    archive.extractall(partial)
+            partial.replace(folder)
+    except OSError as error:
+        raise click.ClickException(f"cannot write {folder}: {error.strerror}") from None
+    for file in sorted(folder.iterdir()):
+        click.echo(f"saved {file}")

@@ -1,0 +1,15 @@
+"""API routes that import and export venues."""
+
+from flask_smorest import Blueprint
+
+from services.registers.cases.place_sheets import PlaceImporter, build_exporter
+from services.registers.context import Context
+from shared.exports import routes as exports
+from shared.imports.replicated import import_routes
+
+
+def blueprints(context: Context) -> list[Blueprint]:
+    return [
+        import_routes(PlaceImporter(context), context),
+        exports.blueprint(build_exporter(context)),
+    ]

@@ -1,0 +1,82 @@
+"""Authorise, log and run one service's part of moving out.
+
+move_outs   an audit log: by, at, organisation (its name),
+            organisation_path, identity_numbers, reason
+"""
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from shared.auth import Identity
+from shared.clock import Clock
+from shared.copies import subtree_conditions
+from shared.exports.archive import ExportTable, write_archive
+from shared.identity_numbers import redact
+from shared.refusal import Invalid, NotFound
+from shared.storage.audit import AuditLog
+from shared.storage.mongo import Db, Document
+
+MOVE_OUTS = "move_outs"
+_MIN_REASON_LENGTH = 4
+_LOG_ENTRIES_SHOWN = 10
+
+
+class ExportReasonMissing(Invalid):
+    zh = "导出证件号码须填写理由，至少{least}个字。"
+    en = "Enter a reason of at least {least} characters to export ID numbers."
+
+
+@dataclass(frozen=True)
+class ExportScope:
+    """An authorised export of an organisation and those below it."""
+
+    organisation_id: str
+    path: str
+    by: str
+    identity_numbers: bool
+
+
+@dataclass(frozen=True)
+class Exporter:
+    """A service's tables, and its look-ups by id."""
+
+    service: str
+    tables: Callable[[ExportScope], Iterable[ExportTable]]
+    find_organisation: Callable[[str], Mapping[str, Any] | None]
+    find_person: Callable[[str], Mapping[str, Any] | None]
+    database: Db
+    clock: Clock
+
+    def run(
+        self,
+        by: Identity,
+        language: str,
+        organisation_id: str,
+        identity_numbers: bool = False,
+        reason: str = "",
+    ) -> bytes:
+        """Log the export, then return its zip. Raises NotFound, OutOfScope, ExportReasonMissing."""
+        organisation = self.find_organisation(organisation_id)
+        if organisation is None:
+            raise NotFound(field="organisation_id")
+        by.must_reach("administrator" if identity_numbers else "coordinator", organisation["path"])
+        if identity_numbers and len(reason) < _MIN_REASON_LENGTH:
+            raise ExportReasonMissing(field="reason", least=_MIN_REASON_LENGTH)
+        entry = {
+            "organisation": organisation["name"],
+            "organisation_path": organisation["path"],
+            "identity_numbers": identity_numbers,
+            "reason": redact(reason),
+        }
+        AuditLog(self.database, MOVE_OUTS).append(by.volunteer_id, self.clock(), entry)
+        scope = ExportScope(
+            organisation_id, organisation["path"], by.volunteer_id, identity_numbers
+        )
+        return write_archive(self.tables(scope), language)
+
+    def list_recent(self, reader: Identity) -> list[Document]:
+        """List the latest exports in the reader's scope, each with its user's ``name``."""
+        query = {"$or": subtree_conditions("organisation_path", reader.paths("coordinator"))}
+        entries, _ = AuditLog(self.database, MOVE_OUTS).newest(query, None, _LOG_ENTRIES_SHOWN)
+        return [row | {"name": (self.find_person(row["by"]) or {}).get("name")} for row in entries]

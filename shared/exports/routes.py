@@ -1,0 +1,71 @@
+"""The API route of a service's export, and its download and log for the Move out page."""
+
+from typing import Any
+
+from flask import Response, make_response, redirect
+from flask_smorest import Blueprint
+from marshmallow import fields
+
+from shared.exports.exporter import Exporter
+from shared.pages import Form, Pages, fragment
+from shared.web import allow, current, sends
+from shared.web.problems import language
+from shared.web.schemas import Id, Input, Text
+
+_ZIP = "application/zip"
+
+
+class MoveOutArgs(Input):
+    """The organisation to export, with those below it."""
+
+    organisation_id = Id(required=True)
+
+
+class MoveOutPeopleArgs(MoveOutArgs):
+    """ID numbers need an administrator and a reason."""
+
+    identity_numbers = fields.Boolean(load_default=False)
+    reason = Text(load_default="", min=0, max=200)
+
+
+def download(exporter: Exporter, args: dict[str, Any]) -> Response:
+    response = Response(exporter.run(current(), language(), **args), mimetype=_ZIP)
+    response.headers["Content-Disposition"] = f'attachment; filename="{exporter.service}.zip"'
+    response.headers["Cache-Control"] = "no-store"
+    return response
+
+
+def blueprint(exporter: Exporter, schema: type[MoveOutArgs] = MoveOutArgs) -> Blueprint:
+    """Build the route. It is a GET, as the response to a command would be stored for retries."""
+    routes = Blueprint("exports", __name__, url_prefix=f"/api/v1/exports/{exporter.service}")
+
+    @routes.get("")
+    @allow("coordinator")
+    @routes.arguments(schema(), location="query")
+    @sends(routes, _ZIP)
+    def export_all(args: dict[str, Any]) -> Response:
+        """Export all years' records as a zip of workbooks that can be imported. This is logged."""
+        return download(exporter, args)
+
+    return routes
+
+
+def pages(exporter: Exporter) -> Pages:
+    """Build the download and the log fragment."""
+    routes = Pages("exports", __name__, url_prefix=f"/{exporter.service}")
+
+    @routes.route("/move-out.zip", methods=["GET", "POST"])
+    @allow("coordinator")
+    def export_all() -> Response:
+        """Send the file. Only WeChat's download link uses GET, and it is served earlier."""
+        form = Form()
+        if not form.sent:
+            return make_response(redirect("/office/move-out", 303))
+        return download(exporter, {"organisation_id": form.value("organisation_id")})
+
+    @routes.get("/parts/move-outs")
+    @allow("coordinator")
+    def show_log() -> Response:
+        return fragment("exports/log.html", entries=exporter.list_recent(current()))
+
+    return routes

@@ -1,0 +1,62 @@
+"""Defaults for importers, and the worker loop for a service that has several."""
+
+from collections.abc import Callable, Sequence
+from typing import TypeVar
+
+from shared.auth import Grant, Identity
+from shared.clock import Clock
+from shared.imports import jobs
+from shared.imports.importer import Importer, ParsedRow
+from shared.imports.processing import run_next
+from shared.keyring import KeyRing
+from shared.storage.mongo import Db, Document
+
+ContextT = TypeVar("ContextT")
+_VERSION_BYTES = 4
+
+
+class BaseImporter:
+    """An importer of one record per row. ``keys`` encrypt uploads that may hold ID numbers."""
+
+    group_by: str | None = None
+
+    def __init__(self, keys: KeyRing | None) -> None:
+        self._keys = keys
+
+    def look_up(self, rows: Sequence[ParsedRow]) -> None:
+        """Prefetch nothing."""
+
+    def seal(self, data: bytes, job_id: str) -> bytes:
+        if self._keys is None:
+            return data
+        version = self._keys.version.to_bytes(_VERSION_BYTES)
+        return version + self._keys.encrypt(data, f"{job_id}/upload")
+
+    def unseal(self, data: bytes, job_id: str) -> bytes:
+        if self._keys is None:
+            return data
+        version = int.from_bytes(data[:_VERSION_BYTES])
+        return self._keys.decrypt(data[_VERSION_BYTES:], version, f"{job_id}/upload")
+
+
+def uploader_of(job: Document) -> Identity:
+    """Return the identity that writes a job's records.
+
+    Each row's scope was checked when it was staged. This identity is not limited to that scope,
+    so that a person or organisation moving meanwhile cannot leave the job half written.
+    """
+    return Identity(job["by"], "", (Grant("coordinator", "/"),))
+
+
+def run_pending(
+    factories: Sequence[Callable[[ContextT], Importer]],
+    context: ContextT,
+    database: Db,
+    clock: Clock,
+) -> None:
+    """Run all queued jobs, each with a new importer, so that none sees another's cache."""
+    by_name = {factory(context).name: factory for factory in factories}
+    while pending := jobs.pending_names(database, list(by_name)):
+        first = next(name for name in by_name if name in pending)
+        run_next(by_name[first](context), database=database, clock=clock)
+    jobs.expire_previews(database, clock())

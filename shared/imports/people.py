@@ -1,0 +1,87 @@
+"""The columns with which a row names a registered volunteer."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from shared.identity_numbers import redact
+from shared.imports.columns import CellMissing, CellUnreadable, Column, parse_code
+from shared.people.details import PersonDetails, parse_person
+from shared.people.directory import Directory
+from shared.people.matching import PersonNotFound, PersonUnclear
+from shared.refusal import Invalid
+from shared.storage.mongo import Document
+
+_NAMESAKES = ("有同名志愿者时用于区分。", "Tells namesakes apart.")
+PERSON_COLUMNS = (
+    Column(
+        "name",
+        "姓名",
+        "Name",
+        "已在系统中的志愿者。",
+        "A registered volunteer.",
+        required=True,
+        unless=("number",),
+        example="王小芳",
+        also=("志愿者", "志愿者姓名", "学员", "学员姓名", "获奖人", "获得者", "持证人"),
+    ),
+    Column("number", "志愿者编号", "Volunteer number", *_NAMESAKES, parse=parse_code),
+    Column(
+        "phone",
+        "手机号",
+        "Phone",
+        *_NAMESAKES,
+        parse=parse_code,
+        also=("手机号码", "手机", "联系电话", "电话", "联系方式"),
+    ),
+    Column(
+        "identity_number",
+        "身份证号",
+        "ID number",
+        "只核对其中的出生日期和性别，不保存。",
+        "Only its birth date and sex are compared. It is not stored.",
+        parse=parse_code,
+        secret=True,
+        listed=False,
+        also=("身份证号码", "证件号码", "公民身份号码"),
+    ),
+)
+
+
+def find_person(values: Mapping[str, Any], directory: Directory) -> Document:
+    """Return the only volunteer in scope who agrees with all of a row's PERSON_COLUMNS.
+
+    Raises CellMissing, CellUnreadable, PersonNotFound, PersonUnclear.
+    """
+    if not (values["name"] or values["number"]):
+        raise CellMissing(field="name")
+    details = PersonDetails((values["name"],) if values["name"] else ())
+    for column, parts in zip(
+        PERSON_COLUMNS[1:], (["number"], ["phone"], ["born", "sex"]), strict=True
+    ):
+        if text := values[column.name]:
+            unreadable = CellUnreadable(
+                field=column.name, zh=f"有效的{column.zh}", en=f"a valid “{column.en}”"
+            )
+            try:
+                cell = parse_person(f"某,{text}", directory.today)  # a line needs a name
+            except Invalid:
+                raise unreadable from None
+            if len(cell.words) > 1 or not getattr(cell, parts[0]):
+                raise unreadable
+            details = replace(details, **{part: getattr(cell, part) for part in parts})
+    match, text = directory.match_exact(details), redact(values["name"] or values["number"])
+    if match.person and directory.is_in_scope(match.person):
+        return match.person
+    if candidates := list(filter(directory.is_in_scope, match.candidates)):
+        listed = ", ".join(f"{row['name']} {row['number']}" for row in candidates)
+        raise PersonUnclear(field="name", text=text, candidates=listed)
+    raise PersonNotFound(field="name", text=text)
+
+
+def find_named(text: str, field: str, directory: Directory) -> Document:
+    """Return the volunteer in scope whom one cell names, such as "王芳 13800138000"."""
+    person = directory.require(text, field)
+    if not directory.is_in_scope(person):
+        raise PersonNotFound(field=field, text=redact(text))
+    return person

@@ -1,0 +1,47 @@
+"""Import routes and pages for a service that knows organisations from its replicas."""
+
+from functools import partial
+from typing import Any
+
+from flask_smorest import Blueprint
+
+from shared.context import Context
+from shared.copies import Replicas
+from shared.imports import http
+from shared.imports.importer import Importer
+from shared.imports.pages import MOVE_IN, ImportPageConfig, pages
+from shared.pages import Both, Pages
+from shared.web import current
+
+
+class ImportDecision(http.Decision):  # the hours API already has a schema named Decision
+    """The confirmation of a preview. ``accept_valid`` imports valid rows and skips the rest."""
+
+
+def _scope_of(replicas: Replicas, organisation_id: str) -> str:
+    return str(replicas.known_organisation(organisation_id)["path"])
+
+
+def import_routes(importer: Importer, context: Context[Any, Any]) -> Blueprint:
+    scope_of = partial(_scope_of, context.store.copies)
+    return http.blueprint(
+        importer,
+        scope_of,
+        database=context.store.database,
+        clock=context.clock,
+        decision_schema=ImportDecision,
+    )
+
+
+def import_pages(importer: Importer, href: str, title: Both, context: Context[Any, Any]) -> Pages:
+    config = ImportPageConfig(
+        importer=importer,
+        href=href,
+        title=title,
+        back=MOVE_IN,
+        scope_of=partial(_scope_of, context.store.copies),
+        organisations=lambda: context.store.copies.choices(current().paths("coordinator")),
+        database=context.store.database,
+        clock=context.clock,
+    )
+    return pages(config)

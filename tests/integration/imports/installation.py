@@ -1,0 +1,178 @@
+"""Four services in one process, on real databases, with their events delivered by hand."""
+
+import io
+from importlib import import_module
+from zipfile import ZipFile
+
+from services.volunteers.operations.earlier_hours.publishing import import_hours
+
+from services.activities.operations.publishing.import_activities import import_activities
+from services.hours.cases.record_imports import import_records
+from services.registers.cases.place_sheets import import_places
+from services.registers.settings import RegistersSettings
+from services.volunteers.operations.move_in import run_imports
+from services.volunteers.operations.organisations.add_organisation import new_node
+from services.volunteers.operations.people.register_entered import register_entered
+from shared.contracts.catalogue import SUBSCRIPTIONS
+from shared.ids import new_id
+from shared.messaging.batch import process_events
+from shared.messaging.outcomes import Done
+from shared.storage.mongo import connect
+from shared.storage.outbox import unpack_events
+from tests.contexts import context_of
+from tests.integration.hours.conftest import OWN as HOURS
+from tests.integration.imports.conftest import OWN, SECRET
+from tests.moving import IMPORTS
+from tests.standing import emptied
+
+SETTINGS = {
+    "volunteers": OWN,
+    "hours": HOURS,
+    "activities": SECRET,
+    "registers": RegistersSettings(),
+}
+STORE_ARGUMENTS = {"volunteers": [OWN], "hours": [HOURS.master_keys]}
+JOBS = [
+    ("volunteers", run_imports),
+    ("volunteers", import_hours),
+    ("hours", import_records),
+    ("activities", import_activities),
+    ("registers", import_places),
+]
+SERVICE_OF = IMPORTS | {
+    "volunteers": "volunteers",
+    "hours": "volunteers",
+    "activities": "activities",
+}
+
+
+class Installation:
+    def __init__(self, settings_of, clock):
+        self.clock, self.contexts, self.apps = clock, {}, {}
+        for service, own in SETTINGS.items():
+            settings = settings_of(service)
+            store = import_module(f"services.{service}.store").Store(
+                connect(settings), *STORE_ARGUMENTS.get(service, ())
+            )
+            store.prepare()
+            self.contexts[service] = context_of(store, clock, own)
+            self.apps[service] = import_module(f"services.{service}.wsgi").create(
+                settings, clock=clock, own=own
+            )
+
+    def close(self):
+        for database in map(self.database, SETTINGS):
+            database.client.drop_database(database.name)
+            database.client.close()
+
+    def reset(self, bearer):
+        """Empty the databases, then create a county and its administrator."""
+        for context in self.contexts.values():
+            emptied(context.store.database)
+        context, self.root, self.user_id = self.contexts["volunteers"], new_id(), new_id()
+        context.store.prepare()
+        root = new_node(self.root, "黄浦区妇联", "county", "310101", None, self.clock())
+        context.store.organisations.insert(root, self.clock())
+        user = {"volunteer_id": self.user_id, "name": "周雅静", "sex": "female", "phone": None}
+        user |= {"birth_date": "1975-01-01", "organisation_id": self.root, "entered_by": None}
+        register_entered(user, context=context)
+        grant = {
+            "role": "administrator",
+            "organisation_id": self.root,
+            "organisation_path": root["path"],
+            "by": None,
+            "at": self.clock(),
+        }
+        context.store.people.change_silently(
+            context.store.people.get(self.user_id), {"grants": [grant]}
+        )
+        self.headers = bearer(self.user_id, [("administrator", root["path"])])
+        self.colleague = bearer(new_id(), [("coordinator", root["path"])])
+        self.work()
+
+    def database(self, service):
+        return self.contexts[service].store.database
+
+    def call(self, service, method, path, **options):
+        options.setdefault("headers", self.headers)
+        return self.apps[service].test_client().open(f"/api/v1/{path}", method=method, **options)
+
+    def form(self, table, **fields):
+        data = table.encode() if isinstance(table, str) else table
+        return {"organisation_id": self.root, "file": (io.BytesIO(data), "table"), **fields}
+
+    def upload(self, kind, table, **fields):
+        response = self.call(
+            SERVICE_OF[kind], "POST", f"imports/{kind}", data=self.form(table, **fields)
+        )
+        assert response.status_code == 202, response.json
+        return response.json["id"]
+
+    def finish(self, kind, job_id):
+        self.work()
+        return self.call(SERVICE_OF[kind], "GET", f"imports/{kind}/{job_id}").json
+
+    def load(self, kind, table):
+        """Import a table that has no errors, and return the job."""
+        fields = {"source": "旧台账"} if kind == "hours" else {}
+        job = self.finish(kind, self.upload(kind, table, **fields))
+        assert (job["state"], job["problems"], job["ignored"], job["left_out"]) == (
+            "done",
+            [],
+            [],
+            [],
+        ), kind
+        if kind == "hours" and job["accepted"]:
+            approval = self.call(
+                "volunteers",
+                "POST",
+                f"imports/hours/{job['id']}/approve",
+                headers=self.colleague,
+                json={},
+            )
+            assert approval.status_code < 300, approval.json
+            self.work()
+        return job
+
+    def export(self, language="zh", **people_options):
+        files = {}
+        for service in SETTINGS:
+            query = {"organisation_id": self.root} | (
+                people_options if service == "volunteers" else {}
+            )
+            response = self.call(
+                service,
+                "GET",
+                f"exports/{service}",
+                query_string=query,
+                headers=self.headers | {"Accept-Language": language},
+            )
+            assert response.status_code == 200, response.json
+            with ZipFile(io.BytesIO(response.data)) as archive:
+                files |= {
+                    name.removesuffix(".xlsx"): archive.read(name) for name in archive.namelist()
+                }
+        return files
+
+    def work(self):
+        for service, job in JOBS:
+            job(context=self.contexts[service])
+        while events := list(self._drain_outboxes()):
+            self.deliver(events)
+
+    def deliver(self, events):
+        for service, context in self.contexts.items():
+            for name, handler in (
+                import_module(f"services.{service}.consumers").handlers(context).items()
+            ):
+                types = {contract.type for contract in SUBSCRIPTIONS[name]}
+                if batch := [event for event in events if event["type"] in types]:
+                    assert process_events(name, handler, batch) == [Done()] * len(batch), name
+
+    def _drain_outboxes(self):
+        for service in SETTINGS:
+            for name in import_module(f"services.{service}.store").OUTBOXES:
+                rows = self.database(service)[name]
+                for row in list(rows.find({"outbox.0": {"$exists": True}})):
+                    rows.update_one({"_id": row["_id"]}, {"$set": {"outbox": []}})
+                    yield from unpack_events(row["outbox"])

@@ -1,0 +1,314 @@
+"""Moving in and out: each import, and the round trip into an empty installation."""
+
+import io
+import zlib
+from zipfile import ZipFile
+
+import pytest
+
+from services.volunteers.operations.organisations.import_teams import TeamImporter
+from shared.clock import system_clock
+from shared.exports.archive import ExportTable, write_archive
+from shared.imports.columns import Column
+from shared.tables import read_sheets
+from tests.conftest import SettableClock
+from tests.integration.hours.conftest import recorded
+from tests.integration.imports.fruit import Died
+from tests.integration.imports.installation import SETTINGS, Installation
+from tests.integration.imports.lists import card, counts
+from tests.integration.shared.repeating import die_unanswered
+from tests.moving import IMPORTS, MOVING_ROUTES
+from tests.unit.hours.attendances import attendance
+
+TABLES = {
+    "organisations": "名称,层级,上级\n"
+    "东镇,镇,\n西镇（新）,镇,\n和平村,村,东镇\n和平村,村,西镇(新)\n",
+    "volunteers": "姓名,身份证号,手机,同意,所属组织,技能\n"
+    f"王芳,{card(2)},13800000002,是,东镇/和平村,急救、手语\n"
+    f"王芳,{card(4, '19500101')},无,是,西镇（新）/和平村,\n"
+    f"李梅,{card(6)},13800000006,是,,\n",
+    "teams": "队伍名称,所属组织,队长,队员\n"
+    "助老队（一）,东镇,李梅,\n助老队（一）,,,王芳 13800000002\n=新队,本级,,\n",
+    "qualifications": "姓名,证书,有效期\n"
+    "李梅,急救员,2030.6.30\n李梅,急救员,2020.6.30\n李梅,社工,长期\n",
+    "trainings": "姓名,课程,日期,时长,主办单位\n李梅,应急救护,2018年5月4日,95分钟,红十字会\n",
+    "honours": "姓名,身份证号,奖项,日期,颁发单位,级别\n"
+    f"王芳,{card(4, '19500101')},三八红旗手,2019-03-08,市妇联,市级\n",
+    "places": "名称,类型,所属组织,地址,建成时间,负责人,有标识牌\n"
+    "暖心屋,妇女之家,东镇/和平村,村口,2016-03-08,李梅,√\n",
+    "activities": "日期,名称,类型,时间,志愿者人数,受益人数,发放物资,慰问金,已结束的活动\n"
+    "2019-03-05,敬老,助老,09:00-11:00,12,80,N95口罩×50,500.5,归档\n"
+    "2019-04-05,清扫,环保,,7,,,,归档\n2099-01-01,夜巡,平安,22:00-01:20,3,,,,\n",
+}
+HOURS = (
+    "姓名,身份证号,服务日期,服务时长,荣誉时数\n"
+    f"王芳,{card(2)},2017,120.5,\n王芳,{card(2)},,7分钟,\n王芳,{card(2)},2018,,10\n"
+    f"王芳,{card(4, '19500101')},2019-03-05,2小时20分,\n"
+)
+
+
+@pytest.fixture(scope="module")
+def installation(surroundings):
+    services = Installation(surroundings, SettableClock(system_clock()))
+    yield services
+    services.close()
+
+
+@pytest.fixture
+def office(installation, bearer, clock):
+    installation.clock.now = clock()
+    installation.reset(bearer)
+    for kind in ("organisations", "volunteers"):
+        installation.load(kind, TABLES[kind])
+    return installation
+
+
+def rows_of(data, *ignored):
+    head, *lines = (line.cells for line in read_sheets("table.xlsx", data)[0].lines)
+    rows = (
+        {name: text for name, text in zip(head, line, strict=False) if text and name not in ignored}
+        for line in lines
+    )
+    return sorted(rows, key=str)
+
+
+def people(office):
+    return list(
+        office.database("volunteers")["people"].find({"name": {"$ne": "周雅静"}}).sort("phone")
+    )
+
+
+def balances(office):
+    totals = {
+        row["number"]: office.call("hours", "GET", f"hours/volunteers/{row['_id']}").json
+        for row in people(office)
+    }
+    return {number: (total["minutes"], total["star"]) for number, total in totals.items()}
+
+
+def test_each_table_is_imported_once_and_reaches_the_registers(office):
+    for kind, table in TABLES.items():
+        office.load(kind, table)
+        assert counts(office.load(kind, table)) == ("done", 0, table.count("\n") - 1, 0), kind
+    elder, member, leader = people(office)
+    team = office.database("volunteers")["teams"].find_one({"name": "助老队（一）"})
+    assert team["leader_ids"] == [leader["_id"]]
+    assert (elder["team_ids"], member["team_ids"], leader["team_ids"]) == (
+        [],
+        [team["_id"]],
+        [team["_id"]],
+    )
+    assert leader["qualifications"] == ["急救员", "社工"]
+    assert leader["qualification_expiry"] == [{"name": "急救员", "until": "2030-06-30"}]
+    [honour] = office.call("hours", "GET", f"honours?volunteer_id={elder['_id']}").json["items"]
+    assert (honour["title"], honour["level"]) == ("三八红旗手", "city")
+    [training] = office.call("hours", "GET", f"trainings?volunteer_id={leader['_id']}").json[
+        "items"
+    ]
+    assert (training["date"], training["minutes"]) == ("2018-05-04", 95)
+    register = office.call(
+        "registers", "GET", f"registers/activities?year=2019&organisation_id={office.root}"
+    ).json
+    assert sorted((row["volunteers"], row["people"], row["yuan"]) for row in register["items"]) == [
+        (7, 0, 0),
+        (12, 80, 500.5),
+    ]
+    facts = office.database("registers")["lines"].find({"what": {"$in": ["place", "honour"]}})
+    assert sorted(row["day"] for row in facts) == ["2016-03-08", "2019-03-08"]
+    exported = office.export()
+    for kind in TABLES:
+        assert office.load(kind, exported[kind])["accepted"] == 0, kind
+
+
+@pytest.mark.parametrize(
+    ("language", "options"),
+    [("zh", {}), ("en", {"identity_numbers": "true", "reason": "迁往市级平台"})],
+)
+def test_an_export_gives_an_empty_installation_the_same_balances(office, bearer, language, options):
+    for kind, table in (TABLES | {"hours": HOURS}).items():
+        office.load(kind, table)
+    elder, member, _ = people(office)
+    service = {
+        "volunteer_id": member["_id"],
+        "organisation_id": office.root,
+        "organisation_path": f"/{office.root}/",
+    }
+    for data in (
+        attendance(**service),
+        attendance("09:00", "10:00", revision=2, reason="提前离开", **service),
+        attendance("14:00", "15:00", ("14:00", "15:00"), name="2", **service),
+    ):
+        office.deliver([recorded(data)])
+    office.call("volunteers", "POST", f"volunteers/{elder['_id']}/suspend", json={"reason": "休养"})
+    office.database("volunteers")["people"].update_one(
+        {"_id": member["_id"]},
+        {"$set": {"accepts_messages": False, "availability": ["sat_morning"]}},
+    )
+    office.work()
+    before, files = balances(office), office.export(language, **options)
+    assert (before[elder["number"]], before[member["number"]]) == (
+        (140, 0),
+        (7230 + 7 + 600 + 120, 1),
+    )
+    assert (card(2) in str(rows_of(files["volunteers"]))) == bool(options)
+
+    office.reset(bearer)
+    for kind, data in files.items():
+        office.load(kind, data)
+
+    assert balances(office) == before
+    elder, member, _ = people(office)
+    assert (elder["status"], member["accepts_messages"], member["availability"]) == (
+        "suspended",
+        False,
+        ["sat_morning"],
+    )
+    for kind, data in office.export(language, **options).items():
+        old, new = (
+            [
+                row
+                for row in rows_of(table, "编号", "Id", "记录编号", "Record ID")
+                if "周雅静" not in row.values()
+            ]
+            for table in (files[kind], data)
+        )
+        assert new == old, kind
+
+
+def test_doubtful_rows_are_refused_with_their_cause(office):
+    honour = "姓名,手机,奖项,日期,颁发单位\n{},{},标兵,{},市妇联\n".format
+    for kind, table, cause in (
+        ("honours", honour("王芳", "", "2019-03-08"), "无法确定"),
+        ("honours", honour("李梅", "13800000002", "2019-03-08"), "无法确定"),
+        ("honours", honour("李梅", "1980", "2019-03-08"), "有效的手机号"),
+        ("honours", honour("赵六", "", "2019-03-08"), "没有找到"),
+        ("honours", honour("周雅静", "", "2019-03-08"), "自己"),
+        ("honours", honour("李梅", "", "2019"), "日期"),
+        ("honours", honour("李梅", "", "2099-03-08"), "晚于今天"),
+        ("trainings", TABLES["trainings"].replace("95分钟", "-2"), "1分钟至"),
+        ("qualifications", "姓名,证书,有效期\n李梅,急救员,\n", "必填"),
+        ("qualifications", "姓名,证书,有效期\n周雅静,急救员,长期\n", "自己"),
+        ("teams", "队名,队长\n新队,王芳\n", "无法确定"),
+        ("teams", "队名,所属组织\n新队,和平村\n", "东镇/和平村"),
+        ("organisations", "名称,层级,区划代码\n甲,镇,310101001\n乙,镇,310101001\n", "另一个组织"),
+        ("places", "名称,类型,地址,坐标\n屋,妇女之家,村口,31.2 121.4\n", "坐标"),
+    ):
+        job = office.finish(kind, office.upload(kind, table))
+        assert job["state"] == "refused", table
+        assert cause in job["problems"][0]["zh"], table
+
+
+def test_a_row_cannot_reach_beyond_the_uploaders_authority(office):
+    elder, member, _ = people(office)
+    for kind, table in (
+        ("teams", f"队名,队长\n新队,{elder['number']}\n"),
+        ("qualifications", f"志愿者编号,证书,有效期\n{elder['number']},急救员,长期\n"),
+    ):
+        job = office.finish(
+            kind, office.upload(kind, table, organisation_id=member["organisation_id"])
+        )
+        assert "没有找到" in job["problems"][0]["zh"]
+    office.database("volunteers")["people"].update_one(
+        {"_id": office.user_id}, {"$set": {"grants.0.role": "coordinator"}}
+    )
+    job = office.finish("organisations", office.upload("organisations", "名称,层级\n南镇,镇\n"))
+    assert "系统管理员" in job["problems"][0]["zh"]
+
+
+def test_an_interrupted_import_resumes_and_reports_what_changed_meanwhile(office, monkeypatch):
+    write = TeamImporter.write
+
+    def write_and_die(*arguments):
+        write(*arguments)
+        raise Died
+
+    job_id = office.upload("teams", TABLES["teams"])
+    with monkeypatch.context() as patch:
+        patch.setattr(TeamImporter, "write", write_and_die)
+        with pytest.raises(Died):
+            office.work()
+    teams = office.database("volunteers")["teams"]
+    assert teams.count_documents({}) == 0
+    office.call(
+        "volunteers",
+        "POST",
+        f"volunteers/{people(office)[1]['_id']}/suspend",
+        json={"reason": "休养"},
+    )
+    job = office.finish("teams", job_id)
+    assert (counts(job), teams.count_documents({})) == (("done", 2, 0, 1), 2)
+    assert "助老队" in job["left_out"][0]["zh"]
+
+
+def test_id_numbers_need_an_administrator_and_a_reason_and_are_logged(office):
+    path, database = (
+        f"exports/volunteers?organisation_id={office.root}&identity_numbers=true",
+        office.database("volunteers"),
+    )
+    assert office.call("volunteers", "GET", f"{path}&reason=%20%20%20%20").status_code == 422
+    path += "&reason=迁往市级平台"
+    assert office.call("volunteers", "GET", path, headers=office.colleague).status_code == 403
+    assert database["move_outs"].count_documents({}) == 0
+    assert office.call("volunteers", "GET", path).status_code == 200
+    [entry] = database["move_outs"].find()
+    assert (entry["by"], entry["reason"]) == (office.user_id, "迁往市级平台")
+    assert len(database["accesses"].find_one({"what": "move_out_identity"})["about"]) == 3
+    office.upload("honours", TABLES["honours"])
+    with pytest.raises(zlib.error):
+        zlib.decompress(office.database("hours")["imports"].find_one()["file"])
+
+
+def test_every_route_needs_a_coordinator_of_the_organisation_and_can_be_retried(office, bearer):
+    previews = {kind: office.upload(kind, TABLES[kind], preview="true") for kind in IMPORTS}
+    office.work()
+    callers = [
+        {},
+        bearer(),
+        bearer(grants=[("organiser", "/")]),
+        bearer(grants=[("administrator", "/elsewhere/")]),
+    ]
+    rules = [
+        (service, rule)
+        for service, app in office.apps.items()
+        for rule in app.url_map.iter_rules()
+        if rule.rule.startswith(MOVING_ROUTES)
+    ]
+    assert len(rules) == 5 * len(IMPORTS) + len(SETTINGS)
+
+    def send(service, rule, headers):
+        path = rule.rule.removeprefix("/api/v1/")
+        kind = path.split("/")[1]
+        if path.startswith("exports"):
+            return office.call(
+                service, "GET", f"{path}?organisation_id={office.root}", headers=headers
+            )
+        path = path.replace("<job_id>", previews[kind])
+        if "GET" in rule.methods:
+            return office.call(service, "GET", path, headers=headers)
+        body = {"json": {}} if rule.arguments else {"data": office.form(TABLES[kind])}
+        return office.call(service, "POST", path, headers=headers, **body)
+
+    for service, rule in rules:
+        elsewhere = 200 if rule.rule.endswith("/template") else 403
+        assert [send(service, rule, caller).status_code for caller in callers] == [
+            401,
+            403,
+            403,
+            elsewhere,
+        ], rule
+        headers = office.colleague | {"Idempotency-Key": rule.endpoint}
+        first = send(service, rule, headers)
+        assert first.status_code in (200, 202), rule
+        if "POST" in rule.methods:
+            die_unanswered(office.database(service), office.clock)
+            assert send(service, rule, headers).json == first.json, rule
+
+
+def test_a_long_table_is_split_between_records():
+    rows = [{"id": key} for key in "aabbc"]
+    table = ExportTable("t", [Column("id", "编号", "Id", "", "")], rows, "id", max_rows=3)
+    with ZipFile(io.BytesIO(write_archive([table], "en"))) as archive:
+        parts = {
+            name: [row["Id"] for row in rows_of(archive.read(name))] for name in archive.namelist()
+        }
+    assert parts == {"t.xlsx": ["a", "a"], "t-2.xlsx": ["b", "b", "c"]}

@@ -1,0 +1,8 @@
+"""The routes whose access and retries tests/integration/imports/test_moving.py checks together."""
+
+IMPORTS = {
+    **dict.fromkeys(("organisations", "teams", "qualifications"), "volunteers"),
+    **dict.fromkeys(("honours", "trainings"), "hours"),
+    "places": "registers",
+}
+MOVING_ROUTES = ("/api/v1/exports/", *(f"/api/v1/imports/{kind}" for kind in IMPORTS))
