@@ -17,8 +17,8 @@ def test_a_directory_result_is_messaged_and_invited(visits, scene):
         page.goto(f"/office/people?q={number}&period=this_year")
         assert looking.layout(page) == []
         page.get_by_role("button", name="发消息").click()
-        page.get_by_label("标题").fill("欢迎加入")
-        page.get_by_label("内容").fill("请留意活动邀请。")
+        page.get_by_label("标题").fill("Welcome")
+        page.get_by_label("内容").fill("An invitation will follow.")
         page.get_by_role("button", name="发送").click()
         expect(page.get_by_role("status").first).to_contain_text("消息已发给1人")
         page.get_by_role("checkbox").check()
@@ -28,7 +28,7 @@ def test_a_directory_result_is_messaged_and_invited(visits, scene):
         page.get_by_role("button", name="发出邀请").click()
         expect(page.get_by_role("status").first).to_contain_text("已邀请1人")
     with visits.opened(volunteer) as page:
-        until(page, "/messages", "通知：欢迎加入")
+        until(page, "/messages", "通知：Welcome")
         until(page, "/messages", "活动邀请：河道巡护")
         page.get_by_role("link", name="活动邀请：河道巡护").click()
         assert looking.layout(page) == []
