@@ -13,6 +13,7 @@ from pathlib import PurePath
 from typing import TypedDict
 
 from bson import ObjectId
+from marshmallow import ValidationError
 from pymongo.client_session import ClientSession
 
 from shared.cases.context import CaseContext, Record
@@ -78,7 +79,7 @@ class CaseFiles:
         stored = {name: self._save(file) for name, file in files.items()}
         try:
             yield stored
-        except Refusal:
+        except (Refusal, ValidationError):  # after other errors, the write may still commit
             self._discard(map(_id_of, stored.values()))
             raise
         self._discard(map(_id_of, stored.values()))

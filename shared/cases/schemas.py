@@ -117,7 +117,7 @@ def create_schema(case_type: CaseType, form: FormSettings | None = None) -> Sche
 
 def edit_schema(case_type: CaseType, form: FormSettings | None = None) -> Schema:
     """Build the body that edits a case. An API client may omit the masked fields."""
-    schema_fields = _inputs(case_type.editable_fields, for_form=form is not None)
+    schema_fields = _inputs(case_type.editable_fields, for_form=form is not None, verb="changed")
     for field in case_type.masked_fields if form is None else ():
         if schema_field := schema_fields.get(field.name):
             schema_field.required, schema_field.load_default = False, missing
@@ -219,15 +219,17 @@ def dump_values(case_fields: Iterable[CaseField], values: Mapping[str, Any]) -> 
     return {name: value for name, value in dumped.items() if value is not missing}
 
 
-def _inputs(case_fields: Iterable[CaseField], *, for_form: bool) -> dict[str, SchemaField]:
+def _inputs(
+    case_fields: Iterable[CaseField], *, for_form: bool, verb: str = "new"
+) -> dict[str, SchemaField]:
     schema_fields = {}
     for field in case_fields:
-        schema_fields[field.name] = _input(field, for_form=for_form)
+        schema_fields[field.name] = _input(field, verb, for_form=for_form)
         schema_fields[field.name].attribute = field.stored_as or None
     return schema_fields
 
 
-def _input(field: CaseField, *, for_form: bool) -> SchemaField:
+def _input(field: CaseField, verb: str, *, for_form: bool) -> SchemaField:
     default = list if field.blank == [] else None if field.blank == "" else field.blank
     options: dict[str, Any] = {"required": True} if field.needed else {"load_default": default}
     length = validate.Length(min=max(field.least, int(field.needed)), max=field.most)
@@ -241,7 +243,7 @@ def _input(field: CaseField, *, for_form: bool) -> SchemaField:
         case "choices":
             return _Choices(_one_of(field.choices), validate=length, **options)
         case "members":
-            row = _body(f"new_{field.name}_row", _inputs(field.members, for_form=for_form))
+            row = _body(f"{verb}_{field.name}_row", _inputs(field.members, for_form=for_form))
             return fields.List(fields.Nested(row), validate=length, **options)
         case "file":
             return fields.Nested(CaseUpload, **options)

@@ -18,7 +18,7 @@ from shared.json_types import JsonDict
 from shared.storage.inventory import Inventory
 from shared.storage.mongo import Db
 
-_INTERNAL_FIELDS = ("outbox", "commands")
+_INTERNAL_FIELDS = ("outbox", "commands", "_history")
 
 
 class Section(TypedDict):

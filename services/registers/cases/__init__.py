@@ -1,7 +1,7 @@
 """The case kinds of this service (plan items, projects, venues and others), by URL segment.
 
 A case is an office record with a form and a status workflow, such as a plan item, project or venue;
-its ``Kind`` declares the fields and transitions.
+its ``CaseType`` declares the fields and transitions.
 """
 
 from services.registers.cases.applications import APPLICATIONS

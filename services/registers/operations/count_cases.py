@@ -2,7 +2,7 @@
 
 A fact row (``Line``) is one countable record behind the statistics, such as a session held or an
 attendance. A case is an office record with a form and a status workflow, such as a plan item,
-project or venue; its ``Kind`` declares the fields and transitions.
+project or venue; its ``CaseType`` declares the fields and transitions.
 """
 
 from pymongo.client_session import ClientSession

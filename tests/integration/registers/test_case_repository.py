@@ -518,10 +518,12 @@ def test_the_api_stores_no_text_and_replays_nothing_to_a_former_member(context, 
     assert context.store.database["case_files.files"].count_documents({}) == 2
 
 
-def test_bad_input_names_its_field_and_stores_no_case(cases, site):
+def test_bad_input_names_its_field_and_stores_no_case(context, cases, site):
+    valid = VALUES | {"letter": {"name": "a.pdf", "content": "YQ=="}}
     for name, value in (
         ("aid", 1.005),
         ("aid", -1),
+        ("own", {"Unknown": "x"}),
         ("aid", "5"),
         ("phone", "138****0421"),
         ("dangers", ["other"]),
@@ -531,10 +533,11 @@ def test_bad_input_names_its_field_and_stores_no_case(cases, site):
         ("letter", {"name": "a.pdf", "content": ""}),
         ("letter", {"name": "a.pdf", "content": "文"}),
     ):
-        response = site.api("POST", "", VALUES | {name: value})
+        response = site.api("POST", "", valid | {name: value})
         assert response.status_code == 422, name
         assert response.json["errors"][0]["field"].startswith(name)
     assert cases.count(by=SYSTEM) == 0
+    assert context.store.database["case_files.files"].count_documents({}) == 0
 
 
 def test_the_pages_take_a_case_from_intake_to_answer(context, cases, site):
