@@ -73,7 +73,12 @@ _QUERIES = {
 }
 _MONTH = len("2027-01")
 # Whose address needs more than an id.
-_SECRET = {"/my/shifts/calendar.ics", "/certificates/<string:number>", "/desk/figures"}
+_SECRET = {
+    "/api/v1/activities/{activity_id}/emergency-contacts",  # no role grants access
+    "/my/shifts/calendar.ics",
+    "/certificates/<string:number>",
+    "/desk/figures",
+}
 
 
 class Walk:
