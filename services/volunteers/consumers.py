@@ -6,6 +6,7 @@ hours, and replicate credits, course passes and the email and SMS settings.
 
 from services.volunteers.context import Context
 from services.volunteers.operations.directory.replicate_service import replicate_service
+from services.volunteers.operations.organisations.merge_organisation import merge_organisation
 from services.volunteers.operations.people.log_hours_read import log_hours_read
 from services.volunteers.operations.people.register_entered import register_entered
 from services.volunteers.operations.privacy.collect_replies import collect_replies
@@ -33,6 +34,11 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         ),
         "volunteers.collect_data_replies": Handler(
             lambda batch: collect_replies(batch.events, context=context, amqp_uri=amqp_uri)
+        ),
+        "volunteers.merge_organisation": Handler(
+            lambda batch: [
+                merge_organisation(event["data"], context=context) for event in batch.events
+            ]
         ),
         "volunteers.keep_sending": replication_handler(context.store.channels.keep),
     }

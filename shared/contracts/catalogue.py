@@ -11,6 +11,7 @@ from shared.contracts import (
     activities_sign_ups,
     hours,
     hours_imports,
+    hours_mergers,
     hours_people,
     hours_rewards,
     notifications,
@@ -103,6 +104,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "volunteers.register_entered": (activities.PersonEntered,),
     "volunteers.log_hours_read": (hours_people.HoursViewed,),
     "volunteers.collect_data_replies": tuple(privacy.REPLIES.values()),
+    "volunteers.merge_organisation": (hours_mergers.SuccessorChanged,),
     "volunteers.keep_sending": (notifications.SendingChanged,),
     "volunteers.replicate_service": (
         hours_imports.EarlierHoursCredited,

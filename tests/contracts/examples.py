@@ -225,6 +225,7 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "decided_by": "v2",
         "reason": "名单属实",
     },
+    "hours.successor_changed": {"organisation_id": "o1", "successor_id": "o2", "revision": 1},
     "hours.transfer_decided": {
         "volunteer_id": "v1",
         "organisation": "西门街道妇联",

@@ -33,7 +33,9 @@ from shared.cases import (
     RolePolicy,
     Transition,
 )
+from shared.contracts.hours_mergers import SuccessorChanged
 from shared.contracts.hours_people import TransferDecided as TransferDecidedEvent
+from shared.contracts.volunteers import LEVELS
 from shared.storage.repeats import is_retry
 
 
@@ -181,6 +183,26 @@ def _prepare_succession(change: CaseChange) -> None:
         raise InACircle
     change.record |= {"to_path": organisation["path"]}
     change.record["decision"] |= {"by": change.by.volunteer_id, "at": change.at}
+    change.record["hands_over"] = _can_absorb(
+        organisation, store.copies.known_organisation(from_id)
+    )
+    _publish_successor(change, to_id)
+
+
+def _can_absorb(successor: Record, predecessor: Record) -> bool:
+    """Check that the successor can take the predecessor's place in the tree."""
+    is_lower = LEVELS.index(successor["level"]) > LEVELS.index(predecessor["level"])
+    return not is_lower and not successor["path"].startswith(predecessor["path"])
+
+
+def _publish_successor(change: CaseChange, successor_id: str | None = None) -> None:
+    """Have the other services hand members, activities and figures over or, for None, back."""
+    if change.record.get("hands_over"):
+        key = change.record["from_id"]
+        revision = change.context.store.cases.count_succession_changes(key, change.session) + 1
+        change.publish(
+            SuccessorChanged, organisation_id=key, successor_id=successor_id, revision=revision
+        )
 
 
 def _must_reach_predecessor(record: Record, by: Identity, context: Any) -> None:
@@ -198,6 +220,14 @@ SUCCESSIONS = CaseType(
         CaseField(
             name="reason", zh="理由", en="reason", least=2, most=500, stored_as="decision.reason"
         ),
+        CaseField(
+            name="hands_over",
+            zh="移交志愿者、活动和数据",
+            en="members, activities and figures handed over",
+            kind="yes",
+            computed=True,
+            blank=False,
+        ),
     ),
     states={"accepted": ("已承接", "In effect"), "revoked": ("已撤销", "Revoked")},
     transitions=(
@@ -208,6 +238,7 @@ SUCCESSIONS = CaseType(
             target="revoked",
             role="administrator",
             guard=_must_reach_predecessor,
+            on_apply=_publish_successor,
             inputs=(
                 CaseField(
                     name="reason", zh="撤销原因", en="reason for revoking", least=2, most=500
@@ -220,7 +251,16 @@ SUCCESSIONS = CaseType(
     discriminator={"kind": "succession"},
     organisation=OrganisationFields("to_id", "to_path"),
     description=(
-        "组织合并或撤销后，由承接的组织保存记录并出具证明（民发〔2015〕149号）。登记有误的可以撤销。",
-        "After a merger the successor certifies the records. A wrong entry can be revoked.",
+        (
+            "合并后原组织停用，其志愿者、服务队、下级组织、未开始的活动和本年数据转入承接组织，"
+            "由承接组织出具证明（民发〔2015〕149号）；往年数据和人员权限不变。"
+            "承接组织层级较低或是原组织的下级时，只承接出具证明。登记有误的可以撤销。"
+        ),
+        (
+            "A merger closes the old organisation. Its volunteers, teams, sub-organisations, "
+            "upcoming activities and this year's figures go to the successor, which also certifies "
+            "its records. Earlier years and staff roles stay as they are. A successor of a lower "
+            "level, or under the old organisation, only certifies. A wrong entry can be revoked."
+        ),
     ),
 )

@@ -24,6 +24,9 @@ class Custody(Schema):
     status = fields.String(
         metadata={"description": "asked, accepted, declined, withdrawn or revoked"}
     )
+    hands_over = fields.Boolean(
+        metadata={"description": "The merger also hands over members, activities and figures."}
+    )
     at = Instant()
 
 

@@ -79,6 +79,11 @@ class Cases:
         rows = self._custody.find({"kind": "succession", "status": "accepted"}, session=session)
         return {row["from_id"]: row["to_id"] for row in rows}
 
+    def count_succession_changes(self, from_id: str, session: ClientSession) -> int:
+        """Count how often a successor of this organisation was recorded or revoked."""
+        rows = self._custody.find({"kind": "succession", "from_id": from_id}, session=session)
+        return sum(2 if row["status"] == "revoked" else 1 for row in rows)
+
     def custodian(self, volunteer_id: str, from_id: str) -> str:
         """Return the current custodian of the volunteer's ``from_id`` record; two round trips."""
         query = {"volunteer_id": volunteer_id, "status": "accepted"}

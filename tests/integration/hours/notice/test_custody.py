@@ -7,6 +7,7 @@ from flask.testing import FlaskClient
 
 from services.hours.operations.certificates.find_issuer import find_issuer
 from shared.contracts import volunteers
+from shared.storage.outbox import unpack_events
 from tests.integration.hours.conftest import Bank, organisation
 from tests.integration.hours.matrix import HER, OTHER
 
@@ -111,3 +112,14 @@ def test_a_wrong_successor_is_revoked_and_replaced(ask: Any, bank: Bank) -> None
     assert issuer(bank) == EAST
     ask("/successions", OTHER, "administrator", **way(EAST, NEW), reason="合并")
     assert issuer(bank) == NEW
+
+
+def test_mergers_and_revocations_are_published_in_order(ask, bank):
+    wrong = ask("/successions", OTHER, "administrator", **way(EAST, WEST), reason="合并").json
+    ask(f"/successions/{wrong['transfer_id']}/revoke", OTHER, "administrator", reason="选错了")
+    ask("/successions", OTHER, "administrator", **way(EAST, NEW), reason="合并")
+    downwards = ask("/successions", OTHER, "administrator", **way(ROOT, NEW), reason="撤销").json
+    assert (wrong["hands_over"], downwards["hands_over"]) == (True, False)
+    rows = bank.store.database["custody"].find()
+    events = [event["data"] for row in rows for event in unpack_events(row.get("outbox", ()))]
+    assert {data["revision"]: data["successor_id"] for data in events} == {1: WEST, 2: None, 3: NEW}
