@@ -39,7 +39,7 @@ def test_a_list_of_volunteers_comes_in(visits: Visits, scene: Scene, way: Way) -
         brought_in(page, PEOPLE, [right, wrong], way, scene)
         enter(page, "/office/people")
         page.locator("#f-q").fill(phone)
-        send(page.locator("main form[role=search]"))
+        send(page.locator("main .search-row:has(#f-q)"))
         page.locator("main tbody a").click()
         expect(page.locator("h1")).to_have_text("俞杏娟")
 

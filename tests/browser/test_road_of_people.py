@@ -33,7 +33,7 @@ def test_somebody_is_found_and_her_whole_record_opens(
 
 def search(page: Page, typed: str) -> None:
     page.locator("#f-q").fill(typed)
-    send(page.locator("main form[role=search]"))
+    send(page.locator("main .search-row:has(#f-q)"))
 
 
 def test_a_team_is_founded_led_and_dissolved(visits: Visits, scene: Scene, way: Way) -> None:
