@@ -182,7 +182,7 @@ def status_changes(
 
 def status_reason(changes: VolunteerChanges) -> dict[str, str]:
     """Return {"reason": …} if the changes include a status change with a reason, else {}."""
-    reason = changes["standings"][-1]["reason"] if "standings" in changes else None
+    reason = changes["standings"][-1]["reason"] if changes.get("standings") else None
     return {"reason": reason} if reason else {}
 
 
