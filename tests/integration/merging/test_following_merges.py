@@ -10,6 +10,7 @@ from services.activities.operations.presence.prepare_roster import prepare_roste
 from services.activities.operations.presence.sync_taps import Batch, sync_taps
 from services.activities.operations.publishing.end_activities import end_activities
 from services.hours.operations.merges import follow_merges
+from services.volunteers.operations.earlier_hours.publishing import import_hours
 from shared.auth import Grant, Identity
 from tests.integration.activities.samples import shift_fields
 from tests.integration.activities.test_courses import AID, LEARN
@@ -325,3 +326,56 @@ def test_spending_freezes_reversals_and_objections_outlast_a_merge(system):
     system.undo(old)
     system.deliver()
     assert system.wallets(old, new) == [70, -70]
+
+
+def test_imported_hours_follow_and_a_row_imported_for_both_counts_once(system):
+    old, new = system.register(2)
+    first, second = (system.house.store.people.get(key)["number"] for key in (old, new))
+    rows = [
+        "志愿者编号,服务日期,服务时长",
+        f"{first},2019-03-05,3",
+        f"{first},2019-04-05,2",
+        f"{second},2019-03-05,3",
+    ]
+    form = {"organisation_id": system.town, "source": "2019年台账"}
+    form["file"] = (io.BytesIO("\n".join(rows).encode()), "hours.csv")
+    job = system.house.call("POST", "/imports/hours", "administrator", data=form).json
+    import_hours(context=system.house.context)
+    system.call("volunteers", f"POST /imports/hours/{job['id']}/approve")
+    import_hours(context=system.house.context)
+    system.deliver()
+    period = {"from": "2019-01-01", "to": "2019-12-31"}
+    [certificate] = system.call("hours", "POST /certificates", old, **period)["items"]
+    system.merge(old, new)
+    system.deliver()
+    assert system.minutes(old, new) == [0, 300]
+    assert system.verify() == []
+    system.undo(old)
+    system.deliver()
+    assert system.minutes(old, new) == [300, 180]
+    assert system.states(certificate) == ["stands"]
+
+
+def test_a_duplicate_is_not_counted_as_new_and_is_erased_with_the_survivor(system):
+    old, new = system.register(2)
+    system.serve((old, 0, 2), (new, 1, 3))
+    people, hours = system.house.store.people, system.contexts["hours"]
+    phone, period = people.get(old)["phone"], ([system.town], hours.today.year, hours.zone)
+    before = hours.store.memberships.count(*period)
+    system.merge(old, new)
+    system.deliver()
+    assert hours.store.memberships.count(*period) == (before.registered - 1, before.new - 1)
+    system.call(
+        "volunteers",
+        f"POST /volunteers/{new}/erasure",
+        number=people.get(new)["number"],
+        received="in_person",
+    )
+    system.deliver()
+    assert system.minutes(old, new) == [0, 180]
+    for name in system.contexts:
+        assert system.db.of(name)["people"].count_documents({"phone": phone}) == 0
+    response = system.house.call(
+        "POST", f"/volunteers/{old}/unmerge", "root", json={"reason": "有误"}
+    )
+    assert response.json["type"].endswith("merge-closed")
