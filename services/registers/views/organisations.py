@@ -23,3 +23,18 @@ def resolve_organisation(
         raise NoOrganisation(field="organisation_id")
     by.must_reach(role, organisation["path"])
     return organisation
+
+
+def counting_organisation(organisation: Document, year: int, context: Context) -> Document:
+    """Return the organisation, or its successor if they had merged by the end of ``year``.
+
+    A merged organisation's plan items and projects still count the activities it handed over.
+    """
+    copies = context.store.copies
+    if organisation.get("successor_id") and (
+        successor := copies.final_successor(organisation["_id"])
+    ):
+        members = copies.within_year([successor["path"]], year)
+        if any(member["_id"] == organisation["_id"] for member in members):
+            return successor
+    return organisation

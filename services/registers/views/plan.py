@@ -9,6 +9,7 @@ from services.registers.domain.linked_figures import completed, value_from_sums
 from services.registers.domain.plan import TARGETS, Progress, pro_rata_goal
 from services.registers.store.cases import copy_id
 from services.registers.views.figures import FigureScope, figure_api_url
+from services.registers.views.organisations import counting_organisation
 from shared.auth import Identity
 from shared.storage.mongo import Document
 
@@ -58,7 +59,7 @@ def _progress(
 ) -> dict[str, list[Progress]]:
     """Return each item's progress by id, separating completed from scheduled activities."""
     period, items_by_id = period_of(year), {item["_id"]: item for item in items}
-    scope = FigureScope(organisation, period, by, context)
+    scope = FigureScope(counting_organisation(organisation, year, context), period, by, context)
     until_today = replace(scope, period=period.until(context.today.isoformat()))
     figures = {
         (key, name): target.figure(key)

@@ -8,6 +8,7 @@ from services.registers.domain.figures import Figure, Period
 from services.registers.domain.plan import Target
 from services.registers.domain.projects import FIGURES
 from services.registers.views.figures import FigureScope, figure_api_url, figure_page_url
+from services.registers.views.organisations import counting_organisation
 from shared.auth import Identity
 from shared.cases import (
     Record,
@@ -71,4 +72,6 @@ def sessions_of(project: Record, *, by: Identity, context: Context) -> list[dict
 def _project_scope(project: Record, by: Identity, context: Context) -> FigureScope:
     home = context.store.copies.known_organisation(project["organisation_id"])
     period = Period(project["starts"], project["ends"]).until(context.today.isoformat())
-    return FigureScope(home, period, by, context)
+    return FigureScope(
+        counting_organisation(home, int(period.first[:4]), context), period, by, context
+    )

@@ -248,3 +248,14 @@ def test_a_copied_plan_keeps_order_links_and_results(
     copies = plan(TOWN, 2027)
     assert [row["title"] for row in copies] == [row["title"] for row in plan(TOWN, 2026)]
     assert copies[0]["targets"][0].items() >= {"reached": 1, "last_year": 2}.items()
+
+
+def test_a_merged_village_counts_the_activities_it_handed_over(send, deliver, client, bearer):
+    key = send("", {**TASK, "organisation_id": VILLAGE}).json["task_id"]
+    merged = {"organisation_id": VILLAGE, "path": heard.PATH, "successor_id": TOWN, "revision": 9}
+    deliver([heard.event(heard.volunteers.OrganisationChanged, **merged, status="closed")])
+    deliver([heard.activity("talk", MARCH, belongs_to=[key], organisation_path=ABOVE)])
+    plan = client.get(
+        f"/api/v1/plans/2026?organisation_id={VILLAGE}", headers=bearer(HER, COORDINATOR)
+    )
+    assert plan.json["items"][0]["targets"][0]["reached"] == 1
