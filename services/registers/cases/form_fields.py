@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from services.registers.context import Context
 from services.registers.domain.custom_fields import (
     MAX_CUSTOM_FIELDS,
+    NotHideable,
     TooManyFields,
     validate_new_field,
 )
@@ -71,17 +72,47 @@ def add_field(
     """
     by.must_reach("coordinator", home["path"])
     custom = kind.form_settings(home["path"], context).custom
-    validate_new_field(
-        name,
-        field_type,
-        choices,
-        {label for field in (*kind.fields, *custom) for label in field.words},
-    )
+    row = _new_field(kind, custom, name, field_type, choices)
+    context.store.forms.add(home["_id"], kind.collection, row)
+
+
+def hideable_fields(kind: CaseType) -> list[CaseField]:
+    """Return the built-in fields that an office may hide."""
+    return [
+        field
+        for field in kind.input_fields
+        if not (field.needed or field.has_default or field.qualifies)
+    ]
+
+
+def change_form(
+    kind: CaseType, home: Document, patch: Document, *, by: Identity, context: Context
+) -> None:
+    """Replace an organisation's hidden fields (``without``), custom fields (``own``) or both.
+
+    Inherited custom fields may be repeated unchanged. Raises NotHideable and add_field's errors.
+    """
+    by.must_reach("coordinator", home["path"])
+    hideable, changes = [field.name for field in hideable_fields(kind)], dict(patch)
+    if not {*patch.get("without", ())} <= {*hideable}:
+        raise NotHideable(field="without", names=", ".join(hideable))
+    if "own" in patch:
+        parent_path = home["path"].removesuffix(f"{home['_id']}/")
+        custom = [*kind.form_settings(parent_path, context).custom]
+        inherited = [(field.name, field.kind, [*field.choices]) for field in custom]
+        changes["own"] = []
+        for row in patch["own"]:
+            if (values := (row["name"], row["kind"], row["choices"])) not in inherited:
+                changes["own"].append(_new_field(kind, custom, *values))
+                custom.append(_field(row))
+    context.store.forms.replace(home["_id"], kind.collection, changes)
+
+
+def _new_field(
+    kind: CaseType, custom: Sequence[CaseField], name: str, field_type: str, choices: Sequence[str]
+) -> Document:
+    labels = {label for field in (*kind.fields, *custom) for label in field.words}
+    validate_new_field(name, field_type, choices, labels)
     if len(custom) >= MAX_CUSTOM_FIELDS:
         raise TooManyFields(most=MAX_CUSTOM_FIELDS)
-    row = {
-        "name": name,
-        "kind": field_type,
-        "choices": [*dict.fromkeys(choices)] if choices else [],
-    }
-    context.store.forms.add(home["_id"], kind.collection, row)
+    return {"name": name, "kind": field_type, "choices": [*dict.fromkeys(choices)]}

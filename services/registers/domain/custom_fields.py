@@ -31,6 +31,13 @@ class TooManyFields(Invalid):
     en = "A form can have up to {most} custom fields."
 
 
+class NotHideable(Invalid):
+    """Raised when a field to hide is required or unknown."""
+
+    zh = "只能隐藏以下字段：{names}。"
+    en = "Only these fields can be hidden: {names}."
+
+
 class NothingToChoose(Invalid):
     """Raised when a choice field has fewer than two options."""
 

@@ -17,6 +17,20 @@ class NoHeadings(Invalid):
     en = "No headings were recognised. Upload a file with headings such as Date and Activity."
 
 
+class UnknownColumn(Invalid):
+    """Raised when a layout names a column that the register lacks."""
+
+    zh = "该台账没有这一列。可选的列：{names}。"
+    en = "This register has no such column. Choose from: {names}."
+
+
+class UnknownLayout(Invalid):
+    """Raised when a layout is not available for this register and organisation."""
+
+    zh = "本组织的该台账没有这个表头。"
+    en = "This organisation has no such layout for this register."
+
+
 class Column(NamedTuple):
     """A register column. ``synonyms`` are other headings for it; ``source`` says whether its
     numbers come from check-ins ("checked_in") or a manual count ("counted").

@@ -4,14 +4,22 @@ from flask_smorest import Blueprint
 
 from services.registers.cases import KINDS
 from services.registers.context import Context
-from services.registers.http import figures, form_fields, moving, plan, registers, reports
+from services.registers.http import (
+    figures,
+    form_fields,
+    moving,
+    plan,
+    register_layouts,
+    registers,
+    reports,
+)
 from shared.cases.routes import routes
 
 
 def blueprints(context: Context) -> list[Blueprint]:
     """Build the service's API blueprints."""
     case_routes = (routes(kind, context, path) for path, kind in KINDS.items())
-    modules = (form_fields, figures, plan, registers)
+    modules = (form_fields, figures, plan, registers, register_layouts)
     return [
         *(module.blueprint(context) for module in modules),
         plan.annual_plan_blueprint(context),

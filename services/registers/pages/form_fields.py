@@ -4,11 +4,11 @@ Each record type (``CaseType``), such as projects or venues, has its own form pe
 """
 
 from flask import Response, request
-from marshmallow import fields, validate
 
-from services.registers.cases.form_fields import add_field
+from services.registers.cases.form_fields import add_field, hideable_fields
 from services.registers.context import Context
 from services.registers.domain.custom_fields import TYPES
+from services.registers.http.form_fields import NewField
 from services.registers.pages.selection import selected_organisation
 from shared.cases import (
     CaseType,
@@ -17,14 +17,6 @@ from shared.pages import Both, EditForm, Form, Pages, done, show, t
 from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
-from shared.web.schemas import Input, Prose
-
-
-class NewField(Input):
-    name = Prose(required=True, max=40)
-    kind = fields.String(required=True, validate=validate.OneOf([*TYPES]))
-    choices = fields.List(Prose(max=50), load_default=list, validate=validate.Length(max=50))
-
 
 TITLE = Both("表单设置", "Form fields")
 _REMOVED = (
@@ -36,11 +28,7 @@ _REMOVED = (
 def pages(path: str, kind: CaseType, context: Context) -> Pages:
     """Build the form fields route for the kind served at /desk/<path>."""
     routes = Pages(f"asked_{path}", __name__, url_prefix=f"/desk/{path}")
-    optional = [
-        field
-        for field in kind.input_fields
-        if not (field.needed or field.has_default or field.qualifies)
-    ]
+    optional = hideable_fields(kind)
 
     @routes.route("/asked", methods=["GET", "POST"])
     @allow("organiser")

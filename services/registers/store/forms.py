@@ -1,7 +1,7 @@
 """The ``forms`` collection: each organisation's hidden and custom fields per case kind.
 
 A case is an office record with a form and a status workflow, such as a plan item, project or venue;
-its ``Kind`` declares the fields and transitions.
+its ``CaseType`` declares the fields and transitions.
 
 _id = derived from organisation and kind; organisation_id, kind: its collection name,
 without [hidden field names; inherited from the parent organisation if absent],
@@ -16,6 +16,7 @@ from pymongo import ASCENDING, IndexModel
 from shared.ids import id_from
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
+from shared.storage.repeats import command_id_field
 
 COLLECTION = "forms"
 INDEXES: Indexes = {COLLECTION: [IndexModel([("kind", ASCENDING)], name="kind")]}
@@ -34,6 +35,10 @@ class Forms:
     def set_hidden(self, organisation_id: str, kind: str, names: Iterable[str]) -> None:
         """Set the hidden fields for the organisation and descendants that do not override them."""
         self._change(organisation_id, kind, {"$set": {"without": [*names]}})
+
+    def replace(self, organisation_id: str, kind: str, settings: Mapping[str, Any]) -> None:
+        """Replace ``without``, ``own`` or both."""
+        self._change(organisation_id, kind, {"$set": {**settings, **command_id_field()}})
 
     def add(self, organisation_id: str, kind: str, field: Mapping[str, Any]) -> None:
         """Add a custom field."""

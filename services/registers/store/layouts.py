@@ -29,6 +29,11 @@ class Layouts:
         query = {"organisation_id": {"$in": [*organisation_ids]}}
         return list(self._rows.find(query).sort("name", ASCENDING))
 
+    def available(self, path: str, register: str) -> list[Document]:
+        """List a register's layouts that belong to the organisation at ``path`` or an ancestor."""
+        layouts = self.list_for_organisations(path.strip("/").split("/"))
+        return [layout for layout in layouts if layout["register"] == register]
+
     def get(self, key: str) -> Document | None:
         return self._rows.find_one({"_id": key})
 

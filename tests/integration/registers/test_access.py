@@ -23,6 +23,10 @@ ROUTES = {
     "GET /api/v1/reports/<string:year>": "/api/v1/reports/2026",
     "GET /api/v1/plans/<int(min=2000, max=2100):year>": "/api/v1/plans/2026",
     "GET /api/v1/forms/<string:name>": "/api/v1/forms/places",
+    "PATCH /api/v1/forms/<string:name>": "/api/v1/forms/places",
+    "GET /api/v1/registers/<string:name>/layouts": "/api/v1/registers/teams/layouts",
+    "POST /api/v1/registers/<string:name>/layouts": "/api/v1/registers/teams/layouts",
+    "DELETE /api/v1/registers/layouts/<string:key>": f"/api/v1/registers/layouts/{TOWN}",
     "GET /api/v1/registers/<string:name>": "/api/v1/registers/activities",
     "POST /api/v1/reports/<string:year>/sentences": "/api/v1/reports/2026/sentences",
     "POST /api/v1/reports/<string:year>/send": "/api/v1/reports/2026/send",
@@ -55,7 +59,7 @@ def test_who_may(
     body = {} if method == "POST" else None
     for one in ROLES:
         who = bearer("0" * 24, [] if one == "volunteer" else [(one, ABOVE)])
-        allowed = one in ROLES[1 if path.startswith(FOR_ORGANISERS) else 2 :]
+        allowed = one in ROLES[1 if path.startswith(FOR_ORGANISERS) and method != "PATCH" else 2 :]
         answer = client.open(path, method=method, headers=who, json=body)
         assert (answer.status_code != 403) is allowed, (one, answer.json)
     assert client.open(path, method=method).status_code == 401

@@ -9,10 +9,11 @@ from marshmallow import Schema, fields
 
 from services.registers.context import Context
 from services.registers.domain.figures import period_of
+from services.registers.domain.headings import UnknownLayout
 from services.registers.http.registers.activities import ACTIVITIES, COURSES
 from services.registers.http.registers.cases import PLACES_REGISTER, PROJECTS_REGISTER
 from services.registers.http.registers.people import HONOURS, TEAMS
-from services.registers.http.registers.register import Register, Row
+from services.registers.http.registers.register import NUMBER, Register, Row
 from services.registers.views.figures import FigureScope
 from services.registers.views.organisations import resolve_organisation
 from shared.cases.refusals import NoSuchCase
@@ -33,6 +34,7 @@ REGISTERS: dict[str, Register] = {
 
 
 class RegisterArgs(Input):
+    layout = Id(load_default=None, metadata={"description": "Return this layout's columns."})
     organisation_id = Id(
         load_default=None, metadata={"description": ("Defaults to your organisation.")}
     )
@@ -76,14 +78,19 @@ def blueprint(context: Context) -> Blueprint:
         )
         register = register_of(name).with_custom_columns(organisation["path"], context)
         rows = register_rows(register, organisation, args["year"], args["half"], context)
+        columns = [(column.name, t(*column.heading(export=True))) for column in register.columns]
+        if args["layout"]:
+            layouts = context.store.layouts.available(organisation["path"], name)
+            layout = next((row for row in layouts if row["_id"] == args["layout"]), None)
+            if layout is None:
+                raise UnknownLayout(field="layout")
+            columns = [(head["column"], head["head"]) for head in layout["heads"]]
+            rows = [{**row, NUMBER.name: number} for number, row in enumerate(rows, 1)]
         return {
             "title": t(*register.heading(export=True)),
-            "columns": [
-                {"name": column.name, "title": t(*column.heading(export=True))}
-                for column in register.columns
-            ],
+            "columns": [{"name": key, "title": title} for key, title in columns],
             "items": [
-                {column.name: row.get(column.name) for column in register.columns}
+                {key: row.get(key) for key, _ in columns if key}
                 for row in map(register.export_row, rows)
             ],
         }

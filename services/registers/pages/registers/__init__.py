@@ -13,6 +13,7 @@ from marshmallow import fields
 from services.registers.context import Context
 from services.registers.http.registers import REGISTERS, register_of, register_rows
 from services.registers.http.registers.register import MAX_ROWS, NUMBER, Register
+from services.registers.operations.delete_layout import delete_layout
 from services.registers.pages.registers.layouts import read_headings
 from services.registers.pages.selection import selected_organisation
 from services.registers.pages.sheets import BackLink, is_download, table_response
@@ -67,12 +68,8 @@ def pages(context: Context) -> Pages:
 
     @routes.post("/layouts/<string:key>/delete")
     @allow("organiser")
-    def delete_layout(key: str) -> Response:
-        layout = context.store.layouts.get(key)
-        if layout:
-            home = context.store.copies.known_organisation(layout["organisation_id"])
-            current().must_reach("organiser", home["path"])
-            context.store.layouts.delete(key)
+    def remove_layout(key: str) -> Response:
+        delete_layout(key, by=current(), context=context)
         return done(HREF, "已删除。", "Layout deleted.")
 
     return routes
@@ -88,7 +85,7 @@ def _register_page(context: Context, name: str) -> Response:
     definition = register_of(name).with_custom_columns(home["path"], context)
     year = args["year"] or context.today.year
     rows = register_rows(definition, home, year, args["half"], context)
-    layouts = [layout for layout in _layouts(context, home) if layout["register"] == name]
+    layouts = context.store.layouts.available(home["path"], name)
     selected = next((layout for layout in layouts if layout["_id"] == args["layout"]), None)
     heads = selected["heads"] if selected else _default_headings(definition)
     zh_title, en_title = definition.heading(export=is_download())
