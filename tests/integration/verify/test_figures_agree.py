@@ -27,6 +27,7 @@ from shared.auth import Grant, Identity
 from shared.contracts import volunteers
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.contracts.envelope import format_instant
+from shared.contracts.hours_imports import EarlierHoursCredited
 from shared.ids import id_from, new_id
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
@@ -296,3 +297,29 @@ def test_verify_finds_a_wrong_figure(office, collection, change, message):
     office.settle()
     office.databases.registers[collection].update_one({"what": "presence"}, change)
     assert message in office.findings()[0].what
+
+
+def test_imported_hours_count_in_the_periods_that_contain_their_whole_date(office):
+    amounts = {"2019": 60, "2019-03": 120, "2019-03-05": 240, None: 480}
+    entries = [
+        {"journal_id": f"{new_id()}-000", "date": date, "title": None, "minutes": minutes}
+        for date, minutes in amounts.items()
+    ]
+    office.backlog.append(event(EarlierHoursCredited, entries=entries, **office.at(HILL)))
+    office.settle()
+    expected = {
+        period_of(2019): [7, 1, 0],
+        period_of(2019, 1): [6, 1, 0],
+        period_of(2019, 2): [0, 0, 0],
+        period_of(2018): [0, 0, 0],
+        Period("2018-06-01", "2019-03-30"): [4, 1, 0],
+        Period("2019-03-02", "2020-12-31"): [4, 1, 0],
+    }
+    figures = [
+        Figure(name, {"what": "presence"})
+        for name in ("sum:minutes", "different:who", "sum:people")
+    ]
+    for period, values in expected.items():
+        assert [*map(office.scope(EAST, period).compute, figures)] == values, period
+    # The ledger never recorded this import.
+    assert ["imported minutes" in finding.what for finding in office.findings()] == [True, True]
