@@ -67,6 +67,7 @@ INFRASTRUCTURE = (
     *("outbox_history", "idempotency", "letters_aside", "imports", "imports_staged"),
     *("bus_seen", "bus_wishes", "downloads", "endings", "format", "leases", "worker_beats"),
     *("data_keys", "data_replies", "move_outs", "organisations", "site"),
+    "inbox",  # event ids, left by the first release
 )
 
 

@@ -17,6 +17,7 @@ from shared.storage import outbox
 from shared.watch.store import set_aside
 
 DEAD_HANDLER = "hours.keep_volunteer"
+ANSWER = "对花粉过敏"
 
 
 def check_download_and_erasure(old):
@@ -31,28 +32,34 @@ def check_download_and_erasure(old):
     letter = {"handler": DEAD_HANDLER, "key": "cut", "body": json.dumps(state)[:-9]}
     set_aside(databases.hours, letter, datetime.now(UTC))
     databases.activities["activities"].update_one({}, {"$set": {"contact": f"电话{phone}"}})
-    before = figures(old)
+    answers = [{"question_id": "q1", "question": "健康状况", "answer": ANSWER}]
+    databases.activities["sign_ups"].update_one(
+        {"volunteer_id": volunteer_id}, {"$set": {"answers": answers}}
+    )
 
     call(old, "POST", "volunteers/me/data", token)
     wait_for(lambda: call(old, "GET", "volunteers/me/data", token)["sections"], "the download")
     sections = call(old, "GET", "volunteers/me/data", token)["sections"]
     assert {section["name"].partition(".")[0] for section in sections} == set(SERVICES)
-    content = json.dumps(sections)
+    content = json.dumps(sections, ensure_ascii=False)
     phones = databases.volunteers["people"].distinct("phone")
     assert [number for number in phones if number and number in content] == [person["phone"]]
+    assert ANSWER in content
     assert "argon2" not in content
     assert {"volunteers.outbox_history", "activities.sign_ups", DEAD_HANDLER} < search(old, phone)
 
+    evidence = Evidence(poison={DEAD_HANDLER: [state["id"]]})
+    duplicate_phone = merge_a_record_into(old, person)
+    assert_consistent(old, evidence)
+    before = figures(old)
     path, staff = f"volunteers/{volunteer_id}/erasure", old.token("administrator")
     call(old, "POST", path, staff, number=person["number"], received="in_person")
     wait_for(lambda: call(old, "GET", path, staff)["completed_at"], "the erasure")
     for handler, events in past_events.items():  # as they were before the erasure
         dead_letters.send(connection_to(amqp_uri), handler, events)
-    evidence = Evidence(poison={DEAD_HANDLER: [state["id"]]})
-    findings = verify_when_idle(databases, amqp_uri, evidence, patience=20)[0].findings
-    assert not findings, findings
+    assert_consistent(old, evidence)
 
-    assert not (places := search(old, phone, phone[::-1])), places
+    assert not (places := search(old, phone, phone[::-1], duplicate_phone, ANSWER)), places
     assert search(old, f"'{person['name']}'", f'"{person["name"]}"') == {"hours.certificates"}
     assert figures(old) == before
     assert person["name"] in old.get(f"/office/people/{volunteer_id}/delete", "administrator").text
@@ -60,6 +67,27 @@ def check_download_and_erasure(old):
         declared = import_module(f"services.{service}.store.inventory").INVENTORY.collections
         undeclared = set(databases.of(service).list_collection_names()) - declared
         assert not undeclared, (service, undeclared)
+
+
+def assert_consistent(old, evidence):
+    verdict, _ = verify_when_idle(old.databases, old.stack.run.amqp_uri, evidence, patience=20)
+    assert not verdict.findings, verdict.findings
+
+
+def merge_a_record_into(old, person):
+    """Merge another volunteer with hours into the person, and return that volunteer's phone."""
+    excluded = [
+        person["_id"],
+        old.volunteer_id,
+        *old.databases.volunteers["teams"].distinct("leader_ids"),
+    ]
+    served = old.databases.hours["journals"].distinct("volunteer_id")
+    duplicate = old.databases.volunteers["people"].find_one(
+        {"_id": {"$in": served, "$nin": excluded}, "grants": []}
+    )
+    body = {"into": person["_id"], "reason": "重复注册", "documents_checked": True}
+    call(old, "POST", f"volunteers/{duplicate['_id']}/merge", old.token("administrator"), **body)
+    return duplicate["phone"].removeprefix("+86")
 
 
 def call(old, method, path, token="", **body):
@@ -74,7 +102,7 @@ def sign_in_with_certificate(old):
     """Give a certificate holder without namesakes a known password, and sign in."""
     people = old.databases.volunteers["people"]
     holders = old.databases.hours["certificates"].distinct("volunteer_id")
-    candidates = people.find({"_id": {"$in": holders}, "grants": []})
+    candidates = people.find({"_id": {"$in": holders, "$ne": old.volunteer_id}, "grants": []})
     person = next(row for row in candidates if people.count_documents({"name": row["name"]}) == 1)
     known = people.find_one({"_id": old.volunteer_id}, {"password_hash": 1, "_id": 0})
     people.update_one({"_id": person["_id"]}, {"$set": known})

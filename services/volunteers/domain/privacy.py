@@ -16,7 +16,7 @@ from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 RETAINED_FIELDS = frozenset(
     {
         *("_id", "number", "sex", "birth_date", "language", "status", "revision", "commands"),
-        *("organisation_id", "organisation_path", "ancestors", "team_ids", "handover"),
+        *("organisation_id", "organisation_path", "ancestors", "team_ids", "handover", "standings"),
         *("created_at", "created_by", "consents", "grants", "role_history", "not_before"),
         *("by_name_only", "merged_into", "merged_ids", "merge_chain", "merge_targets", "service"),
     }
@@ -119,7 +119,7 @@ def check_death_date(person: Volunteer, died_on: str | None, today: date) -> Non
 
 def blank_profile(person: Volunteer) -> VolunteerChanges:
     """Return the empty values of the personal fields that every record must have."""
-    return {
+    blank: VolunteerChanges = {
         **cast(VolunteerChanges, get_profile_fields({})),
         "name": ERASED_NAME,
         "phone": None,
@@ -131,8 +131,10 @@ def blank_profile(person: Volunteer) -> VolunteerChanges:
         "password_hash": None,
         "sign_in_code": None,
         "provisional_by": None,
-        "standings": [{**entry, "reason": None} for entry in person["standings"]],
     }
+    if person["standings"]:  # a merged duplicate may have none
+        blank["standings"] = [{**entry, "reason": None} for entry in person["standings"]]
+    return blank
 
 
 def archive_document(person: Volunteer, document: IdentityDocument | None) -> IdentityDocument:

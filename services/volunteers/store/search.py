@@ -110,7 +110,7 @@ def find_page(people: Collection[Document], filters: Search) -> list[Document]:
     field, direction = _SORTS[filters.sort]
     period = filters.period if field == "service.minutes" else None
     query = build_query(people, filters, by_path=period is not None)
-    stages: list[Document] = [{"$match": query | {"$nor": [UNLISTED]}}]
+    stages: list[Document] = [{"$match": query | _listed(filters)}]
     if period and filters.min_minutes and (key := period_key(*period)):
         field = f"service.periods.{key}"
     elif period:
@@ -140,9 +140,16 @@ def count_matches(people: Collection[Document], filters: Search, limit: int | No
     query = build_query(people, filters, by_path=bool(by_path))
     may_be_unlisted = filters.status in (None, "left")
     if limit is not None:
-        return people.count_documents(query | {"$nor": [UNLISTED]}, limit=limit)
+        return people.count_documents(query | _listed(filters), limit=limit)
+    if filters.number:
+        return people.count_documents(query | _listed(filters))
     unlisted = people.count_documents(query | UNLISTED, hint="unlisted") if may_be_unlisted else 0
     return people.count_documents(query, **_covering_hint(query)) - unlisted
+
+
+def _listed(filters: Search) -> Document:
+    """Exclude UNLISTED records, except that a deleted account can be found by its number."""
+    return {"merged_into": None} if filters.number else {"$nor": [UNLISTED]}
 
 
 def _covering_hint(query: Document) -> Document:

@@ -1,6 +1,9 @@
 """Nobody who has died or deleted their account receives a message."""
 
+from dataclasses import replace
+
 from services.notifications.operations.delete_expired import delete_expired
+from services.notifications.settings import NotificationSettings
 from shared.contracts.hours import HoursCredited
 from tests.unit.notifications.events import event
 
@@ -30,5 +33,5 @@ def test_a_death_stops_all_messages_until_it_is_undone(desk, store):
 def test_a_message_that_raced_with_an_erasure_is_purged(desk, store):
     desk.tell("v1", "v2")
     desk.know("v1", status="left", closed="erased")
-    delete_expired(context=desk.mailing.context)
+    delete_expired(context=replace(desk.mailing.context, settings=NotificationSettings()))
     assert store.database["messages"].distinct("volunteer_id") == list(desk.states()) == ["v2"]

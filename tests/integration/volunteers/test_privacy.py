@@ -105,6 +105,7 @@ def test_a_service_record_keeps_its_owner_encrypted(house, person, registration)
     publish(house)
     reply(house, person, retained=1)
     assert leftovers(house) == []
+    assert url in office.get(f"/volunteers/parts/search?q={person['number']}")
     for number, verdict in ((registration["identity"]["number"], "记录一致"), ("1", "记录不一致")):
         form = form_with(office.get(url).click("注销记录"), "identity_number")
         form["identity_number"] = number
