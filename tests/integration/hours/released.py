@@ -20,6 +20,8 @@ from bson import json_util
 from flask.testing import FlaskClient
 
 from services.hours.store.access_log import COLLECTION as ACCESS_LOG
+from services.hours.store.format import STEPS
+from shared.contracts.hours_mergers import SuccessorChanged
 from shared.ids import id_from
 from shared.pages import cookies
 from shared.storage.mongo import Db
@@ -61,10 +63,12 @@ class Released:
                 yield f"{who}: {method} {path} {body or ''}\n   was {known}\n   is  {found}"
 
     def restore(self) -> None:
-        """The records as the release left them, and nothing else."""
+        """Load the release's records and migrate them, as an upgrade does."""
         emptied(self._database)
         for name, rows in self._subject["data"].items():
             self._database[name].insert_many(json_util.loads(json.dumps(rows)))
+        for step in STEPS:
+            step.work(self._database, lambda *_: None)
 
     def answer(self, who: str, method: str, path: str, body: Any) -> list[Any]:
         """[status, told, events]; afterwards all is as it was."""
@@ -109,7 +113,8 @@ def kept(known: Any, found: Any) -> bool:
 def _events(database: Db) -> Iterator[Any]:
     for row in find_everywhere(database, {"$match": {"outbox.id": {"$exists": True}}}):
         for event in unpack_events(row["outbox"]):
-            yield [event["type"], event["subject"], event["data"]]
+            if event["type"] != SuccessorChanged.type:  # a newer type, which no old program binds
+                yield [event["type"], event["subject"], event["data"]]
 
 
 def released(release: Path) -> dict[str, Plain]:
