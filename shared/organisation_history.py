@@ -5,26 +5,12 @@ current year along and leaves earlier years with the former parent.
 """
 
 from collections.abc import Mapping, Sequence
-from typing import TypedDict
+from typing import Any
 
 
-class FormerParent(TypedDict):
-    """An organisation's parent up to and including ``last_year``."""
-
-    last_year: int
-    parent_id: str
-
-
-def record_move(history: Sequence[FormerParent], parent_id: str, year: int) -> list[FormerParent]:
-    """Return the history after leaving ``parent_id`` in ``year``; only its first move matters."""
-    if history and history[-1]["last_year"] >= year - 1:
-        return [*history]
-    return [*history, {"last_year": year - 1, "parent_id": parent_id}]
-
-
-def former_parent(history: Sequence[FormerParent], year: int) -> str:
+def former_parent(history: Sequence[Mapping[str, Any]], year: int) -> str:
     """Return the parent at the end of ``year`` of an organisation that has moved since."""
-    return next(entry["parent_id"] for entry in history if entry["last_year"] >= year)
+    return next(str(entry["parent_id"]) for entry in history if entry["last_year"] >= year)
 
 
 def former_path(path: str, parent_paths: Mapping[str, str]) -> str:

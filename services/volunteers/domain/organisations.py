@@ -6,10 +6,10 @@ the organisation IDs from the root of the tree downwards, as "/id/id/".
 
 import re
 import unicodedata
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
-from services.volunteers.domain.records import Organisation
+from services.volunteers.domain.records import FormerParent, Organisation
 from shared.refusal import Conflict, Invalid
 
 LEVELS = ("city", "county", "town", "village", "grid", "unit")
@@ -110,6 +110,13 @@ class OrganisationExists(Conflict):
 def build_path(organisation_id: str, parent: Organisation | None) -> str:
     """Return the materialised path "/id/id/…/" from the root to the organisation."""
     return (parent["path"] if parent else "/") + organisation_id + "/"
+
+
+def record_move(history: Sequence[FormerParent], parent_id: str, year: int) -> list[FormerParent]:
+    """Return the history after leaving ``parent_id`` in ``year``; only its first move matters."""
+    if history and history[-1]["last_year"] >= year - 1:
+        return [*history]
+    return [*history, {"last_year": year - 1, "parent_id": parent_id}]
 
 
 def split_path(path: str) -> list[str]:

@@ -3,8 +3,6 @@
 from datetime import datetime
 from typing import NotRequired, TypedDict
 
-from shared.organisation_history import FormerParent
-
 
 class EncryptedIdentity(TypedDict):
     """An ID document with its number encrypted."""
@@ -268,6 +266,13 @@ class VolunteerChanges(MergeFields, ProfileFields, SearchFields, total=False):
     died_on: str | None
     before_death: StatusBeforeDeath
     second_factor: SecondFactor | None
+
+
+class FormerParent(TypedDict):
+    """An organisation's parent up to and including ``last_year``."""
+
+    last_year: int
+    parent_id: str
 
 
 class Move(TypedDict):

@@ -23,6 +23,7 @@ from services.registers.store import Store as RegistersStore
 from services.registers.views.figures import FigureScope
 from services.registers.views.plan import progress_of
 from services.registers.views.report import Report
+from services.volunteers.domain.organisations import record_move
 from shared.auth import Grant, Identity
 from shared.contracts import volunteers
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
@@ -31,7 +32,6 @@ from shared.contracts.hours_imports import EarlierHoursCredited
 from shared.ids import id_from, new_id
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
-from shared.organisation_history import record_move
 from shared.storage import outbox
 from tests.contexts import context_of
 from tests.standing import emptied

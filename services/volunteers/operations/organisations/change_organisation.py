@@ -14,6 +14,7 @@ from services.volunteers.domain.organisations import (
     build_path,
     check_move,
     parse_area_code,
+    record_move,
 )
 from services.volunteers.domain.records import Organisation, OrganisationChanges
 from services.volunteers.operations.organisations.publish_cascade import publish_cascaded_changes
@@ -21,7 +22,6 @@ from services.volunteers.store import Store
 from services.volunteers.store.districts import is_district
 from services.volunteers.store.records import changed_fields
 from shared.auth import Identity
-from shared.organisation_history import record_move
 
 
 def change_organisation(
@@ -55,9 +55,11 @@ def change_organisation(
                 node, parent, context.store.organisations.levels_below(node["path"], session)
             )
             updates |= move_changes(node, parent, context)
-            if patch.get("all_years"):
-                updates["former_parents"] = []
-        if node.get("merger") and ("parent_id" in updates or updates.get("status") == "active"):
+        if patch.get("all_years"):
+            updates["former_parents"] = []
+        if node.get("merger") and (
+            "former_parents" in updates or updates.get("status") == "active"
+        ):
             raise OrganisationMerged
         if updates.get("status") == "active":
             _check_parent_open({**node, **updates}, context.store, session)
