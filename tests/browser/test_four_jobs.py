@@ -16,6 +16,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from deploy.demo.people import identity_number
 from tests.browser.effort import Effort
+from tests.browser.moving_in import move_in, move_out
 from tests.browser.organising import held
 from tests.browser.scene import PASSWORD, Scene
 from tests.browser.test_road_of_a_volunteer import soon
@@ -165,8 +166,10 @@ def _set_up(page: Page, link: str) -> None:
     until(page, "/office", "发布第一个活动")
 
 
-def test_an_administrator_has_her_first_day(setup_link: str, chromium: Browser) -> None:
-    """From an empty installation to the first activity, by a list that ticks itself off."""
+def test_an_administrator_has_her_first_day(
+    setup_link: str, chromium: Browser, tmp_path: Path
+) -> None:
+    """From an empty installation to the first activity; then the old records move in and out."""
     url = setup_link.partition("/setup")[0]
     context = chromium.new_context(base_url=url, viewport={"width": DESK, "height": 900})
     context.add_cookies([{"name": "language", "value": "zh", "url": url}])
@@ -189,6 +192,8 @@ def test_an_administrator_has_her_first_day(setup_link: str, chromium: Browser) 
     expect(page.get_by_role("status")).to_contain_text("已发布")
     page.goto("/office")
     expect(page.locator("main ol.rows")).to_have_count(0)
+    move_in(page, url, chromium)
+    move_out(page, url, tmp_path / "exported")
     context.close()
     assert she.sum == (13, 17)
 

@@ -1,0 +1,165 @@
+"""The journey from three untidy workbooks to a certificate with ten years on it, and out again."""
+
+import io
+import subprocess
+import sys
+from datetime import date
+from random import Random
+from zipfile import ZipFile
+
+from playwright.sync_api import expect
+from pypdf import PdfReader
+
+from deploy.demo.people import identity_number
+from shared.tables import read_table, workbook
+from tests.browser import looking
+from tests.browser.scene import PASSWORD
+from tests.browser.visits import until
+
+VETERAN, ELDER, COLLEAGUE = (
+    identity_number("330481", date(year, 5, 4), "female", Random(year))
+    for year in (1962, 1948, 1990)
+)
+YEARS = range(2015, 2025)
+PEOPLE = {
+    "名册": [
+        ["海宁市巾帼志愿者名册"],
+        [],
+        ["序号", "队员", "身份证 号码", "联系电话", "备注"],
+        [1, "沈桂香", VETERAN, 13857300011, "骨干"],
+        [2, "朱阿婆", f"'{ELDER}", "无"],
+        ["填表人：王丽"],
+    ]
+}
+HOURS = {
+    "早年": [
+        ["志愿服务时长登记表"],
+        ["姓名", "身份证号", "年度", "认定时数"],
+        *(["沈桂香", VETERAN, f"{year}年", "30小时"] for year in YEARS[:5]),
+        ["朱阿婆", ELDER, 2016, "两个半小时"],
+        ["合计", "", "", 152.5],
+    ],
+    "近年": [
+        ["服务日期", "姓 名", "手机号", "活动名称", "服务时长"],
+        *([f"{year}.3.5", "沈桂香", "138 5730 0011", "敬老探访", "2:24"] for year in YEARS[5:]),
+    ],
+}
+HONOURS = {
+    "表彰": [["历年表彰"], ["获奖人", "评为", "获奖时间"], ["沈桂香", "最美志愿者", "2019年3月8日"]]
+}
+
+
+def move_in(office, url, chromium):
+    """Play the journey; ``office`` is the page of a new installation's administrator."""
+    with (
+        chromium.new_context(base_url=url, locale="zh-CN") as first,
+        chromium.new_context(base_url=url, locale="zh-CN") as second,
+    ):
+        veteran, colleague = first.new_page(), second.new_page()
+        _register(veteran, "沈桂香", VETERAN, "13857300011")
+        _register(colleague, "陆敏", COLLEAGUE, "13857300012")
+        office.goto("/office/grants/new")
+        office.fill("#f-number", "陆敏")
+        office.select_option("#f-role", "coordinator")
+        office.select_option("#f-organisation_id", label="海宁市妇联")
+        _submit(office)
+
+        _upload(office, "导入志愿者", PEOPLE)
+        office.get_by_label("队员").select_option("name")
+        office.select_option("#f-all_consent", "yes")
+        assert VETERAN not in office.content()
+        assert looking.layout(office) == []
+        _submit(office)
+        _confirm(office, "导入完成")
+
+        _upload(office, "导入历史时长", HOURS, source="纸质台账")
+        _confirm(office, "查看审核情况")
+        second.clear_cookies()  # the new role applies at once after signing in
+        review = office.get_by_role("link", name="查看审核情况").get_attribute("href")
+        colleague.goto(review)
+        colleague.fill("#f-phone", "13857300012")
+        colleague.fill("#f-password", PASSWORD)
+        colleague.locator("main").get_by_role("button", name="登录").click()
+        expect(colleague.locator("main")).to_contain_text("通过并计入")
+        colleague.get_by_role("button", name="通过并计入").click()
+
+        _upload(office, "导入荣誉", HONOURS)
+        office.get_by_label("评为").select_option("title")
+        office.fill("#f-all_unit", "嘉兴市妇联")
+        _submit(office)
+        _confirm(office, "导入完成")
+
+        until(veteran, "/honours", "最美志愿者")
+        until(veteran, "/hours", "纸质台账")
+        veteran.goto("/my/certificates/new?from=2015-01-01&to=2024-12-31")
+        veteran.get_by_role("button", name="开具证明").click()
+        pdf = veteran.request.get(
+            veteran.get_by_role("link", name="下载 PDF").get_attribute("href")
+        )
+        text = "".join(page.extract_text() for page in PdfReader(io.BytesIO(pdf.body())).pages)
+    for expected in ("沈桂香", "纸质台账", "162小时", *map(str, YEARS)):
+        assert expected in "".join(text.split())
+
+
+def move_out(office, url, folder):
+    """Export what ``move_in`` imported, with the page and with the command."""
+    office.goto("/office/move-out")
+    office.check("#f-identity_numbers")
+    office.get_by_role("button", name="下载人员数据").click()
+    expect(office.locator("#e-reason")).to_contain_text("须填写理由")
+    office.fill("#f-reason", "迁往市级平台")
+    for button, name, expected in (
+        ("下载人员数据", "volunteers.xlsx", ELDER),
+        ("下载时长数据", "hours.xlsx", "朱阿婆"),
+    ):
+        with office.expect_download() as download:
+            office.get_by_role("button", name=button).click()
+        with ZipFile(download.value.path()) as archive:
+            assert expected in str(read_table(name, archive.read(name)))
+    until(office, "/office/move-out", "王丽 · 海宁市妇联 · 含证件号码 · 迁往市级平台")
+    sign_in = ["--url", url, "--phone", "13857300012", "--password", PASSWORD]
+    subprocess.run([sys.executable, "-m", "deploy.cli", "export", folder, *sign_in], check=True)
+    hours, people = (
+        read_table(name, (folder / name).read_bytes()) for name in ("hours.xlsx", "volunteers.xlsx")
+    )
+    assert sum(round(float(row.cells["Hours"]) * 60) for row in hours.rows) == 162 * 60 + 150
+    assert ELDER not in str(people)
+
+
+def _register(page, name, number, phone):
+    page.goto("/register")
+    values = {"name": name, "identity.number": number, "phone": phone}
+    for field, value in (values | {"password": PASSWORD, "password_again": PASSWORD}).items():
+        page.fill(f"[name='{field}']", value)
+    page.select_option("#f-organisation_id", label="海宁市妇联")
+    page.check("[name=consent_version]")
+    _submit(page)
+
+
+def _submit(page):
+    page.locator("main form button[type=submit]:not([tabindex])").last.click()
+    expect(page.get_by_role("status").first).to_be_visible()
+
+
+def _upload(page, step, sheets, **fields):
+    file = io.BytesIO()
+    with workbook(file) as book:
+        for title, rows in sheets.items():
+            sheet = book.add_worksheet(title)
+            for number, row in enumerate(rows):
+                sheet.write_row(number, 0, row)
+    page.goto("/office/move-in")
+    page.locator("main").get_by_role("link", name=step).click()
+    page.set_input_files(
+        "#f-file", {"name": "台账.xlsx", "mimeType": "", "buffer": file.getvalue()}
+    )
+    for name, value in fields.items():
+        page.fill(f"#f-{name}", value)
+    _submit(page)
+
+
+def _confirm(page, outcome):
+    until(page, page.url, "尚未导入")
+    expect(page.get_by_role("heading", name="错误")).to_have_count(0)
+    page.locator("form[action$='/decide'] button").click()
+    until(page, page.url, outcome)
