@@ -135,13 +135,6 @@ class Organisations:
             raise OrganisationClosed(field=field)
         return node
 
-    def find_matching(self, text: str, scope: str) -> list[Organisation]:
-        """Return the organisations under ``scope`` with this name, area code or ID."""
-        conditions: list[Document] = [{"_id": text}, {"name": text}, {"code": text}]
-        return list(
-            self.collection.find({"path": starts_with(scope), "$or": conditions}, WITHOUT_OUTBOX)
-        )
-
     def find_many(self, ids: Iterable[str]) -> list[Organisation]:
         """Return the organisations with these IDs, skipping unknown ones."""
         return list(self.collection.find({"_id": {"$in": list(set(ids))}}, WITHOUT_OUTBOX))

@@ -13,8 +13,8 @@ import services.volunteers.wsgi
 from services.activities.operations.publishing.import_activities import import_activities
 from services.activities.settings import ActivitySettings
 from services.activities.store import Store as ActivityStore
+from services.volunteers.operations.move_in import run_imports
 from services.volunteers.operations.organisations.add_organisation import new_node
-from services.volunteers.operations.people.import_volunteers import import_volunteers
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store as VolunteerStore
 from shared.ids import new_id
@@ -120,7 +120,7 @@ def volunteers(register: Standing, clock: Any, bearer: Callable[..., dict[str, s
     mine = bearer("c" * 24, [("coordinator", f"/{TOWN}/")])
 
     def work() -> None:
-        import_volunteers(context=context_of(store=store, settings=OWN, clock=clock))
+        run_imports(context=context_of(store=store, settings=OWN, clock=clock))
 
     return Office("volunteers", register.on(store, clock).test_client(), store, work, mine)
 

@@ -20,7 +20,7 @@ import sys
 from shared.imports import processing
 from shared.settings import Settings
 from shared.storage.mongo import connect
-from services.volunteers.operations.people.import_volunteers import import_volunteers
+from services.volunteers.operations.move_in import run_imports
 from services.volunteers.context import Context
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
@@ -39,7 +39,7 @@ def halt(rows, session):
 
 
 store.people.insert_many = halt
-import_volunteers(context=Context.from_settings(given, store, own))
+run_imports(context=Context.from_settings(given, store, own))
 """
 
 

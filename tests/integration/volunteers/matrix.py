@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from typing import Any, ClassVar
 
 from services.volunteers.operations.earlier_hours.publishing import import_hours
-from services.volunteers.operations.people.import_volunteers import import_volunteers
+from services.volunteers.operations.move_in import run_imports
 from tests.integration.volunteers.conftest import House
 from tests.unit.volunteers.samples import PASSWORD, typed
 
@@ -98,7 +98,7 @@ class Scene:
     def preview(self) -> str:
         """The id of an import that was examined, and waits for a decision."""
         job, house = self.job(preview="true"), self.house
-        import_volunteers(context=house.context)
+        run_imports(context=house.context)
         return job
 
     def hours_form(self) -> dict[str, Any]:

@@ -27,7 +27,6 @@ from shared.ids import id_from, new_id
 from shared.imports.columns import OWN_SOURCE, normalise_code
 from shared.imports.importer import Entry, ParsedRow
 from shared.imports.organisations import OrganisationNames
-from shared.imports.processing import run_next
 from shared.people.details import PersonDetails
 from shared.people.matching import differences
 from shared.refusal import Invalid
@@ -84,14 +83,6 @@ def _restore_exported_state(person: Volunteer, values: Mapping[str, Any]) -> Non
             person[name] = values[name]
     if values["by_name_only"] and not values["identity_number"]:
         person["by_name_only"] = True
-
-
-def import_volunteers(*, context: Context) -> None:
-    """Run all pending volunteer import jobs."""
-    while run_next(
-        VolunteerImporter(context), database=context.store.database, clock=context.clock
-    ):
-        pass
 
 
 class VolunteerImporter:

@@ -6,7 +6,7 @@ from typing import Any
 
 from webtest import Upload
 
-from services.volunteers.operations.people.import_volunteers import import_volunteers
+from services.volunteers.operations.move_in import run_imports
 from tests.integration.volunteers.conftest import House
 from tests.integration.volunteers.pages.walking import browser_of, form_to, form_with
 from tests.unit.volunteers.samples import card
@@ -45,7 +45,7 @@ def upload(house: House, browser: Any, *rows: dict[str, str]) -> Any:
 
 
 def work(house: House) -> None:
-    import_volunteers(context=house.context)
+    run_imports(context=house.context)
 
 
 def test_a_list_is_looked_at_decided_upon_and_comes_in(house: House) -> None:
