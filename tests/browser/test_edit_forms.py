@@ -13,7 +13,7 @@ from tests.pages import fields_of
 # Pages whose forms are prefilled with defaults for a new record or a decision. A decision is
 # guarded by the state of its record.
 CREATING = re.compile(
-    r"/(new|add|enter|import|export|register|document|held|repeat|message|invite|paper)$|/new/"
+    r"/(new|add|enter|import(-\w+)?|export|register|document|held|repeat|message|invite|paper)$|/new/"
     r"|^/office/(approvals|findings|objections|transfers)/|^/desk/\w+/<string:key>$"
 )
 # PUT routes whose whole effect is stated in the request, so that no stale value is written back.
