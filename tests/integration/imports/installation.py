@@ -4,12 +4,11 @@ import io
 from importlib import import_module
 from zipfile import ZipFile
 
-from services.volunteers.operations.earlier_hours.publishing import import_hours
-
 from services.activities.operations.publishing.import_activities import import_activities
 from services.hours.cases.record_imports import import_records
 from services.registers.cases.place_sheets import import_places
 from services.registers.settings import RegistersSettings
+from services.volunteers.operations.earlier_hours.publishing import import_hours
 from services.volunteers.operations.move_in import run_imports
 from services.volunteers.operations.organisations.add_organisation import new_node
 from services.volunteers.operations.people.register_entered import register_entered
