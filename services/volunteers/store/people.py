@@ -203,7 +203,10 @@ class People:
         )
 
     def find_child_ids(self, person: Volunteer) -> tuple[str, ...]:
-        """Return the volunteers whose guardian has this person's name and phone, youngest first."""
+        """Return the volunteers whose guardian has this person's name and phone, youngest first.
+
+        If another account has both too, the guardian is unknown and neither gets the children.
+        """
         if not person["phone"]:
             return ()
         query = {
@@ -212,7 +215,9 @@ class People:
             "status": {"$ne": "left"},
         }
         children = self.collection.find(query, ["_id"], limit=_MAX_CHILDREN)
-        return tuple(child["_id"] for child in children.sort("birth_date", DESCENDING))
+        child_ids = tuple(child["_id"] for child in children.sort("birth_date", DESCENDING))
+        namesakes = {"phone": person["phone"], "name": person["name"], "status": {"$ne": "left"}}
+        return child_ids if child_ids and self.collection.count_documents(namesakes) == 1 else ()
 
     def find_by_number(self, number: str) -> list[Volunteer]:
         """Return the volunteer with this number in a list, which is empty if they have left."""
