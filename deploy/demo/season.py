@@ -16,7 +16,7 @@ from deploy.verify.idle import is_idle
 
 
 def simulate_season(stage: DemoState, administrator: SignIn, amqp_uri: str) -> None:
-    """Simulate a county's year. Raises RequestFailed or WaitTimeout on failure."""
+    """Simulate a county's season. Raises RequestFailed or WaitTimeout on failure."""
     onboarding.create_county(stage, administrator)
     onboarding.register_all(stage)
     onboarding.appoint_organisers(stage)

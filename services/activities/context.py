@@ -2,6 +2,6 @@
 
 from services.activities.settings import ActivitySettings
 from services.activities.store import Store
-from shared.context import Context as Means
+from shared.context import Context as ServiceContext
 
-Context = Means[Store, ActivitySettings]
+Context = ServiceContext[Store, ActivitySettings]

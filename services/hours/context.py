@@ -2,6 +2,6 @@
 
 from services.hours.settings import HoursSettings
 from services.hours.store import Store
-from shared.context import Context as Means
+from shared.context import Context as ServiceContext
 
-Context = Means[Store, HoursSettings]
+Context = ServiceContext[Store, HoursSettings]

@@ -1,10 +1,7 @@
-"""The dependencies passed to this service's routes, pages, operations and views.
-
-``Means`` is the shared container for a service's store, settings and clock.
-"""
+"""The dependencies passed to this service's routes, pages, operations and views."""
 
 from services.notifications.settings import NotificationSettings
 from services.notifications.store import Store
-from shared.context import Context as Means
+from shared.context import Context as ServiceContext
 
-Context = Means[Store, NotificationSettings]
+Context = ServiceContext[Store, NotificationSettings]

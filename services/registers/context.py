@@ -1,10 +1,7 @@
-"""The dependencies passed to this service's routes, pages, operations and views.
-
-``Means`` is the shared container for a service's store, settings and clock.
-"""
+"""The dependencies passed to this service's routes, pages, operations and views."""
 
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
-from shared.context import Context as Means
+from shared.context import Context as ServiceContext
 
-Context = Means[Store, RegistersSettings]
+Context = ServiceContext[Store, RegistersSettings]

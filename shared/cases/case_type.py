@@ -1,4 +1,7 @@
-"""Declare a type of case: its fields, states, transitions, deadlines, policy and hooks."""
+"""Declare a type of case: its fields, states, transitions, deadlines, policy and hooks.
+
+A case is a record that moves through states, such as an application that someone approves.
+"""
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -199,7 +202,7 @@ class CaseType:
 
     @property
     def summaries(self) -> dict[str, list[Transition]]:
-        """The transitions by the stored field that summarises their latest use."""
+        """Group transitions by the field that stores who last applied them, and when."""
         groups: dict[str, list[Transition]] = {}
         for transition in self.transitions:
             groups.setdefault(transition.stored_name, []).append(transition)
@@ -220,6 +223,7 @@ class CaseType:
         return groups
 
     def _reference_mistakes(self) -> Iterator[str]:
+        """Describe duplicate names, and references to what the type does not declare."""
         names = Counter(transition.name for transition in self.transitions)
         yield from (f"two transitions are named {name}" for name in names if names[name] > 1)
         for transition in self.transitions:
@@ -239,6 +243,7 @@ class CaseType:
             yield from (f"the stored name {name} is taken" for name in stored if stored[name] > 1)
 
     def _protection_mistakes(self) -> Iterator[str]:
+        """Describe declarations that would expose confidential data."""
         if self.confidential and not (self.policy.conceals_cases and self.number_prefix):
             yield "a confidential type needs a number_prefix and a policy that conceals cases"
         for field in (inner for outer in self.all_fields for inner in (outer, *outer.members)):

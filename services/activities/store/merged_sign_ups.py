@@ -36,7 +36,7 @@ class MergedSignUps:
         stored = self._rows.find_one(key, session=session)
         if stored is None:
             self._rows.insert_one({**row, "revision": 1, "outbox": []}, session=session)
-            self._remember(row, session)
+            self._record_owner(row, session)
         change = {
             "$set": {name: row.get(name) for name in row.keys() - {"revision", "changed_at"}},
             "$unset": dict.fromkeys((stored or {}).keys() - {*row, "outbox", "changed_at"}, ""),
@@ -46,19 +46,19 @@ class MergedSignUps:
         self._rows.update_one(key, change, session=session)
 
     def delete(self, row: SignUp, session: ClientSession) -> None:
-        """Delete a row. Raises Hold until its events are published."""
+        """Delete a row. Raises Hold (retry later) while it has unpublished events."""
         query = {"_id": row["_id"], "outbox.0": {"$exists": False}}
         if not self._rows.delete_one(query, session=session).deleted_count:
             raise Hold(f"sign-up {row['_id']} has unpublished events")
-        self._remember(row, session)
+        self._record_owner(row, session)
 
     def move_children(self, guardian: SignUp, previous_id: str, session: ClientSession) -> None:
-        """Link the children who were signed up together with this row to its new guardian id."""
+        """Point the children's sign-ups for this shift at their guardian's new id."""
         family = {name: guardian.get(name) for name in ("shift_id", "signed_up_by")}
         change = {"$set": {"guardian_id": guardian["guardian_id"]}}
         self._rows.update_many({**family, "guardian_id": previous_id}, change, session=session)
 
-    def _remember(self, row: SignUp, session: ClientSession) -> None:
+    def _record_owner(self, row: SignUp, session: ClientSession) -> None:
         owner = {"volunteer_id": row["volunteer_id"]}
         self._ids.replace_one({"_id": row["_id"]}, owner, upsert=True, session=session)
 

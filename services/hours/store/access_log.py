@@ -1,4 +1,6 @@
-"""The collection ``reads``: the outbox of the access log, which the volunteers service stores.
+"""The ``reads`` collection: staff views of other people's hours.
+
+Each is published to the volunteers service, which shows it in the person's access log.
 
 _id       derived from the reader, the people and the minute
 gone_at   when MongoDB removes the row, by the machine's clock
@@ -29,7 +31,7 @@ class Reads(AuditLog):
         super().__init__(database, COLLECTION)
 
     def add(self, reader_id: str, volunteer_ids: Sequence[str], at: datetime) -> None:
-        """Record a read, once a minute: a single page reads several parts of an account."""
+        """Record a read. Repeats in the same minute count once, as one page makes several."""
         key = id_from("read", reader_id, *volunteer_ids, f"{at:%Y%m%d%H%M}")
         data = {"reader_id": reader_id, "volunteer_ids": list(volunteer_ids)}
         row = {

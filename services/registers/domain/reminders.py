@@ -13,11 +13,11 @@ IDLE_AFTER = timedelta(days=60)
 
 
 def months_ending_soon(today: date) -> list[tuple[int, int]]:
-    """Return (year, month) of the months that end within the next three weeks."""
+    """Return (year, month) of the months whose work plan items are due within three weeks."""
     days = (today + timedelta(days=number) for number in range(PLAN_ITEM_NOTICE.days + 1))
     return [(day.year, day.month) for day in days if (day + timedelta(days=1)).day == 1]
 
 
 def is_idle(last: str, today: date) -> bool:
-    """Check whether a venue is idle; ``last`` is its latest activity or creation date."""
+    """Check whether a venue's ``last`` activity, or its creation, is 60 days old or more."""
     return date.fromisoformat(last) <= today - IDLE_AFTER

@@ -1,4 +1,4 @@
-"""Choose the imported hours that a certificate covers, and build their lines."""
+"""Choose the imported hours that a certificate covers, and build their rows of its table."""
 
 from collections.abc import Iterable, Mapping
 from datetime import tzinfo
@@ -11,6 +11,8 @@ from services.hours.domain.imported import ImportedJournal, imported_minutes, li
 
 
 class ImportedLine(TypedDict):
+    """A certificate's table row for one imported ledger entry."""
+
     journal_id: str
     date: str | None
     title: str | None
@@ -22,10 +24,10 @@ class ImportedLine(TypedDict):
 def certifiable_imports(
     active: Iterable[ImportedJournal], days: DateRange, zone: tzinfo
 ) -> list[ImportedJournal]:
-    """Return the credits whose whole day, month or year is in the range.
+    """Return the imported entries whose whole day, month or year is in the range.
 
     Undated hours were served at some time before their import. They are included if the range
-    reaches from an earlier year up to that day.
+    starts before the year of the import and includes the day of the import.
     """
 
     def is_covered(credit: ImportedJournal) -> bool:

@@ -34,7 +34,7 @@ class Memberships:
         self._rows = database[REGISTRATIONS]
 
     def record(self, events: Iterable[Event], zone: tzinfo) -> None:
-        """Store the states in volunteer events, which may be repeated or out of order."""
+        """Update the history from volunteer events, which may be repeated or out of order."""
         writes = []
         for event in events:
             at, person = datetime.fromisoformat(event["time"]), event["data"]
