@@ -32,8 +32,8 @@ MIDNIGHT = re.compile(r"t?(0?0:00(:00(\.0+)?)?|12:00(:00)? ?am)(z|[+-]\d\d:?\d\d
 class DayUnreadable(Invalid):
     """Raised when a cell is not a recognisable date."""
 
-    zh = "无法识别，应为带年份的日期，如 2026-03-01。"
-    en = "This date was not recognised. Enter a date with its year, such as 2026-03-01."
+    zh = "无法识别或日期不存在，应为带年份的日期，如 2026-03-01。"
+    en = "This date was not recognised. Enter a real date with its year, such as 2026-03-01."
 
 
 class DayUnclear(Invalid):

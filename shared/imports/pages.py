@@ -138,7 +138,8 @@ def pages(config: ImportPageConfig) -> Pages:
             "job": job,
             "href": config.href,
         }
-        title, back = f"{config.title}：{job['file_name']}", _back_link((config.href, config.title))
+        title = f"{config.title}{t('：', ': ')}{job['file_name']}"
+        back = _back_link((config.href, config.title))
         return show(f"{config.templates}/job.html", title=title, back=back, **view)
 
     @routes.post("/<string:job_id>/decide")
