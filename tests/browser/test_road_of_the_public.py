@@ -40,7 +40,7 @@ def test_what_is_on_and_what_was_done(visits: Visits, scene: Scene, way: Way) ->
             page.locator("table.bars .figure").last.inner_text().split(" · ")[0]
         )
         page.get_by_text(way.say("查看服务队", "View teams")).click()
-        expect(page.locator("main details")).to_contain_text("青禾巾帼志愿服务队")
+        expect(page.locator("main details[open]")).to_contain_text("青禾巾帼志愿服务队")
         honour = page.locator("main tbody tr", has_text="优秀志愿者")
         expect(honour.locator(".number")).to_have_text("1")
         nothing_personal(page, scene)
