@@ -31,7 +31,7 @@ _ROWS_EACH, _MINUTES, _PATIENCE = 10, 150, 900
 
 
 def _person(index: int) -> tuple[str, str, str]:
-    digits = f"330603{date(1950, 1, 1) + timedelta(days=index):%Y%m%d}002"
+    digits = f"330102{date(1950, 1, 1) + timedelta(days=index):%Y%m%d}002"
     name = "王李张刘陈"[index % 5] + chr(0x5A00 + index % 97) + chr(0x82B0 + index % 89)
     return name, digits + check_character(digits), f"1370{index:07}"
 
