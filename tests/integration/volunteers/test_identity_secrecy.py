@@ -113,6 +113,8 @@ def live(house: House) -> list[str]:
     for path in (f"/volunteers/{first}", "/volunteers", f"/volunteers?q={numbers[0]}", "/grants"):
         house.call("GET", path, "root")
     house.call("POST", f"/volunteers/{first}/suspend", "root", json={"reason": "x"})
+    house.call("POST", "/volunteers/me/data", "volunteer")
+    house.call("POST", "/volunteers/me/erasure", "volunteer", json={"password": PASSWORD})
     return [*numbers, *house.numbers.values()]
 
 
