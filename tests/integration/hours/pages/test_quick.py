@@ -24,9 +24,10 @@ def test_a_picture_of_her_months_reads_her_months_only(bank: Bank) -> None:
     found = monthly_hours(VOLUNTEER, Month(2026, 4), 12, context=bank.context)
     assert [str(one["month"]) for one in found][::11] == ["2025-05", "2026-04"]
     assert {one["minutes"] for one in found} == {148 * days for days in (28, 30, 31)}
-    [read] = profiled(bank, "journals")
-    assert read["docsExamined"] <= 14 * 31
-    assert read["keysExamined"] <= 15 * 31 + 30
+    reads = profiled(bank, "journals")
+    assert len(reads) == 2  # recorded and imported hours
+    assert sum(read["docsExamined"] for read in reads) <= 14 * 31
+    assert sum(read["keysExamined"] for read in reads) <= 15 * 31 + 30
     bank.database.command("profile", 2)
     [row] = bank.store.volunteer_totals.organisations(VOLUNTEER)
     assert row["minutes"] == 400 * 148
