@@ -33,7 +33,10 @@ class DayUnreadable(Invalid):
     """Raised when a cell is not a recognisable date."""
 
     zh = "无法识别或日期不存在，应为带年份的日期，如 2026-03-01。"
-    en = "This date is invalid or unreadable. Enter a date with its year, such as 2026-03-01."
+    en = (
+        "This date was not recognised or does not exist. "
+        "Enter a date with its year, such as 2026-03-01."
+    )
 
 
 class DayUnclear(Invalid):
