@@ -17,6 +17,9 @@ _HANDLER_LABELS = {
     "activities.keep_revocation": Both("同步培训撤销", "Applying training revocations"),
     "activities.keep_credit": Both("同步已计入的时长", "Recording credited hours"),
     "activities.accept_correction": Both("按审核结果更正考勤", "Applying approved corrections"),
+    "activities.handle_data_request": Both(
+        "导出或删除个人信息", "Exporting or erasing personal data"
+    ),
 }
 
 

@@ -18,6 +18,8 @@ _HANDLER_LABELS = {
     "hours.credit_attendance": Both("计入服务时长", "Crediting hours"),
     "hours.keep_training": Both("登记培训", "Recording training"),
     "hours.supersede_certificates": Both("更正后作废旧证明", "Superseding outdated certificates"),
+    "hours.handle_data_request": Both("导出或删除个人信息", "Exporting or erasing personal data"),
+    "hours.post_earlier_hours": Both("计入历史时长", "Crediting imported hours"),
 }
 SERVICES = {
     "volunteers": Both("志愿者、服务队和组织", "Volunteers, teams and organisations"),
@@ -25,6 +27,8 @@ SERVICES = {
     "hours": Both("服务时长", "Hours"),
     "notifications": Both("消息和邮件", "Messages and email"),
     "registers": Both("台账和总结", "Registers and reports"),
+    "hours.handle_data_request": Both("导出或删除个人信息", "Exporting or erasing personal data"),
+    "hours.post_earlier_hours": Both("计入历史时长", "Crediting imported hours"),
 }
 
 

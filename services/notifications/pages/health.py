@@ -12,6 +12,9 @@ _HANDLER_LABELS = {
     "notifications.send_code": Both("发送重设密码的验证码", "Sending password reset codes"),
     "notifications.tell_group": Both("发送企业微信群通知", "Notifying the WeCom group"),
     "notifications.tell_volunteer": Both("发送志愿者通知", "Notifying volunteers"),
+    "notifications.handle_data_request": Both(
+        "导出或删除个人信息", "Exporting or erasing personal data"
+    ),
 }
 
 

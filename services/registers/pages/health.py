@@ -14,6 +14,10 @@ _HANDLER_LABELS = {
     "registers.keep_site": Both("更新网站名称和标志", "Updating the site name and logo"),
     "registers.keep_team": Both("更新服务队资料", "Updating teams"),
     "registers.keep_volunteer": Both("更新志愿者资料", "Updating volunteers"),
+    "registers.handle_data_request": Both(
+        "导出或删除个人信息", "Exporting or erasing personal data"
+    ),
+    "registers.keep_calendar": Both("更新工作日历", "Updating working days"),
 }
 
 
