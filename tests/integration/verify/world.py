@@ -130,9 +130,10 @@ class World:
         self.databases.volunteers["organisations"].create_index("outbox.id", name="outbox")
         self.databases.volunteers["people"].create_index("outbox.id", name="outbox")
         self.databases.volunteers["teams"].create_index("outbox.id", name="outbox")
+        profile = {"status": "active", "language": "zh", "email": None, "wants_email": False}
         for service in SERVICES:
             people = self.databases.of(service)["people"]
-            people.insert_many([{"_id": person, "status": "active"} for person in PEOPLE])
+            people.insert_many([{"_id": person, **profile} for person in PEOPLE])
 
 
 def _row(person: str, shift_id: str, start: datetime, hours: int) -> dict[str, Any]:
