@@ -4,10 +4,10 @@ from datetime import date
 
 import pytest
 
-from services.hours.store.notice.calendar import _published_schedule
+from shared.office_calendar import _official_schedule
 from shared.working_days import WorkingDays
 
-CHINA = WorkingDays(*_published_schedule())
+CHINA = WorkingDays(*_official_schedule())
 
 
 @pytest.mark.parametrize(
