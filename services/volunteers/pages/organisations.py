@@ -1,4 +1,4 @@
-"""Pages for browsing, renaming, moving, closing and reopening organisations."""
+"""Pages to browse, add, rename, move, close and reopen organisations."""
 
 from collections.abc import Callable, Sequence
 from typing import Any
@@ -7,16 +7,24 @@ from flask import Response, request
 from marshmallow import fields
 
 from services.volunteers.context import Context
+from services.volunteers.domain.organisations import LEVELS, check_placement
 from services.volunteers.domain.records import Organisation
+from services.volunteers.http.inputs import NewOrganisationInput
+from services.volunteers.operations.organisations.add_organisation import (
+    NewOrganisation,
+    add_organisation,
+)
+from services.volunteers.operations.organisations.add_outline import add_outline
 from services.volunteers.operations.organisations.change_organisation import change_organisation
 from services.volunteers.pages import labels, organisation_picker
 from services.volunteers.store import Store
 from services.volunteers.views import organisations as views
 from services.volunteers.views.organisations import OrganisationView
-from shared.pages import EditForm, Pages, done, show, t
+from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.refusal import Refusal
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
-from shared.web.schemas import Id, Input, Text
+from shared.web.schemas import Id, Input, PastedText, Text
 
 _MAX_TREE_ROWS = 300
 Change = Callable[[str, dict[str, Any]], Organisation]
@@ -36,6 +44,12 @@ class MovePage(Input):
     all_years = fields.Boolean(load_default=False)
 
 
+class ListPage(Input):
+    """The bulk form. See domain.outlines for the list format."""
+
+    rows = PastedText(required=True, max=20_000)
+
+
 def pages(context: Context) -> Pages:
     """Build the /office/organisations blueprint."""
     routes = Pages("organisations", __name__, url_prefix="/office/organisations")
@@ -46,6 +60,7 @@ def pages(context: Context) -> Pages:
     _add_read_routes(routes, context.store)
     _add_edit_routes(routes, context.store, change)
     _add_move_route(routes, context.store, change)
+    _add_create_routes(routes, context)
     return routes
 
 
@@ -175,3 +190,65 @@ def get_managed_organisation(organisation_id: str, store: Store) -> Organisation
 def _redirect_after_save(organisation_id: str) -> Response:
     url = f"/office/organisations/{organisation_id}"
     return done(url, "组织已修改。", "The organisation has been updated.")
+
+
+def _add_create_routes(routes: Pages, context: Context) -> None:
+    @routes.route("/<string:organisation_id>/add", methods=["GET", "POST"])
+    @allow("administrator")
+    def add(organisation_id: str) -> Response:
+        """Add one sub-organisation."""
+        parent = get_managed_organisation(organisation_id, context.store)
+        allowed_levels = [level for level in LEVELS if _is_level_allowed(level, parent)]
+        form = Form({"level": allowed_levels[0] if allowed_levels else ""})
+
+        def submit() -> Organisation:
+            details = NewOrganisation(**form.load(NewOrganisationInput()))
+            return add_organisation(details, actor=current(), context=context)
+
+        if form.sent and form.attempt(submit):
+            return done(
+                f"/office/organisations/{organisation_id}", "已添加。", "Organisation added."
+            )
+        return show(
+            "volunteers/organisation_new.html",
+            title=t("添加下级组织", "Add a sub-organisation"),
+            status=form.status,
+            back=(f"/office/organisations/{organisation_id}", parent["name"]),
+            form=form,
+            parent=parent,
+            levels=labels.options(labels.LEVELS, allowed_levels),
+        )
+
+    @routes.route("/<string:organisation_id>/list", methods=["GET", "POST"])
+    @allow("administrator")
+    def add_in_bulk(organisation_id: str) -> Response:
+        """Add sub-organisations from a typed or pasted list."""
+        parent = get_managed_organisation(organisation_id, context.store)
+        form = Form()
+
+        def submit() -> int:
+            text = form.load(ListPage())["rows"]
+            return add_outline(text, organisation_id, actor=current(), context=context)
+
+        if form.sent and form.attempt(submit):
+            return done(
+                "/office/organisations",
+                f"已添加 {form.result} 个组织。",
+                f"Organisations added: {form.result}.",
+            )
+        return show(
+            "volunteers/organisation_list.html",
+            title=t("批量添加组织", "Add organisations in bulk"),
+            status=form.status,
+            back=(f"/office/organisations/{organisation_id}", parent["name"]),
+            form=form,
+            parent=parent,
+        )
+
+
+def _is_level_allowed(level: str, parent: Organisation) -> bool:
+    try:
+        check_placement(level, parent)
+    except Refusal:
+        return False
+    return True
