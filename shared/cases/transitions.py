@@ -51,7 +51,7 @@ class Transition:
     """The API path segment. If transitions share one, the request's ``verdict`` selects."""
     stored_as: str = ""
     reopens: bool = False
-    """It leaves a final state and clears the summary of the transition that led there."""
+    """Whether the transition reopens a closed case and clears its closing summary."""
 
     @property
     def route_name(self) -> str:

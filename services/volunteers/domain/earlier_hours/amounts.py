@@ -9,7 +9,7 @@ from shared.refusal import Invalid
 YEARS = range(1990, 2060)
 YEAR_COLUMNS = {f"in_{year}": str(year) for year in YEARS}
 TOTAL_COLUMNS = ("recognised", "hours", "minutes", "total")
-"""Of these, only the first that a sheet has is read: beside 服务时长, 累计 is a running total."""
+"""A sheet uses its first matching column: beside 服务时长, 累计 is a running total."""
 UNDATED, YEAR, MONTH, DAY = 0, 4, 7, 10  # the length of a period's text
 _POSSIBLE_HOURS = {DAY: 24, MONTH: 31 * 24, YEAR: 366 * 24, UNDATED: 100_000}
 PLAUSIBLE_HOURS = {DAY: 12, MONTH: 250, YEAR: 1_500, UNDATED: 5_000}
