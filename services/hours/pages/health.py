@@ -27,8 +27,6 @@ SERVICES = {
     "hours": Both("服务时长", "Hours"),
     "notifications": Both("消息和邮件", "Messages and email"),
     "registers": Both("台账和总结", "Registers and reports"),
-    "hours.handle_data_request": Both("导出或删除个人信息", "Exporting or erasing personal data"),
-    "hours.post_earlier_hours": Both("计入历史时长", "Crediting imported hours"),
 }
 
 
