@@ -53,11 +53,13 @@ from shared.cases.changes import CaseChange
 from shared.cases.compat import HERSELF, Case, Field, Kind, Step, change, file, take
 from shared.cases.context import Record
 from shared.cases.deadlines import Deadline, calendar_days, minutes, working_days
+from shared.cases.facts import Fact
 from shared.cases.fields import CaseField, Sensitivity
 from shared.cases.indexes import case_indexes
 from shared.cases.policy import Access, AccessRules, Caller, OrganisationFields, Policy, RolePolicy
 from shared.cases.principals import ANONYMOUS, SYSTEM, Anonymous, Principal
 from shared.cases.repository import CaseRepository
+from shared.cases.retention import Retention
 from shared.cases.transitions import ATTACH, NOT_THE_CREATOR, NOTE, Transition
 from shared.cases.views import CasePage, CaseView
 
@@ -82,6 +84,7 @@ __all__ = [
     "CaseView",
     "Deadline",
     "DetailRow",
+    "Fact",
     "Field",
     "File",
     "Kind",
@@ -89,6 +92,7 @@ __all__ = [
     "Policy",
     "Principal",
     "Record",
+    "Retention",
     "RolePolicy",
     "Sensitivity",
     "Step",

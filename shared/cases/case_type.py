@@ -16,6 +16,7 @@ from shared.cases.deadlines import Deadline
 from shared.cases.fields import CaseField, Sensitivity
 from shared.cases.policy import OrganisationFields, Policy
 from shared.cases.refusals import NoSuchCase, StepTaken
+from shared.cases.retention import Retention
 from shared.cases.transitions import Transition
 from shared.fields import Words
 from shared.refusal import Conflict, NotFound
@@ -56,6 +57,8 @@ class CaseType:
     policy: Policy = dataclass_field(default_factory=Policy)
     confidential: bool = False
     """Encrypt free text, log reads, store no responses and publish no text."""
+    retention: Retention = dataclass_field(default_factory=Retention)
+    """Applies to confidential cases, from the time they reach a final state."""
     editable: bool = False
     """The fields can be edited until the case reaches a final state."""
     number_prefix: str = ""

@@ -1,6 +1,6 @@
 """The pending write that a case type's hooks receive."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Any
@@ -10,6 +10,7 @@ from pymongo.client_session import ClientSession
 from shared.auth import Identity
 from shared.cases.context import Record
 from shared.cases.deadlines import Deadline, DeadlineState
+from shared.cases.facts import FACTS, Fact
 from shared.cases.policy import OrganisationFields
 from shared.cases.principals import Principal
 from shared.cases.refusals import ActionNotAllowed, DeadlineNotRunning, ExtensionTooLong
@@ -56,6 +57,10 @@ class CaseChange:
     def publish(self, contract: type[Contract], **data: Any) -> None:
         """Add an event to the case's outbox. A confidential case cannot publish free text."""
         self.events.append(outbox_entry(contract, self.record["_id"], data, at=self.at))
+
+    def set_facts(self, facts: Iterable[Fact]) -> None:
+        """Replace the case's contributions to statistics."""
+        self.record[FACTS] = [fact._asdict() for fact in facts if fact.value]
 
     def move_to(self, organisation_id: str) -> None:
         """Make an organisation responsible for the case. Deadlines keep running."""

@@ -77,6 +77,14 @@ class Caller:
     def identity(self) -> Identity | None:
         return self.principal if isinstance(self.principal, Identity) else None
 
+    @property
+    def person_ids(self) -> list[str]:
+        """The caller's id and those of the records now merged into it. Rules match any of them."""
+        if self.identity is None:
+            return []
+        person = self.context.store.copies.person(self.identity.volunteer_id) or {}
+        return [self.identity.volunteer_id, *(person.get("merged_ids") or ())]
+
     def paths(self, role: str) -> list[str]:
         return self.identity.paths(role) if self.identity else []
 
@@ -120,8 +128,12 @@ class Policy:
         raise ActionNotAllowed
 
     def check_export(self, caller: Caller, record: Record) -> None:
-        """Check that the caller may export the case unmasked and read its access log."""
+        """Check that the caller may export the case, read its access log and decide retention."""
         raise ActionNotAllowed
+
+    def handled_organisations(self, caller: Caller) -> Collection[str]:
+        """Name the organisations whose cases the caller handles, and may count at any time."""
+        return ()
 
     def shared_transitions(self, caller: Caller) -> Collection[str]:
         """Name the transitions whose inputs the caller sees with metadata access, as replies."""
