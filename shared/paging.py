@@ -4,11 +4,21 @@ import base64
 import binascii
 import json
 from datetime import datetime
-from typing import Any
+from typing import Any, Generic, TypedDict, TypeVar
 
 from shared.refusal import Invalid
 
 _MAX_INTEGER = 2**53
+
+
+Item = TypeVar("Item")
+
+
+class CursorPage(TypedDict, Generic[Item]):
+    """One page of a list."""
+
+    items: list[Item]
+    next_cursor: str | None  # None on the last page
 
 
 class CursorInvalid(Invalid):

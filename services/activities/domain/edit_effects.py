@@ -10,7 +10,7 @@ from difflib import SequenceMatcher
 from typing import Any
 
 from services.activities.domain import sign_up_rules
-from services.activities.domain.records import Activity, Shift, SignUp, SignUpChanges
+from services.activities.domain.records import Activity, BusyTime, Shift, SignUp, SignUpChanges
 from shared.contracts.activity_fields import ON_ROSTER
 from shared.fields import field_values
 
@@ -74,13 +74,15 @@ def original_end(row: SignUp, target: SignUpChanges) -> datetime | None:
     return row["end"]
 
 
-def reschedule_busy_times(busy: Sequence[Record], activity: Activity) -> list[Record]:
+def reschedule_busy_times(busy: Sequence[BusyTime], activity: Activity) -> list[BusyTime]:
     """Return a volunteer's busy times, updated to the activity's current shift times."""
-    times = {
-        shift["shift_id"]: {"start": shift["start"], "end": shift["end"]}
-        for shift in activity["shifts"]
-    }
-    return [{**entry, **times.get(entry["shift_id"], {})} for entry in busy]
+    shifts = {shift["shift_id"]: shift for shift in activity["shifts"]}
+    return [
+        {**entry, "start": shift["start"], "end": shift["end"]}
+        if (shift := shifts.get(entry["shift_id"]))
+        else entry
+        for entry in busy
+    ]
 
 
 def get_cancellation(activity: Activity, shift: Shift) -> tuple[str | None, datetime | None] | None:

@@ -6,7 +6,7 @@ hold only the changed ones. A stored document has every key that is not listed a
 
 from collections.abc import Iterable
 from datetime import datetime
-from typing import Any, NotRequired, TypedDict, TypeVar, cast
+from typing import Any, Generic, NotRequired, TypedDict, TypeVar, cast
 
 from shared.contracts.activity_fields import with_defaults
 
@@ -190,7 +190,10 @@ class Activity(ActivityBase, total=False):
     voided: "ActivityChanges | None"  # optional: status, reason and cancelled_at before voiding
 
 
-class ActivityView(ActivityBase, total=False):
+ShiftT = TypeVar("ShiftT", bound=ShiftView)
+
+
+class ActivityWithShifts(ActivityBase, Generic[ShiftT], total=False):
     """An activity as pages and API responses receive it."""
 
     activity_id: str
@@ -198,9 +201,12 @@ class ActivityView(ActivityBase, total=False):
     person_in_charge: dict[str, str]  # {volunteer_id, name}
     needs_somebody: bool  # needs a new person in charge
     point: dict[str, float] | None  # {latitude, longitude}
-    shifts: list[ShiftView]
+    shifts: list[ShiftT]
     take_back_until: datetime | None  # deadline for undoing the last edit
     voided: bool
+
+
+ActivityView = ActivityWithShifts[ShiftView]
 
 
 class DeviceData(TypedDict, total=False):
@@ -237,6 +243,35 @@ class Interval(TypedDict):
     corrected_at: NotRequired[datetime]
     corrections: NotRequired[list[str]]  # ids of the approved requests already applied
     history: NotRequired[list[dict[str, object]]]  # earlier revisions
+
+
+class CheckInView(TypedDict):
+    """A check-in as pages and API responses receive it."""
+
+    sign_up_id: str
+    shift_id: str
+    attendance_id: str
+    check_in_at: datetime
+    checked_in_by: str  # the method
+
+
+class CheckOutView(CheckInView):
+    """A completed attendance as pages and API responses receive it."""
+
+    check_out_at: datetime
+    checked_out_by: str
+    void: bool
+    revision: int
+
+
+class BusyTime(TypedDict):
+    """A shift that a volunteer has been accepted for."""
+
+    sign_up_id: str
+    shift_id: str
+    start: datetime
+    end: datetime
+    title: str
 
 
 class TerminationDetails(TypedDict):

@@ -4,10 +4,8 @@ In a roll call, an organiser checks volunteers in or out on their behalf. A walk
 who arrives without an accepted sign-up.
 """
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
 from services.activities.domain.attendance import check_not_own_attendance, may_check_out
 from services.activities.domain.check_in_rules import (
@@ -15,7 +13,7 @@ from services.activities.domain.check_in_rules import (
     NotSignedUp,
     check_in_refusal,
 )
-from services.activities.domain.records import SignUp
+from services.activities.domain.records import CheckInView, SignUp
 from shared.refusal import Conflict, NotFound, Refusal
 
 
@@ -62,7 +60,7 @@ class Outcome:
     """An entry's result: "done", "repeated" (already recorded) or "refused" (see ``refusal``)."""
 
     status: str
-    attendance: Mapping[str, Any] = field(default_factory=dict)
+    attendance: CheckInView | None = None
     refusal: Refusal | None = None
 
 

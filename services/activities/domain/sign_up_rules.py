@@ -12,7 +12,7 @@ from datetime import datetime, timedelta, tzinfo
 from typing import Any
 
 from services.activities.domain.eligibility import format_local_time
-from services.activities.domain.records import Activity, SignUp
+from services.activities.domain.records import Activity, BusyTime, SignUp
 from shared.refusal import Conflict
 
 Record = Mapping[str, Any]
@@ -76,7 +76,7 @@ class TimesOverlap(Conflict):
     en = "This shift clashes with an existing sign-up for “{title}” ({start} to {end})."
 
 
-def find_clash(busy: Sequence[Record], row: SignUp) -> Record | None:
+def find_clash(busy: Sequence[BusyTime], row: SignUp) -> BusyTime | None:
     """Return another sign-up's busy time that overlaps this one's [start, end), or None."""
     for entry in busy:
         is_other = entry["sign_up_id"] != row["_id"]
@@ -86,8 +86,8 @@ def find_clash(busy: Sequence[Record], row: SignUp) -> Record | None:
 
 
 def reserve_busy_time(
-    busy: Sequence[Record], row: SignUp, now: datetime, zone: tzinfo
-) -> list[Record]:
+    busy: Sequence[BusyTime], row: SignUp, now: datetime, zone: tzinfo
+) -> list[BusyTime]:
     """Return the busy times with this sign-up added. Raises TimesOverlap."""
     if other := find_clash(busy, row):
         raise TimesOverlap(
@@ -98,7 +98,7 @@ def reserve_busy_time(
     return add_busy_time(busy, row, now)
 
 
-def add_busy_time(busy: Sequence[Record], row: SignUp, now: datetime) -> list[Record]:
+def add_busy_time(busy: Sequence[BusyTime], row: SignUp, now: datetime) -> list[BusyTime]:
     """Add this sign-up to the busy times without checking for clashes, and drop past entries."""
     return [
         *(entry for entry in remove_busy_time(busy, row) if entry["end"] > now),
@@ -106,7 +106,7 @@ def add_busy_time(busy: Sequence[Record], row: SignUp, now: datetime) -> list[Re
     ]
 
 
-def busy_entry(row: SignUp) -> dict[str, Any]:
+def busy_entry(row: SignUp) -> BusyTime:
     """Build the entry for a sign-up in a volunteer's busy times."""
     return {
         "sign_up_id": row["_id"],
@@ -117,7 +117,7 @@ def busy_entry(row: SignUp) -> dict[str, Any]:
     }
 
 
-def remove_busy_time(busy: Sequence[Record], row: SignUp) -> list[Record]:
+def remove_busy_time(busy: Sequence[BusyTime], row: SignUp) -> list[BusyTime]:
     """Return the busy times without this sign-up."""
     return [entry for entry in busy if entry["sign_up_id"] != row["_id"]]
 
@@ -172,7 +172,7 @@ def check_application(row: SignUp) -> None:
 
 
 def withdraw_until(
-    activity: Activity, row: SignUp, grace: timedelta, busy: Sequence[Record] = ()
+    activity: Activity, row: SignUp, grace: timedelta, busy: Sequence[BusyTime] = ()
 ) -> datetime | None:
     """Return the sign-up's cancellation deadline, or None if it cannot be cancelled.
 

@@ -8,7 +8,7 @@ from marshmallow import Schema
 from marshmallow.fields import Boolean
 
 from services.activities.context import Context
-from services.activities.domain.records import Activity
+from services.activities.domain.records import Activity, ActivityView
 from services.activities.http.inputs import ActivitiesArgs, ActivityFields, NewActivity
 from services.activities.http.responses import ActivitiesAnswer, ActivityAnswer, EffectsAnswer
 from services.activities.operations.publishing.change_activity import (
@@ -28,6 +28,7 @@ from services.activities.operations.publishing.preview_activity_edit import (
 from services.activities.store import Store
 from services.activities.views import activities as views
 from shared.json_types import JsonDict
+from shared.paging import CursorPage
 from shared.refusal import Invalid
 from shared.web import allow, current, current_or_none
 from shared.web.openapi import documents_if_match
@@ -48,7 +49,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("public")
     @routes.arguments(ActivitiesArgs(), location="query")
     @routes.response(200, ActivitiesAnswer())
-    def list_activities(args: JsonDict) -> JsonDict:
+    def list_activities(args: JsonDict) -> CursorPage[ActivityView]:
         """List activities in order of start time."""
         return views.search_activities(
             args, current_or_none(), store=context.store, now=context.clock()

@@ -6,6 +6,7 @@ from flask_smorest import Blueprint
 from services.activities.context import Context
 from services.activities.domain.corrections import Correction
 from services.activities.domain.location import Point
+from services.activities.domain.records import CheckInView, CheckOutView
 from services.activities.domain.roll import RollCallEntry
 from services.activities.http import attendance_inputs as schemas
 from services.activities.http import attendance_responses as answers
@@ -27,7 +28,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer", provisional=True)
     @routes.arguments(schemas.ClaimInput())
     @routes.response(200, answers.PresenceAnswer())
-    def create_check_in(body: JsonDict) -> JsonDict:
+    def create_check_in(body: JsonDict) -> CheckInView:
         """Check in with a QR token, a six-digit code or a location."""
         return check_in(build_claim(body), context=context)
 
@@ -35,7 +36,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer", provisional=True)
     @routes.arguments(schemas.ClaimInput())
     @routes.response(200, answers.AttendanceAnswer())
-    def create_check_out(body: JsonDict) -> JsonDict:
+    def create_check_out(body: JsonDict) -> CheckOutView:
         """Check out. Hours are credited automatically."""
         return check_out(build_claim(body), context=context)
 
@@ -65,7 +66,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(schemas.CorrectionInput())
     @routes.response(200, answers.AttendanceAnswer())
-    def submit_correction(body: JsonDict, attendance_id: str) -> JsonDict:
+    def submit_correction(body: JsonDict, attendance_id: str) -> CheckOutView:
         """Correct or void an attendance, as its organiser."""
         return correct_attendance(attendance_id, Correction(**body), current(), context=context)
 

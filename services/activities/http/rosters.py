@@ -9,7 +9,7 @@ from services.activities.context import Context
 from services.activities.http import roster_schemas as schemas
 from services.activities.operations.rosters.authorise_roster import Criteria
 from services.activities.operations.rosters.export_roster import export_roster
-from services.activities.operations.rosters.read_roster import read_roster_page
+from services.activities.operations.rosters.read_roster import RosterPage, read_roster_page
 from services.activities.views.access_log import list_access_log
 from shared.json_types import JsonDict
 from shared.storage.saved_views import SavedView
@@ -30,7 +30,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(schemas.RosterArgs(), location="query")
     @routes.response(200, schemas.RosterAnswer())
-    def get_roster_page(args: JsonDict) -> JsonDict:
+    def get_roster_page(args: JsonDict) -> RosterPage:
         """List roster rows. The first page includes counts by status."""
         sort, cursor, limit = args.pop("sort"), args.pop("cursor"), args.pop("limit")
         criteria, caller = Criteria(**args), current()

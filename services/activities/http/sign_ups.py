@@ -19,6 +19,7 @@ from services.activities.operations.sign_ups.sign_up import sign_up
 from services.activities.operations.sign_ups.withdraw import Withdraw, withdraw
 from services.activities.views import sign_ups as views
 from shared.json_types import JsonDict
+from shared.paging import CursorPage
 from shared.web import allow, current
 
 
@@ -43,7 +44,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(MineArgs(), location="query")
     @routes.response(200, SignUpsAnswer())
-    def list_my_sign_ups(args: JsonDict) -> JsonDict:
+    def list_my_sign_ups(args: JsonDict) -> CursorPage[views.SignUpView]:
         """List your upcoming sign-ups, soonest first, or past ones."""
         return views.list_own_sign_ups(
             args, current().volunteer_id, context=context, now=context.clock()

@@ -20,7 +20,7 @@ from services.activities.store import Store
 from services.activities.store.series import series_of
 from services.activities.views import activity_details
 from services.activities.views.activities import get_visible_activity
-from services.activities.views.home_page import add_card_pictures
+from services.activities.views.home_page import get_illustrations
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current, current_or_none
 
@@ -38,7 +38,7 @@ def pages(context: Context) -> Pages:
             status=form.status,
             back=("/activities", t("全部活动", "All activities")),
             activity=activity,
-            pictured=add_card_pictures([activity], store=context.store)[0],
+            pictured=get_illustrations([activity], store=context.store)[0],
             teams=_team_names(activity["team_ids"], context.store),
             form=form,
             has_form=has_form(stored),

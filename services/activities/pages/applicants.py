@@ -14,7 +14,7 @@ from services.activities.http.messages import MessageInput
 from services.activities.http.roster_schemas import RosterArgs
 from services.activities.operations.publishing.change_series import list_later_weeks
 from services.activities.operations.rosters.authorise_roster import Criteria
-from services.activities.operations.rosters.read_roster import read_roster_page
+from services.activities.operations.rosters.read_roster import RosterPage, read_roster_page
 from services.activities.operations.send_message import SendMessage, send_message
 from services.activities.operations.sign_ups.decide_several import (
     VERDICTS,
@@ -128,7 +128,7 @@ def render_page(activity_id: str, form: Form, context: Context) -> Response:
     store, caller, now = context.store, current(), context.clock()
     record = get_managed_activity(activity_id, caller, store=store)
     activity = as_shown(record, store)
-    roster: JsonDict = {"items": [], "next_cursor": None, "counts": {}}
+    roster: RosterPage = {"items": [], "next_cursor": None, "counts": {}, "counted_all": None}
     args: JsonDict = {}
     if record["status"] != "draft":
         args, filter_form = _read_filters(activity), Form()
@@ -174,16 +174,13 @@ def _read_filters(activity: ActivityView) -> JsonDict:
     return {key: query[key] for key in ("shift_id", "status", "q", "cursor") if query.get(key)}
 
 
-def _load_roster(activity_id: str, args: JsonDict, context: Context) -> JsonDict:
+def _load_roster(activity_id: str, args: JsonDict, context: Context) -> RosterPage:
     schema = RosterArgs()
     loaded = schema.load(form_to_json(schema, MultiDict(args)))
     loaded.pop("limit")
     sort, cursor = loaded.pop("sort"), loaded.pop("cursor")
     criteria = Criteria(activity_id=activity_id, **loaded)
-    roster: JsonDict = read_roster_page(
-        criteria, sort, cursor, _PAGE_SIZE, current(), context=context
-    )
-    return roster
+    return read_roster_page(criteria, sort, cursor, _PAGE_SIZE, current(), context=context)
 
 
 def _next_page_url(activity_id: str, cursor: str | None) -> str:

@@ -136,7 +136,7 @@ def _add_scan_routes(routes: Pages, context: Context) -> None:
 def _render_scan_page(token: str, form: Form, context: Context) -> Response:
     """Render the check-in or check-out page for a scanned code. An expired code returns 409."""
     now, settings = context.clock(), context.settings
-    attendance: dict[str, Any] = {"row": None, "since": None, "refusal": None}
+    attendance: presence.CheckInState = {"row": None, "since": None, "refusal": None}
     activity = expired = None
     try:
         code = get_check_in_codes(settings).read_token(token, now)

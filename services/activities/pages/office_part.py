@@ -3,12 +3,11 @@
 The office is the staff area of the site. Its pages embed fragments ("parts") from each service.
 """
 
-from typing import Any
-
 from flask import Response, request
 
 from services.activities.context import Context
 from services.activities.domain.closure import is_recruiting
+from services.activities.domain.records import ActivityView
 from services.activities.http.inputs import ActivitiesArgs
 from services.activities.views import activities as views
 from services.activities.views.my_activities import list_running
@@ -61,7 +60,7 @@ def pages(context: Context) -> Pages:
     def show_search_results() -> Response:
         """Render the activities that match ``?q=``, upcoming ones first."""
         query, caller, now = request.args.get("q", "").strip()[:50], current(), context.clock()
-        matches: list[dict[str, Any]] = []
+        matches: list[ActivityView] = []
         for status in ("published", "ended", "closed"):
             args = ActivitiesArgs().load({"q": query, "status": status}) if query else None
             if args and len(matches) < _MAX_ROWS:

@@ -9,7 +9,7 @@ A tap is one check-in or check-out recorded on an organiser's phone while offlin
 from collections.abc import Mapping
 from datetime import timedelta
 from pathlib import Path
-from typing import Any
+from typing import Any, Final
 
 from flask import Response, request
 from marshmallow import ValidationError, fields, post_load, validate, validates_schema
@@ -114,7 +114,7 @@ def pages(context: Context) -> Pages:
         roster = prepare_roster(shift_id, current(), context=context)
         for person in roster["people"]:
             person["unmet"] = [t(*UNMET_LABELS[name]) for name in person["unmet"]]
-        time_fields = ("at", "start", "end", "opens_at", "until")
+        time_fields: Final = ("at", "start", "end", "opens_at", "until")
         times = {name: roster[name].isoformat(timespec="milliseconds") for name in time_fields}
         return answer(roster | times)
 
@@ -193,7 +193,7 @@ def _describe_outcome(outcome: Outcome) -> str:
     """Describe the recorded attendance, or why it was rejected."""
     if outcome.refusal:
         return outcome.refusal.text(language())
-    attendance: Mapping[str, Any] = outcome.attendance
+    attendance: Mapping[str, Any] = outcome.attendance or {}
     if outcome.status == "done":
         return _format_times(attendance)
     method = METHOD_LABELS[attendance.get("checked_out_by") or attendance["checked_in_by"]]

@@ -1,11 +1,11 @@
 """A shift's on-site dashboard: live attendance counts and links to the check-in tools."""
 
-from typing import Any
+from datetime import datetime
 
 from flask import Response
 
 from services.activities.context import Context
-from services.activities.operations.rosters.shift_overview import get_shift_overview
+from services.activities.operations.rosters.shift_overview import ShiftOverview, get_shift_overview
 from shared.pages import Pages, answer, show, t
 from shared.web import allow, current
 
@@ -38,7 +38,7 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def check_in_phase(shift: dict[str, Any], now: Any) -> str:
+def check_in_phase(shift: ShiftOverview, now: datetime) -> str:
     """Return a shift's check-in phase: cancelled, early (not yet open), open, over (check-out only)
     or closed.
     """

@@ -1,17 +1,17 @@
 """The roll call page, on which an organiser checks volunteers in and out."""
 
-from datetime import timedelta
-from typing import Any
+from datetime import datetime, timedelta
+from typing import cast
 from urllib.parse import urlencode
 
 from flask import Response, request
 
 from services.activities.context import Context
 from services.activities.domain.attendance import new_check_in
-from services.activities.domain.records import SignUp
+from services.activities.domain.records import Interval, SignUp
 from services.activities.domain.roll import Outcome, RollCallEntry
 from services.activities.domain.roll_call_undo import undoable_action
-from services.activities.domain.roster_rows import UNMET_LABELS, serialise_roster_row
+from services.activities.domain.roster_rows import UNMET_LABELS, RosterRow, serialise_roster_row
 from services.activities.http.attendance_inputs import CallInput
 from services.activities.operations.presence.call_roll import Roll, call_roll
 from services.activities.operations.presence.undo_call import UndoCall, undo_call
@@ -22,6 +22,7 @@ from services.activities.pages.onsite import check_in_phase
 from services.activities.settings import ActivitySettings
 from shared.json_types import JsonDict
 from shared.pages import Form, Pages, done, fragment, show, t
+from shared.paging import CursorPage
 from shared.web import allow, current
 from shared.web.schemas import Id, Input
 
@@ -127,7 +128,7 @@ def _load_rows(shift_id: str, context: Context, sign_up_id: str = "") -> JsonDic
     filter_name = request.values.get("show", "all")
     filter_name = filter_name if filter_name in _FILTERS else "all"
     store, clock, settings = context.store, context.clock, context.settings
-    page: JsonDict = {"items": [], "next_cursor": None}
+    page: CursorPage[RosterRow] = {"items": [], "next_cursor": None}
     if sign_up_id:
         get_shift_overview(shift_id, current(), context=context)
         rows = store.attendance.get_many_in_shift(shift_id, [sign_up_id]).values()
@@ -163,7 +164,7 @@ def _search_criteria(query: str) -> JsonDict:
     return {"text": query} if query else {}
 
 
-def _undoable_action(item: JsonDict, now: Any, settings: ActivitySettings) -> str | None:
+def _undoable_action(item: RosterRow, now: datetime, settings: ActivitySettings) -> str | None:
     """Return the action that can still be undone on a roster row, if any."""
     attendances = item["attendances"]
     open_attendance = next(
@@ -178,7 +179,7 @@ def _undoable_action(item: JsonDict, now: Any, settings: ActivitySettings) -> st
             None,
         ),
         "intervals": [
-            attendance for attendance in attendances if attendance["check_out_at"] is not None
+            cast(Interval, attendance) for attendance in attendances if attendance["check_out_at"]
         ],
         "closes_at": item["end"] + timedelta(minutes=settings.check_out_closes_minutes),
     }

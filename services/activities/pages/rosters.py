@@ -14,7 +14,7 @@ from services.activities.http.roster_schemas import ExportArgs, LooksArgs, Roste
 from services.activities.http.rosters import download_response
 from services.activities.operations.rosters.authorise_roster import Criteria
 from services.activities.operations.rosters.export_roster import export_roster
-from services.activities.operations.rosters.read_roster import read_roster_page
+from services.activities.operations.rosters.read_roster import RosterPage, read_roster_page
 from services.activities.settings import ActivitySettings
 from services.activities.store import Store
 from services.activities.views.access_log import list_access_log
@@ -104,7 +104,7 @@ def _add_search_route(routes: Pages, context: Context) -> None:
         filters, caller = read_filters(request.args), current()
         form = Form(filters)
 
-        def search() -> dict[str, Any]:
+        def search() -> RosterPage:
             cursor = request.args.get("cursor")
             params = to_api_params(filters, context.settings) | (
                 {"cursor": cursor} if cursor else {}

@@ -3,17 +3,16 @@
 The server decides when the next code is due. The page then polls, or reloads without JavaScript.
 """
 
-from datetime import datetime
+from datetime import datetime, timedelta
 from io import BytesIO
 from math import ceil
-from typing import Any
 
 import segno
 from flask import Response
 
 from services.activities.context import Context
-from services.activities.operations.presence.show_code import show_code
-from services.activities.operations.rosters.shift_overview import get_shift_overview
+from services.activities.operations.presence.show_code import DisplayedCode, show_code
+from services.activities.operations.rosters.shift_overview import ShiftOverview, get_shift_overview
 from services.activities.settings import ActivitySettings
 from shared.json_types import JsonDict
 from shared.pages import Pages, answer, show, t
@@ -24,7 +23,7 @@ def pages(context: Context) -> Pages:
     """Build the pages. The person displaying a code cannot check in with it."""
     routes = Pages("screen", __name__, url_prefix="/onsite")
 
-    def code_of(shift_id: str) -> JsonDict:
+    def code_of(shift_id: str) -> DisplayedCode:
         return show_code(shift_id, current(), context=context)
 
     @routes.get("/<string:shift_id>/screen")
@@ -69,7 +68,9 @@ def qr_response(text: str) -> Response:
     return response
 
 
-def _screen_state(code: JsonDict, shift: JsonDict, settings: ActivitySettings) -> JsonDict:
+def _screen_state(
+    code: DisplayedCode, shift: ShiftOverview, settings: ActivitySettings
+) -> JsonDict:
     """Serialise the screen's state. ``left`` is the milliseconds until the next code."""
     step = int(code["next_at"].timestamp()) // settings.code_seconds
     return {
@@ -80,6 +81,6 @@ def _screen_state(code: JsonDict, shift: JsonDict, settings: ActivitySettings) -
     }
 
 
-def _time_remaining(code: JsonDict) -> Any:
+def _time_remaining(code: DisplayedCode) -> timedelta:
     next_at: datetime = code["next_at"]
     return next_at - code["at"]

@@ -64,7 +64,7 @@ def pages(context: Context) -> Pages:
 
 def _build_cards(
     items: list[ActivityView], now: datetime, bounds: tuple[datetime, datetime] | None, store: Store
-) -> list[JsonDict]:
+) -> list[browse.ActivityCard]:
     """Build one card per activity or series, omitting series shown on an earlier page."""
     cards = browse.collapse_series(browse.build_cards(items, now, bounds))
     if not request.args.get("cursor"):

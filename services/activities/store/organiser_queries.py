@@ -170,7 +170,7 @@ class OrganiserQueries:
         query = {"_id": {"$in": list(sign_up_ids)}, "activity_id": activity_id}
         return cast(list[SignUp], list(self._rows.find(query, {"shift_id": 1, "name": 1})))
 
-    def attendance_totals(self, activity_id: str, now: datetime) -> Document:
+    def attendance_totals(self, activity_id: str, now: datetime) -> dict[str, int]:
         """Return an activity's attendance totals.
 
         - ``held``: accepted volunteers

@@ -24,7 +24,6 @@ from services.activities.store import Store
 from services.activities.store.activity_query import ActivityQuery
 from shared import paging
 from shared.auth import Identity, OutOfScope
-from shared.json_types import JsonDict
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 
@@ -51,7 +50,7 @@ def get_visible_activity(activity_id: str, identity: Identity | None, *, store: 
 
 def search_activities(
     args: Mapping[str, Any], identity: Identity | None, *, store: Store, now: datetime
-) -> JsonDict:
+) -> paging.CursorPage[ActivityView]:
     """Return a page of activities; ``args`` follows ActivitiesArgs.
 
     Raises OutOfScope if the caller may not list the drafts, HalfAPoint, CursorInvalid.

@@ -1,16 +1,22 @@
 """Data for the public activity page and for a volunteer's own sign-up page."""
 
 from datetime import datetime
+from typing import cast
 
 from services.activities.context import Context
 from services.activities.domain import courses, sign_up_rules
 from services.activities.domain.not_found import NoSuchSignUp
-from services.activities.domain.records import Activity, SignUp, fill_defaults
+from services.activities.domain.records import (
+    Activity,
+    ActivityWithShifts,
+    ShiftView,
+    SignUp,
+    fill_defaults,
+)
 from services.activities.domain.role_credits import TRAINING, get_credit_type
 from services.activities.store import Store
 from services.activities.views import activities, sign_ups
 from shared.auth import Identity
-from shared.json_types import JsonDict
 from shared.refusal import Refusal
 from shared.storage.mongo import Document
 
@@ -25,14 +31,23 @@ class SignUpDetails(sign_ups.SignUpView):
     lessons: int  # in the course; 0 if this is not a lesson
 
 
+class OwnSignUp(sign_ups.SignUpView):
+    again: bool  # the volunteer may sign up again
+
+
+class ShiftDetails(ShiftView):
+    begun: bool
+    over: bool
+    mine: OwnSignUp | None  # the caller's sign-up
+
+
+ActivityDetails = ActivityWithShifts[ShiftDetails]
+
+
 def get_activity_details(
     stored: Activity, identity: Identity | None, *, context: Context, now: datetime
-) -> JsonDict:
-    """Return the serialised activity with the caller's sign-ups.
-
-    Each shift gains ``over`` (has ended), ``begun`` (has started) and ``mine`` (the caller's
-    sign-up, or None).
-    """
+) -> ActivityDetails:
+    """Return the serialised activity with the caller's sign-ups."""
     activity = activities.serialise_activity(stored, context.store)
     rows = (
         context.store.own_sign_ups.in_activity(identity.volunteer_id, stored["_id"])
@@ -40,7 +55,7 @@ def get_activity_details(
         else {}
     )
     own_sign_ups = sign_ups.serialise_sign_ups(list(rows.values()), context=context, now=now)
-    by_shift = {
+    by_shift: dict[str, OwnSignUp] = {
         sign_up["shift_id"]: {**sign_up, "again": _can_sign_up_again(sign_up)}
         for sign_up in own_sign_ups
     }
@@ -48,12 +63,16 @@ def get_activity_details(
         row for row in rows.values() if get_credit_type(row) == TRAINING
     ):
         activity["shifts"] = courses.with_course_availability(activity["shifts"], now)
-    shifts = [
-        {**shift, "over": shift["end"] <= now, "begun": shift["start"] <= now}
-        | {"mine": by_shift.get(shift["shift_id"])}
+    shifts: list[ShiftDetails] = [
+        {
+            **shift,
+            "over": shift["end"] <= now,
+            "begun": shift["start"] <= now,
+            "mine": by_shift.get(shift["shift_id"]),
+        }
         for shift in activity["shifts"]
     ]
-    return {**activity, "shifts": shifts}
+    return cast(ActivityDetails, {**activity, "shifts": shifts})
 
 
 def _can_sign_up_again(row: SignUp) -> bool:

@@ -1,21 +1,9 @@
-"""Activity browsing for volunteers: upcoming activity cards, the calendar and district filters.
-
-A card summarises an activity for a list. Besides its id, title, kind, address and organisation, it
-has:
-
-- ``start``, ``end``: the times of the next shift
-- ``places``, ``free``, ``waiting``: its capacity, free places and waitlist length
-- ``more``: the number of other upcoming shifts
-- ``mode``: whether places go first come, first served or by the organiser's choice
-- ``opens_at``: when sign-up opens, if that is still ahead
-- ``closed``: whether sign-up has closed
-- ``series``, ``weekly``: the id of its weekly series and the number of other occurrences
-"""
+"""Activity browsing for volunteers: upcoming activity cards, the calendar and district filters."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime, time, timedelta
-from typing import Final
+from typing import TypedDict
 
 from services.activities.context import Context
 from services.activities.domain.courses import with_course_availability
@@ -24,21 +12,52 @@ from services.activities.domain.sign_up_rules import counter_id
 from services.activities.store import Store
 from services.activities.store.series import series_of
 from services.activities.views.activities import shifts_with_counts
-from shared.json_types import JsonDict
 from shared.storage.mongo import Document
 
 _LOOKAHEAD_WINDOWS = tuple(timedelta(days=days) for days in (5, 40))
 _MAX_SCANNED = 200
-_COUNT_FIELDS: Final = ("free", "places", "waiting")
 _MAX_PER_MONTH = 1000
 
 
-def list_upcoming_cards(*, store: Store, now: datetime, limit: int) -> list[JsonDict]:
+class ActivityCard(TypedDict):
+    """An activity in a list, with the times and counts of its next shift."""
+
+    activity_id: str
+    title: str
+    kind: str
+    address: str
+    mode: str
+    organisation_id: str
+    organisation: str  # its name
+    start: datetime
+    end: datetime
+    places: int  # capacity
+    free: int
+    waiting: int  # length of the waitlist
+    more: int  # other upcoming shifts
+    opens_at: datetime | None  # when sign-up opens, if that is still ahead
+    closed: bool  # sign-up has closed
+    series: str  # id of its weekly series
+    weekly: int  # other occurrences in the series
+
+
+class CalendarEntry(TypedDict):
+    activity_id: str
+    title: str
+    start: datetime
+
+
+class District(TypedDict):
+    organisation_id: str
+    name: str
+
+
+def list_upcoming_cards(*, store: Store, now: datetime, limit: int) -> list[ActivityCard]:
     """Return cards for upcoming activities with a free place, soonest first.
 
     Looks 5 days ahead, or 40 if that gives too few.
     """
-    available: list[JsonDict] = []
+    available: list[ActivityCard] = []
     for window in _LOOKAHEAD_WINDOWS:
         available = _available_cards(store, now, now + window)
         if len(available) >= limit:
@@ -47,7 +66,7 @@ def list_upcoming_cards(*, store: Store, now: datetime, limit: int) -> list[Json
     return _with_organisation_names(selected, store)
 
 
-def _with_organisation_names(entries: list[JsonDict], store: Store) -> list[JsonDict]:
+def _with_organisation_names(entries: list[ActivityCard], store: Store) -> list[ActivityCard]:
     organisations = store.copies.organisations({entry["organisation_id"] for entry in entries})
     return [
         entry | {"organisation": _organisation_name(organisations, entry["organisation_id"])}
@@ -57,7 +76,7 @@ def _with_organisation_names(entries: list[JsonDict], store: Store) -> list[Json
 
 def list_cards_between(
     begin: datetime, end: datetime, *, store: Store, now: datetime, limit: int
-) -> list[JsonDict]:
+) -> list[ActivityCard]:
     """Return cards for activities that start in this period and have a place available."""
     rows = store.programme.list_starting_between(begin, end, _MAX_SCANNED, include_ended=False)
     counters = store.places.get_many(_counter_ids(rows, begin, end))
@@ -88,7 +107,7 @@ def empty_list_reason(*, store: Store, now: datetime) -> str:
     return "full" if still_open else "closed"
 
 
-def _available_cards(store: Store, now: datetime, until: datetime) -> list[JsonDict]:
+def _available_cards(store: Store, now: datetime, until: datetime) -> list[ActivityCard]:
     """Return cards starting before ``until`` that have a free place and are not closed."""
     return [
         entry
@@ -97,7 +116,7 @@ def _available_cards(store: Store, now: datetime, until: datetime) -> list[JsonD
     ]
 
 
-def _cards_starting_before(store: Store, now: datetime, until: datetime) -> list[JsonDict]:
+def _cards_starting_before(store: Store, now: datetime, until: datetime) -> list[ActivityCard]:
     """Return cards for all activities starting before ``until``."""
     rows = store.programme.list_starting_between(now, until, _MAX_SCANNED, include_ended=False)
     counters = store.places.get_many(_counter_ids(rows, now, until))
@@ -125,7 +144,7 @@ def _counter_ids(rows: Iterable[Activity], begin: datetime, end: datetime) -> li
 
 def build_cards(
     items: Iterable[ActivityView], now: datetime, bounds: tuple[datetime, datetime] | None = None
-) -> list[JsonDict]:
+) -> list[ActivityCard]:
     """Build a card for each activity, soonest first.
 
     Each shows the next shift within ``bounds``, preferring one with a free place.
@@ -135,12 +154,12 @@ def build_cards(
     return sorted((entry for entry in candidates if entry), key=lambda entry: entry["start"])
 
 
-def collapse_series(entries: Iterable[JsonDict]) -> list[JsonDict]:
+def collapse_series(entries: Iterable[ActivityCard]) -> list[ActivityCard]:
     """Reduce each series to its next card, preferring one with a free place.
 
     ``weekly`` is set to the number of other occurrences.
     """
-    groups: dict[str, list[JsonDict]] = {}
+    groups: dict[str, list[ActivityCard]] = {}
     for entry in entries:
         groups.setdefault(entry["series"], []).append(entry)
     collapsed = []
@@ -152,7 +171,7 @@ def collapse_series(entries: Iterable[JsonDict]) -> list[JsonDict]:
 
 def build_card(
     item: ActivityView, now: datetime, since: datetime, until: datetime | None = None
-) -> JsonDict | None:
+) -> ActivityCard | None:
     """Build an activity's card, or return None if it has no upcoming shift.
 
     Only shifts starting before ``until`` count as open for sign-up.
@@ -174,15 +193,21 @@ def build_card(
         candidate for candidate in open_shifts if any(role["free"] for role in candidate["roles"])
     ]
     shift = (available or open_shifts or upcoming)[0]
-    names: Final = ("activity_id", "title", "kind", "address", "mode", "organisation_id")
     opens_at = item["opens_at"]
     return {
-        **{name: item[name] for name in names},
+        "activity_id": item["activity_id"],
+        "title": item["title"],
+        "kind": item["kind"],
+        "address": item["address"],
+        "mode": item["mode"],
+        "organisation_id": item["organisation_id"],
         "opens_at": opens_at if opens_at is not None and opens_at > now else None,
         "organisation": item.get("organisation", ""),
         "start": shift["start"],
         "end": shift["end"],
-        **{name: sum(role[name] for role in shift["roles"]) for name in _COUNT_FIELDS},
+        "free": sum(role["free"] for role in shift["roles"]),
+        "places": sum(role["places"] for role in shift["roles"]),
+        "waiting": sum(role["waiting"] for role in shift["roles"]),
         "more": len(upcoming) - 1,
         "series": series_of(item),
         "weekly": 0,
@@ -190,8 +215,8 @@ def build_card(
     }
 
 
-def shifts_by_day(first: date, context: Context) -> dict[date, list[JsonDict]]:
-    """Return a month's shifts by local day, as {start, title, activity_id}.
+def shifts_by_day(first: date, context: Context) -> dict[date, list[CalendarEntry]]:
+    """Return a month's shifts by local day.
 
     ``first`` is the month's first day. An overnight shift is listed on the day it starts.
     """
@@ -200,11 +225,15 @@ def shifts_by_day(first: date, context: Context) -> dict[date, list[JsonDict]]:
     rows = context.store.programme.list_starting_between(
         begin, end, _MAX_PER_MONTH, include_ended=True
     )
-    days: dict[date, list[JsonDict]] = defaultdict(list)
+    days: dict[date, list[CalendarEntry]] = defaultdict(list)
     for row in rows:
         for shift in row["shifts"]:
             if shift["cancelled"] is None and begin <= shift["start"] < end:
-                entry = {"activity_id": row["_id"], "title": row["title"], "start": shift["start"]}
+                entry: CalendarEntry = {
+                    "activity_id": row["_id"],
+                    "title": row["title"],
+                    "start": shift["start"],
+                }
                 days[shift["start"].astimezone(context.zone).date()].append(entry)
     return {day: sorted(days[day], key=lambda item: item["start"]) for day in sorted(days)}
 
@@ -214,8 +243,8 @@ def first_of_next_month(first: date) -> date:
     return (first.replace(day=1) + timedelta(days=32)).replace(day=1)
 
 
-def list_districts(*, store: Store, now: datetime) -> list[JsonDict]:
-    """Return {organisation_id, name} for each district that has upcoming activities."""
+def list_districts(*, store: Store, now: datetime) -> list[District]:
+    """Return the districts that have upcoming activities."""
     organisations = store.copies.organisations(store.programme.organisation_ids(now))
     ancestor_ids = {
         key
@@ -226,7 +255,7 @@ def list_districts(*, store: Store, now: datetime) -> list[JsonDict]:
     district_ids = {
         _district_id(organisation["path"], by_id) for organisation in organisations.values()
     }
-    options = [
+    options: list[District] = [
         {"organisation_id": key, "name": _organisation_name(by_id, key)}
         for key in district_ids
         if key in by_id

@@ -1,28 +1,44 @@
 """News and pictures for the home page."""
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 from datetime import datetime
+from typing import TypedDict
 
 from services.activities.domain.illustrations import choose_illustration
 from services.activities.domain.news import NoSuchNews
+from services.activities.domain.records import ActivityBase
 from services.activities.store import Store
 from services.activities.store.news import FRONT
+from services.activities.views.browse import ActivityCard
 from shared.json_types import JsonDict
 from shared.storage.mongo import Document
 
 
-def add_card_pictures(cards: Iterable[JsonDict], *, store: Store) -> list[JsonDict]:
-    """Add ``picture`` (uploaded for the kind) and ``drawing`` (the default) to each card."""
-    card_list = list(cards)
-    uploaded = store.news.picture_ids({f"kind/{card['kind']}" for card in card_list})
+class Illustration(TypedDict):
+    picture: str | None  # id of the picture uploaded for its category
+    drawing: str  # the default illustration
+
+
+class IllustratedCard(ActivityCard, Illustration):
+    pass
+
+
+def get_illustrations(
+    activities: Sequence[ActivityCard | ActivityBase], *, store: Store
+) -> list[Illustration]:
+    uploaded = store.news.picture_ids({f"kind/{activity['kind']}" for activity in activities})
     return [
-        card
-        | {
-            "picture": uploaded.get(f"kind/{card['kind']}"),
-            "drawing": choose_illustration(card["title"], card["kind"]),
+        {
+            "picture": uploaded.get(f"kind/{activity['kind']}"),
+            "drawing": choose_illustration(activity["title"], activity["kind"]),
         }
-        for card in card_list
+        for activity in activities
     ]
+
+
+def add_card_pictures(cards: Sequence[ActivityCard], *, store: Store) -> list[IllustratedCard]:
+    pairs = zip(cards, get_illustrations(cards, store=store), strict=True)
+    return [{**card, **illustration} for card, illustration in pairs]
 
 
 def get_banner_picture_id(*, store: Store) -> str | None:

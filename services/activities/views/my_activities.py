@@ -5,13 +5,13 @@
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
+from typing import TypedDict
 
 from services.activities.context import Context
-from services.activities.domain.records import Activity, Shift
+from services.activities.domain.records import Activity, ActivityView, Shift
 from services.activities.store import Store
 from services.activities.views.activities import serialise_activities
 from shared.auth import Identity
-from shared.json_types import JsonDict
 from shared.storage.mongo import Document
 
 _MAX_PER_GROUP = 60
@@ -19,19 +19,24 @@ _PAGE_SIZE = 30
 _MAX_RECENT = 3
 
 
+class ActivityCounts(TypedDict):
+    places: int  # capacity
+    taken: int  # accepted sign-ups
+    waiting: int  # waitlisted
+    applied: int  # pending approval
+    missing: int  # people still needed to reach the roles' minimums
+    still_in: int  # not checked out of a finished shift
+    forgotten: int  # automatic check-outs to review
+
+
+class CountedActivity(ActivityView):
+    numbers: ActivityCounts
+
+
 def my_activities(
     identity: Identity, *, all_units: bool, context: Context, now: datetime
-) -> dict[str, list[JsonDict]]:
-    """Return the organiser's activities by stage: drafts, running, coming, to_close and done.
-
-    Each activity has these counts in ``numbers``:
-
-    - ``places``: capacity
-    - ``taken``, ``waiting``, ``applied``: accepted, waitlisted and pending sign-ups
-    - ``missing``: people still needed to reach the roles' minimums
-    - ``still_in``: people not checked out of a finished shift
-    - ``forgotten``: automatic check-outs to review
-    """
+) -> dict[str, list[CountedActivity]]:
+    """Return the organiser's activities by stage: drafts, running, coming, to_close and done."""
     owner_filter = _owner_filter(identity, all_units, context.store)
     find = context.store.organiser_queries.list_in_stage
     drafts = find(owner_filter, "draft", now, _MAX_PER_GROUP)
@@ -42,7 +47,7 @@ def my_activities(
     early = timedelta(minutes=context.settings.check_in_opens_minutes)
     running = {row["_id"] for row in upcoming if find_current_shift(row, now, early) is not None}
 
-    def serialise(rows: Sequence[Activity]) -> list[JsonDict]:
+    def serialise(rows: Sequence[Activity]) -> list[CountedActivity]:
         return [by_id[row["_id"]] for row in rows]
 
     return {
@@ -56,7 +61,7 @@ def my_activities(
 
 def list_running(
     identity: Identity, limit: int, *, context: Context, now: datetime
-) -> list[JsonDict]:
+) -> list[CountedActivity]:
     """List activities open for check-in: the caller's own first, then their organisations'."""
     store = context.store
     starts_by = now + timedelta(minutes=context.settings.check_in_opens_minutes)
@@ -72,7 +77,7 @@ def list_running(
 
 def list_finished(
     identity: Identity, page: int, *, all_units: bool, store: Store, now: datetime
-) -> tuple[list[JsonDict], bool]:
+) -> tuple[list[CountedActivity], bool]:
     """Return a page (from 0) of closed or cancelled activities, latest first, and if more exist."""
     owner_filter = _owner_filter(identity, all_units, store)
     rows = store.organiser_queries.list_in_stage(
@@ -99,23 +104,27 @@ def _owner_filter(identity: Identity, all_units: bool, store: Store) -> Document
     return store.organiser_queries.owner_filter(identity.volunteer_id, paths or None)
 
 
-def _with_counts(rows: Sequence[Activity], store: Store, now: datetime) -> dict[str, JsonDict]:
+def _with_counts(
+    rows: Sequence[Activity], store: Store, now: datetime
+) -> dict[str, CountedActivity]:
     ids = [row["_id"] for row in rows]
     ended_ids = [row["_id"] for row in rows if row["ends_at"] and row["ends_at"] <= now]
     still_in, forgotten = (
         store.organiser_queries.count_still_checked_in(ids, now),
         store.organiser_queries.count_forgotten_check_outs(ended_ids),
     )
-    by_id = {}
+    by_id: dict[str, CountedActivity] = {}
     for activity in serialise_activities(rows, store):
         key = activity["activity_id"]
         roles = [r for s in activity["shifts"] if s["cancelled"] is None for r in s["roles"]]
-        numbers = {
-            name: sum(role[name] for role in roles)
-            for name in ("places", "taken", "waiting", "applied")
+        numbers: ActivityCounts = {
+            "places": sum(role["places"] for role in roles),
+            "taken": sum(role["taken"] for role in roles),
+            "waiting": sum(role["waiting"] for role in roles),
+            "applied": sum(role["applied"] for role in roles),
+            "missing": sum(max(0, (role.get("minimum") or 0) - role["taken"]) for role in roles),
+            "still_in": still_in.get(key, 0),
+            "forgotten": forgotten.get(key, 0),
         }
-        shortfalls = [(role.get("minimum") or 0) - role["taken"] for role in roles]
-        numbers["missing"] = sum(shortfall for shortfall in shortfalls if shortfall > 0)
-        outstanding = {"still_in": still_in.get(key, 0), "forgotten": forgotten.get(key, 0)}
-        by_id[key] = {**activity, "numbers": numbers | outstanding}
+        by_id[key] = {**activity, "numbers": numbers}
     return by_id

@@ -1,7 +1,7 @@
 """Attendance views for volunteers and staff: check-in state and minutes volunteered."""
 
 from datetime import datetime
-from typing import NamedTuple
+from typing import NamedTuple, TypedDict
 
 from services.activities.domain.attendance import interval_minutes
 from services.activities.domain.check_in_rules import (
@@ -20,7 +20,7 @@ from services.activities.store import Store
 from services.activities.views.managed_activity import get_managed_activity
 from shared.auth import Identity
 from shared.ids import id_from
-from shared.json_types import JsonDict
+from shared.refusal import Refusal
 
 _MAX_RECENT = 100
 
@@ -42,11 +42,18 @@ class AttendanceSummary(NamedTuple):
     credited: int | None
 
 
-def check_in_state(row: SignUp | None, now: datetime, rules: CheckInRules) -> JsonDict:
-    """Return the check-in state as {row, since, refusal}.
+class AttendedSignUp(SignUp):
+    given: AttendanceSummary  # time volunteered
 
-    ``since`` is the check-in time, if checked in; ``refusal`` is why the volunteer cannot proceed.
-    """
+
+class CheckInState(TypedDict):
+    row: SignUp | None
+    since: datetime | None  # the check-in time, if checked in
+    refusal: Refusal | None  # why the volunteer cannot proceed
+
+
+def check_in_state(row: SignUp | None, now: datetime, rules: CheckInRules) -> CheckInState:
+    """Return whether the volunteer is checked in and may proceed."""
     if row is not None and row["open"]:
         return {"row": row, "since": row["open"]["at"], "refusal": own_code_refusal(row)}
     refusal = check_in_refusal(row, now, rules)
@@ -57,7 +64,7 @@ def check_in_state(row: SignUp | None, now: datetime, rules: CheckInRules) -> Js
 
 def check_in_state_for_shift(
     shift_id: str, volunteer_id: str, *, store: Store, now: datetime, rules: CheckInRules
-) -> JsonDict:
+) -> CheckInState:
     """Return a volunteer's check-in state for a shift."""
     row = store.sign_ups.get(id_from(shift_id, volunteer_id))
     return check_in_state(row, now, rules)
@@ -86,7 +93,7 @@ def get_managed_interval(
     return row, {**interval, "minutes": interval_minutes(interval)}
 
 
-def list_attendance_history(volunteer_id: str, *, store: Store) -> list[JsonDict]:
-    """Return a volunteer's latest sign-ups, newest first, with time volunteered as ``given``."""
+def list_attendance_history(volunteer_id: str, *, store: Store) -> list[AttendedSignUp]:
+    """Return a volunteer's latest sign-ups, newest first."""
     rows = store.own_sign_ups.list_latest(volunteer_id, _MAX_RECENT)
     return [{**row, "given": summarise_attendance(row)} for row in rows]

@@ -7,11 +7,10 @@ from typing import Any, TypedDict
 from services.activities.context import Context
 from services.activities.domain import sign_up_rules
 from services.activities.domain.not_found import NoSuchSignUp
-from services.activities.domain.records import Activity, SignUp
+from services.activities.domain.records import Activity, BusyTime, SignUp
 from services.activities.settings import ActivitySettings
 from shared import paging
 from shared.auth import Identity
-from shared.json_types import JsonDict
 from shared.storage.mongo import Document
 
 
@@ -19,7 +18,7 @@ class _DeadlineAndConflict(TypedDict):
     """A sign-up's cancellation deadline, and the shift that it clashes with, if any."""
 
     withdraw_until: datetime | None
-    overlaps: Mapping[str, Any] | None  # the clashing busy time
+    overlaps: BusyTime | None
 
 
 class SignUpView(SignUp, _DeadlineAndConflict):
@@ -32,7 +31,7 @@ class SignUpView(SignUp, _DeadlineAndConflict):
 
 def list_own_sign_ups(
     args: Mapping[str, Any], volunteer_id: str, *, context: Context, now: datetime
-) -> JsonDict:
+) -> paging.CursorPage[SignUpView]:
     """Return a page of a volunteer's sign-ups; ``args`` follows MineArgs. Raises CursorInvalid."""
     after = paging.decode(args["cursor"], 2) if args["cursor"] else None
     rows = context.store.sign_ups.list_for_person(

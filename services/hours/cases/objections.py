@@ -122,7 +122,7 @@ def _entry_details(record: Record, context: Any) -> list[DetailRow]:
         return []
     line = serialise_entry(journal, context.zone, language())
     span = f"{words.when(line['shift_start'])} – {words.clock(line['shift_end'])}"
-    entry = (line["back_entry"] or {}).get("back_entry_id")
+    entry = line["back_entry"]["back_entry_id"] if line["back_entry"] else None
     href = f"/office/back-entries/{entry}"
     proof = DetailRow(t("补录", "Back-entry"), t("查看补录与证明", "View evidence"), href)
     return [

@@ -9,7 +9,7 @@ from services.hours.domain.periods import Period
 from services.hours.http import schemas
 from services.hours.views.access import authorise_read
 from services.hours.views.balance import get_balance
-from services.hours.views.statement import read_statement
+from services.hours.views.statement import Statement, read_statement
 from services.hours.views.totals import totals_by_month, totals_by_organisation
 from shared.web import allow, current
 from shared.web.problems import language
@@ -40,7 +40,7 @@ def blueprint(context: Context) -> Blueprint:
             {"waiting_minutes": pending_minutes} if pending_minutes else {}
         )
 
-    def statement(volunteer_id: str, args: dict[str, Any]) -> dict[str, Any]:
+    def statement(volunteer_id: str, args: dict[str, Any]) -> Statement:
         authorise_read(volunteer_id, current(), context=context)
         page = (args["cursor"], args["limit"])
         return read_statement(volunteer_id, *page, context=context, language=language())
@@ -49,7 +49,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(schemas.StatementArgs(), location="query")
     @routes.response(200, schemas.Statement())
-    def get_my_statement(args: dict[str, Any]) -> dict[str, Any]:
+    def get_my_statement(args: dict[str, Any]) -> Statement:
         """List your hour entries with their calculations, newest first."""
         return statement(current().volunteer_id, args)
 
@@ -57,7 +57,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(schemas.StatementArgs(), location="query")
     @routes.response(200, schemas.Statement())
-    def get_statement(args: dict[str, Any], volunteer_id: str) -> dict[str, Any]:
+    def get_statement(args: dict[str, Any], volunteer_id: str) -> Statement:
         """List a volunteer's hour entries (the volunteer or their coordinators)."""
         return statement(volunteer_id, args)
 

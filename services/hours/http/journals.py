@@ -10,7 +10,7 @@ from flask_smorest import Blueprint
 from services.hours.context import Context
 from services.hours.http import schemas
 from services.hours.operations.reverse_journal import reverse_journal
-from services.hours.views.statement import serialise_entry
+from services.hours.views.statement import StatementEntry, serialise_entry
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -23,7 +23,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.arguments(schemas.ReverseBody())
     @routes.response(201, schemas.Line())
-    def post_reversal(body: dict[str, Any], journal_id: str) -> dict[str, Any]:
+    def post_reversal(body: dict[str, Any], journal_id: str) -> StatementEntry:
         """Reverse another volunteer's credit, giving a reason."""
         reversal = reverse_journal(journal_id, body["reason"], by=current(), context=context)
         return serialise_entry(reversal, context.zone, language())

@@ -12,8 +12,9 @@ from services.hours.cases.objections import OBJECTIONS
 from services.hours.context import Context
 from services.hours.http import notice_schemas as schemas
 from services.hours.views.notice.duties import list_deadlines
-from services.hours.views.notice.public_notice import public_notice
+from services.hours.views.notice.public_notice import NoticeEntry, public_notice
 from shared.cases.routes import routes as routes_of
+from shared.paging import CursorPage
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -28,7 +29,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(schemas.NoticeArgs(), location="query")
     @routes.response(200, schemas.Notice())
-    def get_notice(args: dict[str, Any]) -> dict[str, Any]:
+    def get_notice(args: dict[str, Any]) -> CursorPage[NoticeEntry]:
         """List hours on public notice in an organisation (yours by default).
 
         Includes sub-organisations.

@@ -74,7 +74,6 @@ def pages(context: Context) -> Pages:
             back=("/hours" if is_own else statement_url, t("时长明细", "Statement")),
             mine=is_own,
             way=method_label,
-            minutes_now=chain.pop("minutes"),
             **chain,
         )
 

@@ -3,7 +3,8 @@
 A journal is one hours ledger entry: a credit of minutes or its reversal.
 """
 
-from typing import Any
+from collections.abc import Sequence
+from typing import TypedDict
 
 from services.hours.context import Context
 from services.hours.domain.journals import entry_number
@@ -11,18 +12,27 @@ from services.hours.domain.ledger.blocks import BLOCK
 from services.hours.domain.refusals import NoSuchJournal
 from services.hours.views.access import authorise_read
 from services.hours.views.notice.notice_state import get_notice_states
-from services.hours.views.statement import serialise_entry
+from services.hours.views.statement import StatementEntry, serialise_entry
 from shared.auth import Identity
+from shared.storage.mongo import Document
+
+
+class AttendanceHistory(TypedDict):
+    volunteer_id: str
+    steps: list[StatementEntry]  # oldest first
+    stands: StatementEntry | None  # the active credit
+    minutes_now: int  # the current total
+    organisation: str  # name of the recording organisation
+    objections: list[Document]  # callers must not reveal who raised them
+    corrections: Sequence[Document]
 
 
 def get_attendance_history(
     journal_id: str, by: Identity, *, context: Context, language: str
-) -> dict[str, Any]:
+) -> AttendanceHistory:
     """Return the history for the volunteer or one of their coordinators.
 
-    ``steps`` are statement entries, oldest first; ``stands`` is the active credit or None;
-    ``minutes`` is the current total; ``organisation`` is the recorder's name. Callers must not
-    reveal who raised the ``objections``. Raises NoSuchJournal, OutOfScope.
+    Raises NoSuchJournal, OutOfScope.
     """
     attendance, _, entry = journal_id.rpartition("-")
     rows = context.store.journals.chains([attendance]) if attendance and entry.isdigit() else []
@@ -43,7 +53,7 @@ def get_attendance_history(
         "volunteer_id": volunteer_id,
         "steps": steps,
         "stands": last if last["kind"] == "credit" else None,
-        "minutes": sum(step["minutes"] for step in steps),
+        "minutes_now": sum(step["minutes"] for step in steps),
         "organisation": organisation.get("name", ""),
         "objections": objections,
         "corrections": context.store.corrections.list_for_attendance(volunteer_id, attendance),

@@ -18,7 +18,7 @@ from services.activities.domain.attendance import (
     new_check_in,
 )
 from services.activities.domain.check_in_rules import CheckInRules, shares_a_day
-from services.activities.domain.records import SignUp, required
+from services.activities.domain.records import CheckInView, SignUp, required
 from services.activities.domain.roll import (
     NoSuchVolunteer,
     Outcome,
@@ -29,7 +29,11 @@ from services.activities.domain.roll import (
 )
 from services.activities.operations.permissions import get_managed_activity
 from services.activities.operations.presence.check_in import serialise_check_in
-from services.activities.operations.presence.check_out import build_check_out, serialise_interval
+from services.activities.operations.presence.check_out import (
+    build_check_out,
+    serialise_interval,
+    serialise_latest_attendance,
+)
 from services.activities.operations.presence.prove_presence import get_check_in_rules
 from services.activities.operations.sign_ups.sign_up import SignUpRequest, sign_up
 from services.activities.store import Store
@@ -37,7 +41,7 @@ from services.activities.store.moves import CheckInUpdate, CheckOutUpdate
 from shared.auth import Identity
 from shared.ids import id_from, new_id
 from shared.refusal import Refusal
-from shared.storage.mongo import Busy, Document
+from shared.storage.mongo import Busy
 from shared.storage.repeats import is_retry
 
 _ATTEMPTS = 3
@@ -96,7 +100,9 @@ class _RollCallProcessor:
             outcomes = self._plan_writes(calls, resolved_ids, writes, written, session)
             if not writes or self.store.attendance.write(list(writes.values()), session):
                 return outcomes
-            written |= {str(outcome.attendance.get("attendance_id")) for outcome in outcomes}
+            written |= {
+                outcome.attendance["attendance_id"] for outcome in outcomes if outcome.attendance
+            }
         raise Busy(seconds=1)
 
     def _plan_writes(
@@ -145,7 +151,7 @@ class _RollCallProcessor:
         written: set[str],
     ) -> Outcome:
         if row and is_retry(row) and (row["open"] or row["intervals"]):
-            return Outcome("done", _current_attendance(row))
+            return Outcome("done", serialise_latest_attendance(row))
         check_in_count = (
             check_in_counts.get(row["volunteer_id"], 0)
             if row and check_in_counts is not None
@@ -162,7 +168,7 @@ class _RollCallProcessor:
             write = self._build_write(call, row)
             writes[row["_id"]] = write
             return Outcome("done", _serialise_write(row, write))
-        attendance = _current_attendance(row)
+        attendance = required(serialise_latest_attendance(row))
         return Outcome("done" if attendance["attendance_id"] in written else "repeated", attendance)
 
     def _build_write(self, call: RollCallEntry, row: SignUp) -> CheckInUpdate | CheckOutUpdate:
@@ -175,19 +181,11 @@ class _RollCallProcessor:
         return CheckInUpdate(row["_id"], opened, day, self.rules.pairs_a_day, marks=marks)
 
 
-def _serialise_write(row: SignUp, write: CheckInUpdate | CheckOutUpdate) -> Document:
+def _serialise_write(row: SignUp, write: CheckInUpdate | CheckOutUpdate) -> CheckInView:
     return (
         serialise_check_in(row, write.opened)
         if isinstance(write, CheckInUpdate)
         else serialise_interval(row, write.interval)
-    )
-
-
-def _current_attendance(row: SignUp) -> Document:
-    return (
-        serialise_check_in(row, row["open"])
-        if row["open"]
-        else serialise_interval(row, row["intervals"][-1])
     )
 
 

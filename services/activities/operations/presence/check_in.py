@@ -9,7 +9,6 @@ has been verified.
 
 from datetime import datetime
 from hashlib import blake2b
-from typing import Any
 
 from pymongo.client_session import ClientSession
 
@@ -20,7 +19,7 @@ from services.activities.domain.check_in_rules import (
     lockout_refusal,
     own_code_refusal,
 )
-from services.activities.domain.records import DeviceData, OpenCheckIn, SignUp
+from services.activities.domain.records import CheckInView, DeviceData, OpenCheckIn, SignUp
 from services.activities.operations.presence.prove_presence import (
     Claim,
     Proof,
@@ -38,7 +37,7 @@ from shared.storage.mongo import Busy
 _ATTEMPTS = 3
 
 
-def check_in(claim: Claim, *, context: Context) -> dict[str, Any]:
+def check_in(claim: Claim, *, context: Context) -> CheckInView:
     """Check the volunteer in and return the open attendance.
 
     A retry returns the same result, even after the code expires if it has an idempotency key.
@@ -56,7 +55,7 @@ def check_in(claim: Claim, *, context: Context) -> dict[str, Any]:
         raise
 
 
-def _check_in(claim: Claim, now: datetime, context: Context) -> dict[str, Any]:
+def _check_in(claim: Claim, now: datetime, context: Context) -> CheckInView:
     proof = prove_presence(claim, now, context=context)
     entry = _build_check_in(claim, proof, now, context.settings)
     for _ in range(_ATTEMPTS):
@@ -150,7 +149,7 @@ def _explain_refusal(
     return own_code_refusal(row) if proof.by_code else None
 
 
-def serialise_check_in(row: SignUp, opened: OpenCheckIn) -> dict[str, Any]:
+def serialise_check_in(row: SignUp, opened: OpenCheckIn) -> CheckInView:
     """Serialise an open check-in. ``row`` needs only ``_id`` and ``shift_id``."""
     return {
         "sign_up_id": row["_id"],

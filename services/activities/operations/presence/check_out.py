@@ -5,7 +5,6 @@ site (a code or location); a proof is a claim that has been verified.
 """
 
 from datetime import datetime
-from typing import Any, Final
 
 from services.activities.context import Context
 from services.activities.domain.attendance import (
@@ -19,7 +18,8 @@ from services.activities.domain.check_in_rules import (
     lockout_refusal,
     own_code_refusal,
 )
-from services.activities.domain.records import Interval, SignUp, required
+from services.activities.domain.records import CheckInView, CheckOutView, Interval, SignUp, required
+from services.activities.operations.presence.check_in import serialise_check_in
 from services.activities.operations.presence.prove_presence import (
     Claim,
     Proof,
@@ -37,7 +37,7 @@ from shared.storage.repeats import is_retry
 _ATTEMPTS = 3
 
 
-def check_out(claim: Claim, *, context: Context) -> dict[str, Any]:
+def check_out(claim: Claim, *, context: Context) -> CheckOutView:
     """Check the volunteer out and return the closed interval.
 
     A retry returns the same result, even after the code expires if it has an idempotency key.
@@ -53,7 +53,7 @@ def check_out(claim: Claim, *, context: Context) -> dict[str, Any]:
         raise
 
 
-def _check_out(claim: Claim, now: datetime, context: Context) -> dict[str, Any]:
+def _check_out(claim: Claim, now: datetime, context: Context) -> CheckOutView:
     proof = prove_presence(claim, now, context=context)
     sign_up_id = id_from(proof.shift_id, claim.volunteer_id)
     for _ in range(_ATTEMPTS):
@@ -86,19 +86,26 @@ def build_check_out(row: SignUp, interval: Interval, now: datetime, *marks: str)
     )
 
 
-def serialise_interval(row: SignUp, interval: Interval) -> dict[str, Any]:
+def serialise_interval(row: SignUp, interval: Interval) -> CheckOutView:
     """Serialise a closed interval for the volunteer or organiser."""
-    fields: Final = (
-        "attendance_id",
-        "check_in_at",
-        "check_out_at",
-        "checked_in_by",
-        "checked_out_by",
-        "void",
-        "revision",
-    )
-    ids = {"sign_up_id": row["_id"], "shift_id": row["shift_id"]}
-    return ids | {field: interval[field] for field in fields}
+    return {
+        "sign_up_id": row["_id"],
+        "shift_id": row["shift_id"],
+        "attendance_id": interval["attendance_id"],
+        "check_in_at": interval["check_in_at"],
+        "check_out_at": interval["check_out_at"],
+        "checked_in_by": interval["checked_in_by"],
+        "checked_out_by": interval["checked_out_by"],
+        "void": interval["void"],
+        "revision": interval["revision"],
+    }
+
+
+def serialise_latest_attendance(row: SignUp) -> CheckInView | None:
+    """Serialise the open check-in, or else the last interval, if there is one."""
+    if row["open"]:
+        return serialise_check_in(row, row["open"])
+    return serialise_interval(row, row["intervals"][-1]) if row["intervals"] else None
 
 
 closing = build_check_out  # the name in earlier releases

@@ -1,11 +1,10 @@
 """Let an organiser correct or void a volunteer's attendance, giving a reason."""
 
-from typing import Any
-
 from services.activities.context import Context
 from services.activities.domain.attendance import attendance_data
 from services.activities.domain.corrections import Correction, NoSuchAttendance, apply_correction
 from services.activities.domain.corrections import find_interval as find
+from services.activities.domain.records import CheckOutView
 from services.activities.operations.permissions import require_activity_manager
 from services.activities.operations.presence.check_out import serialise_interval
 from shared.auth import Identity
@@ -17,7 +16,7 @@ from shared.storage.repeats import is_retry
 
 def correct_attendance(
     attendance_id: str, correction: Correction, identity: Identity, *, context: Context
-) -> dict[str, Any]:
+) -> CheckOutView:
     """Apply a correction and return the interval. Repeating it changes nothing.
 
     Raises NoSuchAttendance, OutOfScope, OwnAttendance, Changed and the errors in

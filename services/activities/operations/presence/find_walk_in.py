@@ -3,7 +3,7 @@
 A walk-in is a volunteer who arrives without an accepted sign-up.
 """
 
-from typing import Any
+from typing import TypedDict
 
 from services.activities.context import Context
 from services.activities.domain.records import Activity, SignUp
@@ -26,9 +26,18 @@ class TooShort(Invalid):
     en = "Enter at least {letters} characters: a name, a full phone number or a volunteer number."
 
 
+class WalkInMatch(TypedDict):
+    volunteer_id: str
+    name: str
+    number: str
+    phone: str | None  # masked
+    status: str | None  # of their sign-up for the shift
+    there: bool  # currently checked in
+
+
 def find_walk_in(
     text: str, shift_id: str, identity: Identity, *, context: Context
-) -> list[dict[str, Any]]:
+) -> list[WalkInMatch]:
     """Return matching volunteers, with masked phones and their sign-up status for the shift.
 
     A full volunteer number matches in any organisation. Names and phones match only within the
@@ -50,7 +59,7 @@ def find_walk_in(
     return [_serialise_match(person, rows.get(ids[person["_id"]])) for person in people]
 
 
-def _serialise_match(person: Document, row: SignUp | None) -> dict[str, Any]:
+def _serialise_match(person: Document, row: SignUp | None) -> WalkInMatch:
     return {
         "volunteer_id": person["_id"],
         "name": person["name"],

@@ -7,7 +7,6 @@ later attendance.
 
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
 from pymongo.client_session import ClientSession
 
@@ -24,9 +23,13 @@ from services.activities.domain.records import Interval, SignUp, required
 from services.activities.domain.roll import Outcome, refused_outcome
 from services.activities.domain.taps import OFFLINE, LaterRecord, Tap, Visit
 from services.activities.operations.presence.check_in import serialise_check_in
-from services.activities.operations.presence.check_out import build_check_out, serialise_interval
+from services.activities.operations.presence.check_out import (
+    build_check_out,
+    serialise_interval,
+    serialise_latest_attendance,
+)
 from services.activities.store import Store
-from services.activities.store.moves import CheckInUpdate, IntervalUpdate
+from services.activities.store.moves import CheckInUpdate, CheckOutUpdate, IntervalUpdate
 from shared.context import command_key
 from shared.contracts.activities import AttendanceRecorded
 from shared.ids import id_from
@@ -128,16 +131,15 @@ def previous_outcome(tap: Tap, row: SignUp, sync: SyncContext) -> Outcome | None
         for interval in row["intervals"]:
             if interval["attendance_id"] == command:
                 return Outcome("done", serialise_interval(row, interval))
-    return Outcome("done", _current_attendance(row))
+    return Outcome("done", serialise_latest_attendance(row))
 
 
-def _current_attendance(row: SignUp) -> dict[str, Any]:
-    if row["open"]:
-        return serialise_check_in(row, row["open"])
-    return serialise_interval(row, row["intervals"][-1]) if row["intervals"] else {}
-
-
-def save_tap(update: Any, tap: Tap, sync: SyncContext, session: ClientSession | None) -> None:
+def save_tap(
+    update: CheckInUpdate | CheckOutUpdate | IntervalUpdate,
+    tap: Tap,
+    sync: SyncContext,
+    session: ClientSession | None,
+) -> None:
     """Save a write under the tap's idempotency key. Raises RowChanged."""
     token = command_key.set(tap_command_id(tap, sync))
     try:

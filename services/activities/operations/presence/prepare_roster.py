@@ -1,6 +1,7 @@
 """Build the roster that an organiser's phone downloads for offline roll call."""
 
-from typing import Any
+from datetime import datetime
+from typing import TypedDict
 
 from services.activities.context import Context
 from services.activities.domain.lifecycle import check_status, find_shift
@@ -19,11 +20,42 @@ MAX_ROSTER_SIZE = 5000
 _STATUSES = ("accepted", "waitlisted", "applied", "no_show")
 
 
-def prepare_roster(shift_id: str, identity: Identity, *, context: Context) -> dict[str, Any]:
+OfflineRosterRow = TypedDict(
+    "OfflineRosterRow",
+    {
+        "id": str,  # of the sign-up
+        "name": str,
+        "pinyin": list[str],
+        "number": str,
+        "tail": str,  # last digits of the phone number
+        "role": str,
+        "status": str,
+        "marks": list[str],  # hashes of the personal codes
+        "unmet": list[str],  # requirements
+        "in": bool,
+        "out": bool,
+    },
+)
+
+
+class OfflineRoster(TypedDict):
+    prepared: str  # signed token to send back at sync
+    at: datetime
+    shift_id: str
+    title: str
+    address: str
+    start: datetime
+    end: datetime
+    opens_at: datetime
+    until: datetime  # sync deadline
+    day: str
+    people: list[OfflineRosterRow]
+
+
+def prepare_roster(shift_id: str, identity: Identity, *, context: Context) -> OfflineRoster:
     """Return the offline roster and log the access.
 
-    ``prepared`` is the signed token to send back at sync, and ``until`` is the sync deadline. The
-    roster holds only hashes of personal codes and the last digits of phone numbers.
+    The roster holds only hashes of personal codes and the last digits of phone numbers.
 
     Raises NoSuchShift, OutOfScope, WrongStatus.
     """
@@ -61,7 +93,7 @@ def personal_codes(settings: ActivitySettings) -> PersonalCodes:
     return PersonalCodes(settings.code_keys[0], settings.zone)
 
 
-def _serialise_volunteer(row: SignUp, code_hashes: list[str]) -> dict[str, Any]:
+def _serialise_volunteer(row: SignUp, code_hashes: list[str]) -> OfflineRosterRow:
     return {
         "id": row["_id"],
         "name": row["name"],

@@ -1,7 +1,7 @@
 """Generate a shift's current check-in code for the organiser to display."""
 
-from datetime import timedelta
-from typing import Any
+from datetime import datetime, timedelta
+from typing import TypedDict
 
 from services.activities.context import Context
 from services.activities.domain.check_in_rules import ShiftCancelled, shares_a_day
@@ -15,7 +15,15 @@ from shared.auth import Identity
 from shared.ids import id_from
 
 
-def show_code(shift_id: str, identity: Identity, *, context: Context) -> dict[str, Any]:
+class DisplayedCode(TypedDict):
+    url: str  # content of the QR code
+    digits: str
+    at: datetime
+    next_at: datetime  # when the next code replaces it
+    valid_until: datetime
+
+
+def show_code(shift_id: str, identity: Identity, *, context: Context) -> DisplayedCode:
     """Return the current code and bar the caller from using this shift's codes themselves.
 
     Raises NoSuchShift, OutOfScope, WrongStatus, ShiftCancelled.

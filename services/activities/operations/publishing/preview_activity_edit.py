@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
+from typing import TypedDict
 
 from services.activities.context import Context
 from services.activities.domain import (
@@ -36,20 +37,30 @@ class Affected:
     unmet: list[str]
 
 
+class Overlap(TypedDict):
+    """A volunteer whom the edit would double-book, with the other activity's title and times."""
+
+    sign_up_id: str
+    name: str
+    activity_title: str
+    start: datetime
+    end: datetime
+
+
 @dataclass(slots=True)
 class Effects:
     """The effects of an edit: full counts, and up to 50 names in each list.
 
     ``people`` counts those to notify, who are listed in ``affected``. ``ineligible`` counts those
     who would no longer meet the requirements. ``overlapping`` counts those who would be
-    double-booked; ``named`` lists them as {sign_up_id, name, activity_title, start, end}.
+    double-booked; ``named`` lists them.
     """
 
     people: int = 0
     ineligible: int = 0
     affected: list[Affected] = field(default_factory=list)
     overlapping: int = 0
-    named: list[Document] = field(default_factory=list)
+    named: list[Overlap] = field(default_factory=list)
 
 
 def preview_activity_edit(
@@ -87,7 +98,7 @@ def preview_activity_edit(
 
 def _effects_on(
     new: Activity, context: Context
-) -> Iterator[tuple[SignUp, list[str], Document | None]]:
+) -> Iterator[tuple[SignUp, list[str], Overlap | None]]:
     """Yield each affected sign-up with its newly unmet requirements and its new overlap."""
     rows = list(context.store.sign_up_sync.list_live(new["_id"]))
     people = context.store.people.get_many({row["volunteer_id"] for row in rows})
@@ -125,7 +136,7 @@ def _fields_after_edit(row: SignUp, new: Activity, settings: ActivitySettings) -
 
 def _new_overlap(
     row: SignUp, target: SignUpChanges, new: Activity, people: Mapping[str, Document]
-) -> Document | None:
+) -> Overlap | None:
     person = people.get(row["volunteer_id"])
     if row["status"] != "accepted" or person is None:
         return None
@@ -133,5 +144,10 @@ def _new_overlap(
     other = sign_up_rules.find_clash(busy, {**row, **target})
     if other is None or sign_up_rules.find_clash(person["busy"], row):
         return None
-    overlap = {"sign_up_id": row["_id"], "name": row["name"], "activity_title": other["title"]}
-    return overlap | {"start": other["start"], "end": other["end"]}
+    return {
+        "sign_up_id": row["_id"],
+        "name": row["name"],
+        "activity_title": other["title"],
+        "start": other["start"],
+        "end": other["end"],
+    }

@@ -3,8 +3,9 @@
 Attendance can be entered from the sheet only after a printing has been logged.
 """
 
+from datetime import datetime
 from itertools import groupby
-from typing import Any
+from typing import TypedDict
 
 from services.activities.context import Context
 from services.activities.domain.lifecycle import check_status, find_shift
@@ -20,12 +21,36 @@ MAX_SHEET_ROWS = 2000
 _STATUSES = ("accepted", "no_show")
 
 
+class SheetRow(TypedDict):
+    sign_up_id: str
+    at: int  # row number
+    name: str
+    tail: str  # last digits of the phone number
+    open: bool  # currently checked in
+    came: datetime | None  # latest check-in
+    left: datetime | None  # its check-out
+
+
+class SheetRole(TypedDict):
+    name: str
+    people: list[SheetRow]
+
+
+class SignInSheet(TypedDict):
+    title: str
+    address: str
+    organisation: str
+    shift_id: str
+    start: datetime
+    end: datetime
+    roles: list[SheetRole]
+
+
 def print_sheet(
     shift_id: str, identity: Identity, *, context: Context, printed: bool = True
-) -> dict[str, Any]:
+) -> SignInSheet:
     """Return the shift's details and its volunteers, grouped by role.
 
-    Each volunteer has a row number (``at``) and the last digits of their phone (``tail``).
     ``printed`` logs the access as a printing rather than a page view.
 
     Raises NoSuchShift, OutOfScope, WrongStatus.
@@ -41,9 +66,12 @@ def print_sheet(
     people = [_sheet_row(row, row_number) for row_number, row in enumerate(rows, 1)]
     organisation = context.store.copies.organisation(activity["organisation_id"]) or {"name": ""}
     return {
-        **{name: activity[name] for name in ("title", "address")},
+        "title": activity["title"],
+        "address": activity["address"],
         "organisation": organisation["name"],
-        **{name: shift[name] for name in ("shift_id", "start", "end")},
+        "shift_id": shift["shift_id"],
+        "start": shift["start"],
+        "end": shift["end"],
         "roles": [
             {"name": name, "people": [person for person, _ in group]}
             for name, group in groupby(
@@ -53,7 +81,7 @@ def print_sheet(
     }
 
 
-def _sheet_row(row: SignUp, row_number: int) -> dict[str, Any]:
+def _sheet_row(row: SignUp, row_number: int) -> SheetRow:
     intervals = [interval for interval in row["intervals"] if not interval["void"]]
     return {
         "sign_up_id": row["_id"],

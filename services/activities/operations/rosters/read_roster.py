@@ -2,10 +2,9 @@
 
 from dataclasses import asdict
 from datetime import datetime
-from typing import Any
 
 from services.activities.context import Context
-from services.activities.domain.roster_rows import serialise_roster_row
+from services.activities.domain.roster_rows import RosterRow, serialise_roster_row
 from services.activities.operations.rosters.authorise_roster import (
     AuthorisedRoster,
     Criteria,
@@ -14,6 +13,11 @@ from services.activities.operations.rosters.authorise_roster import (
 from services.activities.store.rosters import parse_sort
 from shared import paging
 from shared.auth import Identity
+
+
+class RosterPage(paging.CursorPage[RosterRow]):
+    counts: dict[str, int] | None  # by status; first page only
+    counted_all: bool | None  # False if the counts stopped at 10,000 rows
 
 
 def read_roster_page(
@@ -25,12 +29,11 @@ def read_roster_page(
     *,
     counts: bool = True,
     context: Context,
-) -> dict[str, Any]:
-    """Return one page as {items, next_cursor, counts, counted_all}.
+) -> RosterPage:
+    """Return one page of a roster.
 
-    Counts by status come only with the first page and cover at most 10,000 rows; ``counted_all`` is
-    False beyond that. Raises ChooseRoster if no roster is specified, TailTooLong if a phone search
-    would reveal masked digits, and NoSuchRoster, OutOfScope, CursorInvalid.
+    Raises ChooseRoster if no roster is specified, TailTooLong if a phone search would reveal masked
+    digits, and NoSuchRoster, OutOfScope, CursorInvalid.
     """
     access = authorise_roster(criteria, identity, store=context.store)
     after = paging.decode(cursor, len(parse_sort(sort)[0])) if cursor else None
@@ -50,7 +53,7 @@ def read_roster_page(
     log_roster_access(criteria, access, identity, "page", len(rows), unmasked_phones, context)
     return {
         "items": items,
-        "next_cursor": last and paging.encode(last),
+        "next_cursor": paging.encode(last) if last else None,
         "counts": by_status,
         "counted_all": counted_all,
     }

@@ -1,14 +1,26 @@
 """Load a shift's overview for the organisers on site."""
 
-from typing import Any
+from datetime import datetime
 
 from services.activities.context import Context
 from services.activities.domain.lifecycle import find_shift
+from services.activities.domain.records import Shift
 from services.activities.operations.permissions import get_managed_activity
 from shared.auth import Identity
 
 
-def get_shift_overview(shift_id: str, identity: Identity, *, context: Context) -> dict[str, Any]:
+class ShiftOverview(Shift):
+    activity_id: str
+    title: str
+    address: str
+    status: str  # of the activity
+    opens_at: datetime  # check-in opens
+    closes_at: datetime  # check-out closes
+    kept_until: datetime  # offline sync deadline
+    counts: dict[str, int]
+
+
+def get_shift_overview(shift_id: str, identity: Identity, *, context: Context) -> ShiftOverview:
     """Return the shift's details, check-in window, offline sync deadline and attendance counts.
 
     Raises NoSuchShift, OutOfScope.
@@ -17,8 +29,14 @@ def get_shift_overview(shift_id: str, identity: Identity, *, context: Context) -
     shift = find_shift(activity, shift_id)
     opens, closes = context.settings.window_of(shift)
     return {
-        **{name: shift[name] for name in ("shift_id", "start", "end", "cancelled", "roles")},
-        **{name: activity[name] for name in ("title", "address", "status")},
+        "shift_id": shift["shift_id"],
+        "start": shift["start"],
+        "end": shift["end"],
+        "cancelled": shift["cancelled"],
+        "roles": shift["roles"],
+        "title": activity["title"],
+        "address": activity["address"],
+        "status": activity["status"],
         "activity_id": activity["_id"],
         "opens_at": opens,
         "closes_at": closes,

@@ -15,7 +15,7 @@ from typing import Any
 from services.activities.context import Context
 from services.activities.domain import courses, payloads, sign_up_rules
 from services.activities.domain.lifecycle import find_shift
-from services.activities.domain.records import Activity, SignUp, SignUpChanges
+from services.activities.domain.records import Activity, BusyTime, SignUp, SignUpChanges
 from services.activities.domain.role_credits import TRAINING, get_credit_type
 from services.activities.operations import TransactionContext
 from services.activities.settings import ActivitySettings
@@ -178,7 +178,7 @@ def placement_event_data(
     row: SignUp,
     activity: Activity,
     settings: ActivitySettings,
-    busy: Sequence[Document] = (),
+    busy: Sequence[BusyTime] = (),
     **extra: Any,
 ) -> Document:
     """Build the payload of a sign-up event, including the cancellation deadline.

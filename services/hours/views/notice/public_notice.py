@@ -4,8 +4,8 @@ Public notice is the period in which members can object to credited hours before
 """
 
 from collections.abc import Mapping
-from datetime import tzinfo
-from typing import Any
+from datetime import date, datetime, tzinfo
+from typing import Any, TypedDict
 
 from services.hours.context import Context
 from services.hours.domain.journal_types import Journal
@@ -16,9 +16,24 @@ from shared import paging
 from shared.auth import Identity
 
 
+class NoticeEntry(TypedDict):
+    journal_id: str
+    volunteer_id: str
+    name: str | None
+    number: str | None
+    activity_id: str
+    activity_title: str
+    organisation_id: str
+    day: date
+    minutes: int
+    back_entered: bool
+    until: datetime  # end of the notice period
+    held: bool  # an objection is open
+
+
 def public_notice(
     organisation_id: str | None, cursor: str | None, limit: int, *, by: Identity, context: Context
-) -> dict[str, Any]:
+) -> paging.CursorPage[NoticeEntry]:
     """Return a page of entries for an organisation and its descendants, newest first.
 
     Defaults to the caller's organisation. Open to members and staff. Raises NoSuchOrganisation,
@@ -37,7 +52,7 @@ def public_notice(
     return {"items": _with_details(items, context), "next_cursor": None}
 
 
-def line_in_notice(journal_id: str, *, by: Identity, context: Context) -> dict[str, Any]:
+def line_in_notice(journal_id: str, *, by: Identity, context: Context) -> NoticeEntry:
     """Return one entry if the caller may see it. Raises NotInNotice, NotOfTheOrganisation."""
     batches = context.store.notices.batches_containing([journal_id])
     items = [
@@ -79,7 +94,7 @@ def _decode_cursor(cursor: str | None) -> tuple[str | None, int]:
     return batch, max(0, offset)
 
 
-def _with_details(items: list[dict[str, Any]], context: Context) -> list[dict[str, Any]]:
+def _with_details(items: list[dict[str, Any]], context: Context) -> list[NoticeEntry]:
     """Add journal and volunteer details to notice lines; two round trips."""
     keys = [item["journal_id"] for item in items]
     journals = {
@@ -97,7 +112,7 @@ def _with_details(items: list[dict[str, Any]], context: Context) -> list[dict[st
 
 def _serialise_entry(
     item: Mapping[str, Any], journal: Journal, person: Mapping[str, Any], zone: tzinfo
-) -> dict[str, Any]:
+) -> NoticeEntry:
     return {
         "journal_id": journal["_id"],
         "volunteer_id": item["volunteer_id"],

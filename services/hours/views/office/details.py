@@ -5,7 +5,6 @@ which a volunteer exceeded the daily limit on hours.
 """
 
 from datetime import date
-from typing import Any
 
 from services.hours.context import Context
 from services.hours.domain.journal_types import Journal
@@ -15,7 +14,7 @@ from services.hours.store import Store
 from services.hours.store.rules.approvals import day_key
 from services.hours.views.access import log_read
 from services.hours.views.office.lists import COORDINATOR, with_organisations, with_people
-from services.hours.views.statement import serialise_entry
+from services.hours.views.statement import StatementEntry, serialise_entry
 from shared.auth import Identity
 from shared.storage.mongo import Document
 
@@ -72,7 +71,7 @@ def read_credit(
 
 def entry_for_correction(
     request: Document, *, context: Context, language: str
-) -> dict[str, Any] | None:
+) -> StatementEntry | None:
     """Return the statement entry that a correction request refers to, if there is one."""
     journal = context.store.journals.find(request["journal_id"]) if request["journal_id"] else None
     return serialise_entry(journal, context.zone, language) if journal else None
