@@ -11,7 +11,7 @@ import re
 import unicodedata
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from operator import itemgetter
-from typing import Any
+from typing import Any, Generic, TypeVar, cast
 
 from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
@@ -48,7 +48,10 @@ _LEGACY_DEFAULTS = {"identified": True}
 """Defaults for fields missing from events of the first release."""
 
 
-class Replica:
+Row = TypeVar("Row", bound=Mapping[str, object])
+
+
+class TypedReplica(Generic[Row]):
     """A replicated collection holding _id, ``fields`` and revision.
 
     The highest revision wins, whatever the order of events. Fields written by the local service are
@@ -88,19 +91,21 @@ class Replica:
             change.append({"$set": self._derived})
         return UpdateOne({"_id": state[self._key]}, change, upsert=True)
 
-    def get(self, key: str, session: ClientSession | None = None) -> Document | None:
-        return self.rows.find_one({"_id": key}, session=session)
+    def get(self, key: str, session: ClientSession | None = None) -> Row | None:
+        return cast("Row | None", self.rows.find_one({"_id": key}, session=session))
 
-    def get_many(
-        self, keys: Iterable[str], session: ClientSession | None = None
-    ) -> dict[str, Document]:
+    def get_many(self, keys: Iterable[str], session: ClientSession | None = None) -> dict[str, Row]:
         """Return the existing records with these ids, keyed by id."""
         ids = list(keys)
         rows = self.rows.find({"_id": {"$in": ids}}, session=session) if ids else ()
-        return {row["_id"]: row for row in rows}
+        return {row["_id"]: cast(Row, row) for row in rows}
 
     # Aliases for the names of earlier releases.
     those = get_many
+
+
+class Replica(TypedReplica[Document]):
+    """A replicated collection whose fields are chosen at run time."""
 
 
 class Replicas:

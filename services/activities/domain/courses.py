@@ -10,7 +10,15 @@ from datetime import date, datetime, timedelta, tzinfo
 from operator import itemgetter
 from typing import Any
 
-from services.activities.domain.records import Activity, Role, RoleView, Shift, ShiftView, SignUp
+from services.activities.domain.records import (
+    Activity,
+    Role,
+    RoleView,
+    Shift,
+    ShiftView,
+    SignUp,
+    VolunteerReplica,
+)
 from services.activities.domain.role_credits import TRAINING, get_credit_type
 
 Record = Mapping[str, Any]
@@ -231,13 +239,13 @@ def add_months(day: date, months: int) -> date:
     return date(year, month + 1, min(day.day, monthrange(year, month + 1)[1]))
 
 
-def valid_passes(person: Record) -> list[dict[str, Any]]:
+def valid_passes(person: VolunteerReplica) -> list[dict[str, Any]]:
     """Return the volunteer's course passes that are neither void nor revoked."""
     entries = person.get("earned", ())
     return [entry for entry in entries if not entry["void"] and not entry.get("revoked")]
 
 
-def qualifications_on(person: Record, day: date) -> set[str]:
+def qualifications_on(person: VolunteerReplica, day: date) -> set[str]:
     """Return the volunteer's attested and earned qualifications that are valid on ``day``."""
     earned = (entry for entry in valid_passes(person) if entry["qualification"])
     valid = {

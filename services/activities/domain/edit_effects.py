@@ -4,17 +4,22 @@
 times are the periods of their accepted shifts, stored to detect clashes.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import datetime
 from difflib import SequenceMatcher
 from typing import Any
 
 from services.activities.domain import sign_up_rules
-from services.activities.domain.records import Activity, BusyTime, Shift, SignUp, SignUpChanges
+from services.activities.domain.records import (
+    Activity,
+    BusyTime,
+    Shift,
+    SignUp,
+    SignUpChanges,
+    VolunteerReplica,
+)
 from shared.contracts.activity_fields import ON_ROSTER
 from shared.fields import field_values
-
-Record = Mapping[str, Any]
 
 UPDATED, CANCELLED, RESTORED, RETRY_LATER = "follows", "cancelled", "restored", "later"
 _TYPO_SIMILARITY = 0.75
@@ -104,7 +109,7 @@ def active_shift_ids(activity: Activity) -> list[str]:
 
 
 def decide_outcome(
-    row: SignUp, activity: Activity, target: SignUpChanges, person: Record | None
+    row: SignUp, activity: Activity, target: SignUpChanges, person: VolunteerReplica | None
 ) -> str:
     """Decide whether to update, cancel, restore or retry a sign-up.
 
@@ -131,7 +136,9 @@ def decide_outcome(
     return UPDATED
 
 
-def overlap_event_data(row: SignUp, target: SignUpChanges, person: Record | None) -> dict[str, Any]:
+def overlap_event_data(
+    row: SignUp, target: SignUpChanges, person: VolunteerReplica | None
+) -> dict[str, Any]:
     """Return ``{"overlaps": title}`` if the shift now clashes with another of the volunteer's.
 
     Both sign-ups are kept, and the volunteer is asked to choose.

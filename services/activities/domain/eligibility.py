@@ -4,16 +4,13 @@ Work must suit a volunteer's age, ability and health (Regulations, article 15), 
 a qualification (article 16). Each activity sets its own limits.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta, tzinfo
-from typing import Any
 
 from services.activities.domain.courses import qualifications_on
-from services.activities.domain.records import Activity, Role, Shift, SignUp
+from services.activities.domain.records import Activity, Role, Shift, SignUp, VolunteerReplica
 from shared.refusal import Conflict, Forbidden, Invalid, Refusal
-
-Record = Mapping[str, Any]
 
 
 class NotOpen(Conflict):
@@ -160,24 +157,24 @@ class Requirements:
     zone: tzinfo
     youngest: int
 
-    def check(self, person: Record, row: SignUp) -> None:
+    def check(self, person: VolunteerReplica, row: SignUp) -> None:
         """Raises NotActive, TeamsOnly, TooYoung, TooOld, QualificationMissing."""
         check_active(person)
         for refusal in self._refusals(person, row):
             raise refusal
 
-    def are_met(self, person: Record, row: SignUp) -> bool:
+    def are_met(self, person: VolunteerReplica, row: SignUp) -> bool:
         return person["status"] == "active" and not self.unmet(person, row)
 
-    def unmet(self, person: Record, row: SignUp) -> list[str]:
+    def unmet(self, person: VolunteerReplica, row: SignUp) -> list[str]:
         """Return the requirements that the volunteer fails, as rosters and events name them."""
         return [_REQUIREMENTS[type(refusal)] for refusal in self._refusals(person, row)]
 
-    def missing_qualifications(self, person: Record, row: SignUp) -> list[str]:
+    def missing_qualifications(self, person: VolunteerReplica, row: SignUp) -> list[str]:
         held = qualifications_on(person, self._shift(row)["start"].astimezone(self.zone).date())
         return [name for name in self.activity["qualifications"] if name not in held]
 
-    def _refusals(self, person: Record, row: SignUp) -> Iterator[Refusal]:
+    def _refusals(self, person: VolunteerReplica, row: SignUp) -> Iterator[Refusal]:
         if not is_in_team(self.activity, person) and not is_team_waived(row):
             yield TeamsOnly()
         age = _age(self._shift(row), person, self.zone)
@@ -196,13 +193,13 @@ class Requirements:
         return next((shift for shift in shifts if shift["shift_id"] == row["shift_id"]), row)
 
 
-def check_active(person: Record) -> None:
+def check_active(person: VolunteerReplica) -> None:
     """Raises NotActive."""
     if person["status"] != "active":
         raise NotActive()
 
 
-def is_in_team(activity: Activity, person: Record) -> bool:
+def is_in_team(activity: Activity, person: VolunteerReplica) -> bool:
     return not activity["team_ids"] or bool({*activity["team_ids"]} & {*person["team_ids"]})
 
 
@@ -222,13 +219,13 @@ def choose_role(shift: Shift, role_id: str | None) -> Role:
 
 
 def initial_flags(
-    shift: Shift | SignUp, person: Record, zone: tzinfo, accompanied_below: int
+    shift: Shift | SignUp, person: VolunteerReplica, zone: tzinfo, accompanied_below: int
 ) -> list[str]:
     """Return a new sign-up's roster flags: "accompanied" for a young child."""
     return ["accompanied"] if _age(shift, person, zone) < accompanied_below else []
 
 
-def _age(shift: Shift | SignUp, person: Record, zone: tzinfo) -> int:
+def _age(shift: Shift | SignUp, person: VolunteerReplica, zone: tzinfo) -> int:
     """Return the volunteer's age on the shift's local date."""
     day = shift["start"].astimezone(zone).date()
     return age_on(date.fromisoformat(person["birth_date"]), day)

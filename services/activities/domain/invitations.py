@@ -3,15 +3,14 @@
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta, tzinfo
-from typing import Any, TypedDict
+from typing import TypedDict
 
 from services.activities.domain import sign_up_rules
 from services.activities.domain.eligibility import Requirements
-from services.activities.domain.records import Activity, Shift, SignUp
+from services.activities.domain.records import Activity, Shift, SignUp, VolunteerReplica
 from shared.contracts.volunteer_fields import WEEKDAYS
 from shared.refusal import Conflict, NotFound
 
-Person = Mapping[str, Any]
 INVITATIONS_PER_WEEK = 5  # per volunteer, from all organisers
 WEEK = timedelta(days=7)
 MAX_NOTE_LENGTH = 200
@@ -58,7 +57,7 @@ class Screening:
     invited_ids: set[str]
     now: datetime
 
-    def obstacle(self, person: Person) -> str | None:
+    def obstacle(self, person: VolunteerReplica) -> str | None:
         """Return the first reason not to invite the person, or None."""
         if status := self.sign_up_statuses.get(person["_id"]):
             return "signed_up" if status in sign_up_rules.ACTIVE_STATUSES else "sign_up_ended"
@@ -74,10 +73,10 @@ class Screening:
         failed = next((reason for reason, applies in checks.items() if applies), None)
         return failed or self._sign_up_obstacle(person)
 
-    def _count_recent_invitations(self, person: Person) -> int:
+    def _count_recent_invitations(self, person: VolunteerReplica) -> int:
         return sum(at > self.now - WEEK for at in person.get("invited_at", ()))
 
-    def _sign_up_obstacle(self, person: Person) -> str | None:
+    def _sign_up_obstacle(self, person: VolunteerReplica) -> str | None:
         for shift in self.sessions:
             row = SignUp(_id="", shift_id=shift["shift_id"], start=shift["start"], end=shift["end"])
             if unmet := self.requirements.unmet(person, row):
@@ -98,7 +97,9 @@ def weekly_slots(shift: Shift, zone: tzinfo) -> set[str]:
     return slots
 
 
-def suggestion_reasons(person: Person, activity: Activity, recent_kinds: set[str]) -> list[str]:
+def suggestion_reasons(
+    person: VolunteerReplica, activity: Activity, recent_kinds: set[str]
+) -> list[str]:
     """Explain why a person who passed the screening suits the shift."""
     reasons = {
         "qualified": activity["qualifications"],

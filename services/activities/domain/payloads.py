@@ -5,7 +5,14 @@ from datetime import UTC, datetime, timedelta
 from typing import Any, Final, cast
 
 from services.activities.domain import courses, role_credits
-from services.activities.domain.records import Activity, Role, Shift, SignUp, SignUpChanges
+from services.activities.domain.records import (
+    Activity,
+    Role,
+    Shift,
+    SignUp,
+    SignUpChanges,
+    VolunteerReplica,
+)
 from shared.contracts.activity_fields import ON_ROSTER as OF_ACTIVITY
 from shared.contracts.volunteer_fields import ON_ROSTER as OF_PERSON
 from shared.fields import Field, field_values
@@ -76,7 +83,7 @@ def organisation_fields(path: str) -> SignUpChanges:
     return {"organisation_path": path, "organisation_ids": path.strip("/").split("/")}
 
 
-def fields_from_volunteer(person: Record) -> SignUpChanges:
+def fields_from_volunteer(person: VolunteerReplica) -> SignUpChanges:
     """Return the sign-up fields copied from the volunteer."""
     return {
         "volunteer_id": person["_id"],

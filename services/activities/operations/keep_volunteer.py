@@ -15,7 +15,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.domain import payloads, sign_up_rules
-from services.activities.domain.records import SignUp
+from services.activities.domain.records import SignUp, VolunteerReplica
 from services.activities.domain.terminations import LEAVING, SUSPENSION, Termination
 from services.activities.operations import TransactionContext
 from services.activities.operations.courses.join_added_lessons import join_added_lessons
@@ -24,7 +24,6 @@ from services.activities.operations.sign_ups.recheck_eligibility import recheck_
 from services.activities.operations.sign_ups.reschedule_sign_ups import reschedule_sign_ups
 from services.activities.operations.sign_ups.restore_sign_ups import restore_sign_ups
 from services.activities.operations.sign_ups.withdraw import release
-from shared.storage.mongo import Document
 
 _CAUSES = {"suspended": SUSPENSION, "left": LEAVING}
 
@@ -59,7 +58,9 @@ def keep_volunteer(states: Sequence[Mapping[str, Any]], *, context: Context) -> 
     recheck_people(active, context=context)
 
 
-def _withdraw_from_shifts(person: Document, termination: Termination, context: Context) -> None:
+def _withdraw_from_shifts(
+    person: VolunteerReplica, termination: Termination, context: Context
+) -> None:
     """Withdraw the volunteer from all unfinished shifts, checking them out if necessary."""
 
     def work(sign_up_ids: list[str], session: ClientSession) -> None:
@@ -84,7 +85,7 @@ def _by_activity(rows: Iterable[SignUp]) -> Iterable[list[str]]:
     return ids.values()
 
 
-def _restore_after_suspension(people: Iterable[Document], context: Context) -> None:
+def _restore_after_suspension(people: Iterable[VolunteerReplica], context: Context) -> None:
     """Restore active volunteers' sign-ups that a suspension ended."""
     active = [person["_id"] for person in people if person["status"] == "active"]
 

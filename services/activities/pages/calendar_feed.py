@@ -14,12 +14,12 @@ from services.activities.domain.calendar_keys import (
     read_calendar_key,
 )
 from services.activities.domain.key_rotation import read_with_any_key
+from services.activities.domain.records import VolunteerReplica
 from services.activities.operations.sign_ups.renew_calendar import RenewCalendar, renew_calendar
 from services.activities.pages.calendar_file import calendar_file
 from services.activities.store import Store
 from shared.pages import Pages, done, show, t
 from shared.refusal import NotFound
-from shared.storage.mongo import Document
 from shared.web import allow, current
 
 _HISTORY = timedelta(days=60)
@@ -85,7 +85,7 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def _get_key_owner(key: str, secrets: Sequence[bytes], store: Store) -> Document:
+def _get_key_owner(key: str, secrets: Sequence[bytes], store: Store) -> VolunteerReplica:
     """Return the volunteer who owns a feed key. Raises NoSuchCalendar, also if inactive."""
     volunteer_id, key_version = read_with_any_key(
         secrets, lambda secret: read_calendar_key(secret, key)

@@ -100,7 +100,7 @@ def _build_row(index: int, line: PersonLine, entry: LineOutcome, context: Contex
     new_person = t("登记为新人员", "New person")
     candidates = list(entry.candidates)
     if line.volunteer_id and (chosen := context.store.people.get(line.volunteer_id)):
-        candidates = [chosen]
+        candidates = [dict(chosen)]
     options = [(row["_id"], _describe_person(row, details, context)) for row in candidates]
     obstacle = _new_person_refusal(details, context.today) if details else None
     if entry.person:

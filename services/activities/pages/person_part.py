@@ -3,6 +3,7 @@
 from flask import Response
 
 from services.activities.domain.courses import valid_passes
+from services.activities.domain.records import VolunteerReplica
 from services.activities.pages.sign_up_labels import state
 from services.activities.store import Store
 from services.activities.views import presence
@@ -12,7 +13,7 @@ from shared.storage.mongo import Document
 from shared.web import allow, current
 
 
-def _earned_qualifications(person: Document) -> list[Document]:
+def _earned_qualifications(person: VolunteerReplica) -> list[Document]:
     """Return the volunteer's valid course passes that grant a qualification."""
     return [course_pass for course_pass in valid_passes(person) if course_pass["qualification"]]
 

@@ -12,7 +12,7 @@ from pymongo import IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
 from services.activities.domain.invitations import INVITATIONS_PER_WEEK, Invitation
-from services.activities.domain.records import Activity
+from services.activities.domain.records import Activity, VolunteerReplica
 from shared.copies import subtree_conditions
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry
@@ -78,7 +78,7 @@ class Invitations:
 
     def iter_candidates(
         self, activity: Activity, paths: Sequence[str], slots: set[str]
-    ) -> Iterator[Document]:
+    ) -> Iterator[VolunteerReplica]:
         """Yield people in ``paths`` who may suit the shift, the most promising groups first."""
         conditions: list[Document] = [
             {"$or": subtree_conditions("organisation_path", paths)},

@@ -15,7 +15,7 @@ from typing import Any, cast
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
-from services.activities.domain.records import Activity, SignUp
+from services.activities.domain.records import Activity, SignUp, VolunteerReplica
 from services.activities.domain.role_credits import TRAINING
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_index
@@ -68,7 +68,7 @@ class Learners:
         activities = self._activities.find(upcoming, {"outbox": 0}, limit=50)
         return cast(list[Activity], list(activities.sort("starts_at", ASCENDING)))
 
-    def list_expiring(self, first: str, last: str, limit: int) -> list[Document]:
+    def list_expiring(self, first: str, last: str, limit: int) -> list[VolunteerReplica]:
         """Return people not yet reminded of a qualification expiring between these dates."""
         expiring = {"until": {"$gte": first, "$lte": last}, "void": False, "reminded": None}
         expiring["revoked"] = {"$ne": True}
@@ -76,11 +76,8 @@ class Learners:
             "$ne": None
         }  # older entries may expire without a qualification
         query = {"earned.until": {"$gte": first}, "earned": {"$elemMatch": expiring}}
-        return list(
-            self._people.find(
-                query, ["earned", "qualifications", "qualification_expiry"], limit=limit
-            )
-        )
+        fields = ["earned", "qualifications", "qualification_expiry"]
+        return cast(list[VolunteerReplica], list(self._people.find(query, fields, limit=limit)))
 
     def next_course(self, qualification: str, now: datetime) -> Activity | None:
         """Return the next course that awards the qualification."""

@@ -1,35 +1,19 @@
 """The ``people`` collection: volunteer replicas and the times they are booked.
 
-Replicated from the volunteers service's events:
-
-    _id                volunteer id
-    number, name, pinyin, sex, birth_date, phone, status, organisation_id, organisation_path,
-    team_ids, qualifications, revision
-    qualification_expiry, availability, accepts_invitations   absent in older records
-    identified         bool, False while only the name is known; absent in older records
-
-Owned by this service:
-
-    busy               [{sign_up_id, shift_id, start, end, title}], accepted shifts
-    shown              [shift_id], shifts whose check-in code they recently displayed; optional
-    calendar_turn      int, how often the calendar key was rotated; optional
-    earned, outbox     course results and their events; see store/learners.py
-    turn               int, incremented by every write of ``busy``
-
 The document is also a per-person lock. Every transaction that signs up, promotes or bars the
 volunteer writes it, so they are serialised and accepted shifts cannot overlap.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
+from typing import Any, cast
 
 from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
-from services.activities.domain.records import Activity
+from services.activities.domain.records import Activity, BusyTime, VolunteerReplica
 from shared.contracts.volunteer_fields import MERGE_FIELDS, ON_ROSTER
-from shared.copies import Replica
-from shared.storage.mongo import Db, Document
+from shared.copies import TypedReplica
+from shared.storage.mongo import Db
 
 COLLECTION = "people"
 INDEXES = [
@@ -61,25 +45,24 @@ _LOCAL_DEFAULTS = {"busy": [], "turn": 0}
 _MAX_PRESENTED_SHIFTS = 200
 
 
-class People(Replica):
+class People(TypedReplica[VolunteerReplica]):
     """Repository of volunteer replicas and their busy times."""
 
     def __init__(self, database: Db) -> None:
         super().__init__(database, COLLECTION, "volunteer_id", _FIELDS, _LOCAL_DEFAULTS)
 
-    def require(self, volunteer_id: str, session: ClientSession | None = None) -> Document:
+    def require(self, volunteer_id: str, session: ClientSession | None = None) -> VolunteerReplica:
         """Return a person who must exist. Raises LookupError if the reference is broken."""
         person = self.get(volunteer_id, session)
         if person is None:
             raise LookupError(f"no person {volunteer_id}")
         return person
 
-    def list_team_members(self, team_id: str, limit: int) -> list[Document]:
+    def list_team_members(self, team_id: str, limit: int) -> list[VolunteerReplica]:
         """Return a team's active members with their qualifications and course results."""
         query = {"team_ids": team_id, "status": "active"}
-        return list(
-            self.rows.find(query, ["qualifications", "qualification_expiry", "earned"], limit=limit)
-        )
+        fields = ["qualifications", "qualification_expiry", "earned"]
+        return cast(list[VolunteerReplica], list(self.rows.find(query, fields, limit=limit)))
 
     def contacts_by_activity(self, activities: Iterable[Activity]) -> dict[str, dict[str, str]]:
         """Return the name and phone of each activity's person in charge, by activity id.
@@ -108,9 +91,7 @@ class People(Replica):
         )
         return result.upserted_id is not None
 
-    def set_busy(
-        self, volunteer_id: str, busy: Sequence[Mapping[str, Any]], session: ClientSession
-    ) -> None:
+    def set_busy(self, volunteer_id: str, busy: Sequence[BusyTime], session: ClientSession) -> None:
         """Replace the busy times. This takes the person's lock even if they are unchanged."""
         self.rows.update_one(
             {"_id": volunteer_id},
@@ -145,7 +126,7 @@ class People(Replica):
         if writes:
             self.rows.bulk_write(writes, ordered=False)
 
-    def add_busy_times(self, entries: Iterable[tuple[str, Mapping[str, Any]]]) -> None:
+    def add_busy_times(self, entries: Iterable[tuple[str, BusyTime]]) -> None:
         """Add these (volunteer id, entry) pairs to the busy times, skipping duplicates."""
         writes = []
         for volunteer_id, entry in entries:
@@ -155,7 +136,7 @@ class People(Replica):
             self.rows.bulk_write(writes, ordered=False)
 
     def replace_busy_times(
-        self, moves: Iterable[tuple[Document, Sequence[Mapping[str, Any]]]]
+        self, moves: Iterable[tuple[VolunteerReplica, Sequence[BusyTime]]]
     ) -> None:
         """Replace people's busy times, skipping anyone whose times changed since they were read."""
         writes = [

@@ -2,14 +2,14 @@
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Any
 
+from services.activities.domain.roster_rows import RosterRow
 from services.activities.domain.sign_up_rules import find_clash
 from services.activities.store import Store
 
 
 def find_double_bookings(
-    rows: Sequence[dict[str, Any]], *, store: Store, now: datetime
+    rows: Sequence[RosterRow], *, store: Store, now: datetime
 ) -> dict[str, str]:
     """Map the id of each double-booked sign-up to the title of the conflicting activity."""
     accepted = [row for row in rows if row["status"] == "accepted" and row["end"] > now]

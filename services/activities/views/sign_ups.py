@@ -7,11 +7,10 @@ from typing import Any, TypedDict
 from services.activities.context import Context
 from services.activities.domain import sign_up_rules
 from services.activities.domain.not_found import NoSuchSignUp
-from services.activities.domain.records import Activity, BusyTime, SignUp
+from services.activities.domain.records import Activity, BusyTime, SignUp, VolunteerReplica
 from services.activities.settings import ActivitySettings
 from shared import paging
 from shared.auth import Identity
-from shared.storage.mongo import Document
 
 
 class _DeadlineAndConflict(TypedDict):
@@ -90,7 +89,7 @@ def serialise_sign_ups(
 def _deadline_and_conflict(
     row: SignUp,
     activity: Activity,
-    people: Mapping[str, Document],
+    people: Mapping[str, VolunteerReplica],
     now: datetime,
     settings: ActivitySettings,
 ) -> _DeadlineAndConflict:

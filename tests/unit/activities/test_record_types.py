@@ -1,4 +1,4 @@
-"""mypy checks the keys of a sign-up that is read from the store or written to it."""
+"""mypy checks the keys of a sign-up from the store to the response."""
 
 import re
 import subprocess
@@ -7,6 +7,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).parents[3]
 PROGRAM = """
+from services.activities.domain.roster_rows import serialise_roster_row
 from services.activities.store.sign_ups import Change, SignUps
 
 def use(sign_ups: SignUps) -> None:
@@ -15,13 +16,16 @@ def use(sign_ups: SignUps) -> None:
         print(row["intervals"][0]["check_in_at"], row["intervals"][0]["checkin_at"])
         sign_ups.save(Change(row, {"status": "accepted"}))
         sign_ups.save(Change(row, {"staus": "accepted"}))
+        response = serialise_roster_row(row, whole_phone=False)
+        print(response["sign_up_id"], response["signup_id"])
 """
 
 
 def test_a_misspelt_sign_up_key_fails_mypy(tmp_path):
     program = tmp_path / "program.py"
     program.write_text(PROGRAM)
-    sources = ["services/activities/store/sign_ups.py", "services/activities/domain/records.py"]
+    modules = ["store/sign_ups", "domain/records", "domain/roster_rows"]
+    sources = [f"services/activities/{module}.py" for module in modules]
     options = ["--config-file=", "--follow-imports=skip", f"--cache-dir={tmp_path / 'cache'}"]
 
     result = subprocess.run(
@@ -34,4 +38,5 @@ def test_a_misspelt_sign_up_key_fails_mypy(tmp_path):
 
     errors = re.findall(r"program\.py:\d+: error: (.*)", result.stdout)
     keys = [re.findall(r'key "(\w+)"', error) for error in errors]
-    assert keys == [["voluntere_id"], ["checkin_at"], ["staus"]], result.stdout + result.stderr
+    expected = [["voluntere_id"], ["checkin_at"], ["staus"], ["signup_id"]]
+    assert keys == expected, result.stdout + result.stderr

@@ -10,7 +10,7 @@ from collections.abc import Collection, Sequence
 from services.activities.context import Context
 from services.activities.domain import courses
 from services.activities.domain.edit_undo import is_over
-from services.activities.domain.records import Activity, SignUp
+from services.activities.domain.records import Activity, SignUp, VolunteerReplica
 from services.activities.domain.role_credits import TRAINING
 from services.activities.operations.sign_ups.recheck_eligibility import recheck_people
 from shared.contracts.activities_courses import CoursePassed
@@ -108,6 +108,6 @@ _EVENT_FIELDS = (
 )
 
 
-def _stored_results(person: Document) -> list[Document]:
+def _stored_results(person: VolunteerReplica) -> list[Document]:
     results: list[Document] = person.get("earned", [])
     return results

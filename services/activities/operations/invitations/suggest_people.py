@@ -7,7 +7,7 @@ from typing import TypedDict
 
 from services.activities.context import Context
 from services.activities.domain.invitations import suggestion_reasons, suitability
-from services.activities.domain.records import Activity
+from services.activities.domain.records import Activity, VolunteerReplica
 from services.activities.domain.sign_up_rules import ACTIVE_STATUSES
 from services.activities.operations.invitations.vacancy import (
     Skipped,
@@ -18,7 +18,6 @@ from services.activities.operations.invitations.vacancy import (
 )
 from services.activities.operations.permissions import get_managed_activity
 from shared.auth import Identity
-from shared.storage.mongo import Document
 
 MAX_SUGGESTIONS = 30
 _MAX_RANKED = 2_000
@@ -91,7 +90,7 @@ def list_sent_invitations(
     ]
 
 
-def _rank(people: list[Document], activity: Activity, context: Context) -> list[Suggestion]:
+def _rank(people: list[VolunteerReplica], activity: Activity, context: Context) -> list[Suggestion]:
     """Sort by suitability, and among equals put the longest uninvited first."""
     ids = [person["_id"] for person in people]
     kinds = context.store.invitations.kinds_attended(ids, context.clock() - _RECENT)

@@ -10,11 +10,10 @@ from services.activities.context import Context
 from services.activities.domain import courses, eligibility
 from services.activities.domain.invitations import NoFreePlaces, Screening, weekly_slots
 from services.activities.domain.lifecycle import find_shift
-from services.activities.domain.records import Activity, Role, Shift
+from services.activities.domain.records import Activity, Role, Shift, VolunteerReplica
 from services.activities.domain.sign_up_rules import counter_id
 from services.activities.operations.permissions import get_managed_activity
 from shared.auth import Identity
-from shared.storage.mongo import Document
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,7 +75,7 @@ def screen_people(
     volunteer_ids: Sequence[str],
     context: Context,
     session: ClientSession | None = None,
-) -> tuple[list[Document], list[Skipped]]:
+) -> tuple[list[VolunteerReplica], list[Skipped]]:
     """Split people into those who can be invited and those who cannot."""
     screening = load_screening(vacancy, context, session)
     people = context.store.people.get_many(volunteer_ids, session)

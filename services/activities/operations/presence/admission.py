@@ -153,7 +153,7 @@ class Admission:
     def _identify(self, line: PersonLine, index: int) -> LineOutcome:
         if line.volunteer_id:
             if chosen := self._store.people.get(line.volunteer_id):
-                return LineOutcome("done", chosen)
+                return LineOutcome("done", dict(chosen))
             raise PersonNotFound(text=line.volunteer_id)
         if not line.new and (holders := self._directory.holders_of(line.written)):
             return LineOutcome(
@@ -163,7 +163,7 @@ class Admission:
         command = command_key.get()
         person_id = id_from("entered", command, str(index)) if command else new_id()
         if registered := self._store.people.get(person_id):  # the command is being retried
-            return LineOutcome("done", registered, details=details, is_new=True)
+            return LineOutcome("done", dict(registered), details=details, is_new=True)
         match = Match() if line.new else self._match(details)
         if match.person:
             return LineOutcome("done", match.person, details=details)

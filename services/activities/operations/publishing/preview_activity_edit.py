@@ -14,14 +14,13 @@ from services.activities.domain import (
     series_edits,
     sign_up_rules,
 )
-from services.activities.domain.records import Activity, SignUp, SignUpChanges
+from services.activities.domain.records import Activity, SignUp, SignUpChanges, VolunteerReplica
 from services.activities.operations.courses.join_added_lessons import learners_to_enrol
 from services.activities.operations.publishing import change_series
 from services.activities.operations.publishing.change_activity import ChangeActivity, validate_edit
 from services.activities.operations.publishing.publish_activity import get_activity_in_scope
 from services.activities.settings import ActivitySettings
 from shared.refusal import Refusal
-from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
 
 _MAX_LISTED = 50
@@ -135,7 +134,7 @@ def _fields_after_edit(row: SignUp, new: Activity, settings: ActivitySettings) -
 
 
 def _new_overlap(
-    row: SignUp, target: SignUpChanges, new: Activity, people: Mapping[str, Document]
+    row: SignUp, target: SignUpChanges, new: Activity, people: Mapping[str, VolunteerReplica]
 ) -> Overlap | None:
     person = people.get(row["volunteer_id"])
     if row["status"] != "accepted" or person is None:

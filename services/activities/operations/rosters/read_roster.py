@@ -42,7 +42,7 @@ def read_roster_page(
     guardians = context.store.people.get_many(guardian_ids)
     names = {person["_id"]: person["name"] for person in guardians.values()}
     items = [
-        serialise_roster_row(row, access.whole_phone(row), names.get(row.get("guardian_id")))
+        serialise_roster_row(row, access.whole_phone(row), names.get(row.get("guardian_id") or ""))
         for row in rows
     ]
     with_counts = counts and not cursor

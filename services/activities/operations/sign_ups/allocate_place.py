@@ -14,13 +14,19 @@ from typing import Literal
 from pymongo.client_session import ClientSession
 
 from services.activities.domain import eligibility, payloads, sign_up_rules
-from services.activities.domain.records import Activity, Role, Shift, SignUp, SignUpChanges
+from services.activities.domain.records import (
+    Activity,
+    Role,
+    Shift,
+    SignUp,
+    SignUpChanges,
+    VolunteerReplica,
+)
 from services.activities.settings import ActivitySettings
 from services.activities.store import Store
 from services.activities.store.sign_ups import Change
 from shared.ids import id_from
 from shared.refusal import Changed
-from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry
 
 PlacementMode = Literal["first_come", "waitlist", "organiser_chooses", "walk_in", "over_places"]
@@ -103,7 +109,7 @@ def build_sign_up(
     activity: Activity,
     shift: Shift,
     role: Role,
-    person: Document,
+    person: VolunteerReplica,
     old: SignUp | None,
     now: datetime,
     settings: ActivitySettings,

@@ -12,11 +12,10 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.domain import eligibility, payloads, sign_up_rules
-from services.activities.domain.records import Activity, SignUp, SignUpChanges
+from services.activities.domain.records import Activity, SignUp, SignUpChanges, VolunteerReplica
 from services.activities.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import SignUpEligibilityChanged
 from shared.refusal import Changed
-from shared.storage.mongo import Document
 from shared.storage.outbox import outbox_entry
 
 
@@ -54,7 +53,7 @@ def _recheck(sign_ups: Iterable[SignUp], context: Context) -> None:
 
 
 def _corrections(
-    row: SignUp, person: Document, activity: Activity, context: Context
+    row: SignUp, person: VolunteerReplica, activity: Activity, context: Context
 ) -> SignUpChanges:
     """Return the fields of the row that are out of date."""
     is_current = row["status"] in sign_up_rules.ACTIVE_STATUSES and row["end"] > context.clock()

@@ -15,7 +15,13 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.domain import courses, edit_effects, lifecycle, payloads, sign_up_rules
-from services.activities.domain.records import Activity, SignUp, SignUpChanges, required
+from services.activities.domain.records import (
+    Activity,
+    SignUp,
+    SignUpChanges,
+    VolunteerReplica,
+    required,
+)
 from services.activities.domain.terminations import (
     ACTIVITY,
     FAMILY,
@@ -33,14 +39,13 @@ from services.activities.store import Store
 from services.activities.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import SignUpRescheduled
 from shared.messaging.outcomes import Hold
-from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry, outbox_entry
 
 BATCH_SIZE = 200
 _ROUNDS_WITHOUT_PROGRESS = 20
 Rows = Sequence[tuple[SignUp, SignUpChanges]]
 """Pairs of a sign-up and its target field values."""
-People = Mapping[str, Document]
+People = Mapping[str, VolunteerReplica]
 
 
 def reschedule_sign_ups(activity_id: str, *, context: Context) -> None:

@@ -15,7 +15,13 @@ from typing import Any
 from services.activities.context import Context
 from services.activities.domain import courses, payloads, sign_up_rules
 from services.activities.domain.lifecycle import find_shift
-from services.activities.domain.records import Activity, BusyTime, SignUp, SignUpChanges
+from services.activities.domain.records import (
+    Activity,
+    BusyTime,
+    SignUp,
+    SignUpChanges,
+    VolunteerReplica,
+)
 from services.activities.domain.role_credits import TRAINING, get_credit_type
 from services.activities.operations import TransactionContext
 from services.activities.settings import ActivitySettings
@@ -118,7 +124,7 @@ def _can_promote(counter: Document) -> bool:
 
 def _candidates(
     counter: Document, transaction: TransactionContext
-) -> Iterator[tuple[Document, list[SignUp]]]:
+) -> Iterator[tuple[VolunteerReplica, list[SignUp]]]:
     """Yield the waitlist in order: each volunteer with the sign-up, or all those of a course."""
     store, session = transaction.store, transaction.session
     rows, size = (
@@ -139,7 +145,7 @@ def _candidates(
 
 
 def _promote(
-    person: Document,
+    person: VolunteerReplica,
     rows: Sequence[SignUp],
     held: int,
     activity: Activity,
