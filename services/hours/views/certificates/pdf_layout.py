@@ -24,6 +24,7 @@ from shared.tables.pdf import GREY, MARGIN, WIDTH, PdfDocument
 
 _BOTTOM = 272.0
 _SIGNATORY_HEIGHT = 55.0  # height of the signatory block in millimetres
+_SEAL_LEFT, _SEAL_SIZE = MARGIN + 42, 42.0
 _ACCENT_COLOUR = (190, 18, 60)
 
 
@@ -115,10 +116,17 @@ def _statement(certificate: Certificate, labels: Mapping[str, str]) -> list[str]
 def _draw_signatories(
     sheet: PdfDocument, certificate: Certificate, labels: Mapping[str, str], y: float, url: str
 ) -> None:
-    """Draw the issuer's details on the left and the two QR codes on the right."""
+    """Draw the issuer's details, the place for its seal and the two QR codes."""
     top = y + 6
     issuer: dict[str, Any] = {**certificate["issuer"], "issuer": certificate["issuer"]["name"]}
     issuer["issued_on"] = format_date(certificate["issued_on"], certificate["language"])
+    sheet.set_draw_color(*GREY)
+    sheet.set_line_width(0.1)
+    with sheet.local_context(dash_pattern={"dash": 1, "gap": 1.5}):
+        sheet.ellipse(_SEAL_LEFT, top + 9, _SEAL_SIZE, _SEAL_SIZE)
+    sheet.write_at(
+        _SEAL_LEFT, top + 28, labels["seal"], 9, width=_SEAL_SIZE, align="C", colour=GREY
+    )
     y = top
     for name in ("issuer", "responsible", "handler", "contact", "issued_on"):
         sheet.write_at(MARGIN, y, labels[name], 8, colour=GREY)
