@@ -3,7 +3,7 @@
 import csv
 import io
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 
 from xlsxwriter import Workbook
@@ -60,21 +60,29 @@ def workbook(out: io.BytesIO) -> Workbook:
 
 
 def fill_sheet(
-    book: Workbook, title: str, columns: Sequence[str], rows: Iterable[Sequence[object]]
+    book: Workbook,
+    title: str,
+    columns: Sequence[str],
+    rows: Iterable[Sequence[object]],
+    style: Mapping[str, object] | None = None,
 ) -> Worksheet:
-    """Add and fill a sheet. Characters that Excel forbids are removed from ``title``."""
+    """Add and fill a sheet. Characters that Excel forbids are removed from ``title``.
+
+    ``style`` holds XlsxWriter format properties for every cell.
+    """
     title = " ".join(clean_text(title).split())
     sheet = book.add_worksheet(
         "".join(letter for letter in title if letter not in "[]:*?/\\'")[:31]
     )
     sheet.freeze_panes(1, 0)
-    bold = book.add_format({"bold": True, "bg_color": "#EEEEEE"})
+    plain = book.add_format({**style}) if style else None
+    bold = book.add_format({**(style or {}), "bold": True, "bg_color": "#EEEEEE"})
     widths = [8] * len(columns)
     for number, line in enumerate((columns, *rows)):
         for column, value in enumerate(line):
             cell = _cell_value(value)
             write = sheet.write_string if isinstance(cell, str) else sheet.write  # "{=1}" too
-            write(number, column, cell, bold if number == 0 else None)
+            write(number, column, cell, bold if number == 0 else plain)
             display_width = sum(1 + (letter > "\u2e7f") for letter in str(cell)[:60])
             widths[column] = min(60, max(widths[column], display_width + 2))
     for column, width in enumerate(widths):

@@ -84,6 +84,15 @@ class Progress(NamedTuple):
     lines: str = ""
     last_year: int | None = None  # the result of the item that this one was copied from
 
+    @property
+    def percent(self) -> float:
+        """Return the completion rate, rounded down so that a missed target never reads 100%."""
+        return 1000 * self.reached // self.wanted / 10
+
+    @property
+    def remaining(self) -> int:
+        return max(self.wanted - self.reached, 0)
+
 
 def chapter_sort_key(chapter: str) -> str:
     """Return a sort key that orders Chinese numerals by value (二 before 三)."""

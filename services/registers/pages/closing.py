@@ -9,6 +9,7 @@ from services.registers.context import Context
 from services.registers.domain.report.numbers import format_exact
 from services.registers.http.registers.cases import cell_of
 from services.registers.pages.sheets import download
+from services.registers.views.papers.labels import format_full_date
 from services.registers.views.papers.tables import Cell, Table
 from services.registers.views.papers.word import render_document
 from services.registers.views.projects import (
@@ -49,6 +50,7 @@ def pages(context: Context) -> Pages:
         project = CaseRepository(PROJECTS, context).get(key, by=by)
         numbers = project_results(project, by=by, context=context)
         sessions = sessions_of(project, by=by, context=context)
+        organisation = context.store.copies.known_organisation(project["organisation_id"])
         names = Names(PROJECTS, [project], context)
         details = [
             (t(*field.words), cell_of(field, project.get(field.stored_name), names))
@@ -66,9 +68,11 @@ def pages(context: Context) -> Pages:
                 [t("日期", "Date"), t("活动", "Activity"), t("受益人次", "People reached")],
                 [
                     [session["day"], session.get("title", ""), session.get("people", 0)]
-                    for session in sessions
+                    for session in sorted(sessions, key=lambda session: session["day"])
                 ],
-            ),
+            )
+            .with_total([2], language())
+            .with_signatures(organisation["name"], language()),
         ]
         title = t(f"{project['title']}结项报告", f"Closing report: {project['title']}")
         return download(
@@ -94,15 +98,12 @@ def _number(value: float) -> str:
     return format_exact(value, "", language())
 
 
-def _format_full_date(day: str) -> str:
-    """Format a date in full, including the year."""
-    parsed = date.fromisoformat(day)
-    return t(f"{parsed.year}年{parsed.month}月{parsed.day}日", f"{parsed.day} {parsed:%B %Y}")
-
-
 def _sentences(project: Record, numbers: list[ProjectResult]) -> list[str]:
     """Write the paragraphs on the project's dates, purpose, results and spending."""
-    first, last = (_format_full_date(project[name]) for name in ("starts", "ends"))
+    first, last = (
+        format_full_date(date.fromisoformat(project[name]), language())
+        for name in ("starts", "ends")
+    )
     *results, given, spent = numbers
     clauses = [
         t(zh, agree(en, result.value)).format(_number(result.value))

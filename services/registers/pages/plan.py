@@ -1,5 +1,6 @@
 """Work plan pages: items and progress, assignment, and the printable plan and assessment tables."""
 
+from collections.abc import Sequence
 from datetime import date
 from itertools import groupby
 from typing import Any, NamedTuple
@@ -23,6 +24,7 @@ from shared.english import agree
 from shared.pages import Form, Pages, done, show, t
 from shared.storage.mongo import Document
 from shared.web import allow, current
+from shared.web.problems import language
 
 HREF = "/desk/plan"
 _MONTH_FIELDS = ("first_month", "last_month")
@@ -57,6 +59,7 @@ def pages(context: Context) -> Pages:
         """Show or download the plan as a table."""
         home, lines = selected_organisation(context), _plan_rows(context, year)
         plan_table = _with_custom_columns(_table(lines, year, home["name"]), lines, home, context)
+        plan_table = _with_completion(plan_table, lines).with_signatures(home["name"], language())
         return table_response(plan_table, f"plan-{year}", _back(year))
 
     @routes.get("/<int(min=2000, max=2100):year>/assessment")
@@ -176,10 +179,10 @@ def _table(lines: list[PlanRow], year: int, name: str) -> Table:
         [
             number,
             line.item["title"],
-            _format_targets(line, "wanted"),
+            _format_targets(line.progress, "wanted"),
             line.unit,
             t(f"{line.item['last_month']}月底", f"{date(year, line.item['last_month'], 1):%B}"),
-            _format_targets(line, "reached"),
+            _format_targets(line.progress, "reached"),
         ]
         for number, line in enumerate(lines, 1)
     ]
@@ -202,6 +205,40 @@ def _with_custom_columns(
     return table._replace(heads=[*table.heads, *(field.name for field in custom)], rows=rows)
 
 
+def _with_completion(table: Table, lines: list[PlanRow]) -> Table:
+    """Append the completion columns, after those that programs rely on, and the total row."""
+    totals = _total_progress(lines)
+    total = ["", t("合计", "Total"), _format_targets(totals, "wanted"), "", ""]
+    total.append(_format_targets(totals, "reached"))
+    total += [""] * (len(table.heads) - len(total))
+    return table._replace(
+        heads=[*table.heads, t("完成率", "Completion"), t("尚差", "Remaining")],
+        rows=[
+            [*row, *_completion_cells(line.progress)]
+            for row, line in zip(table.rows, lines, strict=True)
+        ],
+        total=[*total, *_completion_cells(totals)] if lines else (),
+    )
+
+
+def _total_progress(lines: list[PlanRow]) -> list[Progress]:
+    """Add up each type of target, except volunteers, who may serve on several items."""
+    totals = []
+    for name in TARGETS:
+        same = [target for line in lines for target in line.progress if target.name == name]
+        if same and name != "volunteers":
+            reached = sum(target.reached for target in same)
+            totals.append(Progress(name, sum(target.wanted for target in same), reached, reached))
+    return totals
+
+
+def _completion_cells(targets: Sequence[Progress]) -> list[str]:
+    return [
+        t("，", ", ").join(f"{target.percent:g}%" for target in targets),
+        _format_targets([target for target in targets if target.remaining], "remaining"),
+    ]
+
+
 def _assessment(lines: list[PlanRow], year: int, name: str) -> Table:
     heads = [
         t("序号", "No."),
@@ -211,36 +248,42 @@ def _assessment(lines: list[PlanRow], year: int, name: str) -> Table:
         table_label("完成", "Achieved", exported="Reached"),
         t("建议得分", "Proposed points"),
         t("备注", "Remarks"),
+        t("完成率", "Completion"),
+        t("尚差", "Remaining"),
+        t("自评得分", "Self-assessed points"),
+        t("考核得分", "Assessed points"),
     ]
     rows: list[list[Any]] = [
         [
             number,
             line.item["title"],
             line.item["weight"],
-            _format_targets(line, "wanted"),
-            _format_targets(line, "reached"),
+            _format_targets(line.progress, "wanted"),
+            _format_targets(line.progress, "reached"),
             suggested_points(line.item["weight"] or 0, line.progress),
+            "",
+            *_completion_cells(line.progress),
+            "",
             "",
         ]
         for number, line in enumerate(lines, 1)
     ]
     weight, proposed = (round(sum(row[at] or 0 for row in rows), 1) for at in (2, 5))
-    if rows:
-        rows.append(
-            ["", table_label("合计", "Total", exported="Together"), weight, "", "", proposed, ""]
-        )
+    total = ["", table_label("合计", "Total", exported="Together"), weight, "", "", proposed]
+    total += [""] * (len(heads) - len(total))
     title = table_label(
         f"{name}{year}年目标管理考核表",
         f"{name}: assessment {year}",
         exported=f"{name}: assessment of {year}",
     )
-    return Table(title, heads, rows)
+    table = Table(title, heads, rows, total=total if rows else ())
+    return table.with_signatures(name, language())
 
 
-def _format_targets(line: PlanRow, attribute: str) -> str:
+def _format_targets(targets: Sequence[Progress], attribute: str) -> str:
     """Format an item's goals or reached values, like 40场，10000人次."""
     parts = []
-    for progress in line.progress:
+    for progress in targets:
         target, number = TARGETS[progress.name], getattr(progress, attribute)
         parts.append(t(f"{number}{target.unit}", f"{target.en}: {number}"))
     return t("，", ", ").join(parts)

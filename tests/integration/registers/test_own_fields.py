@@ -197,7 +197,7 @@ def test_the_table_of_the_plan_has_them(ask: Ask, above: Any) -> None:
     add(plan.click("表单设置"), "分管领导", "prose")
     ask("POST", "tasks", {**TASK, "own": {"分管领导": "王芳"}})
     table = above.get(f"/desk/plan/2026/table?organisation_id={VILLAGE}")
-    assert [one.text for one in table.html.select("tr > :last-child")] == ["分管领导", "王芳"]
+    assert [one.text for one in table.html.select("tr > :nth-child(7)")] == ["分管领导", "王芳", ""]
 
 
 @pytest.mark.parametrize(

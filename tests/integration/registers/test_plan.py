@@ -64,7 +64,10 @@ def test_it_fills_itself_also_from_below(
     page = visitor(app, HER, COORDINATOR, language="en").get(
         f"/desk/plan/2026?organisation_id={TOWN}"
     )
-    assert "Sessions held: 2 of 40, 3 including scheduled, 11 behind schedule" in page.text
+    assert (
+        "Sessions held: 2 of 40, 5% complete, 38 to go, 3 including scheduled, 11 behind schedule"
+        in page.text
+    )
     assert "People reached: 250 of 10000, 3095 behind" in page.text
     facts = page.click("家教巡回报告").html.select("dl")[1].text
     assert "2 / 40" in facts
@@ -177,12 +180,12 @@ def test_its_pages(app: Flask, visitor: Any, item: str, deliver: Deliver) -> Non
     assert table.click("Excel").body.startswith(b"PK")
     sheet = plan.click("Assessment")
     assert "Proposed points" in sheet.text
-    together = [cell.text for cell in sheet.html.select("tbody tr")[-1].select("td")]
-    assert together == ["", "Total", "20", "", "", "0.5", ""]
+    together = [cell.text for cell in sheet.html.select("tfoot td")]
+    assert together == ["", "Total", "20", "", "", "0.5", *[""] * 5]
     assert [head.text for head in sheet.html.select("th")][1:3] == ["Task", "Points available"]
     [export] = read_sheets("x.xlsx", sheet.click("Excel").body)
     assert [*export.lines[0].cells[1:5]] == ["What is to be done", "Weight", "Target", "Reached"]
-    assert export.lines[-1].cells[1] == "Together"
+    assert export.lines[2].cells[1] == "Together"
     headings = [cell.text for cell in paper.tables[0].rows[0].cells]
     assert headings[1:5] == ["What is to be done", "Target", "Who does it", "Until"]
 

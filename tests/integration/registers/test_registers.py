@@ -94,7 +94,7 @@ def test_it_says_what_was_checked_in_and_what_was_counted(app: Flask, visitor: A
     note = "志愿者人次：签到；受益人次、发放物资、发放金额（元）：清点"
     assert note in page.text
     paper = Document(io.BytesIO(page.click("Word").body))
-    assert paper.paragraphs[-1].text == note
+    assert paper.paragraphs[-2].text == note
 
 
 def test_columns_are_ticked(app: Flask, visitor: Any) -> None:

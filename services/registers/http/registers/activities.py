@@ -96,6 +96,7 @@ ACTIVITIES = Register(
         ),
     ),
     _activity_rows,
+    summed=("sessions", "volunteers", "people", "yuan"),
 )
 COURSES = Register(
     ("培训台账", "Courses"),
@@ -106,4 +107,5 @@ COURSES = Register(
         Column("learners", "参训人次", "Learners", ("参训人数", "培训人数", "人数"), "checked_in"),
     ),
     _course_rows,
+    summed=("learners",),
 )

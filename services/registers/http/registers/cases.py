@@ -20,6 +20,7 @@ from services.registers.store.cases import active_during
 from services.registers.views.figures import FigureScope
 from services.registers.views.places import USAGE_FIGURES, venue_usage
 from shared.cases import (
+    SYSTEM,
     CaseField,
     CaseRepository,
     CaseType,
@@ -91,8 +92,9 @@ def _rows(kind: CaseType, use: bool, scope: FigureScope) -> list[Row]:
     """Return the cases active during the period; ``use`` adds their activity figures."""
     store, period = scope.context.store, scope.period
     units = {organisation["_id"]: organisation["name"] for organisation in scope.members}
+    # The caller may read this organisation's year, including members that have since moved away.
     records = CaseRepository(kind, scope.context).find(
-        active_during(units, period), by=scope.by, limit=MAX_ROWS
+        active_during(units, period), by=SYSTEM, limit=MAX_ROWS
     )
     names, form_settings = (
         Names(kind, records, scope.context),
@@ -112,6 +114,7 @@ def _rows(kind: CaseType, use: bool, scope: FigureScope) -> list[Row]:
                 field.name: cell_of(field, row.get(field.stored_name), names)
                 for field in _column_fields(kind)
             },
+            "day": row.get("starts") or row["since"],
             "organisation": units[row["organisation_id"]],
             "standard": _criteria_met(kind, row, form),
             **{
@@ -151,7 +154,11 @@ def _register(
         others.append(Column(name, target.zh, target.en.capitalize(), source=source))
     columns = (head._replace(synonyms=("名称",)), UNIT, *others, _STATUS)
     return Register(
-        (zh, en), columns, partial(_rows, kind, bool(use)), partial(_custom_columns, kind)
+        (zh, en),
+        columns,
+        partial(_rows, kind, bool(use)),
+        partial(_custom_columns, kind),
+        summed=("yuan", "own_yuan", *(use or ())),
     )
 
 

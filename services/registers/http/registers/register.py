@@ -21,6 +21,7 @@ class Register(NamedTuple):
     """A table generated from records.
 
     ``rows`` returns the rows, keyed by column name, for an organisation's subtree and a period.
+    Pages and files list them in the order of their ``day``.
     ``custom_columns`` returns the custom columns at a path.
     """
 
@@ -30,6 +31,8 @@ class Register(NamedTuple):
     custom_columns: Callable[[str, Context], Iterable[Column]] = lambda path, context: ()
     exported: str = ""
     """The English title in downloads and the API, where it differs."""
+    summed: tuple[str, ...] = ()
+    """The columns that the total row adds up."""
 
     def heading(self, *, export: bool) -> Words:
         """Return the title for an export or for a page."""

@@ -23,6 +23,7 @@ from shared.pages import Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.storage.mongo import Document
 from shared.web import allow, current
+from shared.web.problems import language
 from shared.web.schemas import Input, QueryNumber, Text
 
 HREF = "/desk/registers"
@@ -85,6 +86,7 @@ def _register_page(context: Context, name: str) -> Response:
     definition = register_of(name).with_custom_columns(home["path"], context)
     year = args["year"] or context.today.year
     rows = register_rows(definition, home, year, args["half"], context)
+    rows = sorted(rows[::-1], key=lambda row: row.get("day", ""))
     layouts = context.store.layouts.available(home["path"], name)
     selected = next((layout for layout in layouts if layout["_id"] == args["layout"]), None)
     heads = selected["heads"] if selected else _default_headings(definition)
@@ -107,8 +109,9 @@ def _register_page(context: Context, name: str) -> Response:
         ],
         _source_note(definition, heads),
     )
+    summed = [index for index, head in enumerate(heads) if head["column"] in definition.summed]
     return table_response(
-        table,
+        table.with_total(summed, language()).with_signatures(home["name"], language()),
         f"{name}-{year}",
         BackLink(HREF, t("台账", "Registers")),
         "registers/register.html",

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from services.registers.views.papers.excel import as_xlsx
-from services.registers.views.papers.word import as_docx
+from services.registers.views.papers.report_word import as_docx
 from services.registers.views.report import Report
 
 _OFFICE = "application/vnd.openxmlformats-officedocument"

@@ -1,5 +1,7 @@
 """Titles, headings and number formatting for work report exports, in both languages."""
 
+from datetime import date
+
 from services.registers.views.report import Report
 
 SOURCES = {
@@ -36,3 +38,8 @@ def title_of(report: Report, language: str) -> str:
 def format_number(value: float | None) -> str:
     """Format a number for a table, or a dash for None."""
     return "–" if value is None else f"{value:,.2f}".rstrip("0").rstrip(".")
+
+
+def format_full_date(day: date, language: str) -> str:
+    """Format a date in words, including the year."""
+    return f"{day.day} {day:%B %Y}" if language == "en" else f"{day.year}年{day.month}月{day.day}日"

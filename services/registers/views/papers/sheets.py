@@ -3,31 +3,41 @@
 import io
 
 from services.registers.views.papers.tables import Table
-from services.registers.views.papers.word import add_table, new_document
+from services.registers.views.papers.word import OfficialDocument
 from shared.text import clean_text
+
+_A4 = 9
+_MAX_PRINTED_TITLE = 120  # Excel allows 255 characters in a page header, and "&" takes two
 
 
 def sheet_as_xlsx(table: Table) -> bytes:
-    """Render the table as an .xlsx file."""
-    from shared.tables import write_xlsx  # imported lazily to save memory
+    """Render the table as an .xlsx file that prints one page wide.
 
-    return write_xlsx(table.heads, table.rows, table.title)
+    Programs expect the headings in the first row, so the title is in the page header.
+    """
+    from shared.tables import fill_sheet, workbook  # imported lazily to save memory
+
+    out, rows = io.BytesIO(), table.rows_with_total
+    with workbook(out) as book:
+        style = {"border": 1, "text_wrap": True, "valign": "vcenter"}
+        sheet = fill_sheet(book, table.title, table.heads, rows, style)
+        for number, line in enumerate(table.signatures, len(rows) + 2):
+            sheet.write_string(number, 0, clean_text(line))
+            sheet.set_row(number, 24)
+        title = clean_text(table.title)[:_MAX_PRINTED_TITLE].replace("&", "&&")
+        sheet.set_header(f"&C&18&B{title}", {"margin": 0.6, "scale_with_doc": False})
+        sheet.set_footer("&C— &P —")
+        sheet.set_margins(top=1.2)
+        sheet.set_paper(_A4)
+        sheet.set_landscape()
+        sheet.center_horizontally()
+        sheet.fit_to_pages(1, 0)
+        sheet.repeat_rows(0)
+    return out.getvalue()
 
 
 def sheet_as_docx(table: Table) -> bytes:
     """Render the table as a .docx file."""
-    from docx.enum.section import WD_ORIENT
-    from docx.enum.text import WD_ALIGN_PARAGRAPH
-    from docx.shared import Pt
-
-    document = new_document(table.title)
-    page = document.sections[0]
-    page.orientation = WD_ORIENT.LANDSCAPE
-    page.page_width, page.page_height = page.page_height, page.page_width
-    document.add_heading(clean_text(table.title), 1).alignment = WD_ALIGN_PARAGRAPH.CENTER
-    add_table(document, table, Pt(10))
-    if table.note:
-        document.add_paragraph(clean_text(table.note)).runs[0].font.size = Pt(10)
-    out = io.BytesIO()
-    document.save(out)
-    return out.getvalue()
+    document = OfficialDocument(table.title, landscape=True)
+    document.table(table)
+    return document.to_bytes()

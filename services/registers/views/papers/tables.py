@@ -4,7 +4,7 @@ The work report is an organisation's annual or half-year summary, written from i
 submitted to its parent organisations.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
 from services.registers.views.breakdowns import COLUMNS, by_month, by_organisation
@@ -28,12 +28,50 @@ _EXPORTED_COLUMNS = COLUMNS | {"guests": ("服务群众人次", "Guests")}
 
 
 class Table(NamedTuple):
-    """A titled table with an optional footnote."""
+    """A titled table with an optional footnote, total row and signature lines."""
 
     title: str
     heads: list[str]
     rows: list[list[Cell]]
     note: str = ""
+    total: Sequence[Cell] = ()
+    signatures: Sequence[str] = ()
+
+    @property
+    def rows_with_total(self) -> list[list[Cell]]:
+        return [*self.rows, [*self.total]] if self.total else self.rows
+
+    @property
+    def signature_line(self) -> str:
+        """Join the signature lines, leaving room to write after each."""
+        return ("\u3000" * 6).join(self.signatures)
+
+    def with_total(self, columns: Iterable[int], language: str) -> "Table":
+        """Add a row with the sums of these columns, or with the row count if there are none."""
+        if not self.rows:
+            return self
+        sums = {index: round(sum(_amount(row[index]) for row in self.rows), 2) for index in columns}
+        labels = ["Total" if language == "en" else "合计"]
+        if not sums:
+            labels.append(
+                f"Records: {len(self.rows)}" if language == "en" else f"共{len(self.rows)}条"
+            )
+        unused = iter(labels)
+        cells = range(len(self.heads))
+        return self._replace(total=[sums[at] if at in sums else next(unused, "") for at in cells])
+
+    def with_signatures(self, organisation: str, language: str) -> "Table":
+        """Add the lines that an office seals, signs and dates by hand."""
+        if language == "en":
+            lines = (f"Submitted by (seal): {organisation}", "Prepared by:", "Checked by:", "Date:")
+        else:
+            day = "填报日期：\u3000\u3000年\u3000月\u3000日"
+            lines = (f"填报单位（盖章）：{organisation}", "填表人：", "审核人：", day)
+        return self._replace(signatures=lines)
+
+
+def _amount(cell: Cell) -> float:
+    return cell if isinstance(cell, int | float) else 0
 
 
 def tables_of(report: Report, language: str) -> Iterator[Table]:
