@@ -5,7 +5,7 @@ disagree. A policy is consulted on every access and may query the store.
 """
 
 from collections.abc import Callable, Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import IntEnum
 from typing import Any, ClassVar
 
@@ -72,6 +72,8 @@ class Caller:
     principal: Principal
     context: Any
     organisation: OrganisationFields
+    cache: dict[str, Any] = field(default_factory=dict, compare=False)
+    """The policy's look-ups, which last for one operation of the repository."""
 
     @property
     def identity(self) -> Identity | None:

@@ -7,10 +7,12 @@ its ``CaseType`` declares the fields and transitions.
 from services.registers.cases.applications import APPLICATIONS
 from services.registers.cases.calls import CALLS
 from services.registers.cases.expenses import EXPENSES
+from services.registers.cases.help_requests import HELP_REQUESTS
 from services.registers.cases.places import PLACES
 from services.registers.cases.projects import PROJECTS
 from services.registers.cases.reported import REPORTED
 from services.registers.cases.tasks import TASKS
+from services.registers.views.confidential_types import register
 
 KINDS = {
     "tasks": TASKS,
@@ -22,3 +24,5 @@ KINDS = {
     "expenses": EXPENSES,
 }
 """Each kind is served under /api/v1/<key> and /desk/<key>."""
+
+register(HELP_REQUESTS, url="/desk/requests", api="/api/v1/help-requests")

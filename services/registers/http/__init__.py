@@ -7,6 +7,7 @@ from services.registers.context import Context
 from services.registers.http import (
     figures,
     form_fields,
+    help_requests,
     moving,
     plan,
     register_layouts,
@@ -24,6 +25,7 @@ def blueprints(context: Context) -> list[Blueprint]:
         *(module.blueprint(context) for module in modules),
         plan.annual_plan_blueprint(context),
         *moving.blueprints(context),
+        help_requests.blueprint(context),
         reports.blueprint(context),
         *case_routes,
     ]

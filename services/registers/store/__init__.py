@@ -12,6 +12,7 @@ from pymongo.client_session import ClientSession
 from services.registers.store import cases
 from services.registers.store.activities import Activities
 from services.registers.store.cases import Cases
+from services.registers.store.desks import Desks
 from services.registers.store.format import FORMAT
 from services.registers.store.forms import Forms
 from services.registers.store.honours import Honours
@@ -46,6 +47,7 @@ class Store:
         self.copies = Replicas(database)
         self.merges = Merges(database, INVENTORY)
         self.cases = Cases(database)
+        self.desks = Desks(database, self.copies)
         self.honours = Honours(database)
         self.layouts = Layouts(database)
         self.forms = Forms(database)

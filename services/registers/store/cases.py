@@ -26,6 +26,7 @@ from pymongo.client_session import ClientSession
 from services.registers.domain.figures import Period
 from services.registers.domain.reported import CONFIDENTIAL
 from shared.auth import Identity
+from shared.cases import case_indexes
 from shared.cases.refusals import NoSuchCase
 from shared.ids import id_from
 from shared.storage.indexes import Indexes
@@ -36,13 +37,20 @@ from shared.storage.rows import NEWEST_FIRST, indexes_by
 
 TASKS, PROJECTS, PLACES, REPORTED = "tasks", "projects", "places", "reported"
 EXPENSES, CALLS, APPLICATIONS = "expenses", "calls", "applications"
-OUTBOXES = (TASKS, PROJECTS, PLACES, REPORTED, EXPENSES, CALLS, APPLICATIONS)
+DESK_MEMBERS, HELP_REQUESTS = "desk_members", "help_requests"
+OUTBOXES = (
+    *(TASKS, PROJECTS, PLACES, REPORTED, EXPENSES, CALLS, APPLICATIONS),
+    *(DESK_MEMBERS, HELP_REQUESTS),
+)
+DESK_POLICY_FIELDS = ("organisation_id", "offered_to", "advisers.id")
 INDEXES: Indexes = {name: indexes_by("organisation_id", outbox=True) for name in OUTBOXES}
 INDEXES = {
     **INDEXES,
     TASKS: [*INDEXES[TASKS], IndexModel([("above", ASCENDING)], name="above")],
     EXPENSES: [*INDEXES[EXPENSES], *indexes_by("project_id")],
     APPLICATIONS: [*INDEXES[APPLICATIONS], *indexes_by("call_id")],
+    DESK_MEMBERS: [*INDEXES[DESK_MEMBERS], *indexes_by("volunteer_id")],
+    HELP_REQUESTS: case_indexes(*DESK_POLICY_FIELDS),
 }
 MAX_LISTED = 200
 ACTIVE_PROJECTS = {"status": {"$in": ["open", "midway"]}}

@@ -7,6 +7,7 @@ INVENTORY = Inventory(
         Personal("lines", "统计明细", "Statistics entries", "pseudonymous", owner=("who",)),
         derived("people", "_id"),
         derived("halves", "who"),
+        Personal("desk_members", "权益岗任职记录", "Desk appointments", "pseudonymous"),
         derived("tasks", "owner_id"),
         derived("places", "keeper_id"),
         derived("teams", "leader_ids"),
@@ -26,6 +27,7 @@ INVENTORY = Inventory(
         *("case_accesses", "case_counters"),
         *("case_files.chunks", "case_files.files", "case_files.pending"),
         "forms",
+        "help_requests",  # encrypted evidence, which must not reach the people it names
         "layouts",
         "months",
     ),

@@ -1,0 +1,113 @@
+"""Access to the confidential cases of a desk.
+
+The desk's members and invited advisers read a case. The desk above sees its progress and can open
+it with a reason. An excluded person sees nothing. No role gives access by itself.
+"""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import ClassVar
+
+from services.registers.context import Context
+from services.registers.domain.desks import Desk, DeskTree, Person
+from shared.auth import Identity
+from shared.cases import AccessRules, Policy
+from shared.cases.context import Filter, Record
+from shared.cases.policy import Caller
+from shared.cases.refusals import ActionNotAllowed
+
+_MAX_IDS_PER_FILTER = 200
+
+
+def own_desks(user: Identity, context: Context, tree: DeskTree | None = None) -> list[Desk]:
+    """Return the user's desks. The token must show the role too, because replicas can lag."""
+    if user.provisional or not user.has("coordinator"):
+        return []
+    desks = (tree or context.store.desks.tree()).of_member(user.volunteer_id)
+    return [desk for desk in desks if user.reaches("coordinator", desk.path)]
+
+
+def exclusion_filters(person: Person) -> list[Filter]:
+    """Match the cases that exclude a person, as ``Person.is_excluded`` does."""
+    return [
+        {"excluded_people.person_id": {"$in": sorted(person.record_ids)}},
+        {"excluded_organisations.organisation_id": {"$in": sorted(person.organisation_ids)}},
+    ]
+
+
+def invitation_filter(person_id: str, context: Context) -> Filter:
+    invitation = {"id": person_id, "until": {"$gte": context.today.isoformat()}}
+    return {"advisers": {"$elemMatch": invitation}}
+
+
+def desk_filters(field: str, desks: Sequence[Desk]) -> list[Filter]:
+    """Match a field against desks, in filters short enough for an index to sort."""
+    starts = range(0, len(desks), _MAX_IDS_PER_FILTER)
+    batches = (desks[start : start + _MAX_IDS_PER_FILTER] for start in starts)
+    return [{field: {"$in": [desk.id for desk in batch]}} for batch in batches]
+
+
+class DeskPolicy(Policy):
+    """The policy of help requests and other cases that a desk handles."""
+
+    reader_transitions: ClassVar[tuple[str, ...]] = ("note", "attach", "recuse")
+    """The transitions that need no seat on the desk, only the access that they declare."""
+
+    def rules(self, caller: Caller) -> AccessRules:
+        if caller.identity is None:
+            return AccessRules()
+        person = caller.context.store.desks.person(caller.identity.volunteer_id)
+        rules = AccessRules(
+            content=[invitation_filter(person.id, caller.context)],
+            excluded=exclusion_filters(person),
+        )
+        if not (own := self.desks(caller)):
+            return rules
+        tree = self.tree(caller)
+        below = [desk for desk in tree.by_id.values() if tree.above(desk) in own]
+        inherited = [desk for desk in below if not desk.members]
+        return replace(
+            rules,
+            content=[*desk_filters("organisation_id", own + inherited), *rules.content],
+            on_request=desk_filters("organisation_id", [desk for desk in below if desk.members]),
+            metadata=desk_filters("offered_to", own),
+        )
+
+    def check_create(self, caller: Caller, record: Record) -> None:
+        """Let anyone report, which gives no access."""
+
+    def check_edit(self, caller: Caller, record: Record) -> None:
+        if self.tree(caller).handling(record) not in self.desks(caller):
+            raise ActionNotAllowed
+
+    def check_export(self, caller: Caller, record: Record) -> None:
+        self.check_edit(caller, record)
+
+    def check_transition(self, caller: Caller, record: Record, name: str, role: str) -> None:
+        if role == "public":
+            if caller.identity:
+                raise ActionNotAllowed
+        elif name in ("take_over", "decline_hand_over"):
+            receiver = record.get("offered_to") or record["organisation_id"]  # the latter: a retry
+            if all(desk.id != receiver for desk in self.desks(caller)):
+                raise ActionNotAllowed
+        elif name not in self.reader_transitions:
+            self.check_edit(caller, record)
+
+    def handled_organisations(self, caller: Caller) -> list[str]:
+        return [desk.id for desk in self.desks(caller)]
+
+    def people_paths(self, caller: Caller) -> list[str]:
+        return ["/"] if self.desks(caller) else super().people_paths(caller)
+
+    def tree(self, caller: Caller) -> DeskTree:
+        if "desks" not in caller.cache:
+            caller.cache["desks"] = caller.context.store.desks.tree()
+        tree: DeskTree = caller.cache["desks"]
+        return tree
+
+    def desks(self, caller: Caller) -> list[Desk]:
+        """Return the desks on which the caller sits."""
+        if not (caller.identity and caller.identity.has("coordinator")):
+            return []
+        return own_desks(caller.identity, caller.context, self.tree(caller))

@@ -1,0 +1,323 @@
+"""Fields, transitions and hooks for a desk's cases: routing, exclusion, advisers and hand-over."""
+
+from collections.abc import Iterable
+from dataclasses import replace
+from datetime import timedelta
+
+from services.registers.cases.desk_policy import own_desks
+from services.registers.context import Context
+from services.registers.domain import desk_errors as errors
+from services.registers.domain.desks import Desk, DeskTree, NoDesk, excluded_ids
+from shared.auth import Identity
+from shared.cases import ATTACH, NOTE, Access, CaseChange, CaseField, Sensitivity, Transition
+from shared.cases.context import Record
+from shared.cases.fields import MAX_MEMBERS, Options
+from shared.cases.refusals import FieldMissing
+
+MAX_INVITATION = timedelta(days=365)
+
+
+def desk_options(user: Identity, context: Context) -> Options:
+    return [(desk.id, desk.name) for desk in context.store.desks.tree().staffed]
+
+
+def organisation_options(user: Identity, context: Context) -> Options:
+    return context.store.copies.choices(["/"])
+
+
+REASON = CaseField(name="reason", zh="理由", en="reason", least=1, most=1000)
+DESK = CaseField(
+    name="organisation_id",
+    zh="办理单位",
+    en="desk",
+    kind="organisation",
+    needed=False,
+    blank=None,
+    options=desk_options,
+    sensitivity=Sensitivity.METADATA,
+    hint=("不选则交给离您最近的权益岗。", "Leave empty for your nearest desk."),
+)
+_EXCLUDED_PERSON = CaseField(name="person_id", zh="人员", en="person", kind="person")
+_EXCLUDED_ORGANISATION = CaseField(
+    name="organisation_id",
+    zh="组织",
+    en="organisation",
+    kind="organisation",
+    options=organisation_options,
+)
+EXCLUSION_FIELDS = (
+    CaseField(
+        name="keep_from",
+        zh="不能让谁知道",
+        en="who must not know",
+        needed=False,
+        hint=(
+            "请写全名。写到的权益岗成员将看不到这条记录。",
+            "Give full names. A desk member named here will not see this record.",
+        ),
+    ),
+    CaseField(
+        name="excluded_people",
+        zh="回避人员",
+        en="excluded people",
+        kind="members",
+        needed=False,
+        most=MAX_MEMBERS,
+        members=(_EXCLUDED_PERSON,),
+        hint=(
+            "不会通知本人。保存后不能撤销。",
+            "They are not notified. Once saved, this is permanent.",
+        ),
+    ),
+    CaseField(
+        name="excluded_organisations",
+        zh="回避组织",
+        en="excluded organisations",
+        kind="members",
+        needed=False,
+        most=3,
+        members=(_EXCLUDED_ORGANISATION,),
+        hint=(
+            "包括该组织及其下级的所有人员。保存后不能撤销。",
+            "This covers everyone in or below the organisation. Once saved, it is permanent.",
+        ),
+    ),
+)
+BASIS = CaseField(
+    name="basis",
+    zh="依据",
+    en="grounds for sharing",
+    kind="choice",
+    radios=True,
+    choices={
+        "consent": ("当事人已同意", "The person has consented"),
+        "safety": ("未经同意：生命安全面临紧急危险", "Without consent: immediate risk to life"),
+        "law": ("未经同意：履行法定职责", "Without consent: legal duty"),
+    },
+)
+
+
+def route_new_case(change: CaseChange) -> Desk:
+    """Give a new case to the nearest desk from its organisation, by default the reporter's."""
+    record, context = change.record, change.context
+    if not record.get("organisation_id"):
+        own = own_desks(change.by, context)
+        person = context.store.copies.person(change.by.volunteer_id)
+        if person is None:
+            raise FieldMissing(field="organisation_id")
+        record["organisation_id"] = own[0].id if own else person["organisation_id"]
+    change.move_to(record["organisation_id"])
+    return route_case(change)
+
+
+def route_case(change: CaseChange) -> Desk:
+    """Apply the exclusions, and move the case up if its desk has no eligible member.
+
+    Raises NoDesk, ExclusionPermanent.
+    """
+    record, store = change.record, change.context.store
+    tree: DeskTree = store.desks.tree()
+    if excluded_ids(change.before) - excluded_ids(record):
+        raise errors.ExclusionPermanent
+    for row in record.get("excluded_organisations") or ():
+        store.copies.known_organisation(row["organisation_id"], "excluded_organisations")
+    if text := _comparable(record.get("keep_from") or ""):
+        members = (member for desk in tree.staffed for member in desk.members if member.name)
+        _exclude_people(change, (row.id for row in members if _comparable(row.name) in text))
+    desk = tree.handling(record)
+    if desk is None:
+        raise NoDesk
+    if desk.id != record["organisation_id"]:
+        change.move_to(desk.id)
+        record["offered_to"] = None
+    return desk
+
+
+def _comparable(text: str) -> str:
+    return "".join(text.split()).casefold()
+
+
+def _exclude_people(change: CaseChange, person_ids: Iterable[str]) -> None:
+    new = sorted({*person_ids} - excluded_ids(change.record))
+    rows = change.record.get("excluded_people") or []
+    change.record["excluded_people"] = rows + [{"person_id": key} for key in new]
+
+
+def _exclude(change: CaseChange) -> None:
+    record, organisation_id = change.record, change.values.get("organisation_id")
+    if not (organisation_id or change.values.get("person_id")):
+        raise FieldMissing(field="person_id")
+    _exclude_people(change, filter(None, [change.values.get("person_id")]))
+    if organisation_id and organisation_id not in excluded_ids(record):
+        rows = record.get("excluded_organisations") or []
+        record["excluded_organisations"] = [*rows, {"organisation_id": organisation_id}]
+    route_case(change)
+
+
+def _recuse(change: CaseChange) -> None:
+    _exclude_people(change, [change.by.volunteer_id])
+    route_case(change)
+
+
+def _inherit(change: CaseChange) -> None:
+    route_case(change)
+
+
+def _other_advisers(change: CaseChange) -> list[Record]:
+    advisers = change.record.get("advisers", ())
+    return [row for row in advisers if row["id"] != change.values["adviser_id"]]
+
+
+def _invite(change: CaseChange) -> None:
+    adviser = change.context.store.desks.person(change.values["adviser_id"])
+    until = change.values["until"]
+    if not change.today.isoformat() <= until <= (change.today + MAX_INVITATION).isoformat():
+        raise errors.InvitationPeriod(field="until")
+    is_self = adviser.id == change.by.volunteer_id  # would outlast the member's seat
+    if is_self or not adviser.is_active or adviser.is_excluded(change.record):
+        raise errors.AdviserNotEligible(field="adviser_id")
+    change.record["advisers"] = [*_other_advisers(change), {"id": adviser.id, "until": until}]
+
+
+def _end_invitation(change: CaseChange) -> None:
+    remaining = _other_advisers(change)
+    if remaining == change.record["advisers"]:
+        raise errors.NotAnAdviser(field="adviser_id")
+    change.record["advisers"] = remaining
+
+
+def _offer(change: CaseChange) -> None:
+    sender = route_case(change)
+    receiver = change.context.store.desks.tree().by_id.get(change.values["to_id"])
+    if receiver is None or receiver.id == sender.id or not receiver.eligible_ids(change.record):
+        raise errors.DeskCannotReceive(field="to_id")
+    if change.values["basis"] != "consent" and not sender.path.startswith(receiver.path):
+        raise errors.ConsentNeeded(field="basis")
+    change.record["offered_to"] = receiver.id
+
+
+def _end_offer(change: CaseChange) -> None:
+    change.record["offered_to"] = None
+
+
+def _take_over(change: CaseChange) -> None:
+    change.move_to(change.record["offered_to"])
+    _end_offer(change)
+
+
+def _is_offered(record: Record) -> bool:
+    return bool(record.get("offered_to"))
+
+
+_ADVISER = CaseField(name="adviser_id", zh="协办人", en="adviser", kind="person")
+HAND_OVER = (
+    Transition(
+        "hand_over",
+        "移交",
+        "Hand over",
+        when=lambda record: not _is_offered(record),
+        inputs=(
+            CaseField(
+                name="to_id",
+                zh="接收单位",
+                en="receiving desk",
+                kind="organisation",
+                options=desk_options,
+                hint=(
+                    "对方接收前仍由您办理，期限不重新计算。",
+                    "The case stays yours until they accept. Deadlines keep running.",
+                ),
+            ),
+            BASIS,
+            REASON,
+        ),
+        on_apply=_offer,
+    ),
+    Transition(
+        "take_over",
+        "接收移交",
+        "Accept hand-over",
+        access=Access.METADATA,
+        when=_is_offered,
+        on_apply=_take_over,
+    ),
+    Transition(
+        "decline_hand_over",
+        "退回移交",
+        "Decline hand-over",
+        access=Access.METADATA,
+        when=_is_offered,
+        inputs=(REASON,),
+        on_apply=_end_offer,
+    ),
+    Transition(
+        "withdraw_hand_over",
+        "撤回移交",
+        "Withdraw hand-over",
+        when=_is_offered,
+        on_apply=_end_offer,
+    ),
+)
+
+
+def desk_transitions(states: Iterable[str]) -> tuple[Transition, ...]:
+    """Build the transitions of every desk case. Access can also be narrowed after closing."""
+    always = tuple(states)
+    return (
+        replace(NOTE, role="volunteer"),
+        replace(ATTACH, role="volunteer"),
+        Transition(
+            "invite",
+            "邀请协办人",
+            "Invite adviser",
+            inputs=(
+                _ADVISER,
+                CaseField(name="until", zh="可查看至", en="last day of access", kind="date"),
+                BASIS,
+            ),
+            on_apply=_invite,
+        ),
+        Transition(
+            "end_invitation",
+            "结束协办",
+            "Remove adviser",
+            sources=always,
+            when=lambda record: bool(record.get("advisers")),
+            inputs=(_ADVISER,),
+            on_apply=_end_invitation,
+        ),
+        Transition(
+            "exclude",
+            "添加回避",
+            "Exclude someone",
+            sources=always,
+            inputs=(
+                replace(_EXCLUDED_PERSON, needed=False, blank=None),
+                replace(_EXCLUDED_ORGANISATION, needed=False, blank=None),
+                REASON,
+            ),
+            on_apply=_exclude,
+        ),
+        Transition(
+            "recuse",
+            "本人回避",
+            "Recuse yourself",
+            sources=always,
+            role="volunteer",
+            access=Access.METADATA,
+            inputs=(
+                replace(
+                    REASON, hint=("此后您不能再查看这条记录。", "You will lose access for good.")
+                ),
+            ),
+            on_apply=_recuse,
+        ),
+        Transition(
+            "inherit",
+            "无人可办，转上级办理",
+            "Moved up: no member could handle it",
+            sources=always,
+            role="system",
+            on_apply=_inherit,
+        ),
+    )

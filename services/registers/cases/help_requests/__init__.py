@@ -1,0 +1,105 @@
+"""Help requests (12338 calls, visits, letters and petitions), which only a desk can read."""
+
+from services.registers.cases.desk_policy import DeskPolicy
+from services.registers.cases.desk_work import route_case, route_new_case
+from services.registers.cases.help_requests.fields import FIELDS
+from services.registers.cases.help_requests.workflow import (
+    DEADLINES,
+    EARLIEST_DAY,
+    STATES,
+    TRANSITIONS,
+    checked_day,
+)
+from services.registers.domain.desk_errors import CategoryNeeded, RequestEmpty
+from services.registers.domain.help_requests import is_dangerous, is_from_child, must_report_by_law
+from services.registers.store import cases
+from shared.cases import CaseChange, CaseType, Fact, Retention
+from shared.cases.context import Record
+from shared.cases.principals import actor_id
+
+URL = "/desk/requests"
+
+
+def _on_create(change: CaseChange) -> None:
+    record, desk = change.record, route_new_case(change)
+    record["received_on"] = checked_day(change, "received_on", EARLIEST_DAY)
+    if not record.get("story"):
+        if record["by"] not in desk.eligible_ids(record):
+            raise RequestEmpty(field="story")
+        if not record.get("category"):
+            raise CategoryNeeded(field="category")
+    _assess_danger(change)
+
+
+def _on_edit(change: CaseChange) -> None:
+    record = change.record
+    if change.values.get("received_on"):
+        checked_day(change, "received_on", EARLIEST_DAY, record.get("accepted_on"))
+    else:
+        record["received_on"] = change.before["received_on"]
+    if change.before.get("category") and not record.get("category"):
+        raise CategoryNeeded(field="category")
+    route_case(change)
+    _assess_danger(change)
+
+
+def _on_save(change: CaseChange) -> None:
+    record = change.record
+    record["safe_contact"] = record.get("safe_contact") or "none"
+    if HELP_REQUESTS.is_final(record["status"]):
+        record["offered_to"] = None
+    change.set_facts(_facts(record))
+
+
+def _facts(record: Record) -> list[Fact]:
+    """Date everything by the day of receipt, so that the handled rate cannot exceed 100%."""
+    day = record["received_on"]
+    if record["status"] in ("spam", "void"):
+        return [Fact("spam", day)] if record["status"] == "spam" else []
+    answers = filter(None, map(record["deadlines"].get, ("target", "decision")))
+    results = {
+        "handled": record.get("answered_on"),
+        "legal_aid": record.get("had_legal_aid"),
+        "late": any(state["met_at"] and state["met_at"] > state["due"] for state in answers),
+        "satisfied": (record.get("follow_up") or {}).get("satisfaction") == "satisfied",
+    }
+    indicator = "calls" if record["channel"] == "phone" else "visits"
+    received = Fact(indicator, day, category=record.get("category") or "other")
+    return [received, *(Fact(name, day) for name, applies in results.items() if applies)]
+
+
+def _assess_danger(change: CaseChange) -> None:
+    """Record the duties that follow from danger. Unticking a box does not lift them."""
+    record = change.record
+    record["was_dangerous"] = record.get("was_dangerous") or is_dangerous(record)
+    record["reportable"] = must_report_by_law(record)
+    if is_from_child(record) or "minor" in (record.get("dangers") or ()):
+        record["involves_child"] = True
+    if record["reportable"]:
+        record["police_required"] = True
+    elif change.before.get("reportable"):
+        record["reportable_cleared_by"] = actor_id(change.principal)
+
+
+HELP_REQUESTS = CaseType(
+    "help_request",
+    ("求助登记", "Help requests"),
+    cases.HELP_REQUESTS,
+    noun=("求助", "help request"),
+    confidential=True,
+    number_prefix="求",
+    policy=DeskPolicy(),
+    editable=True,
+    fields=FIELDS,
+    list_fields=("category", "dangers", "name", "phone", "organisation_id"),
+    states=STATES,
+    transitions=TRANSITIONS,
+    deadlines=DEADLINES,
+    retention=Retention(
+        expires=lambda record: bool(record.get("answer_now")) and not record.get("reopened"),
+        involves_child=lambda record: bool(record.get("involves_child")),
+    ),
+    on_create=_on_create,
+    on_edit=_on_edit,
+    on_save=_on_save,
+)
