@@ -7,6 +7,7 @@ import os
 
 from services.registers import settings
 from services.registers.cases.place_sheets import import_places
+from services.registers.cases.timed_types import TIMED_TYPES
 from services.registers.consumers import handlers
 from services.registers.context import Context
 from services.registers.operations.count_cases import count_cases
@@ -14,6 +15,7 @@ from services.registers.operations.follow_moves import follow_moves
 from services.registers.operations.send_reminders import send_reminders
 from services.registers.store import OUTBOXES, Store
 from services.registers.store.format import FORMAT
+from shared.cases.deadline_job import DeadlineJob
 from shared.jobs import Job
 from shared.settings import Settings
 from shared.storage.mongo import connect
@@ -24,12 +26,14 @@ def build(general: Settings) -> WorkerConfig:
     own = settings.read()
     context = Context.from_settings(general, Store(connect(general), own.case_keys), own)
     context.store.prepare()
+    deadlines = DeadlineJob(TIMED_TYPES, context, context.store.calendar)
     return WorkerConfig(
         database=context.store.database,
         handlers=handlers(context, amqp_uri=general.amqp_uri),
         outboxes=OUTBOXES,
         jobs=(
             Job("remind_of_quiet", 600, lambda: send_reminders(context=context), rest=3600),
+            Job("process_deadlines", 5, deadlines.run),
             Job("follow_moves", 30, lambda: follow_moves(context=context), rest=30),
             Job("renew_case_keys", 300, context.store.data_keys.renew, rest=3600),
             Job("import_places", 2, lambda: import_places(context=context), rest=60),

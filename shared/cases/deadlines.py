@@ -44,6 +44,8 @@ class Deadline:
     """A date or time field that, if it has a value, replaces the time of starting."""
     applies: Callable[[Record], bool] = lambda record: True
     max_extension_days: int = 0
+    on_due: str = ""
+    """A system transition that ``DeadlineJob`` applies when time is up. It must end the wait."""
 
 
 def calendar_days(length: Length) -> Period:

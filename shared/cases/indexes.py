@@ -40,3 +40,13 @@ def case_indexes(*policy_fields: str) -> list[IndexModel]:
             IndexModel([(field, 1), *EARLIEST_DUE_FIRST], name=f"{field}_due"),
         ]
     return indexes
+
+
+def deadline_index(name: str) -> IndexModel:
+    """Return the index with which the deadline job polls a deadline that has ``on_due``."""
+    state = f"deadlines.{name}"
+    return IndexModel(
+        [(f"{state}.met_at", 1), (f"{state}.due", 1)],
+        name=f"deadline_{name}",
+        partialFilterExpression={f"{state}.due": {"$exists": True}},
+    )

@@ -1,0 +1,5 @@
+"""The case types whose deadlines the worker watches."""
+
+from shared.cases import CaseType
+
+TIMED_TYPES: tuple[CaseType, ...] = ()

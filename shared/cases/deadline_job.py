@@ -1,0 +1,92 @@
+"""The periodic job that acts on expired deadlines and keeps running ones up to date."""
+
+from collections.abc import Callable, Iterable
+from copy import deepcopy
+from functools import partial
+
+from pymongo.client_session import ClientSession
+from pymongo.errors import ConnectionFailure
+
+from shared.cases.case_type import CaseType
+from shared.cases.context import CaseContext, Filter, Record
+from shared.cases.deadlines import Deadline, update_deadlines
+from shared.cases.principals import SYSTEM
+from shared.cases.repository import CaseRepository
+from shared.logs import logger
+from shared.office_calendar import Calendar
+
+_BATCH_SIZE = 200
+
+
+class DeadlineJob:
+    """The job for all case types of a service. Due times are stored, so a restart loses nothing.
+
+    Running deadlines are recomputed after a calendar change, and after a start, which may bring new
+    settings. That takes one batch per run, so that it never delays an alert.
+    """
+
+    def __init__(
+        self, case_types: Iterable[CaseType], context: CaseContext, calendar: Calendar
+    ) -> None:
+        self._types = [case_type for case_type in case_types if case_type.deadlines]
+        self._context, self._calendar = context, calendar
+        self._fingerprint = ""
+        self._cursors: dict[str, str | None] = {}
+        """The progress of recomputing, for each type that is not finished."""
+
+    def run(self) -> None:
+        for case_type in self._types:
+            for deadline in case_type.deadlines:
+                if deadline.on_due:
+                    self._apply_due(case_type, deadline)
+        for case_type in self._types:
+            if case_type.name in self._cursors:
+                self._recompute_batch(case_type)
+        # Begin with the next run, when no process has the old calendar in its cache any more.
+        if (fingerprint := self._calendar.days().fingerprint()) != self._fingerprint:
+            self._fingerprint = fingerprint
+            self._cursors = {case_type.name: None for case_type in self._types}
+
+    def _apply_due(self, case_type: CaseType, deadline: Deadline) -> None:
+        state, expired = f"deadlines.{deadline.name}", {"$lte": self._context.clock()}
+        due: Filter = {f"{state}.met_at": None, f"{state}.due": expired, "next_due": expired}
+
+        def apply(case_id: str, session: ClientSession) -> None:
+            cases = CaseRepository(case_type, self._context, session)
+            if cases.count({"_id": case_id, **due}, by=SYSTEM):  # someone may have just acted
+                cases.apply(case_id, deadline.on_due, by=SYSTEM)
+
+        cases, cursor = CaseRepository(case_type, self._context), None
+        while True:
+            page = cases.page(by=SYSTEM, where=due, order="due", cursor=cursor, limit=_BATCH_SIZE)
+            for case in page["items"]:
+                _attempt(partial(self._context.store.transaction, partial(apply, case["_id"])))
+            if not (cursor := page["next_cursor"]):
+                return
+
+    def _recompute_batch(self, case_type: CaseType) -> None:
+        cases, name = CaseRepository(case_type, self._context), case_type.name
+
+        def recompute(case: Record) -> None:
+            current = {**case, "deadlines": deepcopy(case["deadlines"])}
+            now = self._context.clock()
+            update_deadlines(case_type.deadlines, current, None, now, self._context)
+            if current["deadlines"] != case["deadlines"]:
+                cases.update(case["_id"], by=SYSTEM)
+
+        page = cases.page(by=SYSTEM, order="due", cursor=self._cursors[name], limit=_BATCH_SIZE)
+        for case in page["items"]:
+            _attempt(partial(recompute, case))
+        self._cursors[name] = page["next_cursor"]
+        if page["next_cursor"] is None:
+            del self._cursors[name]
+
+
+def _attempt(work: Callable[[], object]) -> None:
+    """Keep one faulty case from holding up the others."""
+    try:
+        work()
+    except ConnectionFailure:
+        raise  # the next run resumes here
+    except Exception as error:
+        logger().error("deadline not processed", exc_info=error)
