@@ -26,6 +26,20 @@
     at.open = false;
     at.querySelector("summary").focus();
   });
+  /* The quick exit blanks the page and replaces its history entry. It is in this file so that no
+     cached file name betrays the visit. */
+  var exit = document.getElementById("quick-exit");
+  function blank() { document.body.innerHTML = ""; }
+  function leave(event) { event.preventDefault(); blank(); window.location.replace(exit.href); }
+  if (exit) {
+    exit.addEventListener("click", leave);
+    window.addEventListener("pagehide", blank);
+    window.addEventListener("pageshow", function (event) {
+      if (event.persisted) { window.location.replace(window.location.pathname); }
+    });
+    /* Make the browser forget the form that led here, so that Back cannot send it again. */
+    if (exit.hasAttribute("data-forget")) { window.history.replaceState(null, "", window.location.href); }
+  }
   /* Scroll the office menu to the current page. */
   var link = document.querySelector(".ways li li [aria-current]");
   if (link) { link.parentNode.parentNode.scrollLeft = link.parentNode.offsetLeft - 16; }

@@ -281,3 +281,26 @@ def test_two_gigabytes_are_refused_before_they_are_sent(front: str) -> None:
         told = json.loads(answer.read())
     assert (answer.status, answer.headers["Content-Type"]) == (413, "application/problem+json")
     assert (told["type"], "10 MB" in told["title"]) == ("/problems/too-large", True)
+
+
+def test_help_errors_give_the_hotlines_and_leave_no_trace(tmp_path):
+    with nginx_before("hours", tmp_path) as address, requests.Session() as session:
+        responses = [
+            session.get(f"{address}/help"),
+            session.get(f"{address}/desk/incidents/new"),
+            session.post(f"{address}/help", data={"story": "求" * 60_000}),
+            *(session.post(f"{address}/help", data={"story": "求" * 5000}) for _ in range(130)),
+        ]
+        assert session.post(f"{address}/sign-in").status_code == 503  # a separate allowance
+    statuses = [response.status_code for response in responses]
+    assert statuses[:100] == [503, 503, 413, *[503] * 97]
+    assert 429 in statuses
+    for response in responses:
+        assert all(text in response.text for text in ("tel:110", "tel:12338", 'id="quick-exit"'))
+        assert "not sent" in response.text or "may not have reached us" in response.text
+        assert "http-equiv" not in response.text
+        assert response.headers["Cache-Control"] == "no-store"
+    log = (tmp_path / "log").read_text()
+    assert "/sign-in" in log
+    assert "/help" not in log
+    assert "/incidents" not in log
