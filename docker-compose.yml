@@ -151,6 +151,7 @@ x-notifications: &notifications
   SMS_SIGN:
   SMS_TEMPLATE:
   SMS_CODE_TEMPLATE:
+  SMS_ALERT_TEMPLATE:
   SMS_ADDRESS:
   GROUP_KEY:
   GROUP_ADDRESS:

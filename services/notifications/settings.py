@@ -40,6 +40,8 @@ class Sms:
     address: str
     timeout_seconds: float = 10.0
     code_template: str = ""
+    alert_template: str = ""
+    """The template for danger alerts, which otherwise use ``template``."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,6 +127,7 @@ def _sms(env: Env, address: str) -> Sms | None:
         template=env.str("SMS_TEMPLATE", validate=non_empty),
         address=address,
         code_template=env.str("SMS_CODE_TEMPLATE", ""),
+        alert_template=env.str("SMS_ALERT_TEMPLATE", ""),
     )
 
 

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from datetime import datetime
 
+from services.notifications.domain.channels import ALERT_KINDS
 from services.notifications.domain.people import language_of, wants_email, wants_sms
 from services.notifications.domain.words import KINDS
 from services.notifications.store import Store
@@ -56,7 +57,9 @@ def get_preferences(volunteer_id: str, *, store: Store) -> JsonDict:
         "address": person and person.email,
         "usual_email": person is not None and person.wants_email,
         "language": language_of(person, overrides),
-        "email": {kind: wants_email(kind, person, overrides) for kind in KINDS},
+        "email": {
+            kind: wants_email(kind, person, overrides) for kind in KINDS if kind not in ALERT_KINDS
+        },
         "sms": wants_sms(overrides),
         "chosen": {
             "language": overrides.language,

@@ -94,6 +94,9 @@ _REWARD_EVENTS: tuple[type[Contract], ...] = (
     hours_rewards.StarDeclined,
 )
 _OFFICE_EVENTS: tuple[type[Contract], ...] = (
+    registers.DangerReported,
+    registers.IncidentReported,
+    registers.AlertUnanswered,
     registers.TasksDue,
     registers.ProjectsDue,
     registers.CallsDue,

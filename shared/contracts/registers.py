@@ -87,6 +87,32 @@ class PlacesUnused(Reminder):
     days = integer(metadata={"description": "Minimum number of days without an activity."})
 
 
+class CaseAlert(Contract):
+    """A call for one person to open a confidential case. It says nothing of the content."""
+
+    volunteer_id = text()
+    number = text()
+    case_url = text(metadata={"description": "The path of the case's page."})
+
+
+class DangerReported(CaseAlert):
+    """A help request or incident in which someone is in danger awaits this desk member."""
+
+    type = "registers.danger_reported"
+
+
+class IncidentReported(CaseAlert):
+    """An incident without danger was reported to this desk member."""
+
+    type = "registers.incident_reported"
+
+
+class AlertUnanswered(CaseAlert):
+    """A desk has not acknowledged in time the danger that this person reported."""
+
+    type = "registers.alert_unanswered"
+
+
 class RegistersDataProcessed(DataReply):
     """The registers service completed its part of a data download or erasure."""
 

@@ -279,6 +279,14 @@ EXAMPLES: dict[str, dict[str, Any]] = {
     "registers.tasks_due": {"volunteer_id": "v1", "titles": ["讲座"], "last_day": "2026-11-30"},
     "registers.projects_due": {"volunteer_id": "v1", "titles": ["项目"], "last_day": "2026-11-30"},
     "registers.calls_due": {"volunteer_id": "v1", "titles": ["公益创投"], "last_day": "2026-11-30"},
+    **{
+        f"registers.{name}": {
+            "volunteer_id": "v1",
+            "number": "事2026-0001",
+            "case_url": "/desk/incidents/c1",
+        }
+        for name in ("danger_reported", "incident_reported", "alert_unanswered")
+    },
     "registers.places_unused": {"volunteer_id": "v1", "titles": ["妇女之家"], "days": 60},
     "hours.objection_decided": {**_CREDIT, "verdict": "upheld"},
     "hours.certificate_superseded": _CERTIFICATE,

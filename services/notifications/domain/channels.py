@@ -30,5 +30,7 @@ GROUP = Channel("group", timedelta(days=1), batch_size=1, rounds=1)
 GROUP_SECONDS = 4
 CHANNELS = (EMAIL, SMS, GROUP)
 
-# SMS costs money and interrupts, so it is used only when a volunteer's schedule changes.
+# SMS costs money and interrupts, so it is used only for schedule changes and alerts.
 SMS_KINDS = frozenset({"sign_up_cancelled", "sign_up_rescheduled", "sign_up_moved_up"})
+# Someone is in danger: these use every personal channel, ignore preferences and are sent first.
+ALERT_KINDS = frozenset({"danger_reported", "alert_unanswered"})

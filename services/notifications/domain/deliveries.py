@@ -10,7 +10,7 @@ opted out, has no address or has left) | expired (not sent within the channel's 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from services.notifications.domain.channels import EMAIL
+from services.notifications.domain.channels import ALERT_KINDS, EMAIL
 from services.notifications.domain.messages import Text
 
 FIRST_WAIT = timedelta(minutes=1)  # retry delays for one failed delivery
@@ -42,6 +42,14 @@ class Delivery:
     code: str | None = None
     """A password reset code, sent regardless of notification preferences."""
 
+    @property
+    def is_alert(self) -> bool:
+        return self.kind in ALERT_KINDS
+
+    @property
+    def ignores_preferences(self) -> bool:
+        return self.is_alert or bool(self.code)
+
 
 @dataclass(frozen=True)
 class OutgoingMessage:
@@ -55,6 +63,7 @@ class OutgoingMessage:
     body: str
     at: datetime
     code: str | None = None
+    is_alert: bool = False
 
 
 @dataclass
@@ -84,7 +93,9 @@ def render_delivery(delivery: Delivery, to: str, language: str, url: str | None)
     """
     text = delivery.texts[language]
     if url is None:
-        return OutgoingMessage(delivery.id, to, text.title, text.body, delivery.at, delivery.code)
+        return OutgoingMessage(
+            delivery.id, to, text.title, text.body, delivery.at, delivery.code, delivery.is_alert
+        )
     footer = _FOOTERS[language].format(url=url)
     return OutgoingMessage(
         delivery.id, to, text.title, f"{text.body}\n\n-- \n{footer}\n", delivery.at

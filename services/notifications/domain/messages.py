@@ -94,7 +94,9 @@ def build_message(event: Event, zone: tzinfo) -> Message:
         title = " ".join(template.title.format_map(values).split())
         texts[language] = Text(title, template.body.format_map(values).strip())
     about: dict[str, str] = {
-        name: data[name] for name in ("activity_id", "shift_id", "sign_up_id") if name in data
+        name: data[name]
+        for name in ("activity_id", "shift_id", "sign_up_id", "case_url")
+        if name in data
     }
     previous_email = data.get("email_before")
     return Message(event["id"], data["volunteer_id"], kind, at, about, texts, previous_email)

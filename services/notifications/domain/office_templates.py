@@ -3,6 +3,27 @@
 from services.notifications.domain.message_template import MessageTemplate
 
 OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
+    "danger_reported": {
+        "zh": MessageTemplate("紧急事项，请立即查看", "{number}：请立即登录查看，并点击“已知悉”。"),
+        "en": MessageTemplate(
+            "Urgent: please check now", "{number}: sign in now, read it and select Acknowledge."
+        ),
+    },
+    "incident_reported": {
+        "zh": MessageTemplate("有新的报告待确认", "{number}：请登录查看，并点击“已知悉”。"),
+        "en": MessageTemplate(
+            "New report to acknowledge", "{number}: sign in, read it and select Acknowledge."
+        ),
+    },
+    "alert_unanswered": {
+        "zh": MessageTemplate(
+            "您的报告尚有单位未确认", "{number}：请登录查看未确认的单位，并电话联系。"
+        ),
+        "en": MessageTemplate(
+            "Your report is still waiting",
+            "{number}: sign in to see who has not acknowledged it, and telephone them.",
+        ),
+    },
     "tasks_due": {
         "zh": MessageTemplate(
             "计划中的工作尚未安排：{titles}",

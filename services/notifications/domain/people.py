@@ -3,6 +3,8 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from services.notifications.domain.channels import ALERT_KINDS
+
 
 @dataclass(frozen=True)
 class Preferences:
@@ -33,6 +35,8 @@ def language_of(person: Person | None, preferences: Preferences) -> str:
 
 def wants_email(kind: str, person: Person | None, preferences: Preferences) -> bool:
     """Check whether the recipient wants this kind by email, defaulting to their registration."""
+    if kind in ALERT_KINDS:
+        return True
     return preferences.email.get(kind, person is not None and person.wants_email)
 
 

@@ -138,7 +138,9 @@ def _recipient_address(
 ) -> str | None:
     """Return the recipient's address on this channel, or None if they have none or opted out."""
     if send_context.channel is SMS:
-        allowed = person.status != "left" and (delivery.code or wants_sms(preferences))
+        allowed = person.status != "left" and (
+            delivery.ignores_preferences or wants_sms(preferences)
+        )
         return (
             send_context.context.store.phones.get_number(delivery.volunteer_id) if allowed else None
         )
@@ -151,7 +153,8 @@ def _recipient_address(
 def _send(
     delivery: Delivery, to: str, language: str, connection: Connection, send_context: SendContext
 ) -> None:
-    url = send_context.context.url if send_context.channel is EMAIL and not delivery.code else None
+    can_unsubscribe = send_context.channel is EMAIL and not delivery.ignores_preferences
+    url = send_context.context.url if can_unsubscribe else None
     try:
         connection.send(render_delivery(delivery, to, send_context.language or language, url))
     except Refused as error:

@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from services.notifications.context import Context
-from services.notifications.domain.channels import EMAIL, SMS, SMS_KINDS, Channel
+from services.notifications.domain.channels import ALERT_KINDS, EMAIL, SMS, SMS_KINDS, Channel
 from services.notifications.domain.messages import Message, build_message
 from services.notifications.domain.people import Person, Preferences, wants_email
 from shared.contracts.envelope import Event
@@ -23,7 +23,8 @@ def tell_volunteer(events: Sequence[Event], *, context: Context, by: Collection[
     if EMAIL in by:
         context.store.deliveries.add(_select_for_email(messages, people))
     if SMS in by:
-        urgent = [replace(message, to=None) for message in messages if message.kind in SMS_KINDS]
+        kinds = SMS_KINDS | ALERT_KINDS
+        urgent = [replace(message, to=None) for message in messages if message.kind in kinds]
         context.store.queues[SMS.name].add(urgent)
     context.store.inbox.put(messages)
 

@@ -75,6 +75,7 @@ class SmsPage(Input):
     sign = Prose(required=True, max=40)
     template = Text(required=True, max=20, validate=_validate_digits)
     code_template = Text(load_default="", min=0, max=20, validate=_validate_digits)
+    alert_template = Text(load_default="", min=0, max=20, validate=_validate_digits)
 
 
 class GroupPage(Input):

@@ -35,6 +35,7 @@ _PLAN = ("/desk/plan", Both("查看工作计划", "View work plan"))
 _PLACES = ("/desk/places", Both("查看阵地", "View venues"))
 _CALLS = ("/desk/calls", Both("查看项目征集", "View calls for projects"))
 _PROJECTS = ("/desk/projects", Both("查看项目", "View projects"))
+_CASE = ("{case_url}", Both("查看记录", "View record"))
 
 
 def _kind(zh: str, en: str, link: tuple[str, Both]) -> Kind:
@@ -119,6 +120,14 @@ CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
             "profiles_merged": _kind("资料已合并", "Profiles merged", _ME),
             "profiles_separated": _kind("资料合并已撤销", "Merge undone", _ME),
             "renewal_reused": _kind("设备已下线", "Signed out on a device", _ME),
+        },
+    ),
+    "alerts": (
+        Both("事件报告", "Incident reports"),
+        {
+            "danger_reported": _kind("紧急提醒", "Danger alerts", _CASE),
+            "alert_unanswered": _kind("紧急报告尚未确认", "Urgent report still waiting", _CASE),
+            "incident_reported": _kind("新的事件报告", "New incident report", _CASE),
         },
     ),
     "organising": (

@@ -4,13 +4,13 @@ from flask import Response
 from marshmallow import fields, validate
 
 from services.notifications import views
-from services.notifications.domain.channels import SMS
+from services.notifications.domain.channels import ALERT_KINDS, SMS
 from services.notifications.domain.formatting import LANGUAGES
 from services.notifications.domain.people import Preferences
 from services.notifications.operations.save_preferences import save_preferences
 from services.notifications.pages.kinds import CATEGORIES, KINDS
 from services.notifications.store import Store
-from shared.pages import EditForm, Pages, done, show, t
+from shared.pages import EditForm, Pages, done, fragment, show, t
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Input
@@ -53,6 +53,7 @@ def pages(store: Store) -> Pages:
             email = {
                 kind: kind in ticked
                 for kind in KINDS
+                if kind not in ALERT_KINDS
                 if kind in overrides["email"] or (kind in ticked) != default
             }
             sms = data["sms"] if sms_enabled else overrides["sms"]
@@ -66,11 +67,22 @@ def pages(store: Store) -> Pages:
             status=form.status,
             form=form,
             subjects=CATEGORIES,
+            always_sent=ALERT_KINDS,
             kinds=[(kind, definition.name) for kind, definition in KINDS.items()],
             languages=[(code, LANGUAGE_NAMES[code]) for code in LANGUAGES],
             address=effective["address"],
             sms_enabled=sms_enabled,
             back=("/messages", t("消息", "Messages")),
+        )
+
+    @routes.get("/notifications/parts/alerts")
+    @allow("volunteer")
+    def warn_of_missing_sms() -> Response:
+        """Warn on the pages of help requests and incidents if alerts cannot be sent by SMS."""
+        return fragment(
+            "notifications/parts/alerts.html",
+            sms_enabled=SMS in store.sending.channels(),
+            has_phone=bool(store.phones.get_number(current().volunteer_id)),
         )
 
     return routes

@@ -1,12 +1,13 @@
 """Send SMS through the Tencent Cloud SDK (the ``sms`` extra).
 
 Chinese carriers deliver only approved templates, identified by number. One template announces a new
-message; the other carries a reset code. https://cloud.tencent.com/document/api/382/55981
+message, one an alert, and one carries a reset code.
+https://cloud.tencent.com/document/api/382/55981
 """
 
 import json
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 
 import requests
 
@@ -85,13 +86,20 @@ class SmsSender:
         Raises Refused, TemporaryFailure or ServerDown with only the provider's error code, because
         its error text may contain the phone number.
         """
+        if outgoing.is_alert and self._sms.alert_template:
+            with suppress(ServerDown):  # a rejected template must not silence an alert
+                self._send(outgoing, self._sms.alert_template)
+                return
+        self._send(outgoing, self._sms.code_template if outgoing.code else self._sms.template)
+
+    def _send(self, outgoing: OutgoingMessage, template: str) -> None:
         from tencentcloud.common.exception import TencentCloudSDKException
 
         params = {
             "PhoneNumberSet": [outgoing.to],
             "SmsSdkAppId": self._sms.app_id,
             "SignName": self._sms.sign,
-            "TemplateId": self._sms.code_template if outgoing.code else self._sms.template,
+            "TemplateId": template,
             "TemplateParamSet": [outgoing.code] if outgoing.code else [],
             "SessionContext": outgoing.id,
         }

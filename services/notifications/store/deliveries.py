@@ -17,7 +17,7 @@ from datetime import datetime
 
 from pymongo import ASCENDING, IndexModel
 
-from services.notifications.domain.channels import EMAIL, Channel
+from services.notifications.domain.channels import ALERT_KINDS, EMAIL, Channel
 from services.notifications.domain.deliveries import Delivery
 from services.notifications.domain.messages import CodeMessage, Message, Text
 from services.notifications.store.writes import delete_in_batches, insert_new
@@ -128,7 +128,8 @@ def _to_document(message: Message, channel: Channel) -> Document:
         "texts": asdict(message)["texts"],
         "to": message.to,
         "state": "waiting",
-        "due_at": message.at,
+        # Backdating puts an alert ahead of any backlog.
+        "due_at": message.at - channel.max_age if message.kind in ALERT_KINDS else message.at,
         "tries": 0,
         "claim": None,
         "error": None,

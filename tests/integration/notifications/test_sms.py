@@ -1,6 +1,7 @@
 """SMS by the vendor's own library, to a server that answers as the vendor's does."""
 
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
@@ -15,7 +16,7 @@ from services.notifications.senders.group import WeComSender
 from services.notifications.senders.sms import SmsSender
 from services.notifications.settings import Group, Sms
 from services.notifications.store import Store
-from shared.contracts import activities_sign_ups, hours, volunteers
+from shared.contracts import activities_sign_ups, hours, registers, volunteers
 from tests.conftest import SettableClock
 from tests.contexts import context_of
 from tests.integration.notifications.conftest import URL, free_port
@@ -275,3 +276,26 @@ def test_no_sender_follows_a_redirect_or_counts_it_as_sent(vendor, clock, status
             with pytest.raises(ServerDown, match=f"HTTP {status}"):
                 sender.send(OutgoingMessage("d1", PHONE, "title", "body", clock.now))
         assert elsewhere.asked == 0
+
+
+@pytest.mark.parametrize("template", ["3330", ""])
+def test_alert_ignores_preferences_and_overtakes_a_backlog(
+    texting, vendor, know, cancel, tell, client, bearer, clock, template
+):
+    know("v1", phone=PHONE)
+    know("v2", phone="+8613800138002")
+    preferences = {"language": None, "email": {"danger_reported": False}, "sms": False}
+    assert (
+        client.put("/api/v1/preferences", json=preferences, headers=bearer("v1")).status_code == 200
+    )
+    cancel("v2")
+    clock.now += timedelta(minutes=1)
+    alert = event(registers.DangerReported, event_id="a" * 24, at=clock.now, volunteer_id="v1")
+    tell(alert, alert, by=(EMAIL, SMS))
+    sender = SmsSender(replace(account(vendor.address), alert_template=template))
+    [first] = texting.deliveries.claim(clock.now, clock.now, 1)
+    assert first.kind == "danger_reported"
+    send_deliveries(replace(texting, sender=sender))
+    [text] = [text for text in vendor.texts if text["PhoneNumberSet"] == [PHONE]]
+    assert (text["TemplateId"], text["TemplateParamSet"]) == (template or "1110", [])
+    assert texting.context.store.deliveries.any_due(clock.now)

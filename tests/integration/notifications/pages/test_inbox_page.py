@@ -7,6 +7,7 @@ import pytest
 from flask.testing import FlaskClient
 
 from services.notifications import wsgi
+from services.notifications.domain.channels import ALERT_KINDS
 from services.notifications.domain.words import KINDS as TOLD
 from services.notifications.pages.kinds import KINDS, related_link
 from services.notifications.settings import NotificationSettings, Sms
@@ -46,7 +47,7 @@ def titles(page: Any) -> list[str]:
 
 def test_every_kind_of_news_has_a_name_a_subject_and_a_way() -> None:
     assert set(KINDS) == set(TOLD)
-    everything = dict.fromkeys(("activity_id", "shift_id", "sign_up_id"), "x")
+    everything = dict.fromkeys(("activity_id", "shift_id", "sign_up_id", "case_url"), "x")
     assert all(related_link(kind, everything) for kind in KINDS)
 
 
@@ -136,7 +137,7 @@ def test_mail_is_chosen_in_words(browser: Any, know: Any, store: Store) -> None:
     assert f"{ME}@example.org" in page.text
     form = page.forms[0]
     boxes = form.fields["email"]
-    assert len(boxes) == len(KINDS)
+    assert len(boxes) == len(KINDS.keys() - ALERT_KINDS)
     assert all(box.checked for box in boxes)
     next(box for box in boxes if box._value == "hours_credited").checked = False
     form["language"] = "en"
