@@ -49,7 +49,7 @@ class NotForQuickClosing(Conflict):
     """Raised when a request that needs casework is closed as answered on the spot."""
 
     zh = "涉及危险情形、家庭暴力或信访事项的求助不能当场办结，请登记后继续办理。"
-    en = "Danger, domestic violence and petitions cannot be closed on the spot. Save as open."
+    en = "Danger, domestic violence and petitions cannot be closed on the spot."
 
 
 class PoliceReportNeeded(Conflict):
@@ -60,10 +60,10 @@ class PoliceReportNeeded(Conflict):
 
 
 class SafetyPlanNeeded(Conflict):
-    """Raised when a request with danger is closed before the person's options are recorded."""
+    """Raised when a request with danger is closed without a safety plan."""
 
     zh = "请先登记安全告知：已告知的途径、当事人的决定和安全的回访方式。"
-    en = "Record the safety plan first: the options, the person's decision and safe follow-up."
+    en = "Record the safety plan first: the options, the decision and safe follow-up."
 
 
 class NoMediation(Invalid):
