@@ -86,7 +86,8 @@ def _register_page(context: Context, name: str) -> Response:
     definition = register_of(name).with_custom_columns(home["path"], context)
     year = args["year"] or context.today.year
     rows = register_rows(definition, home, year, args["half"], context)
-    rows = sorted(rows[::-1], key=lambda row: row.get("day", ""))
+    rows.reverse()  # they come newest first, also within a day
+    rows.sort(key=lambda row: row.get("day", ""))
     layouts = context.store.layouts.available(home["path"], name)
     selected = next((layout for layout in layouts if layout["_id"] == args["layout"]), None)
     heads = selected["heads"] if selected else _default_headings(definition)
