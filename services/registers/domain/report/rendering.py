@@ -8,6 +8,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from services.registers.domain.figures import Figure
+from services.registers.domain.lines.earlier_hours import IMPORTED
 from services.registers.domain.report.sentences import Sentence, compose_sentence
 from services.registers.domain.report.wording import Number, Piece, piece_text
 from shared.json_types import JsonDict
@@ -75,7 +76,7 @@ def source_of(figure: Figure) -> str:
     """Return a figure's source: checked_in, counted (by hand at closing), reported (entered from a
     document) or recorded.
     """
-    if figure.filters["what"] == "reported":
+    if figure.filters["what"] == "reported" or figure.filters.get("kind") == IMPORTED:
         return "reported"
     if figure.filters["what"] in _CHECKED_IN:
         return "checked_in"

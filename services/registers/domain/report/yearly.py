@@ -6,6 +6,7 @@ and the figure (statistic) that fills it in.
 """
 
 from services.registers.domain.figures import Figure
+from services.registers.domain.lines.earlier_hours import IMPORTED
 from services.registers.domain.report.sentences import Clause, Sentence
 
 
@@ -55,6 +56,13 @@ VOLUNTEERS = Sentence(
             "times", "服务{}人次", "{} attendance[s]", "人次", _figure("presence", "sum:people")
         ),
         Clause("hours", "共{}小时", "{} hour[s]", "小时", _figure("presence", "sum:minutes")),
+        Clause(
+            "imported",
+            "其中导入{}小时",
+            "of which {} imported",
+            "小时",
+            _figure("presence", "sum:minutes", kind=IMPORTED),
+        ),
     ),
 )
 COURSES = Sentence(
