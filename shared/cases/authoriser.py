@@ -66,6 +66,23 @@ class Authoriser:
         rules = [rule for _, rule in self._filters(self._rules(single=False), minimum)]
         return self.storage.count([{"$or": rules}, *filters]) if rules else 0
 
+    def handled_filter(self) -> Filter:
+        """Match the cases that the principal may read without asking, or could until locked."""
+        rules = self._rules(single=False)
+        nothing: Filter = {"_id": None}
+        readable = [*rules.content, *rules.read_only] or [nothing]
+        return {"$or": readable, "$nor": [*rules.excluded] or [nothing]}
+
+    def handled_organisations(self) -> list[str]:
+        is_staff = self.caller.identity and self._is_trusted()
+        return [*self._policy.handled_organisations(self.caller)] if is_staff else []
+
+    def check_retention(self, match: Match) -> None:
+        """Check that the principal decides on the retention of a case, which may be locked."""
+        self.check(self._policy.check_export, match.document)
+        if not self.storage.count([{"_id": match.document["_id"]}, self.handled_filter()]):
+            raise ActionNotAllowed
+
     def load(self, case_id: str) -> Match:
         """Return a case for a write, which a policy check must follow. Raises not found."""
         for match in self.select([{self._type.url_field: {"$eq": case_id}}], 1, single=True):

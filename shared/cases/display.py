@@ -8,7 +8,8 @@ from shared.cases.case_type import CaseType, DetailRow
 from shared.cases.context import CaseContext, Record, is_empty, value_at
 from shared.cases.custom_fields import FormSettings
 from shared.cases.fields import CaseField, walk_values
-from shared.cases.schemas import CORRECTION, REASON
+from shared.cases.retention import STAGES, RetentionStatus
+from shared.cases.schemas import CORRECTION, REASON, RETENTION_INPUTS
 from shared.cases.transitions import merged_inputs
 from shared.cases.views import CaseView, HistoryEntry
 from shared.fields import Words
@@ -24,6 +25,7 @@ _ACTIONS: dict[str, Words] = {
     "edit": ("修改", "Edited"),
     "correction": ("更正", "Correction"),
     "access_request": ("说明理由后查看", "Opened with a reason"),
+    "retention": ("保管与销毁", "Retention"),
     "lock": ("封存", "Locked"),
     "unlock": ("解除封存", "Unlocked"),
     "destroy": ("销毁", "Destroyed"),
@@ -158,7 +160,29 @@ def entry_fields(case_type: CaseType, entry: HistoryEntry) -> Sequence[CaseField
     for transition in case_type.transitions:
         if transition.name == entry.transition:
             return transition.inputs
+    if entry.action == "retention":
+        return RETENTION_INPUTS
     return case_type.fields if entry.action == "edit" else (CORRECTION, REASON)
+
+
+def retention_rows(
+    case_type: CaseType, status: RetentionStatus, context: CaseContext
+) -> list[DetailRow]:
+    people = {
+        t("保全人", "Hold placed by"): status["held_by"],
+        t("提议人", "Proposed by"): status["proposed_by"],
+        t("批准人", "Approved by"): status["approved_by"],
+    }
+    names, destroy_at = Names(case_type, (), context, people.values()), status["destroy_at"]
+    values = {
+        t("编号", "Number"): status["number"],
+        t("状态", "Status"): t(*STAGES[status["stage"]]),
+        t("办结日期", "Closed on"): status["closed_on"] or t("尚未办结", "Not closed yet"),
+        t("至少保管至", "Keep at least until"): status["keep_until"],
+        **{label: names.person(person_id) for label, person_id in people.items() if person_id},
+        t("销毁时间", "Destruction"): destroy_at and words.when(destroy_at),
+    }
+    return [DetailRow(label, str(value)) for label, value in values.items() if value]
 
 
 class CaseDisplay:

@@ -10,12 +10,20 @@ from shared.cases import schemas
 from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext
 from shared.cases.custom_fields import CUSTOM_VALUES, FormSettings
-from shared.cases.display import CaseDisplay, Names, format_state, format_title, list_row
+from shared.cases.display import (
+    CaseDisplay,
+    Names,
+    format_state,
+    format_title,
+    list_row,
+    retention_rows,
+)
 from shared.cases.fields import CaseField
 from shared.cases.forms import CaseForms
 from shared.cases.policy import Access
 from shared.cases.refusals import ActionNotAllowed
 from shared.cases.repository import CaseRepository, Permissions
+from shared.cases.retention import CHILD_BORN_ON, DECISIONS
 from shared.cases.routes import attachment_response
 from shared.cases.schemas import ALL_STATES, CORRECTION, REASON
 from shared.cases.transitions import Transition, by_verdict, merged_inputs
@@ -107,6 +115,7 @@ class CasePages:
         if case_type.confidential:
             add(f"{case}/request-access", self.access_request_page, _POST)
             add(f"{case}/accesses", self.access_log_page, _GET)
+            add(f"{case}/retention", self.retention_page, _FORM)
         return blueprint
 
     # Extension points.
@@ -308,6 +317,26 @@ class CasePages:
             next_cursor=page["next_cursor"],
             names=Names(self.case_type, (), self.context, actors),
             labels={field.name: t(*field.words) for field in self.case_type.fields},
+        )
+
+    def retention_page(self, key: str) -> Response:
+        form, status = Form(), self.cases.retention_status(key, by=current())
+        schema = schemas.input_schema("retention", schemas.RETENTION_INPUTS, for_form=True)
+        if form.sent and form.attempt(
+            lambda: self.cases.decide_retention(key, form.load(schema), by=current())
+        ):
+            return done(f"{self.url}/{key}/retention", "已保存。", "Decision saved.")
+        inputs = [REASON, CHILD_BORN_ON] if "propose" in status["actions"] else [REASON]
+        return show(
+            "cases/retention.html",
+            title=t("保管与销毁", "Retention"),
+            status=form.status,
+            back=self._back_link(key),
+            form=form,
+            retention=status,
+            rows=retention_rows(self.case_type, status, self.context),
+            decisions=[(name, t(*DECISIONS[name].label)) for name in status["actions"]],
+            controls=self.forms.controls(inputs),
         )
 
     def download(self, key: str, attachment_id: str) -> Response:

@@ -2,21 +2,25 @@
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import Any, Self
 
 from pymongo.client_session import ClientSession
 
 from shared import paging
 from shared.auth import OutOfScope, RoleMissing
+from shared.cases import retention
 from shared.cases.attachments import CaseFiles, File
 from shared.cases.authoriser import Authoriser, Match
 from shared.cases.case_type import CaseType
 from shared.cases.changes import CaseChange, Hook
 from shared.cases.context import CaseContext, Filter, Record
+from shared.cases.facts import FactTotal
 from shared.cases.indexes import LOOKUPS
 from shared.cases.policy import Access
 from shared.cases.principals import Principal, actor_id
 from shared.cases.refusals import ActionNotAllowed, CaseLocked, FieldMissing
+from shared.cases.retention import RetentionPage, RetentionStatus
 from shared.cases.storage import FILES, SORTS, CaseStorage, Order
 from shared.cases.transitions import Transition
 from shared.cases.views import (
@@ -50,6 +54,7 @@ class Permissions:
     can_correct_others: bool
     can_export: bool
     can_request_access: bool
+    can_decide_retention: bool
 
 
 class CaseRepository:
@@ -118,6 +123,8 @@ class CaseRepository:
             can_export=not _refusal_of(authoriser.check_export, match),
             can_request_access=match.access is Access.METADATA
             and not _refusal_of(authoriser.check_access_request, match),
+            can_decide_retention=case_type.confidential
+            and not _refusal_of(authoriser.check_retention, match),
         )
 
     def history(
@@ -245,6 +252,60 @@ class CaseRepository:
         if self.case_type.confidential and not reason.strip():
             raise FieldMissing(field="reason")
         return self._export(where, reason, by)
+
+    # Statistics and retention, which both include locked and destroyed cases.
+
+    def handled_organisations(self, *, by: Principal) -> list[str]:
+        return self._authoriser(by).handled_organisations()
+
+    def sum_facts(
+        self,
+        first: str,
+        last: str,
+        organisation_ids: Collection[str] | None = None,
+        *,
+        by: Principal,
+    ) -> list[FactTotal]:
+        """Sum the facts, dated within these days, of the cases that the principal handles."""
+        authoriser = self._authoriser(by)
+        filters = [authoriser.handled_filter()]
+        if organisation_ids is not None:
+            filters.append({self.case_type.organisation.id: {"$in": [*organisation_ids]}})
+        return authoriser.storage.sum_facts(filters, first, last)
+
+    def retention_status(self, case_id: str, *, by: Principal) -> RetentionStatus:
+        authoriser = self._authoriser(by)
+        match = authoriser.load(case_id)
+        authoriser.check_retention(match)
+        return retention.status_of(match.document, authoriser.caller.person_ids, self._context)
+
+    def retention_page(
+        self, stage: str, *, by: Principal, cursor: str | None = None, limit: int = PAGE_SIZE
+    ) -> RetentionPage:
+        """List the principal's cases at one of ``retention.STAGES``, newest first."""
+        authoriser, context = self._authoriser(by), self._context
+        own = {self.case_type.organisation.id: {"$in": authoriser.handled_organisations()}}
+        filters = [own, authoriser.handled_filter(), retention.stage_filter(stage, context)]
+        rows = authoriser.storage.find(filters, limit + 1, after=paging.decode_time_cursor(cursor))
+        person_ids, last = authoriser.caller.person_ids, rows[limit - 1] if rows[limit:] else None
+        return {
+            "items": [retention.status_of(row, person_ids, context) for row in rows[:limit]],
+            "next_cursor": paging.encode([last["at"], last["_id"]]) if last else None,
+        }
+
+    def decide_retention(self, case_id: str, values: Record, *, by: Principal) -> RetentionStatus:
+        """Make the ``decision`` in ``values``, one of ``retention.DECISIONS``, for a ``reason``."""
+        self._write(by, lambda writer: writer.decide_retention(case_id, values))
+        return self.retention_status(case_id, by=by)
+
+    def enforce_retention(self, *, by: Principal) -> int:
+        """Lock expired cases and destroy those locked long enough; return the batch's size."""
+        self._authoriser(by).check_system()
+        due = (retention.expired_filter(self._context), retention.destruction_filter(self._context))
+        ids = [key for where in due for key in self._storage().find_ids(where, _BATCH_SIZE)]
+        for case_id in ids:
+            self._write(by, partial(CaseWriter.enforce_retention, case_id=case_id))
+        return len(ids)
 
     # Writes.
 

@@ -6,8 +6,63 @@ LOCK_PERIOD → the key is deleted. A legal hold stops this at any point before 
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from datetime import date, datetime, timedelta
+from typing import Any, Literal, NamedTuple, TypedDict
 
-from shared.cases.context import Record
+from shared.cases.changes import CaseChange
+from shared.cases.context import CaseContext, Filter, Record
+from shared.cases.fields import CaseField
+from shared.cases.principals import actor_id
+from shared.cases.refusals import CaseLocked, OwnCase, StepTaken
+from shared.fields import Words
+from shared.refusal import Conflict, Invalid, Refusal
+
+RETENTION = "_retention"
+DEFAULT_YEARS, ADVICE_YEARS, CHILD_AGE = 10, 3, 21
+LOCK_PERIOD = timedelta(days=35)
+"""Longer than backups are kept, so that every backup which has the key also has the lock."""
+
+Stage = Literal["kept", "held", "proposed", "locked", "destroyed"]
+STAGES: dict[str, Words] = {
+    "due": ("保管期满，待鉴定", "Due for review"),
+    "proposed": ("待第二人批准销毁", "Awaiting a second approval"),
+    "locked": ("已封存，待销毁", "Locked, to be destroyed"),
+    "held": ("依法保全", "On legal hold"),
+    "destroyed": ("已销毁", "Destroyed"),
+    "kept": ("保管中", "Retained"),
+}
+"""A "kept" case is shown as "due" once its retention period has passed."""
+
+
+class CaseOnHold(Conflict):
+    """Raised when the destruction of a case on legal hold is proposed or approved."""
+
+    zh = "该记录已依法保全，解除保全前不能销毁。"
+    en = "This record is on legal hold and cannot be destroyed until the hold is released."
+
+
+class CaseNotClosed(Conflict):
+    """Raised when the destruction of an open case is proposed."""
+
+    zh = "该记录尚未办结。保管期限自办结之日起计算。"
+    en = "This record is still open. Its retention period starts when it is closed."
+
+
+class RetentionRunning(Conflict):
+    """Raised when destruction is proposed within the retention period."""
+
+    zh = "该记录须保管至{until}，期满后才能销毁。"
+    en = "This record must be kept until {until}."
+
+
+class ChildTooYoung(Invalid):
+    """Raised when a child named in a case may not have turned 21 yet."""
+
+    zh = "涉及未成年人的记录须保管至其年满21周岁（{until}）。未填出生日期的，自登记之日起计算。"
+    en = (
+        "A record about a child must be kept until the child turns 21 ({until}). Without a date "
+        "of birth, the years count from the day it was recorded."
+    )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -18,3 +73,191 @@ class Retention:
     """The case is destroyed after ADVICE_YEARS without anyone's approval."""
     involves_child: Callable[[Record], bool] = lambda record: False
     """The case never expires, and is kept until the child turns CHILD_AGE."""
+
+
+class RetentionState(TypedDict, total=False):
+    """The stored state. A case that was ever reopened, held or unlocked ``needs_approval``."""
+
+    stage: Stage
+    closed_on: str | None
+    expires: bool
+    needs_approval: bool
+    held_by: str | None
+    proposed_by: str | None
+    approved_by: str | None
+
+
+class RetentionStatus(TypedDict):
+    """A case's retention as its handlers see it, also after its destruction."""
+
+    case_id: str
+    number: str
+    stage: str
+    closed_on: date | None
+    keep_until: date | None
+    expires: bool
+    held_by: str | None
+    proposed_by: str | None
+    approved_by: str | None
+    destroy_at: datetime | None
+    actions: list[str]
+
+
+class RetentionPage(TypedDict):
+    items: list[RetentionStatus]
+    next_cursor: str | None
+
+
+class Decision(NamedTuple):
+    label: Words
+    sources: tuple[Stage, ...]
+    target: Stage
+    actor_field: Literal["held_by", "proposed_by", "approved_by"] | None = None
+
+
+DECISIONS = {
+    "propose": Decision(("提议销毁", "Propose destruction"), ("kept",), "proposed", "proposed_by"),
+    "approve": Decision(
+        ("批准销毁", "Approve destruction"), ("proposed",), "locked", "approved_by"
+    ),
+    "cancel": Decision(("撤销销毁", "Cancel destruction"), ("proposed", "locked"), "kept"),
+    "hold": Decision(
+        ("依法保全", "Place a legal hold"), ("kept", "proposed", "locked"), "held", "held_by"
+    ),
+    "release": Decision(("解除保全", "Release the hold"), ("held",), "kept"),
+}
+CHILD_BORN_ON = CaseField(
+    name="child_born_on",
+    zh="所涉最小未成年人的出生日期",
+    en="date of birth of the youngest child involved",
+    kind="date",
+    needed=False,
+    blank=None,
+)
+
+
+def track_closure(rules: Retention, change: CaseChange, *, is_closed: bool) -> None:
+    """Start the retention period when a case closes, and end it when the case reopens."""
+    record, state = change.record, _state(change.record)
+    if is_closed:
+        state["closed_on"] = state.get("closed_on") or change.today.isoformat()
+    elif state.get("closed_on"):
+        state.update({"closed_on": None, "needs_approval": True})
+    # An approval must be of the case as it was when its destruction was proposed.
+    if state["stage"] == "proposed" and change.transition:
+        state.update({"stage": "kept", "proposed_by": None})
+    is_protected = state.get("needs_approval") or rules.involves_child(record)
+    state["expires"] = is_closed and not is_protected and bool(rules.expires(record))
+    record[RETENTION] = state
+
+
+def obstacle(name: str, record: Record, person_ids: list[str], context: Any) -> Refusal | None:
+    """Return the reason why this person cannot make a decision now, if there is one."""
+    state, decision = _state(record), DECISIONS[name]
+    # A restored backup may still have the key of a case that has since been destroyed.
+    if record.get("locked_at") and record["locked_at"] + LOCK_PERIOD <= context.clock():
+        return CaseLocked()
+    if name in ("propose", "approve"):
+        if state["stage"] == "held":
+            return CaseOnHold()
+        if (until := _keep_until(state, context)) is None:
+            return CaseNotClosed()
+        if context.today <= until:
+            return RetentionRunning(until=until.isoformat())
+    if state["stage"] not in decision.sources:
+        return StepTaken()
+    return OwnCase() if name == "approve" and state.get("proposed_by") in person_ids else None
+
+
+def decide(rules: Retention, name: str, change: CaseChange) -> None:
+    """Record a decision that has no ``obstacle``. Raises ChildTooYoung."""
+    state, decision = _state(change.record), DECISIONS[name]
+    if name == "propose":
+        _check_child(rules, change)
+    elif name == "approve":
+        change.lock()
+    else:
+        state.update({"held_by": None, "proposed_by": None, "approved_by": None})
+        state["needs_approval"] = True
+    if decision.actor_field:
+        state[decision.actor_field] = actor_id(change.principal)
+    state["stage"] = decision.target
+    change.record[RETENTION] = state
+
+
+def set_stage(change: CaseChange, stage: Stage) -> None:
+    change.record[RETENTION] = {**_state(change.record), "stage": stage}
+
+
+def status_of(record: Record, person_ids: list[str], context: CaseContext) -> RetentionStatus:
+    state, locked_at = _state(record), record.get("locked_at")
+    actions = [name for name in DECISIONS if not obstacle(name, record, person_ids, context)]
+    closed_on = state.get("closed_on")
+    return {
+        "case_id": record["_id"],
+        "number": record["number"],
+        "stage": "due" if "propose" in actions else state["stage"],
+        "closed_on": date.fromisoformat(closed_on) if closed_on else None,
+        "keep_until": _keep_until(state, context),
+        "expires": state.get("expires", False),
+        "held_by": state.get("held_by"),
+        "proposed_by": state.get("proposed_by"),
+        "approved_by": state.get("approved_by"),
+        "destroy_at": record.get("destroyed_at") or (locked_at and locked_at + LOCK_PERIOD),
+        "actions": actions,
+    }
+
+
+def stage_filter(stage: str, context: CaseContext) -> Filter:
+    if stage == "due":
+        return _closed_before(_years(context), context, expires=False)
+    return {f"{RETENTION}.stage": stage}
+
+
+def expired_filter(context: CaseContext) -> Filter:
+    """Match the cases that are to be locked without approval."""
+    return _closed_before(ADVICE_YEARS, context, expires=True)
+
+
+def destruction_filter(context: CaseContext) -> Filter:
+    return {f"{RETENTION}.stage": "locked", "locked_at": {"$lte": context.clock() - LOCK_PERIOD}}
+
+
+def _closed_before(years: int, context: CaseContext, *, expires: bool) -> Filter:
+    return {
+        f"{RETENTION}.stage": "kept",
+        f"{RETENTION}.expires": expires,
+        f"{RETENTION}.closed_on": {"$lt": _add_years(context.today, -years).isoformat()},
+    }
+
+
+def _check_child(rules: Retention, change: CaseChange) -> None:
+    if born_on := change.values.get(CHILD_BORN_ON.name):
+        latest_birth = date.fromisoformat(born_on)
+    elif rules.involves_child(change.record):
+        latest_birth = change.record["at"].astimezone(change.context.zone).date()
+    else:
+        return
+    if change.today <= (until := _add_years(latest_birth, CHILD_AGE)):
+        raise ChildTooYoung(field=CHILD_BORN_ON.name, until=until.isoformat())
+
+
+def _state(record: Record) -> RetentionState:
+    state: RetentionState = record.get(RETENTION) or {"stage": "kept"}
+    return state.copy()
+
+
+def _keep_until(state: RetentionState, context: CaseContext) -> date | None:
+    closed_on, years = state.get("closed_on"), _years(context)
+    years = ADVICE_YEARS if state.get("expires") else years
+    return _add_years(date.fromisoformat(closed_on), years) if closed_on else None
+
+
+def _years(context: Any) -> int:
+    return getattr(context.settings, "retention_years", DEFAULT_YEARS)
+
+
+def _add_years(day: date, years: int) -> date:
+    """Move a date by whole years. 29 February counts as the 28th."""
+    is_leap_day = (day.month, day.day) == (2, 29)
+    return day.replace(year=min(day.year + years, date.max.year), day=day.day - is_leap_day)

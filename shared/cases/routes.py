@@ -14,6 +14,7 @@ from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext
 from shared.cases.display import entry_fields
 from shared.cases.repository import PAGE_SIZE, CaseRepository
+from shared.cases.retention import RetentionPage, RetentionStatus
 from shared.cases.transitions import by_verdict
 from shared.cases.views import AccessLogPage, CasePage, CaseView
 from shared.json_types import JsonDict
@@ -25,6 +26,9 @@ from shared.web.revisions import Tagged, etag, if_match
 View = Callable[..., Any]
 _HISTORY_PAGE = schemas.page_schema(schemas.CaseChange())
 _ACCESS_LOG_PAGE = schemas.page_schema(schemas.CaseDisclosure())
+_RETENTION = schemas.CaseRetention()
+_RETENTION_PAGE = schemas.page_schema(_RETENTION)
+_RETENTION_DECISION = schemas.input_schema("retention_decision", schemas.RETENTION_INPUTS)
 _CORRECTION = schemas.input_schema("case_correction", [schemas.CORRECTION])
 _ACCESS_REQUEST = schemas.input_schema("case_access_request", [schemas.REASON])
 
@@ -94,6 +98,7 @@ class CaseRoutes:
             self.add_search()
         if self._type.confidential:
             self.add_disclosures()
+            self.add_retention()
 
     def add_lists(self, page_size: int = PAGE_SIZE) -> None:
         def get_mine(args: JsonDict) -> CasePage:
@@ -201,6 +206,24 @@ class CaseRoutes:
             self._add("POST", f"{rule}/reveal", post_reveal, schema, schemas.RevealedValue())
         self._add("POST", f"{rule}/request-access", post_access_request, _ACCESS_REQUEST)
         self._add("GET", f"{rule}/accesses", get_accesses, paging, _ACCESS_LOG_PAGE)
+
+    def add_retention(self) -> None:
+        def list_retention(args: JsonDict) -> RetentionPage:
+            """List the records that you handle by retention stage."""
+            return self._cases.retention_page(by=current(), **args)
+
+        def get_retention(**path: str) -> RetentionStatus:
+            """Get a record's retention period, legal hold and destruction."""
+            return self._cases.retention_status(path[self._id], by=current())
+
+        def post_retention(body: JsonDict, **path: str) -> RetentionStatus:
+            """Propose, approve or cancel destruction, or place or release a legal hold."""
+            return self._cases.decide_retention(path[self._id], body, by=current())
+
+        rule = f"{self._case_rule}/retention"
+        self._add("GET", "/retention", list_retention, schemas.RetentionArgs(), _RETENTION_PAGE)
+        self._add("GET", rule, get_retention, response=_RETENTION)
+        self._add("POST", rule, post_retention, _RETENTION_DECISION, _RETENTION)
 
     def _add_transition(self, segment: str) -> None:
         transitions = self._type.routes[segment]

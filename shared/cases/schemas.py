@@ -13,6 +13,7 @@ from shared.cases.case_type import CaseType
 from shared.cases.custom_fields import CUSTOM_VALUES, FormSettings
 from shared.cases.fields import CaseField
 from shared.cases.policy import Access
+from shared.cases.retention import CHILD_BORN_ON, DECISIONS, STAGES
 from shared.cases.transitions import Transition, by_verdict, merged_inputs
 from shared.web.schema_fields import Measure, SchemaField, input_field, response_field
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, QueryNumber, Text
@@ -20,6 +21,17 @@ from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, QueryNumbe
 ALL_STATES = "all"
 REASON = CaseField(name="reason", zh="理由", en="reason", least=2, most=500)
 CORRECTION = CaseField(name="text", zh="更正内容", en="correction", least=1, most=5000)
+RETENTION_INPUTS = (
+    CaseField(
+        name="decision",
+        zh="处理",
+        en="decision",
+        kind="choice",
+        choices={name: decision.label for name, decision in DECISIONS.items()},
+    ),
+    REASON,
+    CHILD_BORN_ON,
+)
 _CUSTOM_DESCRIPTION = "Custom field values by field name. If omitted, they are left unchanged."
 
 
@@ -103,6 +115,26 @@ class CaseDisclosure(Schema):
     action = fields.String()
     field = fields.String()
     reason = fields.String()
+
+
+class CaseRetention(Schema):
+    """A record's retention. ``actions`` are the decisions that you can make now."""
+
+    case_id = fields.String()
+    number = fields.String()
+    stage = fields.String(validate=validate.OneOf([*STAGES]))
+    closed_on = fields.Date(allow_none=True)
+    keep_until = fields.Date(allow_none=True)
+    expires = fields.Boolean(metadata={"description": "It is destroyed without approval."})
+    held_by = fields.String(allow_none=True)
+    proposed_by = fields.String(allow_none=True)
+    approved_by = fields.String(allow_none=True)
+    destroy_at = Instant(allow_none=True)
+    actions = fields.List(fields.String())
+
+
+class RetentionArgs(CursorArgs):
+    stage = fields.String(load_default="due", validate=validate.OneOf([*STAGES]))
 
 
 class RevealedValue(Schema):

@@ -3,7 +3,8 @@
 <collection>    _id, by, at, status, the organisation, the fields, one summary per transition,
                 outbox, commands; where declared: number, deadlines, next_due, own, locked_at,
                 destroyed_at. No view contains _encrypted (all encrypted values), _lookups (blind
-                hashes), _history (the number of entries), _files or _access_requests.
+                hashes), _history (the number of entries), _files, _access_requests, _facts or
+                _retention.
 case_history    _id "<collection>/<case id>/<sequence>", the fields of a HistoryEntry, command;
                 in a confidential case, ``encrypted`` replaces ``values`` and ``previous``
 case_counters   _id "<collection>/<prefix><year>", last
@@ -23,6 +24,7 @@ from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext, Filter, Record
 from shared.cases.custom_fields import CUSTOM_VALUES
 from shared.cases.encryption import CaseCipher
+from shared.cases.facts import FACTS, FactTotal
 from shared.cases.fields import walk_values
 from shared.cases.indexes import LOOKUPS
 from shared.cases.views import AccessLogEntry, AccessLogPage, HistoryEntry
@@ -73,6 +75,27 @@ class CaseStorage:
 
     def count(self, filters: Sequence[Filter]) -> int:
         return self._cases.count_documents(self._query(filters), session=self._session)
+
+    def find_ids(self, where: Filter, limit: int) -> list[str]:
+        """Return some matching ids, in no order."""
+        rows = self._cases.find(self._query([where]), ["_id"], limit=limit, session=self._session)
+        return [row["_id"] for row in rows]
+
+    def sum_facts(self, filters: Sequence[Filter], first: str, last: str) -> list[FactTotal]:
+        days = {"$gte": first, "$lte": last}
+        group = {
+            "organisation_id": f"${self._type.organisation.id}",
+            "month": {"$substrBytes": [f"${FACTS}.day", 0, 7]},
+            **{name: f"${FACTS}.{name}" for name in ("indicator", "category")},
+        }
+        pipeline: list[Document] = [
+            {"$match": self._query([*filters, {FACTS: {"$elemMatch": {"day": days}}}])},
+            {"$unwind": f"${FACTS}"},
+            {"$match": {f"{FACTS}.day": days}},
+            {"$group": {"_id": group, "value": {"$sum": f"${FACTS}.value"}}},
+        ]
+        rows = self._cases.aggregate(pipeline, session=self._session)
+        return [FactTotal(**row["_id"], value=row["value"]) for row in rows]
 
     def decrypt(self, document: Record) -> Document:
         record = without_encrypted_values(document)

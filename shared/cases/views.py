@@ -13,7 +13,9 @@ from shared.cases.fields import CaseField, Sensitivity
 from shared.cases.policy import Access
 from shared.phones import mask_phone
 
-Action = Literal["transition", "edit", "correction", "access_request", "lock", "unlock", "destroy"]
+Action = Literal[
+    "transition", "edit", "correction", "access_request", "retention", "lock", "unlock", "destroy"
+]
 Detail = Literal["list", "masked", "unmasked"]
 """The encrypted values in a view: only those for lists, all with masks, or all in full."""
 

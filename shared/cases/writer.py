@@ -7,6 +7,7 @@ from typing import Any
 
 from pymongo.client_session import ClientSession
 
+from shared.cases import retention
 from shared.cases.attachments import MAX_FILES, CaseFiles, File, StoredFile
 from shared.cases.authoriser import Authoriser, Match
 from shared.cases.case_type import CaseType
@@ -172,6 +173,32 @@ class CaseWriter:
         self._append(change, "access_request", values=change.values)
         return self._save(match.document, change)
 
+    def decide_retention(self, case_id: str, values: Record) -> Document:
+        match, name = self.authoriser.load(case_id), values["decision"]
+        self.authoriser.check_retention(match)
+        document, command = match.document, self._command("retention", values)
+        if self._is_repeat(document, command):
+            return document
+        _required_text("reason", values["reason"])
+        person_ids = self.authoriser.caller.person_ids
+        if refusal := retention.obstacle(name, document, person_ids, self._context):
+            raise refusal
+        document = self._set_locked(document, locked=False)
+        change = self._begin(document, (), values)
+        retention.decide(self._type.retention, name, change)
+        self._complete(change, None)
+        self._append(change, "retention", command, values=change.values)
+        return self._save(document, change)
+
+    def enforce_retention(self, case_id: str) -> Document:
+        """Lock or destroy a case if that is still due: a hold may have been placed meanwhile."""
+        document = self._load_as_system(case_id).document
+        if self._storage.count([{"_id": case_id}, retention.expired_filter(self._context)]):
+            return self._set_locked(document, locked=True, stage="locked")
+        if self._storage.count([{"_id": case_id}, retention.destruction_filter(self._context)]):
+            return self.destroy(case_id)
+        return document
+
     def update(self, case_id: str, hook: Hook | None) -> Document:
         document = self._load_as_system(case_id).document
         change = self._begin(document, (), {})
@@ -181,17 +208,27 @@ class CaseWriter:
         return self._save(document, change)
 
     def set_locked(self, case_id: str, *, locked: bool) -> Document:
-        document = self._load_as_system(case_id).document
+        return self._set_locked(self._load_as_system(case_id).document, locked=locked)
+
+    def _set_locked(
+        self, document: Document, *, locked: bool, stage: retention.Stage | None = None
+    ) -> Document:
         if locked == bool(document.get("locked_at")):
             return document
         if document.get("destroyed_at"):
             raise CaseLocked
         change = self._begin(document, (), {})
         change.record["locked_at"] = self._now if locked else None
+        if stage:
+            retention.set_stage(change, stage)
         self._complete(change, None)
         self._append(change, "lock" if locked else "unlock")
         saved = self._save(document, change)
-        return saved if locked else self.update(case_id, None)  # resumes the deadlines
+        if locked:
+            return saved
+        resumed = self._begin(saved, (), {})
+        self._complete(resumed, None)  # restarts the deadlines
+        return self._save(saved, resumed)
 
     def destroy(self, case_id: str) -> Document:
         document = self._load_as_system(case_id).document
@@ -202,6 +239,7 @@ class CaseWriter:
         files = self._storage.decrypt(document).get(FILES, {})
         change = self._begin(document, (), {})
         change.record["destroyed_at"] = self._now
+        retention.set_stage(change, "destroyed")
         self._append(change, "destroy")
         self._storage.destroy_content(document["_id"])
         saved = self._save(document, change)
@@ -274,6 +312,8 @@ class CaseWriter:
             last_hook(change)
         if case_type.confidential:
             check_no_free_text(change.events)
+            is_closed = case_type.is_final(record["status"])
+            retention.track_closure(case_type.retention, change, is_closed=is_closed)
             # The ETag would otherwise be a digest of the view, which misses masked values.
             record["revision"] = change.before.get("revision", 0) + 1
         files = record.get(FILES, {})

@@ -12,7 +12,9 @@ from shared.cases import (
     CaseLink,
     CaseType,
     Deadline,
+    Fact,
     Policy,
+    Retention,
     RolePolicy,
     Sensitivity,
     Transition,
@@ -36,7 +38,7 @@ class TeamPolicy(Policy):
         if isinstance(caller.principal, Anonymous):
             receipt = caller.principal.credential
             return AccessRules(metadata=[{"receipt": receipt}] if receipt else [])
-        person_id, replicas = caller.identity.volunteer_id, caller.context.store.copies
+        person_id, replicas = {"$in": caller.person_ids}, caller.context.store.copies
         own = self._teams(caller)
         paths = [row["path"] for row in replicas.organisations(own).values()]
         below = [row["_id"] for row in replicas.within(paths) if row["_id"] not in own]
@@ -63,6 +65,9 @@ class TeamPolicy(Policy):
         elif name != ("note" if caller.identity else "add"):
             self.check_edit(caller, record)
 
+    def handled_organisations(self, caller):
+        return self._teams(caller)
+
     def shared_transitions(self, caller):
         return () if caller.identity else ("answer",)
 
@@ -78,6 +83,14 @@ class TeamPolicy(Policy):
 def store_receipt(change):
     if isinstance(change.principal, Anonymous):
         change.record["receipt"] = change.principal.credential
+
+
+def count(change):
+    record = change.record
+    day = record.get("received_on") or record["at"].date().isoformat()
+    category = next(iter(record.get("dangers", ())), "other")
+    handled = Fact("handled", day, int(record["status"] == "closed"))
+    change.set_facts([Fact("calls", day, category=category), handled])
 
 
 def invite(change):
@@ -228,7 +241,12 @@ CONSULTATIONS = CaseType(
             repeats=True,
         ),
     ),
+    retention=Retention(
+        expires=lambda record: not record["accepted"],
+        involves_child=lambda record: "minor" in record.get("dangers", ()),
+    ),
     on_create=store_receipt,
+    on_save=count,
     load_form_settings=lambda collection, path, context: CUSTOM,
 )
 ERRANDS = CaseType(
