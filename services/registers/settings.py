@@ -20,6 +20,8 @@ class RegistersSettings:
     privacy_threshold: int = 5
     report_days: tuple[str, str] = ("07-10", "01-10")
     case_keys: Keys = field(default_factory=dict, repr=False)
+    retention_years: int = 10
+    """The time for which a closed confidential case must be kept."""
 
 
 def read() -> RegistersSettings:
@@ -28,8 +30,9 @@ def read() -> RegistersSettings:
     threshold = env.int("FEWEST_PEOPLE", 5, validate=validate.Range(min=1, max=100))
     days = env.list("REPORT_DAYS", ["07-10", "01-10"], validate=_must_be_two_days)
     case_keys = read_keys(env, "CASE_KEYS") if env.str("CASE_KEYS", "") else {}
+    years = env.int("CASE_RETENTION_YEARS", 10, validate=validate.Range(min=3, max=100))
     env.seal()
-    return RegistersSettings(threshold, (days[0], days[1]), case_keys)
+    return RegistersSettings(threshold, (days[0], days[1]), case_keys, years)
 
 
 def _must_be_two_days(days: list[str]) -> None:

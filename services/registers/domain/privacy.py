@@ -4,12 +4,44 @@ A figure is a statistic: a count or sum over fact rows, which record each sessio
 honour and so on. A help seeker is someone who asked the federation for advice or legal aid.
 """
 
+from collections import Counter
+from typing import NamedTuple
+
 from services.registers.domain.figures import DENOMINATORS, Figure
 from services.registers.domain.reported import CONFIDENTIAL as CONFIDENTIAL_INDICATORS
 
 CONFIDENTIAL_TYPES = ("request", "incident")
 """Row types that only the staff handling them may list."""
 _FROM_TOWN_UPWARD = ("city", "county", "town")
+RELEASED_LEVELS = ("city", "county")
+"""The levels for which outsiders get totals of confidential cases."""
+OTHER_CATEGORY = "other"
+
+
+class ReleasedTotal(NamedTuple):
+    """A frozen sum of case facts in a county or, for the cases outside its counties, a city."""
+
+    case_type: str
+    area_id: str
+    is_own: bool
+    """The area's own desk handled the cases, rather than a desk below it."""
+    half: str
+    indicator: str
+    category: str
+    value: int
+
+
+def half_year_start(day: str) -> str:
+    """Return the first day of the half-year of an ISO date or month."""
+    return f"{day[:4]}-{'01' if day[5:7] < '07' else '07'}-01"
+
+
+def merge_small_categories(counts: Counter[str], threshold: int) -> Counter[str]:
+    """Merge the categories with fewer than ``threshold`` cases into OTHER_CATEGORY."""
+    merged: Counter[str] = Counter()
+    for category, count in counts.items():
+        merged[category if count >= threshold else OTHER_CATEGORY] += count
+    return merged
 
 
 def is_confidential(figure: Figure) -> bool:

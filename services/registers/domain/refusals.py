@@ -17,6 +17,23 @@ class OnlyTheDesk(Forbidden):
     en = "These records are about help seekers. Only the staff handling them can view them."
 
 
+class StatisticsWithheld(Forbidden):
+    """Raised when an outsider asks for case statistics of a small area or an unfinished period."""
+
+    zh = "为保护当事人，经办人员以外只能查看全县或全市已结束的半年、全年的汇总数。"
+    en = (
+        "To protect the people concerned, only their desk sees these statistics. Others can view "
+        "totals for a county or city, for a half-year or year that has ended."
+    )
+
+
+class UnknownCaseType(Invalid):
+    """Raised when statistics are requested for a type of case that has none."""
+
+    zh = "请选择以下记录类型之一：{types}。"
+    en = "Choose one of these types of record: {types}."
+
+
 class PeriodTurned(Invalid):
     """Raised when a period ends before it begins."""
 

@@ -90,6 +90,10 @@ class FigureAnswer(Schema):
     value = fields.Float(required=True)
     items = fields.List(fields.Nested(LineAnswer()), required=True)
     next_cursor = fields.String(required=True, allow_none=True)
+    from_cases = fields.Float(
+        required=True,
+        metadata={"description": "The amount counted from confidential cases, which has no rows."},
+    )
     withheld = fields.String(
         required=True,
         validate=validate.OneOf(("nothing", "rows", "rows_and_value")),

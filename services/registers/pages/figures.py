@@ -73,6 +73,7 @@ def pages(context: Context) -> Pages:
             last=args["last"],
             organisation=scope.organisation["name"],
             items=[{**row, "href": _href(row)} for row in page["items"]],
+            from_cases=page["from_cases"] and format_number(page["from_cases"]),
             withheld=page["withheld"],
             next_cursor=page["next_cursor"],
             back=("/desk/report", t("工作总结", "Work report")),

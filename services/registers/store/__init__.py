@@ -21,6 +21,7 @@ from services.registers.store.items import Items
 from services.registers.store.layouts import Layouts
 from services.registers.store.lines import Lines
 from services.registers.store.moves import Moves
+from services.registers.store.releases import Releases
 from services.registers.store.replicas import Replicas
 from services.registers.store.reports import Reports
 from shared.keyring import KeyRing
@@ -55,6 +56,7 @@ class Store:
         self.lines = Lines(database)
         self.moves = Moves(database)
         self.items = Items(database)
+        self.releases = Releases(database)
         self.reports = Reports(database)
 
     def prepare(self) -> None:

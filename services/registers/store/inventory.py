@@ -24,7 +24,7 @@ INVENTORY = Inventory(
         "reports",
     ),
     exempt=(
-        *("case_accesses", "case_counters"),
+        *("case_accesses", "case_counters", "case_releases"),
         *("case_files.chunks", "case_files.files", "case_files.pending"),
         "forms",
         "help_requests",  # encrypted evidence, which must not reach the people it names

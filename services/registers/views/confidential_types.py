@@ -14,10 +14,17 @@ class ConfidentialType(NamedTuple):
     case_type: CaseType
     url: str
     api: str
+    statistics: bool
+    """The cases have facts, for the statistics page and the work report."""
 
 
 REGISTERED: dict[str, ConfidentialType] = {}
 
 
-def register(case_type: CaseType, *, url: str, api: str) -> None:
-    REGISTERED[case_type.name] = ConfidentialType(case_type, url, api)
+def register(case_type: CaseType, *, url: str, api: str, statistics: bool = False) -> None:
+    REGISTERED[case_type.name] = ConfidentialType(case_type, url, api, statistics)
+
+
+def counted_types() -> dict[str, ConfidentialType]:
+    """Return the types that have statistics, by name."""
+    return {name: entry for name, entry in REGISTERED.items() if entry.statistics}

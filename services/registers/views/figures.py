@@ -8,9 +8,9 @@ activities belong.
 """
 
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any, TypeVar
 from urllib.parse import urlencode
@@ -33,7 +33,10 @@ from services.registers.domain.linked_figures import (
 )
 from services.registers.domain.privacy import could_identify_people, is_confidential
 from services.registers.domain.refusals import OnlyTheDesk
+from services.registers.domain.reported import INDICATORS
 from services.registers.store.lines import build_filter, only_readable
+from services.registers.views.case_statistics import CaseStatistics
+from services.registers.views.confidential_types import counted_types
 from shared import paging
 from shared.auth import Identity
 from shared.contracts.envelope import format_instant
@@ -161,6 +164,7 @@ class FigureScope:
             "items": self._serialise_rows(items),
             "next_cursor": next_cursor,
             "withheld": self._withheld(figure),
+            "from_cases": replace(figure, denominator="").to_display_units(self.from_cases(figure)),
         }
 
     def _withheld(self, figure: Figure) -> str:
@@ -172,7 +176,40 @@ class FigureScope:
     def _is_own_organisation(self) -> bool:
         return self.organisation["path"] in self.by.paths("coordinator")
 
+    def from_cases(self, figure: Figure) -> int:
+        """Return the part of an indicator that is counted from confidential cases."""
+        is_indicator = figure.filters["what"] == "reported" and {*figure.filters} == {
+            "what",
+            "kind",
+        }
+        if not is_indicator or figure.timing != "in":
+            return 0
+        return sum(
+            self._case_totals[name]
+            for name in _as_tuple(figure.filters["kind"])
+            if name in INDICATORS
+            and figure.aggregate == ("sum:fen" if INDICATORS[name].unit == "元" else "sum:people")
+        )
+
+    def may_count_twice(self, figure: Figure) -> bool:
+        """Check whether a figure adds manually reported numbers to those counted from cases."""
+        return bool(self.from_cases(figure) and self._count_rows(figure))
+
+    @cached_property
+    def case_statistics(self) -> list[CaseStatistics]:
+        return [
+            CaseStatistics(entry, self.organisation, self.period, self.by, self.context)
+            for entry in counted_types().values()
+        ]
+
+    @cached_property
+    def _case_totals(self) -> Counter[str]:
+        return sum((statistics.totals for statistics in self.case_statistics), Counter())
+
     def _count(self, figure: Figure) -> int:
+        return self._count_rows(figure) + self.from_cases(figure)
+
+    def _count_rows(self, figure: Figure) -> int:
         # Unreadable rows count in whole half-years only, or narrowing the period finds their day.
         match = (
             self.row_filter(figure) if self.period.is_whole_half_years else self._readable(figure)

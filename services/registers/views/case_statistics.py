@@ -1,0 +1,127 @@
+"""Count confidential cases without telling outsiders about any one of them.
+
+The people who handle an organisation's cases count those live. Everyone else gets the frozen totals
+of whole counties for finished half-years, so no two answers differ by a day, a town or a new case.
+Which parts an answer has depends on the caller and the question, never on the cases.
+"""
+
+from collections import Counter, defaultdict
+from dataclasses import dataclass
+from datetime import date, timedelta
+from functools import cached_property
+
+from services.registers.context import Context
+from services.registers.domain.figures import Period
+from services.registers.domain.privacy import (
+    RELEASED_LEVELS,
+    ReleasedTotal,
+    half_year_start,
+    merge_small_categories,
+)
+from services.registers.views.confidential_types import ConfidentialType, counted_types
+from shared.auth import Identity
+from shared.cases import SYSTEM, CaseRepository
+from shared.cases.facts import FactTotal
+from shared.storage.mongo import Document
+
+
+def released_totals(context: Context) -> list[ReleasedTotal]:
+    """Return the frozen totals, first freezing any half-year that has just finished."""
+    releases, until = context.store.releases, half_year_start(context.today.isoformat())
+    first, totals = releases.load()
+    if first >= until:
+        return totals
+    period = Period(first, (date.fromisoformat(until) - timedelta(days=1)).isoformat())
+    types = counted_types().values()
+    releases.add(first, until, [row for entry in types for row in _sum(entry, period, context)])
+    return releases.load()[1]
+
+
+def _sum(entry: ConfidentialType, period: Period, context: Context) -> list[ReleasedTotal]:
+    facts = CaseRepository(entry.case_type, context).sum_facts(*period, by=SYSTEM)
+    handlers = context.store.copies.organisations({fact.organisation_id for fact in facts})
+    lineages = {key: row["path"].strip("/").split("/") for key, row in handlers.items()}
+    ancestors = context.store.copies.organisations(set().union(*lineages.values()))
+    area_ids = {key for key, row in ancestors.items() if row.get("level") in RELEASED_LEVELS}
+    sums: Counter[tuple[str, bool, str, str, str]] = Counter()
+    for fact in facts:
+        if areas := [key for key in lineages.get(fact.organisation_id, ()) if key in area_ids]:
+            is_own, half = areas[-1] == fact.organisation_id, half_year_start(fact.month)
+            sums[areas[-1], is_own, half, fact.indicator, fact.category] += fact.value
+    return [ReleasedTotal(entry.case_type.name, *key, value) for key, value in sums.items()]
+
+
+@dataclass(frozen=True)
+class CaseStatistics:
+    """The counts of one case type that a coordinator of ``organisation`` may know."""
+
+    entry: ConfidentialType
+    organisation: Document
+    period: Period
+    by: Identity
+    context: Context
+
+    @cached_property
+    def is_handler(self) -> bool:
+        return self.organisation["_id"] in self._cases.handled_organisations(by=self.by)
+
+    @property
+    def is_released(self) -> bool:
+        """Check whether frozen totals cover the whole period."""
+        return self._has_releases and self.period.last < self.context.today.isoformat()
+
+    @cached_property
+    def totals(self) -> Counter[str]:
+        """Return the sums by indicator: the caller's own cases, plus the rest as frozen."""
+        totals: Counter[str] = Counter()
+        for fact in self.live:
+            totals[fact.indicator] += fact.value
+        for row in self.released:
+            if not (row.is_own and row.area_id == self.organisation["_id"] and self.is_handler):
+                totals[row.indicator] += row.value
+        return totals
+
+    @cached_property
+    def live(self) -> list[FactTotal]:
+        if not self.is_handler:
+            return []
+        return self._cases.sum_facts(*self.period, [self.organisation["_id"]], by=self.by)
+
+    @cached_property
+    def released(self) -> list[ReleasedTotal]:
+        if not self._has_releases:
+            return []
+        return [
+            row
+            for row in released_totals(self.context)
+            if row.case_type == self.entry.case_type.name
+            and self.period.first <= row.half <= self.period.last
+            and row.area_id in self._member_ids
+        ]
+
+    def released_categories(self) -> Counter[str] | None:
+        """Add up the counties' tables, each merged by itself. None unless the period is a year."""
+        year = self.period.first[:4]
+        if not self.is_released or self.period != (f"{year}-01-01", f"{year}-12-31"):
+            return None
+        tables: dict[str, Counter[str]] = defaultdict(Counter)
+        for row in self.released:
+            if row.category:
+                tables[row.area_id][row.category] += row.value
+        threshold = self.context.settings.privacy_threshold
+        merged = (merge_small_categories(table, threshold) for table in tables.values())
+        return sum(merged, Counter())
+
+    @property
+    def _has_releases(self) -> bool:
+        is_area = self.organisation.get("level") in RELEASED_LEVELS
+        return is_area and self.period.is_whole_half_years
+
+    @cached_property
+    def _member_ids(self) -> set[str]:
+        copies, year = self.context.store.copies, int(self.period.first[:4])
+        return {row["_id"] for row in copies.within_year([self.organisation["path"]], year)}
+
+    @property
+    def _cases(self) -> CaseRepository:
+        return CaseRepository(self.entry.case_type, self.context)
