@@ -82,6 +82,17 @@ provide_python() {
     export UV_PYTHON="$provided/bin/python"
 }
 
+# Distributions build Python with profile-guided optimisation; pyenv's default build is slower.
+prefer_distribution_python() {
+    [ -z "${UV_PYTHON:-}" ] && [ ! -x "$environment/bin/python" ] || return 0
+    for candidate in /usr/bin/python3.12 /usr/bin/python3.11; do
+        if "$candidate" -c 'import ctypes, ssl, sys; assert sys.version_info[3] == "final"' 2>/dev/null; then
+            export UV_PYTHON="$candidate"
+            return 0
+        fi
+    done
+}
+
 synced() {
     stamp=$environment/.synced
     [ -x "$environment/bin/python" ] && [ -e "$stamp" ] &&
@@ -138,7 +149,11 @@ install_medici() {
 if ! synced; then
     check_system
     find_uv || install_uv
-    "$uv" python find --system >/dev/null 2>&1 || provide_python
+    if "$uv" python find --system >/dev/null 2>&1; then
+        prefer_distribution_python
+    else
+        provide_python
+    fi
     echo "installing the locked packages into $environment"
     # shellcheck disable=SC2086 # a list of options
     UV_PROJECT_ENVIRONMENT=$environment \
