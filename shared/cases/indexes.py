@@ -12,6 +12,9 @@ ACCESS_LOG, FILES = "case_accesses", "case_files"
 LOOKUPS, ACCESS_REQUESTS = "_lookups", "_access_requests"
 NEWEST_FIRST = [("at", -1), ("_id", -1)]
 EARLIEST_DUE_FIRST = [("next_due", 1), ("_id", 1)]
+WAITING_SINCE = "waiting_since"
+"""A time that a type may maintain, such as that of the last visit, for the order "waiting"."""
+LONGEST_WAITING_FIRST = [(WAITING_SINCE, 1), ("_id", 1)]
 
 SHARED_INDEXES: Indexes = {
     ACCESS_LOG: [

@@ -133,6 +133,9 @@ class Policy:
         """Check that the caller may export the case, read its access log and decide retention."""
         raise ActionNotAllowed
 
+    def check_reveal(self, caller: Caller, record: Record, name: str) -> None:
+        """Check a reader who reveals the masked field ``name``. By default all readers may."""
+
     def handled_organisations(self, caller: Caller) -> Collection[str]:
         """Name the organisations whose cases the caller handles, and may count at any time."""
         return ()

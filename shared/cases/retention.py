@@ -73,6 +73,8 @@ class Retention:
     """The case is destroyed after ADVICE_YEARS without anyone's approval."""
     involves_child: Callable[[Record], bool] = lambda record: False
     """The case never expires, and is kept until the child turns CHILD_AGE."""
+    closed_in: tuple[str, ...] = ()
+    """Further states that start the period, for finished records that can still be voided."""
 
 
 class RetentionState(TypedDict, total=False):

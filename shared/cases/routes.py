@@ -78,7 +78,7 @@ class CaseRoutes:
         self._blueprint, self._type, self._policy = blueprint, case_type, case_type.policy
         self._cases = CaseRepository(case_type, context)
         self._response = response or schemas.response_schema(case_type)
-        self._page = schemas.page_schema(self._response)
+        self.page_schema = schemas.page_schema(self._response)
         self._id, self._case_rule = id_parameter, f"/<string:{id_parameter}>"
         if case_type.has_attachments:
             blueprint.before_request(_allow_uploads)
@@ -113,8 +113,10 @@ class CaseRoutes:
 
         if self._policy.owner_field or not self._policy.conceals_cases:
             paging = schemas.paging_schema(page_size)
-            self._add("GET", "/mine", get_mine, paging, self._page, role="volunteer")
-        self._add("GET", "", get_cases, schemas.list_schema(self._type, page_size), self._page)
+            self._add("GET", "/mine", get_mine, paging, self.page_schema, role="volunteer")
+        self._add(
+            "GET", "", get_cases, schemas.list_schema(self._type, page_size), self.page_schema
+        )
 
     def add_create(self) -> None:
         def post_case(body: JsonDict | None = None) -> CaseView:
@@ -183,7 +185,9 @@ class CaseRoutes:
             where = self._cases.lookup_filter(body["index"], body["text"])
             return self._cases.page(by=current(), where=where, cursor=body["cursor"])
 
-        self._add("POST", "/search", post_search, schemas.search_schema(self._type), self._page)
+        self._add(
+            "POST", "/search", post_search, schemas.search_schema(self._type), self.page_schema
+        )
 
     def add_disclosures(self) -> None:
         def post_reveal(body: JsonDict, **path: str) -> JsonDict:

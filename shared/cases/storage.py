@@ -33,8 +33,12 @@ from shared.storage.audit import AuditLog
 from shared.storage.mongo import Document
 
 ENCRYPTED, HISTORY_LENGTH, FILES = "_encrypted", "_history", "_files"
-Order = Literal["newest", "due"]
-SORTS = {"newest": indexes.NEWEST_FIRST, "due": indexes.EARLIEST_DUE_FIRST}
+Order = Literal["newest", "due", "waiting"]
+SORTS = {
+    "newest": indexes.NEWEST_FIRST,
+    "due": indexes.EARLIEST_DUE_FIRST,
+    "waiting": indexes.LONGEST_WAITING_FIRST,
+}
 _WITHOUT_OUTBOX = {outbox.FIELD: 0}
 _LAST_SEQUENCE = 999_999_999
 

@@ -106,6 +106,10 @@ def mask_values(case_type: CaseType, values: Record) -> dict[str, Any]:
     return {**values, **masks}
 
 
+def mask_text(text: str) -> str:
+    return f"{text[0]}**" if len(text) > 1 else "***" * len(text)
+
+
 def _fields_to_mask(case_type: CaseType, values: Record) -> list[CaseField]:
     fields = case_type.masked_fields if case_type.confidential else []
     return [field for field in fields if not is_empty(values.get(field.stored_name))]
@@ -115,7 +119,7 @@ def _mask(field: CaseField, value: Any) -> str | None:
     if field.kind == "phone":
         return mask_phone(value)
     if field.kind in ("text", "prose"):
-        return f"{value[0]}**" if len(value) > 1 else "***"
+        return mask_text(value)
     return None
 
 

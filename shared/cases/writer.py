@@ -312,7 +312,8 @@ class CaseWriter:
             last_hook(change)
         if case_type.confidential:
             check_no_free_text(change.events)
-            is_closed = case_type.is_final(record["status"])
+            state = record["status"]
+            is_closed = case_type.is_final(state) or state in case_type.retention.closed_in
             retention.track_closure(case_type.retention, change, is_closed=is_closed)
             # The ETag would otherwise be a digest of the view, which misses masked values.
             record["revision"] = change.before.get("revision", 0) + 1
