@@ -25,7 +25,10 @@ _BATCH_SIZE = 20
 _DAY = timedelta(days=1)
 _LOST = {"_id": "lost"}
 """The ``bus_seen`` document that lists handlers whose lost queues await a replay."""
-_ADDED_FIELDS = {"activities.keep_volunteer": ("people", "sex")}
+_ADDED_FIELDS = {
+    "activities.keep_volunteer": ("people", "sex"),
+    "registers.keep_volunteer": ("people", "team_ids"),
+}
 """Replica fields that earlier releases did not store, by the handler that fills them."""
 _UNDATED = {StarReached.type}
 """Event types whose IDs derive from their content and so carry no timestamp."""
@@ -74,7 +77,7 @@ def handlers_needing_replay(database_of: Callable[[str], Db]) -> list[str]:
         replica = database_of(handler.partition(".")[0])[collection]
         if replica.find_one({field: {"$exists": False}}, {"_id": 1}):
             handlers.append(handler)
-    return handlers
+    return [*dict.fromkeys(handlers)]
 
 
 def record_lost_queues(queues: Collection[str], database_of: Callable[[str], Db]) -> None:
