@@ -139,8 +139,14 @@ def _backdate(dates: Document, change: CaseChange) -> None:
 
 
 def _iter_venues(context: Context, organisation_ids: Iterable[str]) -> Iterator[Document]:
-    where = {"organisation_id": {"$in": list(organisation_ids)}}
-    return CaseRepository(PLACES, context).iterate(where, by=SYSTEM)
+    where, cursor = {"organisation_id": {"$in": list(organisation_ids)}}, None
+    while True:
+        page = CaseRepository(PLACES, context).page(
+            by=SYSTEM, where=where, cursor=cursor, limit=200
+        )
+        yield from page["items"]
+        if not (cursor := page["next_cursor"]):
+            return
 
 
 def _check_ranges(values: Mapping[str, Any], today: date) -> None:
