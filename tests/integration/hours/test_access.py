@@ -84,7 +84,8 @@ def test_the_matrix(
     prepare = next((one.prepare for one in SUBJECTS if route in one.ROUTES), None)
     found = []
     for who in WHO.values():
-        facts = prepare(bank) if prepare else {"journal": journal}
+        if not found or found[-1] < 400:  # a refusal leaves the records for the next caller
+            facts = prepare(bank) if prepare else {"journal": journal}
         path, body = asked.filled(facts)
         headers = bearer(*who) if who else {}
         answer = api.open(path, method=asked.method, headers=headers, json=body)
