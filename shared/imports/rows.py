@@ -54,9 +54,9 @@ class Row:
 
     def nearly_empty(self) -> bool:
         """Return whether only one of several mapped cells is filled in."""
-        return len(self.said()) == 1 and len(self.field_map.used) > _NARROW_TABLE_COLUMNS
+        return len(self.filled_cells()) == 1 and len(self.field_map.used) > _NARROW_TABLE_COLUMNS
 
-    def said(self) -> dict[str, str]:
+    def filled_cells(self) -> dict[str, str]:
         """Return the non-empty cells of mapped columns."""
         cells, used = self.cells, self.field_map.used
         return {name: text for name, text in cells.items() if name in used and has_text(text)}
@@ -98,7 +98,7 @@ def separate_notes(rows: Sequence[Row]) -> tuple[list[Row], list[tuple[Row, Reas
 
 
 def _skip_reason(row: Row) -> Reason | None:
-    filled = row.said()
+    filled = row.filled_cells()
     if not filled:
         return (
             _UNMAPPED_ONLY
@@ -117,10 +117,10 @@ def _is_note(row: Row, first: Row) -> bool:
 
     It is compared with the ``first`` row, not the header, as most template columns are left empty.
     """
-    values = [text for text in row.said().values() if not _LABEL.match(text)]
-    if 1 < len(values) == len(row.said()) and any(map(_PHONE_OR_ID.search, values)):
+    values = [text for text in row.filled_cells().values() if not _LABEL.match(text)]
+    if 1 < len(values) == len(row.filled_cells()) and any(map(_PHONE_OR_ID.search, values)):
         return False  # a person with few entries in a wide table
-    return row.nearly_empty() or 4 * len(values) <= len(first.said())
+    return row.nearly_empty() or 4 * len(values) <= len(first.filled_cells())
 
 
 def format_ranges(numbers: Iterable[int]) -> str:

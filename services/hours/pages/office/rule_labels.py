@@ -4,7 +4,7 @@ from typing import Any, NamedTuple
 
 from shared.english import agree
 from shared.pages import Both, t
-from shared.pages.words import minutes as said
+from shared.pages.words import minutes as format_minutes
 
 MINUTES, HOURS, PERCENT, DAYS, MONTHS, YES, ROUNDING, STARS, WEIGHTS = (
     "minutes",
@@ -199,5 +199,5 @@ def format_rule_value(key: str, value: Any) -> str:
         pairs = [f"{kind} {share} %" for kind, share in sorted(value.items())]
         return t("、", ", ").join(pairs) or t("全部 100 %", "all 100 %")
     if unit in (MINUTES, HOURS):
-        return said(value)
+        return format_minutes(value)
     return agree(f"{value} {_UNITS[unit]}", value)

@@ -50,7 +50,7 @@ class Findings:
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
-        self._looks = database["looks"]
+        self._scan_state = database["looks"]
 
     def latest_by_base(self, bases: Iterable[str]) -> dict[str, Document]:
         """Return the latest finding for each base id."""
@@ -108,15 +108,15 @@ class Findings:
 
     def scan_state(self) -> Document:
         """Return the times of the last scan and the last scan request."""
-        return self._looks.find_one(_SCAN_STATE_KEY) or {}
+        return self._scan_state.find_one(_SCAN_STATE_KEY) or {}
 
     def record_scan(self, day: str, at: datetime) -> None:
         """Record a scan that began at ``at``."""
-        self._looks.update_one(_SCAN_STATE_KEY, {"$set": {"day": day, "at": at}}, upsert=True)
+        self._scan_state.update_one(_SCAN_STATE_KEY, {"$set": {"day": day, "at": at}}, upsert=True)
 
     def request_scan(self, at: datetime) -> None:
         """Request a scan from the worker."""
         writes: Document = {"$max": {"asked_at": at}}
         if command_update := push_command_id():
             writes["$push"] = command_update
-        self._looks.update_one(_SCAN_STATE_KEY, writes, upsert=True)
+        self._scan_state.update_one(_SCAN_STATE_KEY, writes, upsert=True)
