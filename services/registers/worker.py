@@ -7,6 +7,7 @@ import os
 
 from services.registers import settings
 from services.registers.cases.place_sheets import import_places
+from services.registers.cases.retention import enforce_retention
 from services.registers.cases.timed_types import TIMED_TYPES
 from services.registers.consumers import handlers
 from services.registers.context import Context
@@ -37,6 +38,7 @@ def build(general: Settings) -> WorkerConfig:
             Job("follow_moves", 30, lambda: follow_moves(context=context), rest=30),
             Job("renew_case_keys", 300, context.store.data_keys.renew, rest=3600),
             Job("import_places", 2, lambda: import_places(context=context), rest=60),
+            Job("enforce_retention", 60, lambda: enforce_retention(context=context), rest=600),
             Job("count_cases", 3600, lambda: count_cases(context=context)),
         ),
     )

@@ -2,6 +2,8 @@
 
 from pymongo import IndexModel
 
+from shared.cases.facts import FACTS
+from shared.cases.retention import RETENTION
 from shared.storage import attachments
 from shared.storage.audit import RETENTION_SECONDS
 from shared.storage.indexes import Indexes
@@ -35,6 +37,11 @@ def case_indexes(*policy_fields: str) -> list[IndexModel]:
         IndexModel(f"{ACCESS_REQUESTS}.by", name="access_requests", sparse=True),
         IndexModel(EARLIEST_DUE_FIRST, name="due"),
         IndexModel(NEWEST_FIRST, name="newest"),
+        IndexModel(
+            [(f"{RETENTION}.{name}", 1) for name in ("stage", "expires", "closed_on")],
+            name="retention",
+        ),
+        IndexModel([("organisation_id", 1), (f"{FACTS}.day", 1)], name="facts"),
     ]
     for field in policy_fields:
         indexes += [

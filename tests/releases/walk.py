@@ -78,6 +78,7 @@ _SECRET = {
     "/my/shifts/calendar.ics",
     "/certificates/<string:number>",
     "/desk/figures",
+    "/api/v1/figures/cases",  # a running year is for the desk alone
 }
 
 

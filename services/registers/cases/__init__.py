@@ -25,4 +25,4 @@ KINDS = {
 }
 """Each kind is served under /api/v1/<key> and /desk/<key>."""
 
-register(HELP_REQUESTS, url="/desk/requests", api="/api/v1/help-requests")
+register(HELP_REQUESTS, url="/desk/requests", api="/api/v1/help-requests", statistics=True)

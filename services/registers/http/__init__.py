@@ -5,6 +5,7 @@ from flask_smorest import Blueprint
 from services.registers.cases import KINDS
 from services.registers.context import Context
 from services.registers.http import (
+    case_statistics,
     figures,
     form_fields,
     help_requests,
@@ -23,6 +24,7 @@ def blueprints(context: Context) -> list[Blueprint]:
     modules = (form_fields, figures, plan, registers, register_layouts)
     return [
         *(module.blueprint(context) for module in modules),
+        case_statistics.blueprint(context),
         plan.annual_plan_blueprint(context),
         *moving.blueprints(context),
         help_requests.blueprint(context),

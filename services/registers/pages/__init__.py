@@ -3,6 +3,7 @@
 from services.registers.cases import KINDS
 from services.registers.context import Context
 from services.registers.pages import (
+    case_statistics,
     closing,
     figures,
     form_fields,
@@ -14,6 +15,7 @@ from services.registers.pages import (
     plan,
     registers,
     report,
+    retention,
     team_part,
 )
 from shared.cases.pages import pages
@@ -36,6 +38,8 @@ def blueprints(context: Context) -> list[Pages]:
         health.pages(context.store),
         report.pages(context),
         figures.pages(context),
+        case_statistics.pages(context),
+        retention.pages(context),
         plan.pages(context),
         closing.pages(context),
         registers.pages(context),

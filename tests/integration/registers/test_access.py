@@ -7,6 +7,7 @@ from flask import Flask
 from flask.testing import FlaskClient
 
 from services.registers.cases import KINDS
+from services.registers.views.confidential_types import REGISTERED
 from tests.conftest import SettableClock
 from tests.integration.registers.conftest import Deliver
 from tests.integration.shared.walk import strays
@@ -20,6 +21,7 @@ _CASES = tuple(f"/api/v1/{path}" for path in KINDS)
 """Who may do what with them is tried in test_cases.py."""
 ROUTES = {
     "GET /api/v1/figures": f"/api/v1/figures?what=session&{_DAYS}",
+    "GET /api/v1/figures/cases": "/api/v1/figures/cases?type=unknown",
     "GET /api/v1/reports/<string:year>": "/api/v1/reports/2026",
     "GET /api/v1/plans/<int(min=2000, max=2100):year>": "/api/v1/plans/2026",
     "GET /api/v1/forms/<string:name>": "/api/v1/forms/places",
@@ -43,6 +45,7 @@ def test_the_matrix_names_every_route(app: Flask) -> None:
         if rule.rule.startswith("/api/v1/")
         and not rule.rule.startswith(MOVING_ROUTES)
         and not rule.rule.startswith(_CASES)
+        and not rule.rule.startswith(tuple(entry.api for entry in REGISTERED.values()))
         for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}
     }
     assert found == set(ROUTES)

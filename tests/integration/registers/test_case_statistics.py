@@ -1,0 +1,159 @@
+"""Statistics of help requests: live for their desk, frozen by county for everyone else."""
+
+import io
+from datetime import UTC, datetime
+from types import SimpleNamespace
+
+import pytest
+from python_calamine import CalamineWorkbook
+
+from services.registers.cases.help_requests import HELP_REQUESTS
+from services.registers.cases.retention import enforce_retention
+from services.registers.settings import RegistersSettings
+from services.registers.store import Store
+from shared.cases import CaseRepository
+from tests.contexts import context_of
+from tests.integration.registers.desks import (
+    CITY,
+    COUNTY,
+    KEYS,
+    OTHER_TOWN,
+    TOWN,
+    VILLAGE,
+    add_member,
+    add_organisations,
+    add_person,
+)
+
+TABLE, REPORT = "/api/v1/figures/cases", "/api/v1/reports/2026"
+MAY, JULY = datetime(2026, 5, 4, 2, tzinfo=UTC), datetime(2026, 6, 30, 16, tzinfo=UTC)
+NEXT_YEAR = datetime(2027, 1, 2, tzinfo=UTC)
+
+
+@pytest.fixture
+def office(store, app, clock, bearer, visitor, answers_as_documented):
+    clock.now, database = MAY, store.database
+    add_organisations(database)
+    context = context_of(Store(database, KEYS), clock, RegistersSettings())
+    cases = CaseRepository(HELP_REQUESTS, context)
+
+    def credentials(user):
+        return user.volunteer_id, [(grant.role, grant.organisation_path) for grant in user.grants]
+
+    def call(user, url, body=None, **query):
+        return app.test_client().open(
+            url,
+            method="GET" if body is None else "POST",
+            json=body,
+            query_string=query,
+            headers=bearer(*credentials(user)),
+        )
+
+    def receive(member, count=1, category="divorce", answered=True, **values):
+        for _ in range(count):
+            case = cases.create({"channel": "phone", "category": category, **values}, by=member)
+            if answered:
+                cases.apply(case["_id"], "answer_now", by=member)
+
+    def sentence(user, **query):
+        sentences = call(user, REPORT, **query).json["sentences"]
+        return next((row for row in sentences if row["name"] == "help"), {"text": ""})
+
+    return SimpleNamespace(
+        context=context,
+        call=call,
+        receive=receive,
+        sentence=sentence,
+        browser=lambda user: visitor(app, *credentials(user), language="en"),
+        town=add_member(database, "town desk", TOWN),
+        county=add_member(database, "county desk", COUNTY),
+        outsider=add_person(database, "administrator", CITY, "administrator"),
+    )
+
+
+def counts(rows):
+    return {row["name"]: row["count"] for row in rows}
+
+
+def test_outsiders_get_the_same_answers_whether_cases_exist_or_not(office, store, clock):
+    director = add_person(store.database, "director", TOWN, "coordinator")
+
+    def answers(organisations):
+        results = []
+        for user in (office.outsider, director):
+            for key in organisations:
+                responses = [office.call(user, REPORT, organisation_id=key)]
+                for scope in ("desk", "area"):
+                    query = {"organisation_id": key, "year": 2026, "half": 1, "scope": scope}
+                    responses.append(office.call(user, TABLE, **query))
+                    assert responses[-1].status_code == 403
+                figure = {"what": "reported", "kind": "calls", "take": "sum:people"}
+                figure |= {"organisation_id": key, "first": "2026-01-01"}
+                responses += [
+                    office.call(user, "/api/v1/figures", **figure, last=last)
+                    for last in ("2026-05-03", "2026-05-04", "2026-06-30")
+                ]
+                results += [
+                    row.json if row.status_code == 200 else row.json["type"] for row in responses
+                ]
+        return results
+
+    local, areas = answers((TOWN, VILLAGE)), answers((CITY, COUNTY))
+    office.receive(office.town, 6)
+    assert (answers((TOWN, VILLAGE)), answers((CITY, COUNTY))) == (local, areas)
+    clock.now = JULY
+    assert answers((TOWN, VILLAGE)) == local
+
+
+def test_a_desk_counts_live_without_the_cases_that_exclude_the_caller(office, store):
+    accused = add_member(store.database, "accused", TOWN)
+    office.receive(office.town, 3)
+    office.receive(
+        office.town, answered=False, excluded_people=[{"person_id": accused.volunteer_id}]
+    )
+    assert office.sentence(office.town)["text"] == "来电4人次，处理率75%。"
+    assert office.sentence(accused)["text"] == "来电3人次，处理率100%。"
+    assert counts(office.call(accused, TABLE).json["categories"]) == {"divorce": 3}
+    browser = office.browser(office.town)
+    url = office.sentence(office.town)["figures"][0]["lines"].replace("/api/v1", "/desk")
+    assert "which are not listed: 4" in browser.get(url)
+    workbook = browser.get("/desk/statistics").click("Excel").body
+    rows = CalamineWorkbook.from_filelike(io.BytesIO(workbook)).get_sheet_by_index(0).to_python()
+    assert ["Handled", 3, 75, 0, ""] in rows
+
+
+def test_county_totals_are_frozen_when_the_half_year_ends(office, clock):
+    office.receive(office.town, 2)
+    office.receive(office.county)
+    assert office.sentence(office.county)["text"] == "来电1人次，处理率100%。"
+    clock.now = JULY
+    enforce_retention(context=office.context)
+    office.receive(office.town, received_on="2026-05-04")
+    office.receive(office.county)
+    table = office.call(office.outsider, TABLE, half=1).json
+    assert (counts(table["totals"])["total"], table["categories"]) == (3, None)
+    assert office.sentence(office.outsider)["text"] == "来电3人次，处理率100%。"
+    assert office.sentence(office.county)["text"] == "来电4人次，处理率100%。"
+    browser = office.browser(office.outsider)
+    assert "only their desk" in browser.get("/desk/statistics")
+    browser.get("/desk/statistics?format=xlsx", status=403)
+
+
+def test_a_city_adds_up_its_counties_merged_tables(office, store, clock):
+    store.database.organisations.update_one({"_id": OTHER_TOWN}, {"$set": {"level": "county"}})
+    office.receive(office.town, 5)
+    office.receive(office.county, 3, "property")
+    office.receive(add_member(store.database, "second county", OTHER_TOWN), 3, "property")
+    clock.now = NEXT_YEAR
+    table = office.call(office.outsider, TABLE, year=2026).json
+    assert counts(table["categories"]) == {"divorce": 5, "other": 6}
+
+
+def test_expired_advice_is_listed_and_still_counted(office, clock):
+    office.receive(office.town)
+    for month in (6, 8):
+        clock.now = datetime(2029, month, 1, tzinfo=UTC)
+        assert enforce_retention(context=office.context) == 1
+    assert office.sentence(office.town)["text"] == "来电1人次，处理率100%。"
+    assert "求2026-0001" in office.browser(office.town).get("/desk/retention?stage=destroyed")
+    assert "求2026" not in office.browser(office.county).get("/desk/retention?stage=destroyed")
