@@ -73,7 +73,7 @@ class Identity:
     name: str = field(default="", compare=False, repr=False)
     """Display name for the page header. Empty in tokens of earlier releases."""
     child_ids: tuple[str, ...] = field(default=(), compare=False, repr=False)
-    """The volunteers who name this person as guardian. Guardians are never part of events."""
+    """The children whom a coordinator linked to this person. Guardians are never part of events."""
 
     def has(self, role: str) -> bool:
         """Return whether the person has ``role`` anywhere. Everyone signed in is a volunteer."""

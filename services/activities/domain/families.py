@@ -13,8 +13,8 @@ MAX_CHILDREN = 5
 
 
 class NotYourChild(Invalid):
-    zh = "只能为未满18周岁、且资料中监护人姓名和电话与您一致的孩子报名。"
-    en = "You can only sign up children under 18 whose guardian's name and phone number are yours."
+    zh = "只能为未满18周岁、且已由管理员关联到您账号的孩子报名。"
+    en = "You can only sign up children under 18 whom a coordinator has linked to your account."
 
 
 class FamilyTooLarge(Conflict):

@@ -173,6 +173,14 @@ class MergeFields(TypedDict, total=False):
     not_duplicates: list[str]  # volunteers confirmed to be other people
 
 
+class GuardianLink(TypedDict):
+    """A coordinator's confirmation that an account belongs to a child's guardian."""
+
+    guardian_id: str
+    confirmed_by: str
+    confirmed_at: datetime
+
+
 class AccountState(MergeFields, SearchFields):
     """The volunteer fields that do not come from registration input."""
 
@@ -197,6 +205,7 @@ class AccountState(MergeFields, SearchFields):
     created_at: datetime
     created_by: str | None  # None after self-registration
     role_history: NotRequired[list[RoleChange]]  # read it with roles.history
+    guardian_links: NotRequired[list[GuardianLink]]
     handover: NotRequired[Handover | None]
     by_name_only: NotRequired[bool]  # entered on site and still without an ID document
     imported: NotRequired[ImportOrigin]
@@ -243,6 +252,7 @@ class VolunteerChanges(MergeFields, ProfileFields, SearchFields, total=False):
     language: str
     consents: list[Consent]
     guardian: Guardian | None
+    guardian_links: list[GuardianLink]
     organisation_id: str
     organisation_path: str
     status: str

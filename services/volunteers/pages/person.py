@@ -6,6 +6,7 @@ from typing import Any
 from flask import Response
 
 from services.volunteers.context import Context
+from services.volunteers.domain.guardians import is_minor
 from services.volunteers.domain.records import Volunteer
 from services.volunteers.http.inputs import StandingInput, SuspensionInput
 from services.volunteers.operations.accounts.set_password import issue_sign_in_code
@@ -41,6 +42,8 @@ def pages(context: Context) -> Pages:
             closed=document.get("closed"),
             died_on=document.get("died_on"),
             by_name_only=document.get("by_name_only", False),
+            is_minor=is_minor(document, context.today),
+            guardian_count=len(document.get("guardian_links", ())),
             form=form,
             myself=volunteer_id == current().volunteer_id,
             **profile_context(person, context.store),

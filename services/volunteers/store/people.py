@@ -9,6 +9,7 @@ from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 from pymongo.errors import DuplicateKeyError
 
+from services.volunteers.domain.guardians import MAX_CHILDREN
 from services.volunteers.domain.organisations import split_path
 from services.volunteers.domain.privacy import check_change_allowed
 from services.volunteers.domain.records import (
@@ -42,12 +43,11 @@ from shared.storage.repeats import push_command_id
 __all__ = ["COLLECTION", "INDEXES", "People"]
 
 COLLECTION = "people"
-_MAX_CHILDREN = 8  # their ids must fit the guardian's access token
 INDEXES = [
     IndexModel([("identity.indexes", ASCENDING)], name="one_document_one_person", unique=True),
     IndexModel([("number", ASCENDING)], name="number", unique=True),
     IndexModel([("phone", ASCENDING)], name="phone"),
-    IndexModel([("guardian.phone", ASCENDING)], name="guardian_phone", sparse=True),
+    IndexModel([("guardian_links.guardian_id", ASCENDING)], name="guardians", sparse=True),
     IndexModel([("phone_reversed", ASCENDING)], name="phone_tail"),
     IndexModel([("ancestors", ASCENDING), ("sort_name", ASCENDING), ("_id", ASCENDING)]),
     IndexModel(
@@ -203,21 +203,10 @@ class People:
         )
 
     def find_child_ids(self, person: Volunteer) -> tuple[str, ...]:
-        """Return the volunteers whose guardian has this person's name and phone, youngest first.
-
-        If another account has both too, the guardian is unknown and neither gets the children.
-        """
-        if not person["phone"]:
-            return ()
-        query = {
-            "guardian.phone": person["phone"],
-            "guardian.name": person["name"],
-            "status": {"$ne": "left"},
-        }
-        children = self.collection.find(query, ["_id"], limit=_MAX_CHILDREN)
-        child_ids = tuple(child["_id"] for child in children.sort("birth_date", DESCENDING))
-        namesakes = {"phone": person["phone"], "name": person["name"], "status": {"$ne": "left"}}
-        return child_ids if child_ids and self.collection.count_documents(namesakes) == 1 else ()
+        """Return the volunteers who are linked to this guardian, youngest first."""
+        query = {"guardian_links.guardian_id": person["_id"], "status": {"$ne": "left"}}
+        children = self.collection.find(query, ["_id"], limit=MAX_CHILDREN)
+        return tuple(child["_id"] for child in children.sort("birth_date", DESCENDING))
 
     def find_by_number(self, number: str) -> list[Volunteer]:
         """Return the volunteer with this number in a list, which is empty if they have left."""

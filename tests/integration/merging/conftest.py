@@ -78,7 +78,7 @@ class System:
             headers=self.headers(caller),
         )
         assert response.status_code < 300, response.text
-        return response.json
+        return response.json if response.data else None
 
     def publish(self):
         """Move the outboxes to the history and the queue, as the relay does."""

@@ -272,6 +272,7 @@ def test_a_family_and_a_roster_saved_offline_follow_the_guardian(system):
         "accompanies": True,
     }
     child = system.house.register(birth_date="2012-03-04", guardian=guardian).json["volunteer_id"]
+    system.call("volunteers", f"POST /volunteers/{child}/guardians", guardian_id=old)
     system.deliver()
     shift = system.shift()
     system.call("activities", f"POST /shifts/{shift}/sign-ups", old, child_ids=[child])

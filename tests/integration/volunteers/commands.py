@@ -12,7 +12,9 @@ from tests.integration.volunteers.matrix import (
     provisional,
     recorded_death,
     to_dismiss,
+    to_link,
     to_merge,
+    to_unlink,
     to_unmerge,
 )
 from tests.integration.volunteers.test_second_factor import code_of, set_up
@@ -112,6 +114,15 @@ def merge(scene):
 def unmerge(scene):
     path, request = to_unmerge(scene)
     return sending(scene, "POST", path, "coordinator", **request)
+
+
+def link_guardian(scene):
+    path, request = to_link(scene)
+    return sending(scene, "POST", path, "coordinator", **request)
+
+
+def unlink_guardian(scene):
+    return sending(scene, "DELETE", to_unlink(scene)[0], "coordinator")
 
 
 def dismiss(scene):
@@ -328,6 +339,8 @@ COMMANDS: dict[str, Bears] = {
     "POST /volunteers/<volunteer_id>/vouch": Bears("mark", [vouch], noted=("accesses",)),
     "POST /volunteers/<volunteer_id>/merge": Bears("mark", [merge]),
     "POST /volunteers/<volunteer_id>/unmerge": Bears("mark", [unmerge]),
+    "POST /volunteers/<volunteer_id>/guardians": Bears("mark", [link_guardian]),
+    "DELETE /volunteers/<volunteer_id>/guardians/<guardian_id>": Bears("mark", [unlink_guardian]),
     "POST /volunteers/<volunteer_id>/not-duplicate": Bears("mark", [dismiss]),
     "POST /volunteers/<volunteer_id>/suspend": Bears("mark", [suspend, suspend_herself]),
     "POST /volunteers/<volunteer_id>/leave": Bears("mark", [leave]),

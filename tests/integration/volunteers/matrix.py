@@ -191,6 +191,20 @@ def to_unmerge(scene):
     return path.replace("/merge", "/unmerge"), {"json": {"reason": "有误"}}
 
 
+def to_link(scene):
+    child = scene.person()
+    birth_date = f"{scene.house.clock.now.year - 16}-01-01"
+    people = scene.house.store.people
+    people.change_silently(people.get(child), {"birth_date": birth_date})
+    return f"/volunteers/{child}/guardians", {"json": {"guardian_id": scene.person()}}
+
+
+def to_unlink(scene):
+    path, request = to_link(scene)
+    assert scene.house.call("POST", path, "root", **request).status_code == 204
+    return f"{path}/{request['json']['guardian_id']}", {}
+
+
 def to_dismiss(scene):
     return f"/volunteers/{scene.person()}/not-duplicate", {"json": {"other_id": scene.person()}}
 
@@ -263,6 +277,9 @@ ROUTES: dict[str, Entry] = {
     "GET /volunteers/duplicates": Entry(ANY_COORDINATOR, get("/volunteers/duplicates")),
     f"POST /volunteers/{ONE}/merge": Entry(COORDINATORS, to_merge),
     f"POST /volunteers/{ONE}/unmerge": Entry(COORDINATORS, to_unmerge),
+    f"GET /volunteers/{ONE}/guardians": Entry(COORDINATORS, on_person("/guardians")),
+    f"POST /volunteers/{ONE}/guardians": Entry(COORDINATORS, to_link),
+    f"DELETE /volunteers/{ONE}/guardians/<string:guardian_id>": Entry(COORDINATORS, to_unlink),
     f"POST /volunteers/{ONE}/not-duplicate": Entry(COORDINATORS, to_dismiss),
     f"POST /volunteers/{ONE}/vouch": Entry(COORDINATORS, provisional),
     f"POST /volunteers/{ONE}/suspend": Entry(COORDINATORS, on_person("/suspend", reason="x")),
