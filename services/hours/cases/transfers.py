@@ -12,6 +12,7 @@ from typing import Any
 
 from services.hours.domain.notice.custody import final_successor
 from services.hours.domain.notice.refusals import (
+    CannotHandOver,
     HasSuccessor,
     InACircle,
     NoSuchTransfer,
@@ -166,7 +167,7 @@ def _prepare_succession(change: CaseChange) -> None:
     """Record a successor. The caller must administer both organisations.
 
     Raises ToItself, NoSuchOrganisation, OutOfScope, ReceiverClosed, HasSuccessor, InACircle (a
-    cycle of successors).
+    cycle of successors), CannotHandOver.
     """
     store, from_id, to_id = change.context.store, change.record["from_id"], change.record["to_id"]
     if from_id == to_id:
@@ -183,9 +184,9 @@ def _prepare_succession(change: CaseChange) -> None:
         raise InACircle
     change.record |= {"to_path": organisation["path"]}
     change.record["decision"] |= {"by": change.by.volunteer_id, "at": change.at}
-    change.record["hands_over"] = _can_absorb(
-        organisation, store.copies.known_organisation(from_id)
-    )
+    predecessor = store.copies.known_organisation(from_id)
+    if change.record.get("hands_over") and not _can_absorb(organisation, predecessor):
+        raise CannotHandOver(field="hands_over")
     _publish_successor(change, to_id)
 
 
@@ -222,10 +223,10 @@ SUCCESSIONS = CaseType(
         ),
         CaseField(
             name="hands_over",
-            zh="移交志愿者、活动和数据",
-            en="members, activities and figures handed over",
+            zh="停用原组织并移交志愿者、活动和数据",
+            en="close the old organisation and hand over",
             kind="yes",
-            computed=True,
+            needed=False,
             blank=False,
         ),
     ),
@@ -252,15 +253,15 @@ SUCCESSIONS = CaseType(
     organisation=OrganisationFields("to_id", "to_path"),
     description=(
         (
-            "合并后原组织停用，其志愿者、服务队、下级组织、未开始的活动和本年数据转入承接组织，"
-            "由承接组织出具证明（民发〔2015〕149号）；往年数据和人员权限不变。"
-            "承接组织层级较低或是原组织的下级时，只承接出具证明。登记有误的可以撤销。"
+            "承接组织为原组织的记录出具证明（民发〔2015〕149号）。选择移交的，原组织停用，"
+            "其志愿者、服务队、下级组织、未开始的活动和本年数据转入承接组织；"
+            "往年数据和人员权限不变。登记有误的可以撤销。"
         ),
         (
-            "A merger closes the old organisation. Its volunteers, teams, sub-organisations, "
-            "upcoming activities and this year's figures go to the successor, which also certifies "
-            "its records. Earlier years and staff roles stay as they are. A successor of a lower "
-            "level, or under the old organisation, only certifies. A wrong entry can be revoked."
+            "The successor certifies the old organisation's records. If you also hand over, the "
+            "old organisation closes, and its volunteers, teams, sub-organisations, upcoming "
+            "activities and this year's figures go to the successor. Earlier years and staff roles "
+            "stay as they are. A wrong entry can be revoked."
         ),
     ),
 )

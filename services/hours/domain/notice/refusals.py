@@ -122,6 +122,15 @@ class OwnTransfer(Forbidden):
     en = "You cannot review your own transfer. Ask another coordinator."
 
 
+class CannotHandOver(Conflict):
+    """Raised when a successor cannot take its predecessor's place in the tree."""
+
+    zh = "承接组织层级较低或是原组织的下级，只能承接出具证明，不能移交。"
+    en = (
+        "A successor of a lower level, or under the old organisation, can only certify its records."
+    )
+
+
 class HasSuccessor(Conflict):
     """Raised when the organisation already has a successor."""
 

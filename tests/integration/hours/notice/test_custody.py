@@ -114,12 +114,16 @@ def test_a_wrong_successor_is_revoked_and_replaced(ask: Any, bank: Bank) -> None
     assert issuer(bank) == NEW
 
 
-def test_mergers_and_revocations_are_published_in_order(ask, bank):
-    wrong = ask("/successions", OTHER, "administrator", **way(EAST, WEST), reason="合并").json
+def test_only_mergers_that_ask_to_hand_over_are_published_in_order(ask, bank):
+    def merge(old, new, **extra):
+        body = {**way(old, new), "reason": "合并", **extra}
+        return ask("/successions", OTHER, "administrator", **body).json
+
+    wrong = merge(EAST, WEST, hands_over=True)
     ask(f"/successions/{wrong['transfer_id']}/revoke", OTHER, "administrator", reason="选错了")
-    ask("/successions", OTHER, "administrator", **way(EAST, NEW), reason="合并")
-    downwards = ask("/successions", OTHER, "administrator", **way(ROOT, NEW), reason="撤销").json
-    assert (wrong["hands_over"], downwards["hands_over"]) == (True, False)
+    merge(EAST, NEW, hands_over=True)
+    assert merge(ROOT, NEW, hands_over=True)["type"].endswith("cannot-hand-over")
+    assert (wrong["hands_over"], merge(WEST, NEW)["hands_over"]) == (True, False)
     rows = bank.store.database["custody"].find()
     events = [event["data"] for row in rows for event in unpack_events(row.get("outbox", ()))]
     assert {data["revision"]: data["successor_id"] for data in events} == {1: WEST, 2: None, 3: NEW}
