@@ -72,6 +72,11 @@ class Merges:
         )
         return Merge.from_person(person or {"_id": origin})
 
+    def follow(self, volunteer_ids: Iterable[str]) -> None:
+        """Move the declared rows of the merges that involve these records."""
+        for merge in self.involving(volunteer_ids):
+            self.move_rows(merge)
+
     def move_rows(self, merge: Merge) -> None:
         """Move the declared rows to the holder. Safe to interrupt and rerun.
 

@@ -28,6 +28,7 @@ NOTIFIED_TYPES = tuple(kind.type for kind in SUBSCRIPTIONS["notifications.tell_v
 PUBLISHERS = tuple(dict.fromkeys(name.split(".")[0] for name in NOTIFIED_TYPES))
 _LEDGER = ("hours.hours_credited", "hours.hours_corrected")
 _BATCH_SIZE = 1_000
+_RECIPIENT = {"$ifNull": ["$merged_from", "$volunteer_id"]}  # a merge moves messages
 
 
 @check("I6")
@@ -46,7 +47,10 @@ def check_inboxes(databases: Databases, since: datetime | None = None) -> Iterat
         expected += len(events)
         yield from _find_message_faults(events, databases.notifications)
     stored = databases.notifications["messages"].count_documents(
-        {"volunteer_id": {"$nin": list(closed)}, **({"at": {"$gte": since}} if since else {})}
+        {
+            "$expr": {"$not": {"$in": [_RECIPIENT, list(closed)]}},
+            **({"at": {"$gte": since}} if since else {}),
+        }
     )
     if stored > expected:
         yield f"there are {stored} messages for {expected} events"
@@ -137,7 +141,7 @@ def _in_batches(events: Iterator[Event]) -> Iterator[list[Event]]:
 def _find_message_faults(events: list[Event], notifications: Db) -> Iterator[str]:
     keys = {id_from(event["id"], event["data"]["volunteer_id"], "inbox"): event for event in events}
     rows = notifications["messages"].find(
-        {"_id": {"$in": list(keys)}}, {"volunteer_id": 1, "kind": 1}
+        {"_id": {"$in": list(keys)}}, {"volunteer_id": _RECIPIENT, "kind": 1}
     )
     stored = {row["_id"]: row for row in rows}
     for key, event in keys.items():

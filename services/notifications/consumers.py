@@ -7,7 +7,7 @@ volunteers and the WeCom group are notified of. No handler needs compensation: a
 notification.
 """
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Sequence
 from functools import partial
 
 from services.notifications.context import Context
@@ -18,7 +18,7 @@ from services.notifications.operations.tell_volunteer import tell_volunteer
 from services.notifications.store import OUTBOXES
 from services.notifications.store.inventory import INVENTORY
 from shared import site
-from shared.copies import replication_handler
+from shared.copies import State, replication_handler
 from shared.messaging.batch import Batch, Handler
 from shared.privacy.erasure import ServiceData
 from shared.privacy.handler import data_request_handler
@@ -39,6 +39,12 @@ def handlers(
         if events := [event for event in batch.events if "merged_ids" not in event["data"]]:
             tell_volunteer(events, context=context, by=by())
 
+    def replicate_volunteers(states: Sequence[State]) -> None:
+        context.store.people.keep(states)
+        context.store.merges.follow(
+            state["volunteer_id"] for state in states if state.get("merge_targets")
+        )
+
     def handle_group_events(batch: Batch) -> None:
         if GROUP in by():
             tell_group(batch.events, context=context)
@@ -55,7 +61,7 @@ def handlers(
         "notifications.keep_site": replication_handler(
             site.create_replica(context.store.database).keep
         ),
-        "notifications.keep_volunteer": replication_handler(context.store.people.keep),
+        "notifications.keep_volunteer": replication_handler(replicate_volunteers),
         "notifications.send_code": Handler(
             lambda batch: send_code(batch.events, store=context.store, by=by())
         ),

@@ -110,6 +110,8 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "volunteers.merge_organisation": (hours_mergers.SuccessorChanged,),
     "volunteers.keep_sending": (notifications.SendingChanged,),
     "volunteers.replicate_service": (
+        volunteers.ProfilesMerged,
+        volunteers.ProfilesSeparated,
         hours_imports.EarlierHoursCredited,
         hours_imports.EarlierHoursReversed,
         hours.HoursCredited,

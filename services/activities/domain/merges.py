@@ -26,6 +26,8 @@ _PLACE_FIELDS = (
     "gives",
     "guardian_id",
     "signed_up_by",
+    "answers",
+    "emergency_contact",
 )
 _PRIVATE_FIELDS = ("answers", "emergency_contact", "guardian_id")
 _DERIVED_FIELDS = ("merged_from", "attendance_origins", "displaced", "first_in_at")
@@ -45,6 +47,8 @@ def split(row: SignUp) -> Parts:
         if origin in displaced and row["status"] != "cancelled" and not row.get("voided"):
             part.pop("gives", None)
             part |= displaced[origin]
+        elif "answers" in displaced.get(origin, ()):
+            part["answers"] = displaced[origin]["answers"]
         part["intervals"] = [
             interval for interval in row["intervals"] if owners[interval["attendance_id"]] == origin
         ]

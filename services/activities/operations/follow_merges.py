@@ -11,16 +11,19 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.domain import merges, payloads, sign_up_rules
 from services.activities.domain.edit_undo import is_over
-from services.activities.domain.records import SignUp, required
+from services.activities.domain.records import Activity, SignUp, SignUpChanges, required
 from services.activities.domain.role_credits import TRAINING
 from services.activities.domain.terminations import close_interval_early
 from services.activities.operations import TransactionContext
 from services.activities.operations.courses.settle_course import record_course_results
 from services.activities.operations.sign_ups.end_sign_up import auto_check_out_events
-from services.activities.operations.sign_ups.waitlist import promote_next
+from services.activities.operations.sign_ups.waitlist import placement_event_data, promote_next
+from services.activities.store.sign_ups import Change
+from shared.contracts.activities_sign_ups import SignUpWaitlisted
 from shared.ids import id_from
 from shared.merges import Merge
-from shared.storage.outbox import OutboxEntry
+from shared.refusal import Changed
+from shared.storage.outbox import OutboxEntry, outbox_entry
 
 _CHECKED_IN_TWICE = "重复的志愿者资料已合并 / duplicate volunteer profiles were merged"
 
@@ -83,8 +86,39 @@ def _move_sign_up(key: str, origin: str, context: Context, session: ClientSessio
     _replace(target, parts, holder, events, transaction)
     activity = store.activities.require(source["activity_id"], session)
     store.places.set_counts(activity["_id"], store.sign_up_sync.counts(activity, session), session)
+    if displaced := source.get("displaced"):
+        restored = holder if origin in displaced else source["volunteer_id"]
+        _waitlist_if_overfull(id_from(source["shift_id"], restored), activity, transaction)
     for row in filter(None, (source, target)):
         promote_next(sign_up_rules.counter_id(row["shift_id"], row["role_id"]), transaction)
+
+
+def _waitlist_if_overfull(key: str, activity: Activity, transaction: TransactionContext) -> None:
+    """Waitlist a restored sign-up, with its family, if its place has gone to someone else."""
+    store, session, now = transaction.store, transaction.session, transaction.now
+    restored = store.sign_ups.get(key, session)
+    if not restored or restored["status"] != "accepted" or restored["start"] <= now:
+        return
+    place_id = sign_up_rules.counter_id(restored["shift_id"], restored["role_id"])
+    counter = store.places.get(place_id, session)
+    family = store.sign_ups.list_family(restored, session)
+    has_attended = any(row["open"] or row["intervals"] for row in family)
+    if not counter or counter["taken"] <= counter["places"] or has_attended:
+        return
+    for row in family:
+        store.places.adjust_counts(place_id, session, taken=-1)
+        counter = store.places.claim(place_id, session, allow_accept=False)
+        fields: SignUpChanges = {"status": "waitlisted", "queue": counter["queued"]}
+        data = placement_event_data(
+            {**row, **fields}, activity, transaction.settings, position=counter["waiting"]
+        )
+        event = outbox_entry(SignUpWaitlisted, row["_id"], data, at=now)
+        if not store.sign_ups.save(Change(row, fields, [event]), session):
+            raise Changed()
+        busy = store.people.require(row["volunteer_id"], session)["busy"]
+        store.people.set_busy(
+            row["volunteer_id"], sign_up_rules.remove_busy_time(busy, row), session
+        )
 
 
 def _replace(

@@ -5,6 +5,7 @@ A sign-up's id derives from its volunteer, so a merge deletes one row and writes
 """
 
 from collections.abc import Sequence
+from datetime import datetime
 from typing import cast
 
 from pymongo.client_session import ClientSession
@@ -57,6 +58,18 @@ class MergedSignUps:
         family = {name: guardian.get(name) for name in ("shift_id", "signed_up_by")}
         change = {"$set": {"guardian_id": guardian["guardian_id"]}}
         self._rows.update_many({**family, "guardian_id": previous_id}, change, session=session)
+
+    def delete_emergency_contacts(self, ended_before: datetime) -> None:
+        """Delete the expired contacts of the sign-ups that are stored for an undo."""
+        holders = self._people.distinct(
+            "merged_into", {"_id": {"$in": self._ids.distinct("volunteer_id")}}
+        )
+        query = {"volunteer_id": {"$in": holders}, "end": {"$lt": ended_before}}
+        for row in self._rows.find({**query, "displaced": {"$exists": True}}, ["displaced"]):
+            for origin, part in row["displaced"].items():
+                if "emergency_contact" in part:
+                    change = {"$unset": {f"displaced.{origin}.emergency_contact": ""}}
+                    self._rows.update_one({"_id": row["_id"]}, change)
 
     def _record_owner(self, row: SignUp, session: ClientSession) -> None:
         owner = {"volunteer_id": row["volunteer_id"]}

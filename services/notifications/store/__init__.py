@@ -10,6 +10,7 @@ from services.notifications.store.inbox import Inbox
 from services.notifications.store.inventory import INVENTORY
 from services.notifications.store.people import People
 from services.notifications.store.phones import Phones
+from shared.merges import Merges
 from shared.storage.format import migrate
 from shared.storage.kernel import DATA_REPLIES
 from shared.storage.mongo import Db
@@ -24,6 +25,7 @@ class Store:
         self.database = database
         self.inbox = Inbox(database)
         self.people = People(database)
+        self.merges = Merges(database, INVENTORY)
         self.phones = Phones(database)
         self.queues = {channel.name: Deliveries(database, channel) for channel in CHANNELS}
         self.deliveries = self.queues[EMAIL.name]

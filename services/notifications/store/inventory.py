@@ -4,7 +4,7 @@ from shared.storage.inventory import Inventory, Personal, derived
 
 INVENTORY = Inventory(
     personal=(
-        Personal("messages", "消息", "Messages", "delete"),
+        Personal("messages", "消息", "Messages", "delete", on_merge="move"),
         Personal("preferences", "通知设置", "Notification settings", "delete", owner=("_id",)),
         Personal("deliveries", "邮件发送记录", "Emails", "delete", hidden=("code", "texts")),
         Personal("deliveries_sms", "短信发送记录", "SMS", "delete", hidden=("code", "texts")),

@@ -8,10 +8,11 @@ preferences  _id = volunteer_id, language | None, email{kind: bool}, sms
 from collections.abc import Iterable
 
 from services.notifications.domain.people import Person, Preferences
+from shared.contracts.volunteer_fields import MERGE_FIELDS
 from shared.copies import Replica
 from shared.storage.mongo import Db, Document
 
-_PERSON_FIELDS = ("language", "email", "wants_email", "status", "closed")
+_PERSON_FIELDS = ("language", "email", "wants_email", "status", "closed", *MERGE_FIELDS)
 
 
 class People(Replica):

@@ -20,6 +20,7 @@ from services.volunteers.store.data_requests import DataRequests
 from services.volunteers.store.encryption import Vault
 from services.volunteers.store.format import build_format
 from services.volunteers.store.import_lookups import ImportLookups
+from services.volunteers.store.inventory import INVENTORY
 from services.volunteers.store.organisations import Organisations
 from services.volunteers.store.passwords import Passwords
 from services.volunteers.store.people import People
@@ -33,6 +34,7 @@ from services.volunteers.store.site import SiteSettings
 from services.volunteers.store.teams import Teams
 from services.volunteers.store.throttles import Throttles
 from services.volunteers.store.token_revocations import TokenRevocations
+from shared.merges import Merges
 from shared.storage.format import migrate
 from shared.storage.mongo import Db, transaction
 from shared.storage.saved_views import SavedViews
@@ -57,6 +59,7 @@ class Store:
         self.vault = Vault(settings.identity_keys, settings.blind_index_keys)
         self.passwords = Passwords(settings.password_profile, settings.password_workers)
         self.people = People(database)
+        self.merges = Merges(database, INVENTORY)
         self.earlier_hours = earlier_hours.EarlierHours(database)
         self.import_lookups = ImportLookups(database)
         self.organisations = Organisations(database)

@@ -31,7 +31,14 @@ INVENTORY = Inventory(
         Personal("earlier_hours", "导入的历史时长", "Imported hours", "retain", immutable=True),
         derived("credits"),
         derived("course_passes"),
-        Personal("saved_searches", "常用查询", "Saved searches", "delete", owner=("owner",)),
+        Personal(
+            "saved_searches",
+            "常用查询",
+            "Saved searches",
+            "delete",
+            owner=("owner",),
+            on_merge="move",
+        ),
         Personal(
             "office_messages",
             "发出的群发通知",

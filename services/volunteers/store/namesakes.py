@@ -15,8 +15,20 @@ _FIELDS = (
 
 
 def iter_namesakes(people: People, paths: Sequence[str]) -> Iterator[list[Volunteer]]:
-    """Yield the unmerged records in these subtrees, grouped by pinyin, with only some fields."""
-    query = {**within(paths), "merged_into": None, "closed": None}
+    """Yield the unmerged records in these subtrees, grouped by pinyin, with only some fields.
+
+    The names are counted in the index, so the records of people with unique names are not read.
+    """
+    scope = within(paths)
+    repeated = people.collection.aggregate(
+        [
+            {"$match": scope},
+            {"$group": {"_id": "$sort_name", "count": {"$sum": 1}}},
+            {"$match": {"count": {"$gt": 1}}},
+        ]
+    )
+    names = [row["_id"] for row in repeated]
+    query = {**scope, "sort_name": {"$in": names}, "merged_into": None, "closed": None}
     rows = people.collection.find(query, _FIELDS, batch_size=5_000, allow_disk_use=True)
     for _, group in groupby(rows.sort([("sort_name", 1), ("_id", 1)]), itemgetter("sort_name")):
         yield list(group)

@@ -176,6 +176,13 @@ def test_two_places_become_one_and_the_survivor_can_check_out(system):
     assert system.sign_up(shift, waiting)["status"] == "accepted"
     system.undo(old)
     system.deliver()
+    statuses = [system.sign_up(shift, key)["status"] for key in (old, new, waiting)]
+    assert statuses == ["waitlisted", "accepted", "accepted"]
+    assert "sign_up_waitlisted" in system.db.notifications["messages"].distinct(
+        "kind", {"volunteer_id": old}
+    )
+    system.call("activities", f"DELETE /sign-ups/{system.sign_up(shift, waiting)['_id']}", waiting)
+    assert system.sign_up(shift, old)["status"] == "accepted"
     system.clock.advance(hours=1)
     roll_call = f"POST /shifts/{shift}/roll-call"
     system.call(
@@ -188,6 +195,35 @@ def test_two_places_become_one_and_the_survivor_can_check_out(system):
     system.call("activities", roll_call, rows=[{"volunteer_id": new, "action": "out"}])
     system.deliver()
     assert system.minutes(old, new) == [0, 120]
+
+
+def test_answers_messages_and_saved_searches_return_after_an_undo(system):
+    old, new = system.register(2)
+    shift, contact = system.shift(), {"name": "王芳", "phone": "+8613712345678"}
+    for person in (old, new):
+        system.call("activities", f"POST /shifts/{shift}/sign-ups", person)
+        answers = [{"question_id": "q1", "question": "尺码", "answer": person}]
+        responses = {"answers": answers, "emergency_contact": contact}
+        system.db.activities["sign_ups"].update_one({"volunteer_id": person}, {"$set": responses})
+    searches, messages = system.db.volunteers["saved_searches"], system.db.notifications["messages"]
+    searches.insert_one({"_id": shift, "owner": old, "name": "急救员"})
+    system.deliver()
+    message_id = messages.find_one({"volunteer_id": old})["_id"]
+
+    def owners():
+        system.deliver()
+        return {searches.find_one(shift)["owner"], messages.find_one(message_id)["volunteer_id"]}
+
+    system.merge(old, new)
+    assert owners() == {new}
+    system.undo(old)
+    assert owners() == {old}
+    assert [system.sign_up(shift, key)["answers"][0]["answer"] for key in (old, new)] == [old, new]
+    assert system.sign_up(shift, old)["emergency_contact"] == contact
+    system.merge(old, new)
+    system.deliver()
+    system.contexts["activities"].store.merged_sign_ups.delete_emergency_contacts(system.at(days=1))
+    assert "emergency_contact" not in system.sign_up(shift, new)["displaced"][old]
 
 
 def test_nobody_gains_hours_that_they_recorded(system):

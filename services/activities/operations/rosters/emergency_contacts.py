@@ -38,4 +38,6 @@ def list_emergency_contacts(activity_id: str, by: Identity, *, context: Context)
 
 
 def delete_expired_contacts(*, context: Context) -> None:
-    context.store.sign_ups.delete_emergency_contacts(context.clock() - CONTACT_RETENTION)
+    cutoff = context.clock() - CONTACT_RETENTION
+    context.store.sign_ups.delete_emergency_contacts(cutoff)
+    context.store.merged_sign_ups.delete_emergency_contacts(cutoff)

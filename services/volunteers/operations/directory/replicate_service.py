@@ -1,4 +1,4 @@
-"""Replicate credited hours and course passes for the directory."""
+"""Replicate credited hours and course passes for the directory, and follow merges."""
 
 from collections.abc import Sequence
 from datetime import datetime, tzinfo
@@ -10,6 +10,7 @@ from shared.contracts.activities_courses import CoursePassed
 from shared.contracts.envelope import Event
 from shared.contracts.hours_imports import EarlierHoursCredited, EarlierHoursReversed
 from shared.contracts.hours_rewards import TrainingReinstated, TrainingRevoked
+from shared.contracts.volunteers import ProfilesMerged, ProfilesSeparated
 
 _CREDITS_PER_TRANSACTION = 200
 
@@ -21,6 +22,8 @@ def replicate_service(events: Sequence[Event], *, context: Context) -> None:
     for event in events:
         if event["type"] == CoursePassed.type:
             store.transaction(partial(records.save_pass, event["data"]))
+        elif event["type"] in (ProfilesMerged.type, ProfilesSeparated.type):
+            store.merges.follow([event["data"]["volunteer_id"]])
         elif event["type"] in (TrainingRevoked.type, TrainingReinstated.type):
             revoked = event["type"] == TrainingRevoked.type
             store.transaction(partial(records.save_decision, event["data"], revoked=revoked))
