@@ -40,4 +40,5 @@ def _carry_out(event: Event, data: ServiceData) -> JsonDict:
     deleted = {"_id": request["volunteer_id"], "revision": {"$gte": request["revision"]}}
     if not data.database["people"].find_one(deleted, ["_id"]):
         raise NotYet
-    return {"retained": erase(data, Redactor(request["record_ids"], request["contacts"]))}
+    redactor = Redactor(request["record_ids"], request["contacts"], request["own_records_only"])
+    return {"retained": erase(data, redactor)}

@@ -44,9 +44,15 @@ _DROPPED = {
 
 
 class Redactor:
-    """A remover of one person's details. ``contacts`` are E.164 numbers and email addresses."""
+    """A remover of one person's details. ``contacts`` are E.164 numbers and email addresses.
 
-    def __init__(self, record_ids: Sequence[str], contacts: Sequence[str]) -> None:
+    With ``own_records_only`` they are removed only from data that refers to the person by id.
+    """
+
+    def __init__(
+        self, record_ids: Sequence[str], contacts: Sequence[str], own_records_only: bool = False
+    ) -> None:
+        self._own_records_only = own_records_only
         self.record_ids, self.contacts = list(record_ids), list(contacts)
         self._patterns: list[re.Pattern[str]] = []
         self._prefilters: list[re.Pattern[str]] = []
@@ -68,12 +74,20 @@ class Redactor:
         self._prefilters.append(re.compile(contact, re.IGNORECASE))
 
     def has_contact(self, serialised: str) -> bool:
-        """Return whether serialised data may contain one of the contact details."""
-        return any(pattern.search(serialised) for pattern in self._prefilters)
+        """Return whether serialised data may contain contact details to remove."""
+        return self._may_edit(serialised) and any(
+            pattern.search(serialised) for pattern in self._prefilters
+        )
 
     def is_mentioned(self, serialised: str) -> bool:
         """Return whether serialised data may contain the person's id or contact details."""
-        return any(key in serialised for key in self.record_ids) or self.has_contact(serialised)
+        return self._has_id(serialised) or self.has_contact(serialised)
+
+    def _has_id(self, serialised: str) -> bool:
+        return any(key in serialised for key in self.record_ids)
+
+    def _may_edit(self, data: object) -> bool:
+        return not self._own_records_only or self._has_id(str(data))
 
     def redact_text(self, text: str) -> str:
         """Replace the contact details, however they are spaced. Ids and hashes are left alone."""
@@ -96,6 +110,8 @@ class Redactor:
 
     def redact_event(self, event: Any) -> Any:
         """Return a copy of an event, still valid and with its id, without the person's details."""
+        if not self._may_edit(event):
+            return event
         if not isinstance(event, dict) or not isinstance(event.get("data"), dict):
             return self.redact(event)  # a dead letter can have any shape
         data, event_type = event["data"], str(event.get("type"))

@@ -270,6 +270,7 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         **_DATA_REQUEST,
         "revision": 3,
         "contacts": ["+8613800138000"],
+        "own_records_only": False,
     },
     "activities.activities_data_processed": {"request_id": "r1", "retained": 0},
     "hours.hours_data_processed": {"request_id": "r1", "retained": 0},

@@ -15,6 +15,7 @@ from shared.messaging import dead_letters
 from shared.messaging.connection import connection_to
 from shared.storage import outbox
 from shared.watch.store import set_aside
+from tests.faults.strikes import kill
 
 DEAD_HANDLER = "hours.keep_volunteer"
 ANSWER = "对花粉过敏"
@@ -54,6 +55,7 @@ def check_download_and_erasure(old):
     before = figures(old)
     path, staff = f"volunteers/{volunteer_id}/erasure", old.token("administrator")
     call(old, "POST", path, staff, number=person["number"], received="in_person")
+    kill_while_erasing(old, volunteer_id)
     wait_for(lambda: call(old, "GET", path, staff)["completed_at"], "the erasure")
     for handler, events in past_events.items():  # as they were before the erasure
         dead_letters.send(connection_to(amqp_uri), handler, events)
@@ -67,6 +69,14 @@ def check_download_and_erasure(old):
         declared = import_module(f"services.{service}.store.inventory").INVENTORY.collections
         undeclared = set(databases.of(service).list_collection_names()) - declared
         assert not undeclared, (service, undeclared)
+
+
+def kill_while_erasing(old, volunteer_id):
+    """Kill two workers as soon as one has begun to erase. The supervisor restarts them."""
+    answered = {"volunteer_id": volunteer_id, "answers": {"$exists": True}}
+    wait_for(lambda: not old.databases.activities["sign_ups"].find_one(answered), "the first step")
+    for service in ("activities", "volunteers"):
+        kill(f"{service}.worker").strike(old.stack)
 
 
 def assert_consistent(old, evidence):

@@ -31,6 +31,7 @@ class DataRequest(TypedDict):
     replies: dict[str, Reply]  # by service
     completed_at: datetime | None
     contacts: NotRequired[list[str]]  # to erase; removed on completion
+    own_records_only: NotRequired[bool]  # see ErasureRequested
     received: NotRequired[str]  # how the request to erase reached the office
     private_key: NotRequired[bytes]  # of a download
     gone_at: NotRequired[datetime]  # when MongoDB deletes a download, by the machine's clock

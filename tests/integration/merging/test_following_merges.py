@@ -14,6 +14,7 @@ from services.volunteers.operations.earlier_hours.publishing import import_hours
 from shared.auth import Grant, Identity
 from tests.integration.activities.samples import shift_fields
 from tests.integration.activities.test_courses import AID, LEARN
+from tests.integration.volunteers.conftest import PASSWORD
 
 PDF = b"%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF\n"
 
@@ -416,3 +417,17 @@ def test_a_duplicate_is_not_counted_as_new_and_is_erased_with_the_survivor(syste
         "POST", f"/volunteers/{old}/unmerge", "root", json={"reason": "有误"}
     )
     assert response.json["type"].endswith("merge-closed")
+
+
+def test_deleting_an_account_with_a_claimed_number_leaves_other_text_alone(system):
+    [stranger] = system.register(1)
+    phone = system.house.store.people.get(stranger)["phone"]
+    shift = system.shift(contact=f"电话{phone}")
+    system.call("activities", f"POST /shifts/{shift}/sign-ups", stranger)
+    system.call("volunteers", "POST /volunteers/me/erasure", stranger, password=PASSWORD)
+    system.deliver()
+    assert (
+        phone
+        in system.db.activities["activities"].find_one(system.activity["activity_id"])["contact"]
+    )
+    assert phone not in str(system.sign_up(shift, stranger))

@@ -77,6 +77,8 @@ def _delete(
         "at": at,
         "received": received,
         "contacts": erasure.unshared_contacts(store.people, records, session),
+        # Anyone can register with any number, so only staff may erase it from others' text.
+        "own_records_only": actor.volunteer_id == volunteer_id and not roles.history(person),
         "replies": {},
         "completed_at": None,
     }
@@ -87,6 +89,7 @@ def _delete(
         "record_ids": request["record_ids"],
         "revision": erased[0]["revision"],
         "contacts": request["contacts"],
+        "own_records_only": request["own_records_only"],
     }
     event = outbox_entry(ErasureRequested, volunteer_id, data, at=at)
     store.people.append_event(volunteer_id, event, session)
