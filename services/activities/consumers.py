@@ -17,7 +17,10 @@ from services.activities.operations.presence.accept_correction import accept_cor
 from services.activities.operations.presence.keep_credit import keep_credit
 from services.activities.operations.publishing.follow_closures import follow_closures
 from services.activities.operations.sign_ups.apply_voiding import apply_voiding
-from services.activities.operations.sign_ups.recheck_eligibility import recheck_activity
+from services.activities.operations.sign_ups.recheck_eligibility import (
+    recheck_activity,
+    recheck_teams,
+)
 from services.activities.operations.sign_ups.reschedule_sign_ups import reschedule_sign_ups
 from services.activities.store import OUTBOXES
 from services.activities.store.inventory import INVENTORY
@@ -41,6 +44,11 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         follow_closures(
             {event["data"]["organisation_id"] for event in batch.events}, context=context
         )
+
+    def on_teams(batch: Batch) -> None:
+        teams = [event["data"] for event in batch.events]
+        context.store.copies.kept["teams"].keep(teams)
+        recheck_teams({team["team_id"] for team in teams}, context=context)
 
     def on_activity_changed(batch: Batch) -> None:
         for activity_id in dict.fromkeys(e["data"]["activity_id"] for e in batch.events):
@@ -74,7 +82,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "activities.keep_site": replication_handler(
             site.create_replica(context.store.database).keep
         ),
-        "activities.keep_team": replication_handler(context.store.copies.kept["teams"].keep),
+        "activities.keep_team": Handler(on_teams),
         "activities.keep_case": replication_handler(context.store.copies.replicate_cases),
         "activities.reschedule_sign_ups": Handler(on_activity_changed),
         "activities.cancel_sign_ups": Handler(on_activity_cancelled),

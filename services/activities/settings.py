@@ -4,8 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from services.activities.domain.eligibility import Requirements
-from services.activities.domain.records import Activity, Shift
+from services.activities.domain.records import Shift
 from services.activities.domain.reminder_times import remind_at
 from shared.settings import environment
 
@@ -77,9 +76,6 @@ class ActivitySettings:
     def window(self) -> tuple[int, int]:
         """The check-in window, as minutes before and after a shift."""
         return self.check_in_opens_minutes, self.check_out_closes_minutes
-
-    def requirements_of(self, activity: Activity) -> Requirements:
-        return Requirements(activity, self.zone, self.youngest_age)
 
     def remind_at(self, start: datetime, withdrawal_minutes: int) -> datetime | None:
         """Return when to remind a shift's accepted volunteers."""

@@ -156,6 +156,11 @@ class Requirements:
     activity: Activity
     zone: tzinfo
     youngest: int
+    dissolved_teams: frozenset[str] = frozenset()  # these stay in their members' records
+
+    def is_in_team(self, person: VolunteerReplica) -> bool:
+        teams = {*self.activity["team_ids"]}
+        return not teams or bool((teams - self.dissolved_teams) & {*person["team_ids"]})
 
     def check(self, person: VolunteerReplica, row: SignUp) -> None:
         """Raises NotActive, TeamsOnly, TooYoung, TooOld, QualificationMissing."""
@@ -175,7 +180,7 @@ class Requirements:
         return [name for name in self.activity["qualifications"] if name not in held]
 
     def _refusals(self, person: VolunteerReplica, row: SignUp) -> Iterator[Refusal]:
-        if not is_in_team(self.activity, person) and not is_team_waived(row):
+        if not self.is_in_team(person) and not is_team_waived(row):
             yield TeamsOnly()
         age = _age(self._shift(row), person, self.zone)
         minimum = max(self.youngest, self.activity["minimum_age"] or 0)
@@ -197,10 +202,6 @@ def check_active(person: VolunteerReplica) -> None:
     """Raises NotActive."""
     if person["status"] != "active":
         raise NotActive()
-
-
-def is_in_team(activity: Activity, person: VolunteerReplica) -> bool:
-    return not activity["team_ids"] or bool({*activity["team_ids"]} & {*person["team_ids"]})
 
 
 def is_team_waived(row: SignUp) -> bool:

@@ -182,7 +182,9 @@ def test_two_places_become_one_and_the_survivor_can_check_out(system):
     assert "sign_up_waitlisted" in system.db.notifications["messages"].distinct(
         "kind", {"volunteer_id": old}
     )
-    system.call("activities", f"DELETE /sign-ups/{system.sign_up(shift, waiting)['_id']}", waiting)
+    system.call(
+        "activities", f"POST /sign-ups/{system.sign_up(shift, waiting)['_id']}/withdraw", waiting
+    )
     assert system.sign_up(shift, old)["status"] == "accepted"
     system.clock.advance(hours=1)
     roll_call = f"POST /shifts/{shift}/roll-call"
@@ -431,3 +433,21 @@ def test_deleting_an_account_with_a_claimed_number_leaves_other_text_alone(syste
         in system.db.activities["activities"].find_one(system.activity["activity_id"])["contact"]
     )
     assert phone not in str(system.sign_up(shift, stranger))
+
+
+def test_members_of_a_dissolved_team_are_ineligible_until_it_is_restored(system):
+    members = early, late = system.register(2)
+    team = system.call(
+        "volunteers", "POST /teams", name="巡河队", organisation_id=system.town, leader_ids=members
+    )["team_id"]
+    system.deliver()
+    shift = system.shift(team_ids=[team])
+    system.call("activities", f"POST /shifts/{shift}/sign-ups", early)
+    for status, unmet in (("dissolved", ["not_in_team"]), ("active", [])):
+        system.call("volunteers", f"PATCH /teams/{team}", status=status)
+        system.deliver()
+        assert system.sign_up(shift, early)["unmet"] == unmet
+        response = system.clients["activities"].post(
+            f"/api/v1/shifts/{shift}/sign-ups", json={}, headers=system.headers(late)
+        )
+        assert response.json.get("type") == ("/problems/teams-only" if unmet else None)

@@ -13,6 +13,7 @@ from services.activities.domain.lifecycle import find_shift
 from services.activities.domain.records import Activity, Role, Shift, VolunteerReplica
 from services.activities.domain.sign_up_rules import counter_id
 from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.sign_ups.requirements import load_requirements
 from shared.auth import Identity
 
 
@@ -61,7 +62,7 @@ def load_screening(
         others = courses.other_upcoming_lessons(activity, shift_id, vacancy.role, now)
         sessions += [find_shift(activity, lesson_id) for lesson_id, _ in others]
     return Screening(
-        requirements=context.settings.requirements_of(activity),
+        requirements=load_requirements(activity, context),
         sessions=sessions,
         slots=weekly_slots(shift, context.zone),
         sign_up_statuses=store.sign_up_statuses(shift_id, session),

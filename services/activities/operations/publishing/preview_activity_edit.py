@@ -19,6 +19,7 @@ from services.activities.operations.courses.join_added_lessons import learners_t
 from services.activities.operations.publishing import change_series
 from services.activities.operations.publishing.change_activity import ChangeActivity, validate_edit
 from services.activities.operations.publishing.publish_activity import get_activity_in_scope
+from services.activities.operations.sign_ups.requirements import load_requirements
 from services.activities.settings import ActivitySettings
 from shared.refusal import Refusal
 from shared.storage.repeats import is_retry
@@ -101,7 +102,7 @@ def _effects_on(
     """Yield each affected sign-up with its newly unmet requirements and its new overlap."""
     rows = list(context.store.sign_up_sync.list_live(new["_id"]))
     people = context.store.people.get_many({row["volunteer_id"] for row in rows})
-    requirements, now = context.settings.requirements_of(new), context.clock()
+    requirements, now = load_requirements(new, context), context.clock()
     for row in rows:
         target, person = (
             _fields_after_edit(row, new, context.settings),

@@ -18,6 +18,7 @@ from services.activities.operations.permissions import (
     organiser_attribution,
     require_activity_manager,
 )
+from services.activities.operations.sign_ups.requirements import load_requirements
 from services.activities.operations.sign_ups.waitlist import placement_event_data
 from services.activities.operations.sign_ups.withdraw import release
 from services.activities.store import Store
@@ -123,7 +124,7 @@ def _accept(
     eligibility.check_shift_active(activity, shift)
     eligibility.check_not_started(shift, now)
     person = store.people.require(row["volunteer_id"], session)
-    transaction.settings.requirements_of(activity).check(person, row)
+    load_requirements(activity, transaction).check(person, row)
     busy = sign_up_rules.reserve_busy_time(person["busy"], row, now, zone)
     place_id = sign_up_rules.counter_id(row["shift_id"], row["role_id"])
     decrement = {"applied": -1} if row["status"] == "applied" else {}

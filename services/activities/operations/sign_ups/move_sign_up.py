@@ -39,6 +39,7 @@ from services.activities.operations.sign_ups.allocate_place import (
     carried_fields,
     save_sign_up,
 )
+from services.activities.operations.sign_ups.requirements import load_requirements
 from services.activities.operations.sign_ups.waitlist import placement_event_data, promote_next
 from services.activities.store.sign_ups import Change
 from shared.auth import Identity
@@ -198,7 +199,7 @@ def _move_to_shift(
     new = build_sign_up(organiser_id, activity, shift, role, person, old, now, transaction.settings)
     new |= carried_fields(row)
     new |= {"status": "accepted", "queue": None, "team_waived": eligibility.is_team_waived(row)}
-    transaction.settings.requirements_of(activity).check(person, new)
+    load_requirements(activity, transaction).check(person, new)
     if row.get("shows_code"):
         new["shows_code"] = True
     interval, events = None, []

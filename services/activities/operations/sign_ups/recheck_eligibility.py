@@ -12,7 +12,8 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.domain import eligibility, payloads, sign_up_rules
-from services.activities.domain.records import Activity, SignUp, SignUpChanges, VolunteerReplica
+from services.activities.domain.records import SignUp, SignUpChanges, VolunteerReplica
+from services.activities.operations.sign_ups.requirements import load_requirements
 from services.activities.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import SignUpEligibilityChanged
 from shared.refusal import Changed
@@ -30,6 +31,13 @@ def recheck_activity(activity_id: str, *, context: Context) -> None:
     _recheck(context.store.sign_up_sync.list_live(activity_id), context)
 
 
+def recheck_teams(team_ids: Collection[str], *, context: Context) -> None:
+    """Recheck the activities for these teams, which may have been dissolved or restored."""
+    for activity in context.store.activities.unfinished(context.clock()):
+        if any(team_id in team_ids for team_id in activity["team_ids"]):
+            recheck_activity(activity["_id"], context=context)
+
+
 def recheck_everyone(*, context: Context) -> None:
     """Catch up on what no event announces: an upgrade, or a new minimum age in the settings."""
     for activity in context.store.activities.unfinished(context.clock()):
@@ -43,26 +51,27 @@ def _recheck(sign_ups: Iterable[SignUp], context: Context) -> None:
         return
     people = store.people.get_many({row["volunteer_id"] for row in rows})
     activities = store.activities.get_many({row["activity_id"] for row in rows})
+    requirements = {key: load_requirements(row, context) for key, row in activities.items()}
     outdated: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
     for row in rows:
         person = people.get(row["volunteer_id"])
-        if person and _corrections(row, person, activities[row["activity_id"]], context):
+        if person and _corrections(row, person, requirements[row["activity_id"]], context):
             outdated[row["volunteer_id"], row["activity_id"]].append(row["_id"])
     for (volunteer_id, activity_id), sign_up_ids in outdated.items():
         store.transaction(partial(_update, volunteer_id, activity_id, sign_up_ids, context))
 
 
 def _corrections(
-    row: SignUp, person: VolunteerReplica, activity: Activity, context: Context
+    row: SignUp, person: VolunteerReplica, requirements: eligibility.Requirements, context: Context
 ) -> SignUpChanges:
     """Return the fields of the row that are out of date."""
     is_current = row["status"] in sign_up_rules.ACTIVE_STATUSES and row["end"] > context.clock()
-    if not is_current or activity["status"] != "published":
+    if not is_current or requirements.activity["status"] != "published":
         return {}
     settings = context.settings
     marks = [mark for mark in row["marks"] if mark != "accompanied"]
     marks += eligibility.initial_flags(row, person, settings.zone, settings.accompanied_below_age)
-    unmet = settings.requirements_of(activity).unmet(person, row)
+    unmet = requirements.unmet(person, row)
     fields: SignUpChanges = {}
     if {*unmet} != {*row.get("unmet", ())}:
         fields["unmet"] = unmet
@@ -83,9 +92,9 @@ def _update(
     person = store.people.require(volunteer_id, session)
     activity = store.activities.require(activity_id, session)
     store.people.set_busy(volunteer_id, person["busy"], session)  # takes the volunteer's lock
-    requirements, notified = context.settings.requirements_of(activity), []
+    requirements, notified = load_requirements(activity, context), []
     for row in store.sign_ups.list_by_ids(sign_up_ids, session):
-        fields, events = _corrections(row, person, activity, context), []
+        fields, events = _corrections(row, person, requirements, context), []
         if "unmet" in fields and fields["unmet"] not in notified:
             notified.append(fields["unmet"])
             data = payloads.sign_up_data(

@@ -14,6 +14,7 @@ from services.activities.domain.role_credits import TRAINING, get_credit_type
 from services.activities.domain.terminations import ended_by
 from services.activities.operations import TransactionContext
 from services.activities.operations.sign_ups.allocate_place import Placement
+from services.activities.operations.sign_ups.requirements import load_requirements
 from services.activities.operations.sign_ups.sign_up import EVENTS
 from services.activities.operations.sign_ups.waitlist import placement_event_data
 from services.activities.store.sign_ups import Change
@@ -87,7 +88,7 @@ def _try_restore(
         return None
     if sign_up_rules.find_clash(person["busy"], row):
         return None
-    is_eligible = transaction.settings.requirements_of(activity).are_met(person, row)
+    is_eligible = load_requirements(activity, transaction).are_met(person, row)
     placement = _reclaim_place(row, transaction, allow_accept=allow_accept and is_eligible)
     busy = person["busy"]
     if placement.status == "accepted":

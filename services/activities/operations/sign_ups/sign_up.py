@@ -24,6 +24,7 @@ from services.activities.operations.sign_ups.allocate_place import (
     build_sign_up,
     save_sign_up,
 )
+from services.activities.operations.sign_ups.requirements import load_requirements
 from services.activities.operations.sign_ups.waitlist import (
     placement_event_data,
     promote_waitlisted,
@@ -213,8 +214,9 @@ def _prepare_sign_up(
         message.signed_up_by, activity, shift, role, person, old, now, context.settings
     )
     is_admitted = message.walk_in or message.entered is not None
-    row["team_waived"] = is_admitted and not eligibility.is_in_team(activity, person)
-    context.settings.requirements_of(activity).check(person, row)
+    requirements = load_requirements(activity, context)
+    row["team_waived"] = is_admitted and not requirements.is_in_team(person)
+    requirements.check(person, row)
     sign_up_rules.check_can_sign_up_again(old, walk_in=is_admitted)
     row |= {"shows_code": True} if message.shift_id in person.get("shown", ()) else {}
     placement = allocate_place(row, old, mode, store=context.store, session=session)

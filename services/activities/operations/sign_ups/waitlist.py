@@ -24,6 +24,7 @@ from services.activities.domain.records import (
 )
 from services.activities.domain.role_credits import TRAINING, get_credit_type
 from services.activities.operations import TransactionContext
+from services.activities.operations.sign_ups.requirements import load_requirements
 from services.activities.settings import ActivitySettings
 from services.activities.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import SignUpMovedUp
@@ -71,7 +72,7 @@ def promote_next(place_id: str, transaction: TransactionContext) -> bool:
     )
     counters = [counter, *filter(None, (store.places.get(key, session) for key in keys))]
     is_free = {lesson["role_id"]: _can_promote(lesson) for lesson in counters}
-    requirements = transaction.settings.requirements_of(activity)
+    requirements = load_requirements(activity, transaction)
     for person, rows in _candidates(counter, transaction):
         if rows[0].get("guardian_id") and len(counters) == 1 == len(rows):
             if _promote_family(rows[0], counter, activity, transaction):
@@ -105,7 +106,7 @@ def _promote_family(
     family = store.sign_ups.list_family(row, session)
     if counter["taken"] + len(family) > counter["places"]:
         return False
-    requirements = transaction.settings.requirements_of(activity)
+    requirements = load_requirements(activity, transaction)
     members = [(store.people.require(member["volunteer_id"], session), member) for member in family]
     if any(
         not requirements.are_met(person, member) or sign_up_rules.find_clash(person["busy"], member)
