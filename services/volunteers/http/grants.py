@@ -35,7 +35,7 @@ def blueprint(context: Context) -> Blueprint:
             path = context.store.organisations.get(organisation_id)["path"]
             current().must_reach("coordinator", path)
             paths = [path]
-        return views.list_role_holders(context.store, paths=paths, **args)
+        return views.list_role_holders(context.store, paths=paths, reader=current(), **args)
 
     @routes.get("/<string:volunteer_id>/uses")
     @allow("coordinator")
@@ -56,7 +56,9 @@ def blueprint(context: Context) -> Blueprint:
     def create_grant(fields: JsonDict) -> RoleHolder:
         """Grant a role. Coordinators can only appoint organisers."""
         person = grant_role(RoleAssignment(**fields), actor=current(), context=context)
-        return views.serialise_role_holder(person, [""])
+        is_managed = current().reaches("coordinator", person["organisation_path"])
+        paths = [""] if is_managed else current().paths("coordinator")
+        return views.serialise_role_holder(person, paths, current())
 
     @routes.delete("/<string:volunteer_id>/<string:role>/<string:organisation_id>")
     @allow("organiser")

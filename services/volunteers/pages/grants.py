@@ -53,7 +53,7 @@ def pages(context: Context) -> Pages:
             path = context.store.organisations.get(organisation_id)["path"]
             current().must_reach("coordinator", path)
             paths = [path]
-        results = views.list_role_holders(context.store, paths=paths, **args)
+        results = views.list_role_holders(context.store, paths=paths, reader=current(), **args)
         organisation_ids = [
             grant["organisation_id"] for item in results["items"] for grant in item["roles"]
         ]

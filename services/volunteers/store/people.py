@@ -174,12 +174,14 @@ class People:
     def list_role_holders(
         self, paths: Sequence[str], cursor: str | None, limit: int
     ) -> tuple[list[Volunteer], str | None]:
-        """Return a page of role holders (number, name and grants only) and the next cursor."""
+        """Return a page of role holders (some fields only) and the next cursor."""
         in_scope = [{"grants.organisation_path": starts_with(path)} for path in paths]
         conditions: list[Document] = [{"$or": in_scope}]
         if cursor:
             conditions.append({"_id": {"$gt": str(paging.decode(cursor, 1)[0])}})
-        results = self.collection.find({"$and": conditions}, {"number": 1, "name": 1, "grants": 1})
+        results = self.collection.find(
+            {"$and": conditions}, ["number", "name", "grants", "organisation_path"]
+        )
         return fetch_page(results.sort("_id", 1), limit, "_id")
 
     def count_role_holders(self, limit: int) -> int:

@@ -144,3 +144,17 @@ def test_the_list_stays_within_the_scope(house: House) -> None:
         pages.append(page["items"])
         cursor = page["next_cursor"]
     assert [len(page) for page in pages] == [1, 1, 1, 1]
+
+
+def test_granting_a_role_does_not_reveal_an_outsiders_name(house):
+    outsider = house.register(name="欧阳雯", organisation="西一镇").json
+    body = {
+        "volunteer_id": outsider["volunteer_id"],
+        "role": "organiser",
+        "organisation_id": house.org("东一镇"),
+    }
+    assert (
+        house.call("POST", "/grants", "coordinator", json=body).json["name"] == outsider["number"]
+    )
+    assert "欧阳雯" not in str(house.call("GET", "/grants", "coordinator").json)
+    assert "欧阳雯" in str(house.call("GET", "/grants", "root").json)

@@ -41,7 +41,8 @@ def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context)
         if is_retry(person):
             return person
         if person["status"] != "active":
-            raise NotActive(name=person["name"])
+            is_managed = actor.reaches("coordinator", person["organisation_path"])
+            raise NotActive(name=person["name"] if is_managed else person["number"])
         by, at = actor.volunteer_id, context.clock()
         grant: RoleGrant = {
             "role": assignment.role,
