@@ -138,11 +138,12 @@ command.add_command(_source_option(_build_import_command("hours")))
 
 @command.command("approve-hours")
 @click.argument("import_id", metavar="ID")
+@click.option("--time-credits", is_flag=True, help="Let the hours earn time credits too.")
 @click.pass_obj
-def approve_hours(client: "Client", import_id: str) -> None:
+def approve_hours(client: "Client", import_id: str, time_credits: bool) -> None:
     """Approve hours that another coordinator imported."""
     client.sign_in()
-    record = client.decide_hours(import_id, "approve", {})
+    record = client.decide_hours(import_id, "approve", {"time_credits": time_credits})
     click.echo(f"approved {_hours(record['credited_minutes'], record['credited_people'])}")
     if record["status"] == "pending":
         click.echo("your own hours still need another coordinator's approval")
@@ -269,7 +270,9 @@ class Client:
                 progress.update(task, completed=job["done"])
         return job
 
-    def decide_hours(self, import_id: str, action: str, body: dict[str, str]) -> dict[str, Any]:
+    def decide_hours(
+        self, import_id: str, action: str, body: dict[str, str | bool]
+    ) -> dict[str, Any]:
         """Send a decision on imported hours and wait until it is applied."""
         path = f"imports/hours/{quote(import_id, safe='')}"
         record = self._request("POST", f"{path}/{action}", json=body).json()

@@ -31,7 +31,10 @@ def check_earnings(databases: Databases) -> Iterator[str]:
 def _credits(databases: Databases) -> Iterator[tuple[str, Document]]:
     projection = dict.fromkeys(("kind", "volunteer_id", "merged_from", "continues", "lines"), 1)
     rows = databases.hours["journals"].find(
-        {"kind": "credit"}, projection, batch_size=_BATCH_SIZE, session=databases.session
+        {"$or": [{"kind": "credit"}, {"$expr": {"$eq": ["$earning_id", "$_id"]}}]},
+        projection,
+        batch_size=_BATCH_SIZE,
+        session=databases.session,
     )
     for row in rows.sort("_id", ASCENDING):
         yield row["_id"], row

@@ -45,4 +45,5 @@ class EarlierHoursDecided(ImportEvent):
     rows = fields.List(fields.Nested(EarlierRow()), required=True)
     submitted_by = text()
     approved_by = text()
+    time_credits = fields.Boolean(metadata={"description": "The rows also earn time credits."})
     reason = text(allow_none=True)

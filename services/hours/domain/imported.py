@@ -1,7 +1,7 @@
 """Journals of hours imported from earlier records.
 
-They count towards a volunteer's minutes and star rating. They have no attendance, so no hour rule,
-public notice or time credit applies. Like an attendance, each imported row has a chain of journals
+They count towards a volunteer's minutes and star rating. They have no attendance, so no hour rule
+or public notice applies. Like an attendance, each imported row has a chain of journals
 numbered from 0: a credit, then perhaps its reversal.
 """
 
@@ -42,6 +42,7 @@ class ImportedJournal(TypedDict):
     row_minutes: int  # as approved; a merge may credit 0 instead
     lines: list[JournalLine]
     at: datetime
+    earning_id: NotRequired[str]  # if it earns time credits: the credit that they were paid for
     reverses: NotRequired[str]
     reason: NotRequired[str]
     merged_from: NotRequired[str]  # the record that the row was imported for
@@ -53,7 +54,7 @@ def build_import(
 ) -> ImportedJournal:
     """Build the credit for one row of an ``earlier_hours_decided`` event."""
     issuer = f"issued:{decision['organisation_id']}:{(row['date'] or 'undated')[:7]}"
-    return {
+    credit: ImportedJournal = {
         "_id": journal_id(entry_id, 0),
         "kind": IMPORT,
         "volume": IMPORTED_VOLUME,
@@ -76,6 +77,9 @@ def build_import(
         ],
         "at": at,
     }
+    if decision.get("time_credits") and not row["honorary"]:
+        credit["earning_id"] = credit["_id"]
+    return credit
 
 
 def build_import_reversal(credit: ImportedJournal, reason: str, at: datetime) -> ImportedJournal:
@@ -114,7 +118,7 @@ def plan_import_moves(
         reason = UNMERGED if holder == origin else MERGED
         reversal = build_import_reversal(credit, reason, at)
         yield {**reversal, "merged_ids": [] if is_own else ids}
-        yield {
+        moved: ImportedJournal = {
             **credit,
             "_id": _next_id(reversal),
             "volunteer_id": holder,
@@ -127,6 +131,9 @@ def plan_import_moves(
             ],
             "at": at,
         }
+        if "earning_id" in credit and minutes != imported_minutes(credit):
+            moved["earning_id"] = moved["_id"]
+        yield moved
 
 
 def imported_minutes(journal: ImportedJournal) -> int:

@@ -8,6 +8,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from functools import partial
+from operator import itemgetter
 from typing import Any, NamedTuple
 
 from pymongo.client_session import ClientSession
@@ -24,6 +25,8 @@ from services.hours.domain.imported import (
 from services.hours.domain.journals import volunteer_account
 from services.hours.domain.merges import origin_of
 from services.hours.domain.stars import star_for_minutes
+from services.hours.operations.ledger.earnings import earning_journals, reversal_journals
+from services.hours.operations.ledger.post_currency import post_currency
 from services.hours.operations.post_journals import star_thresholds
 from services.hours.store.accounts import Change
 from shared.context import request_id
@@ -132,6 +135,22 @@ def _write(
     events = [_build_event(posting, new_stars, at) for posting in postings]
     block = store.journals.append(journals, accounts, events, at, session)
     store.accounts.add(changes, block, session)
+    _post_time_credits(journals, context, session, at)
+
+
+def _post_time_credits(
+    journals: Sequence[ImportedJournal], context: Context, session: ClientSession, at: datetime
+) -> None:
+    """Award or reclaim time credits. A row that a merge only moves keeps its earning."""
+    earning = sorted((row for row in journals if "earning_id" in row), key=itemgetter("_id"))
+    last = list({row["earning_id"]: row for row in earning}.items())
+    for start in range(0, len(last), _ROWS_PER_TRANSACTION):
+        batch = last[start : start + _ROWS_PER_TRANSACTION]
+        reasons = {key: row["reason"] for key, row in batch if row["kind"] != IMPORT}
+        amounts = [(row, imported_minutes(row)) for key, row in batch if key == row["_id"]]
+        changes = reversal_journals(reasons, context, at, session)
+        changes += earning_journals(amounts, context, at, session)
+        post_currency(changes, store=context.store, session=session, at=at)
 
 
 def _build_event(posting: ImportPosting, new_stars: Mapping[str, int], at: datetime) -> Event:

@@ -120,8 +120,8 @@ class Journals:
         return self._rows.find_one({"_id": key, **_OF_ATTENDANCES}, session=session)
 
     def services(self, keys: Iterable[str]) -> dict[str, Journal]:
-        """Return the activity title and check-in time of these journals, by id."""
-        fields = {"activity_title": 1, "check_in_at": 1}
+        """Return the activity title and check-in time, or import source, of these journals."""
+        fields = {"activity_title": 1, "check_in_at": 1, "source": 1}
         return {row["_id"]: row for row in self._rows.find({"_id": {"$in": list(keys)}}, fields)}
 
     def append(

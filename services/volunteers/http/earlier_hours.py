@@ -16,7 +16,7 @@ from shared.identity_numbers import redact
 from shared.imports import http, sheets
 from shared.web import allow, current, sends
 from shared.web.problems import language
-from shared.web.schemas import Input, Instant, Prose
+from shared.web.schemas import Input, Instant, Prose, YesNo
 
 
 class HoursSource(Input):
@@ -31,6 +31,12 @@ class HoursSource(Input):
 
 class HoursList(http.List, HoursSource):
     """The file of earlier hours, its source and the import options."""
+
+
+class HoursImportTerms(Input):
+    """With ``time_credits``, each approved minute except honorary ones earns a time credit."""
+
+    time_credits = YesNo(load_default=False)
 
 
 class HoursImportReason(Input):
@@ -63,6 +69,7 @@ class HoursImportDecision(Schema):
     by = fields.String()
     at = Instant()
     reason = fields.String(allow_none=True)
+    time_credits = fields.Boolean()
 
 
 class HoursApproval(Schema):
@@ -125,10 +132,11 @@ def blueprint(context: Context) -> Blueprint:
 
     @routes.post("/<import_id>/approve")
     @allow("coordinator")
+    @routes.arguments(HoursImportTerms(), required=False)
     @routes.response(202, HoursApproval())
-    def approve(import_id: str) -> HoursImport:
+    def approve(body: dict[str, bool], import_id: str) -> HoursImport:
         """Approve an import that someone else submitted, except for your own hours."""
-        return decisions.approve_import(import_id, current(), context=context)
+        return decisions.approve_import(import_id, current(), context=context, **body)
 
     @routes.post("/<import_id>/reject")
     @allow("coordinator")

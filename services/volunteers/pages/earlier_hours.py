@@ -3,7 +3,7 @@
 from flask import Response, request
 
 from services.volunteers.context import Context
-from services.volunteers.http.earlier_hours import HoursImportReason, HoursSource
+from services.volunteers.http.earlier_hours import HoursImportReason, HoursImportTerms, HoursSource
 from services.volunteers.operations.earlier_hours import decisions
 from services.volunteers.views.earlier_hours import list_imports, read_rows, rows_as_csv
 from shared.imports.http import file_response
@@ -84,7 +84,9 @@ def pages(context: Context) -> Pages:
 def _decide(import_id: str, form: Form, context: Context) -> object:
     action = request.form.get("decision", "")
     if action == "approve":
-        return decisions.approve_import(import_id, current(), context=context)
+        return decisions.approve_import(
+            import_id, current(), context=context, **form.load(HoursImportTerms())
+        )
     decide = {"reject": decisions.reject_import, "reverse": decisions.reverse_import}.get(action)
     if decide is None:
         raise Invalid

@@ -51,9 +51,8 @@ class Services:
 
     def decide(self, job, action="approve", by="d" * 24):
         path = f"{self.office.path}/{job['id']}/{action}"
-        return self.office.client.post(
-            path, json={"reason": "表格有误"}, headers=self.coordinator(by)
-        )
+        body = None if action == "approve" else {"reason": "表格有误"}
+        return self.office.client.post(path, json=body, headers=self.coordinator(by))
 
     def apply(self, job, action="approve", by="d" * 24):
         response = self.decide(job, action, by)

@@ -10,6 +10,7 @@ from services.activities.operations.presence.prepare_roster import prepare_roste
 from services.activities.operations.presence.sync_taps import Batch, sync_taps
 from services.activities.operations.publishing.end_activities import end_activities
 from services.hours.operations.merges import follow_merges
+from services.hours.views.ledger.wallet_statement import wallet_statement
 from services.volunteers.operations.earlier_hours.publishing import import_hours
 from shared.auth import Grant, Identity
 from tests.integration.activities.samples import shift_fields
@@ -381,19 +382,29 @@ def test_imported_hours_follow_and_a_row_imported_for_both_counts_once(system):
     form["file"] = (io.BytesIO("\n".join(rows).encode()), "hours.csv")
     job = system.house.call("POST", "/imports/hours", "administrator", data=form).json
     import_hours(context=system.house.context)
-    system.call("volunteers", f"POST /imports/hours/{job['id']}/approve")
+    system.call("volunteers", f"POST /imports/hours/{job['id']}/approve", time_credits=True)
     import_hours(context=system.house.context)
     system.deliver()
     period = {"from": "2019-01-01", "to": "2019-12-31"}
     [certificate] = system.call("hours", "POST /certificates", old, **period)["items"]
     system.merge(old, new)
     system.deliver()
-    assert system.minutes(old, new) == [0, 300]
+    assert system.minutes(old, new) == system.wallets(old, new) == [0, 300]
     assert system.verify() == []
     system.undo(old)
     system.deliver()
-    assert system.minutes(old, new) == [300, 180]
+    assert system.minutes(old, new) == system.wallets(old, new) == [300, 180]
     assert system.states(certificate) == ["stands"]
+    system.call("volunteers", f"POST /imports/hours/{job['id']}/reverse", reason="表格有误")
+    import_hours(context=system.house.context)
+    system.enqueue(system.history)
+    system.deliver(seed=1)
+    assert system.wallets(old, new) == [0, 0]
+    statement = wallet_statement(
+        f"volunteer:{old}", None, 20, context=system.contexts["hours"], language="en"
+    )
+    texts = [line["explanation"] for line in statement["items"]]
+    assert "120 minutes earned for hours imported from “2019年台账”" in texts
 
 
 def test_a_duplicate_is_not_counted_as_new_and_is_erased_with_the_survivor(system):

@@ -6,6 +6,7 @@ minutes earned by volunteering.
 
 from datetime import datetime
 
+from services.hours.domain.imported import ImportedJournal
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.ledger.currency import (
     CAP,
@@ -22,7 +23,7 @@ from services.hours.domain.ledger.currency import (
 from services.hours.domain.merges import origin_of
 
 
-def build_earning(credit: Journal, minutes: int, at: datetime) -> CurrencyJournal:
+def build_earning(credit: Journal | ImportedJournal, minutes: int, at: datetime) -> CurrencyJournal:
     """Build the journal that mints time credits for an hours credit, from its organisation and
     month.
 

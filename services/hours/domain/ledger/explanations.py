@@ -46,6 +46,20 @@ _TEXTS = {
         "en": "{minutes} received before {month} expired",
     },
 }
+_IMPORT_TEXTS = {
+    ("earn", True): {
+        "zh": "导入“{source}”的历史时长，获得 {minutes}",
+        "en": "{minutes} earned for hours imported from “{source}”",
+    },
+    ("earn_reversal", False): {
+        "zh": "“{source}”的历史时长已冲销，扣回 {minutes}",
+        "en": "{minutes} deducted: the hours imported from “{source}” were reversed",
+    },
+    ("cap", False): {
+        "zh": "历史时长所得超过上限，{minutes}捐入“{other}”公益池",
+        "en": "{minutes} exceeded the wallet limit and went to the donation pool of {other}",
+    },
+}
 _FALLBACK_TEXTS = {
     True: {"zh": "收入 {minutes}", "en": "{minutes} received"},
     False: {"zh": "支出 {minutes}", "en": "{minutes} spent"},
@@ -67,11 +81,12 @@ def explain(
 ) -> str:
     """Describe the journal's effect on ``wallet``.
 
-    ``details`` may hold the service's ``title`` and ``day``, and the counterparty's name as
-    ``other``.
+    ``details`` may hold the service's ``title`` and ``day`` or an import's ``source``, and the
+    counterparty's name as ``other``.
     """
     minutes = wallet_change(journal, wallet)
-    texts = _TEXTS.get((journal["kind"], minutes > 0)) or _FALLBACK_TEXTS[minutes > 0]
+    known = _IMPORT_TEXTS if "source" in details else _TEXTS
+    texts = known.get((journal["kind"], minutes > 0)) or _FALLBACK_TEXTS[minutes > 0]
     sentence = texts[language].format_map(
         {"title": "—", "day": "—", "other": "—", "month": journal["refers"], **details}
         | {"minutes": _format_minutes(abs(minutes), language)}

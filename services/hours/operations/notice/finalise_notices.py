@@ -15,10 +15,9 @@ from pymongo.client_session import ClientSession
 from services.hours.context import Context
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import journal_id
-from services.hours.domain.ledger.currency import CurrencyJournal, volunteer_wallet
-from services.hours.domain.ledger.earning import build_cap_donation, build_earning, minutes_over_cap
 from services.hours.domain.merges import next_reversal_id
-from services.hours.domain.notice.batches import Batch, compute_deadline, weighted_minutes
+from services.hours.domain.notice.batches import compute_deadline, weighted_minutes
+from services.hours.operations.ledger.earnings import earning_journals
 from services.hours.operations.ledger.post_currency import post_currency
 from services.hours.store import Store
 
@@ -55,7 +54,9 @@ def _finalise_batch(batch_id: str, context: Context, now: datetime, session: Cli
     keys = [line["journal_id"] for line in batch["lines"] if not line["held"]]
     if keys:
         credits_ = _unreversed_credits(keys, context.store, session)
-        journals = _earning_journals(batch, credits_, context, now, session)
+        book = context.store.rules.book()
+        amounts = [(credit, weighted_minutes(credit, book, context.zone)) for credit in credits_]
+        journals = earning_journals(amounts, context, now, session)
         post_currency(journals, store=context.store, session=session, at=now)
     context.store.notices.close(batch, held, session)
 
@@ -87,31 +88,3 @@ def _is_final(reversal: Journal, store: Store, session: ClientSession) -> bool:
 def _reversal_id(key: str) -> str:
     attendance_id, _, number = key.rpartition("-")
     return journal_id(attendance_id, int(number) + 1)
-
-
-def _earning_journals(
-    batch: Batch, credits_: list[Journal], context: Context, now: datetime, session: ClientSession
-) -> list[CurrencyJournal]:
-    """Build the earning journals, and donation journals for amounts above each wallet's cap."""
-    book = context.store.rules.book()
-    today = now.astimezone(context.zone).date()
-    people = context.store.copies.people({credit["volunteer_id"] for credit in credits_}, session)
-    wallets = context.store.wallets.get_many([volunteer_wallet(key) for key in people], session)
-    earned_ids = context.store.currency_journals.existing_ids(
-        [f"earn:{credit['_id']}" for credit in credits_], session
-    )
-    balances = {name: wallet.get("minutes", 0) for name, wallet in wallets.items()}
-    journals = []
-    for credit in credits_:
-        minutes = weighted_minutes(credit, book, context.zone)
-        if not minutes or f"earn:{credit['_id']}" in earned_ids:
-            continue
-        name = volunteer_wallet(credit["volunteer_id"])
-        home = people.get(credit["volunteer_id"]) or batch
-        cap = book.rules_for(home["organisation_path"], today).cap_minutes
-        over = minutes_over_cap(balances.get(name, 0), minutes, cap)
-        journals.append(earn := build_earning(credit, minutes, now))
-        if over:
-            journals.append(build_cap_donation(earn, over, home["organisation_id"], now))
-        balances[name] = balances.get(name, 0) + minutes - over
-    return journals

@@ -16,9 +16,9 @@ from pymongo.client_session import ClientSession
 from services.hours.context import Context
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.ledger.blocks import Block
-from services.hours.domain.ledger.earning import build_earning_reversal
 from services.hours.domain.merges import noticed_id, origin_of
 from services.hours.domain.notice.batches import build_batches
+from services.hours.operations.ledger.earnings import reversal_journals
 from services.hours.operations.ledger.post_currency import post_currency
 from services.hours.operations.merges.follow_merges import follow_merges
 from services.hours.store.ledger.chains import RECORD
@@ -65,10 +65,6 @@ def _open_notices(block: Block, journals: list[Journal], context: Context) -> No
 
 def _reverse_earning(key: str, reversal: Journal, context: Context, session: ClientSession) -> None:
     """Reverse the credit's earning, if any; a credit not yet final is skipped when it falls due."""
-    earn = context.store.currency_journals.find(f"earn:{key}", session)
-    if earn is None:
-        return
-    cap = context.store.currency_journals.find(f"cap:{key}", session)
     at = context.clock()
-    earning_reversal = build_earning_reversal(earn, reversal["reason"], at, cap)
-    post_currency([earning_reversal], store=context.store, session=session, at=at)
+    journals = reversal_journals({key: reversal["reason"]}, context, at, session)
+    post_currency(journals, store=context.store, session=session, at=at)

@@ -68,6 +68,9 @@ class CurrencyJournals:
     def find(self, key: str, session: ClientSession | None = None) -> CurrencyJournal | None:
         return self._rows.find_one({"_id": key}, session=session)
 
+    def get_many(self, keys: Sequence[str], session: ClientSession) -> dict[str, CurrencyJournal]:
+        return {row["_id"]: row for row in self._rows.find({"_id": {"$in": keys}}, session=session)}
+
     def merges_of(self, wallets: Iterable[str], session: ClientSession) -> list[CurrencyJournal]:
         """Return the merge journals that involve these wallets."""
         query = {"lines.purse": {"$in": list(wallets)}, "lines": {"$exists": True}, "kind": MERGE}

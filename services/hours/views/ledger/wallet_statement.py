@@ -74,7 +74,10 @@ def _explanation_details(
     zone: tzinfo,
 ) -> dict[str, str]:
     details = {}
-    if service := services.get(journal["refers"] or ""):
+    service = services.get(journal["refers"] or "")
+    if service and (source := service.get("source")):
+        details["source"] = str(source)
+    elif service:
         details["title"] = service["activity_title"]
         details["day"] = f"{service['check_in_at'].astimezone(zone):%Y-%m-%d}"
     counterparties = [

@@ -1,7 +1,7 @@
 """The stored form of an import of earlier hours, and the errors of its approval."""
 
 from datetime import datetime
-from typing import Literal, TypedDict
+from typing import Literal, NotRequired, TypedDict
 
 from shared.refusal import Conflict, Forbidden
 
@@ -60,6 +60,7 @@ class Decision(TypedDict):
     by: str
     at: datetime
     reason: str | None
+    time_credits: NotRequired[bool]  # the approved hours also earn time credits
 
 
 class HoursImport(TypedDict):

@@ -58,7 +58,9 @@ def approval_obstacle(record: HoursImport, by: Identity, context: Context) -> Re
     return None if repository.with_status(record["_id"], "pending", own, 1) else OwnImportedHours()
 
 
-def approve_import(import_id: str, by: Identity, *, context: Context) -> HoursImport:
+def approve_import(
+    import_id: str, by: Identity, *, context: Context, time_credits: bool = False
+) -> HoursImport:
     """Approve all rows but the caller's own. Raises OwnImport, OwnImportedHours, ImportDecided."""
 
     def check(record: HoursImport) -> Status:
@@ -66,7 +68,13 @@ def approve_import(import_id: str, by: Identity, *, context: Context) -> HoursIm
             raise obstacle
         return "approving"
 
-    decision = Decision(action="approve", by=by.volunteer_id, at=context.clock(), reason=None)
+    decision = Decision(
+        action="approve",
+        by=by.volunteer_id,
+        at=context.clock(),
+        reason=None,
+        time_credits=time_credits,
+    )
     return _decide(import_id, decision, check, by, context)
 
 

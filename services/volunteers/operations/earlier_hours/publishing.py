@@ -42,6 +42,7 @@ def _publish_batch(context: Context, session: ClientSession) -> None:
         "source": record["source"],
         "submitted_by": record["submitters"][0],
         "reason": record["decisions"][-1]["reason"],
+        "time_credits": record["decisions"][-1].get("time_credits", False),
     }
     events = {
         group["_id"]: outbox_entry(
