@@ -2,6 +2,8 @@
 
 import time
 from collections.abc import Callable
+from functools import partial
+from http import HTTPStatus
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
@@ -28,6 +30,7 @@ _PLAIN_KINDS = (
 )
 _KINDS = click.Choice((*_PLAIN_KINDS, "hours"))
 _TIMEOUT_SECONDS = 60
+_DOWNLOAD_TIMEOUT_SECONDS = 30 * 60  # as nginx allows an export
 _MAX_ERRORS_SHOWN = 20
 _MAY_IMPORT = ("coordinator", "administrator")
 _EXAMPLES = ROOT / "docs" / "examples" / "imports"
@@ -210,7 +213,7 @@ class Client:
         self, *, url: str | None, phone: str | None, password: str | None, language: str
     ) -> None:
         self._given = (url, phone, password)
-        self._url = ""
+        self._url = self._refresh_token = ""
         self.language = language
         self._http = requests.Session()
         self._http.headers["Accept-Language"] = language
@@ -233,6 +236,10 @@ class Client:
         except CodeNeeded:
             fields["one_time_code"] = click.prompt("Two-step verification code")
             response = self._request("POST", "sessions", json=fields)
+        self._use_session(response)
+
+    def _use_session(self, response: requests.Response) -> None:
+        self._refresh_token = response.json()["refresh_token"]
         self._http.headers["Authorization"] = f"Bearer {response.json()['access_token']}"
 
     def organisation(self) -> str:
@@ -293,11 +300,20 @@ class Client:
         file.write_bytes(self.download(path, {"format": kind}))
 
     def download(self, path: str, query: dict[str, str]) -> bytes:
-        return self._request("GET", path, params=query).content
+        return self._request("GET", path, params=query, timeout=_DOWNLOAD_TIMEOUT_SECONDS).content
 
-    def _request(self, method: str, path: str, **more: Any) -> requests.Response:
+    def _request(
+        self, method: str, path: str, timeout: int = _TIMEOUT_SECONDS, **more: Any
+    ) -> requests.Response:
+        send = partial(self._http.request, method, self._url + path, timeout=timeout, **more)
         try:
-            response = self._http.request(method, self._url + path, timeout=60, **more)
+            response = send()
+            if response.status_code == HTTPStatus.UNAUTHORIZED and not path.startswith("sessions"):
+                # A long import or export outlasts the access token.
+                del self._http.headers["Authorization"]
+                body = {"refresh_token": self._refresh_token}
+                self._use_session(self._request("POST", "sessions/refresh", json=body))
+                response = send()
             if response.ok:
                 return response
             problem = response.json()
@@ -305,5 +321,5 @@ class Client:
             raise click.ClickException(f"no valid Kindhours response from {self._url}") from None
         needs_code = problem.get("type") == "/problems/one-time-code-needed"
         raise (CodeNeeded if needs_code else click.ClickException)(
-            str(problem.get("detail", response.status_code))
+            str(problem.get("detail") or problem.get("title", response.status_code))
         )

@@ -12,7 +12,7 @@ from click.testing import CliRunner, Result
 from werkzeug.serving import make_server
 
 import services.volunteers.wsgi
-from deploy.commands.import_ import command
+from deploy.commands.import_ import Client, command
 from services.volunteers.operations.people.register_volunteer import (
     Registration,
     register_volunteer,
@@ -111,3 +111,15 @@ def test_what_cannot_be_is_one_line(run: Run, tmp_path: Path) -> None:
             command, ["--url", url, "--phone", "1", "--password", "x", "volunteers", str(file)]
         )
     assert "no valid Kindhours response" in missing.output
+
+
+def test_an_expired_access_token_is_renewed(run, tmp_path, clock, monkeypatch):
+    sign_in = Client.sign_in
+
+    def sign_in_an_hour_ago(client):
+        sign_in(client)
+        clock.advance(hours=1)
+
+    monkeypatch.setattr(Client, "sign_in", sign_in_an_hour_ago)
+    result = run("template", "volunteers", tmp_path / "empty.xlsx")
+    assert result.exit_code == 0, result.output
