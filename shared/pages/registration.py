@@ -9,7 +9,9 @@ from werkzeug.exceptions import HTTPException
 from shared.figure_definitions import DEFINITIONS
 from shared.pages import assets, rendering
 from shared.pages.routes import Pages, on_unrouted_error
+from shared.stored_texts import TRANSLATIONS, localise
 from shared.web.access import policy_of
+from shared.web.problems import language
 
 _HERE = Path(__file__).parent
 
@@ -30,12 +32,18 @@ def register_pages(
     app.context_processor(rendering.template_globals)
     app.jinja_env.globals["figure_definitions"] = DEFINITIONS
     app.jinja_env.trim_blocks = app.jinja_env.lstrip_blocks = True
+    app.jinja_env.finalize = _localise_stored_text
     app.register_error_handler(HTTPException, on_unrouted_error)
     for blueprint in blueprints:
         app.register_blueprint(blueprint)
     _require_access_policies(
         app, {blueprint.name for blueprint in blueprints if isinstance(blueprint, Pages)}
     )
+
+
+def _localise_stored_text(value: object) -> object:
+    is_stored_text = isinstance(value, str) and value in TRANSLATIONS
+    return localise(str(value), language()) if is_stored_text else value
 
 
 def _require_access_policies(app: Flask, names: set[str]) -> None:

@@ -22,6 +22,7 @@ DESCRIBED = (
     "shared.english",
     "shared.fields",
     "shared.json_types",
+    "shared.stored_texts",
     "shared.working_days",
     "shared.identity_numbers",
     "shared.contracts.activity_fields",

@@ -24,8 +24,7 @@ from shared.ids import id_from
 from shared.merges import Merge
 from shared.refusal import Changed
 from shared.storage.outbox import OutboxEntry, outbox_entry
-
-_CHECKED_IN_TWICE = "重复的志愿者资料已合并 / duplicate volunteer profiles were merged"
+from shared.stored_texts import MERGED
 
 
 def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> set[str]:
@@ -70,7 +69,7 @@ def _move_sign_up(key: str, origin: str, context: Context, session: ClientSessio
     if (
         target
         and target["open"]
-        and (interval := close_interval_early(part, transaction.now, _CHECKED_IN_TWICE))
+        and (interval := close_interval_early(part, transaction.now, MERGED))
     ):
         events = auto_check_out_events(source, interval, transaction.now)
         part |= {"open": None, "intervals": [*part["intervals"], interval]}

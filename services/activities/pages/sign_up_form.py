@@ -37,6 +37,14 @@ def pages(context: Context) -> Pages:
         is_series = "series" in request.args
         is_course = all(get_credit_type(role) == TRAINING for role in roles)
         dates = series.list_dates(activity, shift, context) if is_series else []
+        own = (
+            context.store.sign_ups.list_unfinished(current().volunteer_id, context.clock())
+            if dates
+            else []
+        )
+        booked_ids = {row["shift_id"] for row in own}
+        booked = [date for date in dates if date.shift["shift_id"] in booked_ids]
+        dates = [date for date in dates if date.shift["shift_id"] not in booked_ids]
         form = Form({"shift_ids": [date.shift["shift_id"] for date in dates]})
 
         def submit() -> Any:
@@ -64,6 +72,7 @@ def pages(context: Context) -> Pages:
             shift=shift,
             roles=roles,
             dates=dates,
+            booked=booked,
             children=[] if is_course else list_children(current(), context),
             sign_up_form=questions.get_form(activity),
         )

@@ -182,7 +182,8 @@ class SignUps:
     def list_unfinished(self, volunteer_id: str, now: datetime) -> list[SignUp]:
         """Return a volunteer's live sign-ups for unfinished shifts, with only their id fields."""
         query = {"volunteer_id": volunteer_id, "end": {"$gt": now}, "status": {"$in": [*LIVE]}}
-        return cast(list[SignUp], list(self.rows.find(query, ["volunteer_id", "activity_id"])))
+        fields = ["volunteer_id", "activity_id", "shift_id"]
+        return cast(list[SignUp], list(self.rows.find(query, fields)))
 
     def list_ended_by(
         self, cause: str, volunteer_ids: Sequence[str], now: datetime

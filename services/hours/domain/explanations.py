@@ -12,6 +12,7 @@ from typing import NamedTuple
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import minutes_of
 from services.hours.domain.times import to_epoch_minute, to_local_time
+from shared.stored_texts import localise
 
 LANGUAGES = ("zh", "en")
 LocalTime = tuple[date, str]
@@ -82,7 +83,7 @@ class ExplanationParts(NamedTuple):
 def explain(journal: Journal, zone: tzinfo, language: str) -> str:
     """Explain a credit or reversal in one language, with times in ``zone``."""
     if journal["kind"] == "reversal":
-        minutes, reason = -minutes_of(journal), journal["reason"]
+        minutes, reason = -minutes_of(journal), localise(journal["reason"] or "—", language)
         if language == "zh":
             return f"冲销 {minutes} 分钟：{reason}"
         return f"{_format_minutes(minutes)} reversed: {reason}"
@@ -140,7 +141,7 @@ def _render(parts: ExplanationParts, language: str) -> str:
         "start": first,
         "end": last,
         "overlap": journal["overlap"],
-        "reason": journal["reason"] or "—",
+        "reason": localise(journal["reason"] or "—", language),
         "counts": _count_verb(journal["overlap"]),
         "after": to_epoch_minute(journal["check_out_at"]) - to_epoch_minute(journal["shift_end"]),
         "needed_text": _format_minutes(journal["rules"]["needed"]),

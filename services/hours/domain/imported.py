@@ -12,7 +12,8 @@ from typing import Any, Final, Literal, NotRequired, TypedDict
 
 from services.hours.domain.journal_types import JournalLine
 from services.hours.domain.journals import journal_id, volunteer_account
-from services.hours.domain.merges import MERGED, UNMERGED, origin_of
+from services.hours.domain.merges import origin_of
+from shared.stored_texts import MERGED, UNMERGED
 
 IMPORT: Final = "import"
 IMPORT_REVERSAL: Final = "import_reversal"

@@ -21,11 +21,8 @@ from services.hours.domain.journal_types import (
 )
 from services.hours.domain.rules.terms import Terms
 from services.hours.domain.times import to_epoch_minute
+from shared.stored_texts import CORRECTED_REASON, OVERLAP_REASON
 
-OVERLAP_REASON = (
-    "与另一次服务重叠的时间重新计算 / time shared with another service was counted anew"
-)
-CORRECTED_REASON = "考勤已更正 / the attendance was corrected"
 _JOURNAL_ONLY_FIELDS = Journal.__annotations__.keys() - AttendanceSnapshot.__annotations__.keys()
 _OPTIONAL_FIELDS: Final = ("rest", "travel", "held", "limit")
 

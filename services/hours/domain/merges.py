@@ -16,9 +16,6 @@ from services.hours.domain.claims import ZERO_COUNT, Claim
 from services.hours.domain.journal_types import AttendanceSnapshot, Journal, OptionalFields
 from services.hours.domain.journals import entry_number, journal_id, minutes_of
 
-MERGED = "重复的志愿者资料已合并 / duplicate volunteer profiles were merged"
-UNMERGED = "资料合并已撤销 / the merge of volunteer profiles was undone"
-
 
 def origin_of(record: Mapping[str, Any]) -> str:
     """Return the id of the volunteer record that a journal, event or row was first written for."""

@@ -72,6 +72,8 @@ def test_choosing_dates_on_the_pages(office, series):
     form["shift_ids"] = shifts[:3]
     assert words(form.submit()).count("已录取") == 3
     assert words(form.submit()).count("已录取") == 3
+    page = browser.get(page.request.url)
+    assert [box["value"] for box in page.html.select("[name=shift_ids]")] == shifts[3:]
     assert words(organiser(office).get(f"/organise/{activity_id}").click("排班表")).count("✓") == 3
     first = min(office.rows(), key=lambda row: row["start"])
     form_to(browser.get(f"/my/shifts/{first['_id']}"), "/leave-series").submit()

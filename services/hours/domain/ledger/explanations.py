@@ -7,6 +7,7 @@ minutes earned by volunteering.
 from collections.abc import Mapping
 
 from services.hours.domain.ledger.currency import CurrencyJournal
+from shared.stored_texts import localise
 
 _TEXTS = {
     ("earn", True): {
@@ -92,7 +93,7 @@ def explain(
         | {"minutes": _format_minutes(abs(minutes), language)}
     )
     if journal["reason"]:
-        sentence += ("：" if language == "zh" else ": ") + journal["reason"]
+        sentence += ("：" if language == "zh" else ": ") + localise(journal["reason"], language)
     return sentence
 
 

@@ -22,6 +22,7 @@ from services.hours.operations.post_journals import Entry, post_journals
 from shared.context import request_id
 from shared.ids import new_id
 from shared.merges import Merge
+from shared.stored_texts import MERGED, UNMERGED
 
 BATCH_SIZE = 200
 
@@ -90,7 +91,7 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
         {key: [key, *people.get(key, {}).get("merge_chain", ())] for key in origins},
     )
     next_entries = {key: merges.next_credit_entry(journal) for key, journal in last.items()}
-    reason = merges.MERGED if merge.chain else merges.UNMERGED
+    reason = MERGED if merge.chain else UNMERGED
     entries = [
         Entry(person, allocation, next_entries, request_id.get(), reason, fields)
         for person, allocation in allocations.items()

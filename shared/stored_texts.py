@@ -1,0 +1,21 @@
+"""Texts that the system stores where a user's name or reason would be, and their translations."""
+
+from shared.contracts.volunteer_fields import ERASED_NAME
+
+MERGED = "重复的志愿者资料已合并 / duplicate volunteer profiles were merged"
+UNMERGED = "资料合并已撤销 / the merge of volunteer profiles was undone"
+OVERLAP_REASON = (
+    "与另一次服务重叠的时间重新计算 / time shared with another service was counted anew"
+)
+CORRECTED_REASON = "考勤已更正 / the attendance was corrected"
+
+TRANSLATIONS = {
+    ERASED_NAME: [ERASED_NAME, "Deleted volunteer"],
+    **{text: text.split(" / ") for text in (MERGED, UNMERGED, OVERLAP_REASON, CORRECTED_REASON)},
+}
+
+
+def localise(text: str, language: str) -> str:
+    """Return one of these texts in the language, and any other text unchanged."""
+    zh, en = TRANSLATIONS.get(text, (text, text))
+    return zh if language == "zh" else en
