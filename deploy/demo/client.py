@@ -86,9 +86,11 @@ class Client:
         data: JsonDict = response.data
         return data
 
-    def upload(self, path: str, file: tuple[str, bytes, str], *, token: str, key: str) -> JsonDict:
+    def upload(
+        self, path: str, file: tuple[str, bytes, str], *, token: str, key: str, **fields: str
+    ) -> JsonDict:
         """Upload a file (name, content, media type) as a multipart form. Raises RequestFailed."""
-        body, kind = urllib3.encode_multipart_formdata({"file": file}, boundary="demo")
+        body, kind = urllib3.encode_multipart_formdata({"file": file, **fields}, boundary="demo")
         return self.send_ok(
             "POST", path, body, token=token, key=key, headers={"Content-Type": kind}
         )

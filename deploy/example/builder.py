@@ -18,7 +18,7 @@ from deploy.example.language import Language
 from deploy.example.manifest_file import ExampleManifest
 from deploy.example.office_work import create_office_work
 from deploy.example.planning import create_plan, finish_last_year
-from deploy.example.population import populate_county
+from deploy.example.population import add_former_volunteer, populate_county
 from deploy.example.season import simulate_history
 from deploy.example.today import publish_upcoming, start_current_shift
 from deploy.example.user_records import list_record_ids
@@ -71,6 +71,7 @@ class ExampleBuilder:
             current_shift = start_current_shift(cast, turns, self.now)
             finish_last_year(cast)
             self.clock.catch_up()
+            add_former_volunteer(cast)
             stack.run_module(
                 "activities", "deploy.example.front_page", EXAMPLE_LANGUAGE=self.language
             )

@@ -12,6 +12,7 @@ from deploy.demo.waiting import wait_for
 from deploy.example import county
 from deploy.example.api_client import ExampleClient, Person
 from deploy.example.county import Resident, Team
+from deploy.example.language import translate
 from deploy.local.keys import FIRST_ROLES
 from deploy.verify.idle import are_replicas_current
 
@@ -42,6 +43,28 @@ def populate_county(cast: ExampleClient) -> None:
     for team in county.TEAMS:
         _create_team(cast, team)
     wait_for_replicas(cast)
+
+
+def add_former_volunteer(cast: ExampleClient) -> None:
+    """Add an inactive volunteer with imported hours, and a duplicate of that profile."""
+    consent = str(cast.client.get("/api/v1/volunteers/terms")["consent_version"])
+    person = _register(cast, len(county.RESIDENTS), county.FORMER, consent)
+    _register(cast, len(county.RESIDENTS) + 1, county.FORMER, consent)
+    rows = f"Name,Phone,Date,Hours\n{county.FORMER.name},{person.phone},{cast.today.year - 2},36\n"
+    job = cast.client.upload(
+        "/api/v1/imports/hours",
+        ("hours.csv", rows.encode(), "text/csv"),
+        token=cast.token("coordinator"),
+        key="earlier hours",
+        organisation_id=cast.units[county.TOWN],
+        source=translate("纸质台账", cast.language),
+    )
+    path = f"imports/hours/{job['id']}"
+    wait_for(lambda: cast.get(path, "coordinator")["state"] == "done", "the import of hours")
+    cast.send(f"{path}/approve", {}, "administrator")
+    wait_for(
+        lambda: cast.get(f"{path}/approval", "coordinator")["status"] == "approved", "its approval"
+    )
 
 
 def wait_for_replicas(cast: ExampleClient) -> None:

@@ -133,7 +133,7 @@ def test_it_is_made_once_and_exact_though_workers_die(folder: Path) -> None:
                 texts = [activity[name] for name in ("title", "kind", "description", "address")]
                 assert not re.search("[一-鿿]", str(texts))
             people = client.kindhours_volunteers.people.count_documents({})
-            assert people == len(county.RESIDENTS) + len(ACCOUNTS)
+            assert people == len(county.RESIDENTS) + len(ACCOUNTS) + 2  # county.FORMER
         found = json.loads((folder / "run.json").read_text())
         for language in ("en", "zh") * 3:  # each tour needs a free slot for its shift
             take_tour(found["url"], folder / "clock.json", language)

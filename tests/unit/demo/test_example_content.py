@@ -37,7 +37,7 @@ def test_unknown_language_is_refused():
 
 def test_everything_but_names_has_a_translation():
     names = {person.name for person in county.RESIDENTS} | {*county.SIGNATORIES.values()}
-    names |= {person.home for person in county.RESIDENTS} | {*county.IN_CHARGE}
+    names |= {person.home for person in county.RESIDENTS} | {*county.IN_CHARGE, county.FORMER.name}
     texts = {
         translate(node.value, "en")
         for source in Path(county.__file__).parent.glob("*.py")
