@@ -166,6 +166,8 @@ x-registers: &registers
   MONGO_URI: "mongodb://registers:${MONGO_REGISTERS:?}@${MONGO_AT:-mongo:27017/?replicaSet=kindhours&authSource=admin}"
   AMQP_URI: "${BUS_SCHEME:-amqp}://registers:${BUS_REGISTERS:?}@${BUS_AT:-rabbitmq:5672//}"
   FEWEST_PEOPLE:
+  ALERT_MINUTES:
+  HELP_HOURLY_LIMIT:
   CASE_RETENTION_YEARS:
   REPORT_DAYS:
 

@@ -22,6 +22,10 @@ class RegistersSettings:
     case_keys: Keys = field(default_factory=dict, repr=False)
     retention_years: int = 10
     """The time for which a closed confidential case must be kept."""
+    alert_minutes: int = 30
+    """The time after which unacknowledged danger climbs to the next desk."""
+    help_hourly_limit: int = 20
+    """Further online requests from one IP address are queued for triage."""
 
 
 def read() -> RegistersSettings:
@@ -31,8 +35,12 @@ def read() -> RegistersSettings:
     days = env.list("REPORT_DAYS", ["07-10", "01-10"], validate=_must_be_two_days)
     case_keys = read_keys(env, "CASE_KEYS") if env.str("CASE_KEYS", "") else {}
     years = env.int("CASE_RETENTION_YEARS", 10, validate=validate.Range(min=3, max=100))
+    alert_minutes = env.int("ALERT_MINUTES", 30, validate=validate.Range(min=1, max=240))
+    hourly_limit = env.int("HELP_HOURLY_LIMIT", 20, validate=validate.Range(min=1, max=1000))
     env.seal()
-    return RegistersSettings(threshold, (days[0], days[1]), case_keys, years)
+    return RegistersSettings(
+        threshold, (days[0], days[1]), case_keys, years, alert_minutes, hourly_limit
+    )
 
 
 def _must_be_two_days(days: list[str]) -> None:

@@ -39,12 +39,17 @@ class FormNotOurs(Forbidden):
 
 
 class Pages(Blueprint):
-    """A Flask blueprint for HTML pages."""
+    """A Flask blueprint for HTML pages.
 
-    def __init__(self, name: str, import_name: str, url_prefix: str | None = None) -> None:
+    ``anonymous`` pages ignore any sign-in and set no cookie. Their forms need a secret ``command``.
+    """
+
+    def __init__(
+        self, name: str, import_name: str, url_prefix: str | None = None, *, anonymous: bool = False
+    ) -> None:
         super().__init__(f"{name}_pages", import_name, url_prefix=url_prefix)
-        self.before_request(_before_request)
-        self.after_request(_after_request)
+        self.before_request(_before_anonymous_request if anonymous else _before_request)
+        self.after_request(_add_headers if anonymous else _after_request)
         self.after_request(downloads.redirect_to_link)
         self.teardown_request(_reset_command_key)
         self.register_error_handler(NotSignedIn, error_pages.redirect_to_sign_in)
@@ -63,6 +68,13 @@ def _before_request() -> Any:
         _set_command_key(request.form)
         return None
     return downloads.serve_link()
+
+
+def _before_anonymous_request() -> None:
+    g.identity, g.language_chosen = None, cookies.get_preference(cookies.LANGUAGE)
+    if request.method == "POST":
+        _check_origin()
+        _set_command_key(request.form)
 
 
 def _authenticate() -> Response | None:
@@ -96,11 +108,15 @@ def _redirect_to_renewal() -> Response | None:
     return redirect(f"/session/renew?next={quote_local_url(request.full_path)}", 307)  # type: ignore[return-value]
 
 
-def _check_csrf() -> None:
-    """Check the Origin header and the double-submit cookie (OWASP). Raises FormNotOurs."""
+def _check_origin() -> None:
     origin = request.headers.get("Origin")
     if origin and urlsplit(origin).netloc != request.host:
         raise FormNotOurs
+
+
+def _check_csrf() -> None:
+    """Check the Origin header and the double-submit cookie (OWASP). Raises FormNotOurs."""
+    _check_origin()
     submitted = request.headers.get("X-CSRF") or request.form.get("csrf", "")
     expected = cookies.get(cookies.CSRF) or ""
     if not submitted or not secrets.compare_digest(submitted.encode(), expected.encode()):
@@ -130,9 +146,14 @@ def _reset_command_key(_: BaseException | None = None) -> None:
         command_key.reset(token)
 
 
-def _after_request(response: Response) -> Response:
+def _add_headers(response: Response) -> Response:
     for name, value in _HEADERS.items():
         response.headers.setdefault(name, value)
+    return response
+
+
+def _after_request(response: Response) -> Response:
+    _add_headers(response)
     if "/parts/" not in request.path:
         cookies.save_preferences(response)
     return response

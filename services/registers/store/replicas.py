@@ -39,6 +39,10 @@ class Replicas(copies.Replicas):
             ids += merged
         return ids
 
+    def county_paths(self, limit: int) -> list[str]:
+        query = {"level": "county", "status": "active"}
+        return [row["path"] for row in self.kept["organisations"].rows.find(query, limit=limit)]
+
     def active_teams(self, paths: Sequence[str]) -> list[Document]:
         """Return the active teams of these subtrees, by name."""
         ids = [row["_id"] for row in self.within(paths)]
