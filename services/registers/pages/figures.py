@@ -10,6 +10,7 @@ from flask import Response, request
 from marshmallow import ValidationError
 
 from services.registers.context import Context
+from services.registers.domain.recorded import recorded_part
 from services.registers.domain.refusals import NoSuchFigure
 from services.registers.http.figures import FigureArgs, parse_figure_query
 from services.registers.views.papers.labels import format_number
@@ -28,6 +29,9 @@ ROW_TYPE_LABELS = {
     "organisation": Both("组织", "Organisations"),
     "reported": Both("填报", "Reported figures"),
     "place": Both("阵地", "Venues"),
+    "visit": Both("走访", "Visits"),
+    "gift": Both("慰问", "Gifts and grants"),
+    "goods": Both("慰问物品", "Goods given"),
     "spent": Both("项目支出", "Project expenses"),
 }
 _DEFINITIONS = {
@@ -44,6 +48,9 @@ _RECORD_URLS = {
     "reported": "/desk/reported/{id}",
     "place": "/desk/places/{id}",
     "spent": "/desk/expenses/{id}",
+    "visit": "/desk/visits/{id}",
+    "gift": "/desk/gifts/{id}",
+    "goods": "/desk/gifts/{id}",
     "team": "/office/teams/{id}",
     "organisation": "/office/organisations/{id}",
 }
@@ -66,7 +73,7 @@ def pages(context: Context) -> Pages:
         page = scope.page(definition, args["cursor"], args["limit"])
         return show(
             "registers/figure.html",
-            title=str(ROW_TYPE_LABELS[args["what"]]),
+            title=str(ROW_TYPE_LABELS[(recorded_part(definition) or definition).filters["what"]]),
             value=format_number(page["value"]),
             definition=_DEFINITIONS.get((args["what"], args["take"])),
             first=args["first"],
@@ -85,4 +92,4 @@ def pages(context: Context) -> Pages:
 def _href(line: dict[str, Any]) -> str:
     if "activity_id" in line:
         return f"/organise/{line['activity_id']}"
-    return _RECORD_URLS.get(line["what"], "").format(id=line["id"].removesuffix("-model"))
+    return _RECORD_URLS.get(line["what"], "").format(id=line["id"].partition("-")[0])

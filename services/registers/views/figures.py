@@ -24,6 +24,7 @@ from services.registers.domain.figures import (
     rollup_for,
 )
 from services.registers.domain.lines import organisation_id_of
+from services.registers.domain.lines.care import CARE_ROW_TYPES
 from services.registers.domain.linked_figures import (
     Sums,
     completed,
@@ -32,6 +33,7 @@ from services.registers.domain.linked_figures import (
     value_from_sums,
 )
 from services.registers.domain.privacy import could_identify_people, is_confidential
+from services.registers.domain.recorded import recorded_part
 from services.registers.domain.refusals import OnlyTheDesk
 from services.registers.domain.reported import INDICATORS
 from services.registers.store.lines import build_filter, only_readable
@@ -156,7 +158,10 @@ class FigureScope:
         if is_confidential(figure) and not self._is_own_organisation():
             raise OnlyTheDesk
         after = _decode_cursor(cursor) if cursor else None
-        rows = self.context.store.lines.page(self._readable(figure), after, limit + 1)
+        match = self._readable(figure)
+        if recorded := recorded_part(figure):
+            match = {"$or": [match, self.row_filter(recorded)]}
+        rows = self.context.store.lines.page(match, after, limit + 1)
         items, has_more = rows[:limit], len(rows) > limit
         next_cursor = paging.encode([items[-1]["day"], items[-1]["_id"]]) if has_more else None
         return {
@@ -191,9 +196,14 @@ class FigureScope:
             and figure.aggregate == ("sum:fen" if INDICATORS[name].unit == "元" else "sum:people")
         )
 
+    def from_records(self, figure: Figure) -> int:
+        """Return the part of an indicator that nobody typed in."""
+        recorded = recorded_part(figure)
+        return self._count_rows(recorded) if recorded else self.from_cases(figure)
+
     def may_count_twice(self, figure: Figure) -> bool:
         """Check whether a figure adds manually reported numbers to those counted from cases."""
-        return bool(self.from_cases(figure) and self._count_rows(figure))
+        return bool(self.from_records(figure) and self._count_rows(figure))
 
     @cached_property
     def case_statistics(self) -> list[CaseStatistics]:
@@ -207,7 +217,7 @@ class FigureScope:
         return sum((statistics.totals for statistics in self.case_statistics), Counter())
 
     def _count(self, figure: Figure) -> int:
-        return self._count_rows(figure) + self.from_cases(figure)
+        return self._count_rows(figure) + self.from_records(figure)
 
     def _count_rows(self, figure: Figure) -> int:
         # Unreadable rows count in whole half-years only, or narrowing the period finds their day.
@@ -263,7 +273,7 @@ class FigureScope:
                 },
                 "organisation": units.get(organisation_id_of(line["path"]), {}).get("name", ""),
                 "organisation_id": organisation_id_of(line["path"]),
-                "volunteer_id": line.get("who"),
+                "volunteer_id": None if line["what"] in CARE_ROW_TYPES else line.get("who"),
                 **_activity(line, activities),
             }
             for line in lines

@@ -34,6 +34,9 @@ ROW_TYPES = (
     "place",
     "reported",
     "spent",
+    "visit",
+    "gift",
+    "goods",
 )
 Line = dict[str, Any]
 EventData = Mapping[str, Any]

@@ -1,0 +1,25 @@
+"""The indicators that records supply. A manually reported number is added to each."""
+
+from services.registers.domain.figures import Figure
+from services.registers.domain.lines.care import PARCEL
+from services.registers.domain.reported import INDICATORS
+
+RECORDED = {
+    "consoled": Figure("rows", {"what": "gift"}),
+    "consolation_money": Figure("sum:fen", {"what": "gift"}),
+    "parcels": Figure(f"sum:goods.{PARCEL}", {"what": "goods", f"goods.{PARCEL}": {"$gt": 0}}),
+    "children_visits": Figure("rows", {"what": "visit", "kind": "child"}),
+    "children_money": Figure("sum:fen", {"what": "goods", "kind": "child"}),
+    "children": Figure("different:who", {"what": "gift", "kind": "child"}),
+}
+
+
+def recorded_part(figure: Figure) -> Figure | None:
+    """Return the figure that counts the records behind an indicator's total, if there is one."""
+    name = figure.filters.get("kind")
+    if name not in RECORDED:
+        return None
+    aggregate = "sum:fen" if INDICATORS[name].unit == "元" else "sum:people"
+    return (
+        RECORDED[name] if figure == Figure(aggregate, {"what": "reported", "kind": name}) else None
+    )
