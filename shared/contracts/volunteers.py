@@ -18,6 +18,11 @@ class QualificationExpiry(Schema):
     until = text(metadata={"description": "Last day of validity, YYYY-MM-DD."})
 
 
+class HeldRole(Schema):
+    role = text()
+    organisation_id = text()
+
+
 class VolunteerState(Contract):
     """The full public state of a volunteer. The highest ``revision`` is current."""
 
@@ -44,6 +49,10 @@ class VolunteerState(Contract):
     qualification_expiry = fields.List(
         fields.Nested(QualificationExpiry()),
         metadata={"description": "A qualification that is not listed here never expires."},
+    )
+    roles = fields.List(
+        fields.Nested(HeldRole()),
+        metadata={"description": "Staff roles. Only the access token grants permissions."},
     )
     availability = fields.List(
         fields.String(), metadata={"description": "Such as sat_morning; empty if not stated."}

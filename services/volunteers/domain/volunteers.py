@@ -193,6 +193,10 @@ def event_payload(person: Volunteer) -> dict[str, Any]:
         **{key: person[key] for key in _PUBLISHED_FIELDS},
         **field_values(ON_ROSTER, person),
         "qualification_expiry": person.get("qualification_expiry", []),
+        "roles": [
+            {"role": grant["role"], "organisation_id": grant["organisation_id"]}
+            for grant in person["grants"]
+        ],
         "availability": person.get("availability", []),
         "accepts_invitations": person.get("accepts_invitations", True),
         **({"closed": person["closed"]} if "closed" in person else {}),

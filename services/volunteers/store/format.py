@@ -18,13 +18,14 @@ from services.volunteers.store import (
     teams,
     throttles,
 )
+from services.volunteers.store.publish_roles import publish_roles
 from shared.imports import jobs
 from shared.storage import kernel, saved_views
 from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
 from shared.watch import store
 
-STEPS: tuple[Migration, ...] = ()
+STEPS: tuple[Migration, ...] = (Migration(2, "publish staff roles", publish_roles),)
 
 
 def build_format(accesses_days: int) -> Format:

@@ -321,7 +321,7 @@ class People:
         session: ClientSession | None = None,
         events: Sequence[OutboxEntry] = (),
     ) -> Volunteer:
-        """Save private fields (roles, passwords) without volunteer_changed. Raises Changed."""
+        """Save private fields, such as passwords, without volunteer_changed. Raises Changed."""
         check_change_allowed(person, changes)
         return save(self.collection, person, changes, events, session)
 

@@ -58,7 +58,7 @@ def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context)
                 roles.history_entry("given", grant, by=by, at=at),
             ],
         }
-        return context.store.people.change_silently(person, changes)
+        return context.store.people.change(person, changes, told="details", at=at)
 
     return retry_on_conflict(work)
 
@@ -86,6 +86,6 @@ def revoke_role(assignment: RoleAssignment, *, actor: Identity, context: Context
         at = context.clock()
         context.store.token_revocations.revoke(person["_id"], at, session)
         changes = roles.revocation_changes(person, remaining, by=actor.volunteer_id, at=at)
-        return context.store.people.change_silently(person, changes, session)
+        return context.store.people.change(person, changes, told="details", at=at, session=session)
 
     return context.store.transaction(work)
