@@ -11,6 +11,7 @@ statistics. A correction arrives as a later revision and updates its row.
 from collections.abc import Callable
 from functools import partial
 
+from services.registers.cases.desk_upkeep import report_account_changes
 from services.registers.context import Context
 from services.registers.operations.count_activity import count_activity
 from services.registers.operations.count_attendance import count_attendance
@@ -64,6 +65,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         ),
         "registers.end_access": replication_handler(
             partial(revocations.save_revocations, context.store.database)
+        ),
+        "registers.watch_desk_accounts": Handler(
+            lambda batch: report_account_changes(batch.events, context=context)
         ),
         "registers.keep_volunteer": Handler(people),
         "registers.keep_organisation": Handler(partial(unit, what="organisation")),

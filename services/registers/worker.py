@@ -6,6 +6,7 @@ from shared.worker import WorkerConfig, run  # isort: skip  (first: it prepares 
 import os
 
 from services.registers import settings
+from services.registers.cases.desk_upkeep import maintain_desks
 from services.registers.cases.place_sheets import import_places
 from services.registers.cases.retention import enforce_retention
 from services.registers.cases.timed_types import TIMED_TYPES
@@ -35,6 +36,7 @@ def build(general: Settings) -> WorkerConfig:
         jobs=(
             Job("remind_of_quiet", 600, lambda: send_reminders(context=context), rest=3600),
             Job("process_deadlines", 5, deadlines.run),
+            Job("maintain_desks", 30, lambda: maintain_desks(context=context), rest=300),
             Job("follow_moves", 30, lambda: follow_moves(context=context), rest=30),
             Job("renew_case_keys", 300, context.store.data_keys.renew, rest=3600),
             Job("import_places", 2, lambda: import_places(context=context), rest=60),

@@ -227,6 +227,18 @@ class CaseRepository:
         by_id = {case["_id"]: case for case in cases}
         return [by_id[case_id] for case_id in ids if case_id in by_id]
 
+    def find_related(
+        self, case_id: str, field_name: str, *, by: Principal, limit: int
+    ) -> list[CaseView]:
+        """Return other readable cases with the same value in a field that has a blind index."""
+        authoriser = self._authoriser(by)
+        document = authoriser.load_readable(case_id, Access.READ_ONLY).document
+        [field] = [field for field in self.case_type.fields if field.name == field_name]
+        if not (value := authoriser.storage.decrypt(document).get(field.stored_name)):
+            return []
+        where = {**self.lookup_filter(field.blind_index, value), "_id": {"$ne": document["_id"]}}
+        return self.find(where, by=by, limit=limit)
+
     def count(self, where: Filter | None = None, *, by: Principal) -> int:
         authoriser = self._authoriser(by)
         return authoriser.count([where or {}], self._access_for(where, authoriser))

@@ -101,6 +101,11 @@ _OFFICE_EVENTS: tuple[type[Contract], ...] = (
     registers.ProjectsDue,
     registers.CallsDue,
     registers.PlacesUnused,
+    registers.AdviserInvited,
+    registers.CaseOpened,
+    registers.DeskChanged,
+    registers.DeskAccountChanged,
+    registers.DeskWorkDue,
 )
 
 SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
@@ -168,6 +173,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     ),
     "registers.handle_data_request": privacy.REQUESTS,
     "registers.end_access": (volunteers.AccessEnded,),
+    "registers.watch_desk_accounts": (volunteers.SignInCodeIssued, volunteers.SignInChanged),
     "registers.keep_volunteer": _VOLUNTEER_EVENTS,
     "registers.keep_organisation": (volunteers.OrganisationChanged,),
     "registers.keep_calendar": (hours_people.CalendarChanged,),

@@ -4,7 +4,7 @@ That service manages work plan items ("tasks"), projects and venues ("places"). 
 general term for all three.
 """
 
-from marshmallow import fields, validate
+from marshmallow import Schema, fields, validate
 
 from shared.contracts.activities import PlaceOnEarth
 from shared.contracts.envelope import Contract, integer, text
@@ -111,6 +111,55 @@ class AlertUnanswered(CaseAlert):
     """A desk has not acknowledged in time the danger that this person reported."""
 
     type = "registers.alert_unanswered"
+
+
+class AdviserInvited(CaseAlert):
+    """A desk invited this person to advise on a case."""
+
+    type = "registers.adviser_invited"
+
+
+class CaseOpened(CaseAlert):
+    """The desk above opened one of this member's cases by giving a reason."""
+
+    type = "registers.case_opened"
+
+
+class DeskChanged(Contract):
+    """An appointment to a desk was proposed, decided or ended. Published once per recipient."""
+
+    type = "registers.desk_changed"
+    volunteer_id = text()
+    change = fields.String(
+        required=True, validate=validate.OneOf(("propose", "confirm", "reject", "make_head", "end"))
+    )
+    organisation = text(metadata={"description": "The name of the desk's organisation."})
+    number = text(metadata={"description": "The appointee's volunteer number."})
+    case_url = text(metadata={"description": "The path of the appointment's page."})
+
+
+class DeskAccountChanged(Contract):
+    """The sign-in details of a fellow desk member or an adviser were reset or changed."""
+
+    type = "registers.desk_account_changed"
+    volunteer_id = text()
+    number = text(metadata={"description": "The volunteer number of the changed account."})
+
+
+class DeskWorkCounts(Schema):
+    new = integer()
+    due_soon = integer()
+    overdue = integer()
+    offered = integer()
+    overdue_elsewhere = integer()
+
+
+class DeskWorkDue(Contract):
+    """A desk member's daily digest. Published by a scheduled job, unless all counts are zero."""
+
+    type = "registers.desk_work_due"
+    volunteer_id = text()
+    counts = fields.Nested(DeskWorkCounts(), required=True)
 
 
 class RegistersDataProcessed(DataReply):

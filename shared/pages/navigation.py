@@ -15,6 +15,8 @@ class MenuEntry(NamedTuple):
     zh: str
     en: str
     role: str = "coordinator"
+    desk_only: bool = False
+    """Shown by the registers service, to desk members. Such entries share one section."""
 
 
 class MenuSection(NamedTuple):
@@ -30,6 +32,7 @@ MENU = (
         (
             MenuEntry("/office", "待办", "To do", "organiser"),
             MenuEntry("/office/hours", "法定期限", "Deadlines", "organiser"),
+            MenuEntry("/desk/requests", "求助登记", "Help requests", desk_only=True),
         ),
     ),
     MenuSection(
@@ -94,6 +97,7 @@ MENU = (
         "Settings",
         (
             MenuEntry("/office/hours/certificates", "服务证明", "Certificates"),
+            MenuEntry("/desk/members", "权益岗", "Rights desk"),
             MenuEntry("/office/rules", "计时规则", "Hour rules", "organiser"),
             MenuEntry("/office/rules/trials", "规则试算", "Rule simulations"),
             MenuEntry("/office/hours/calendar", "工作日历", "Working days", "organiser"),

@@ -288,6 +288,28 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         }
         for name in ("danger_reported", "incident_reported", "alert_unanswered")
     },
+    "registers.adviser_invited": {
+        "volunteer_id": "v1",
+        "number": "求2026-0001",
+        "case_url": "/desk/requests/c1",
+    },
+    "registers.case_opened": {
+        "volunteer_id": "v1",
+        "number": "求2026-0001",
+        "case_url": "/desk/requests/c1",
+    },
+    "registers.desk_changed": {
+        "volunteer_id": "v1",
+        "change": "propose",
+        "organisation": "青禾镇妇联",
+        "number": "V0000002",
+        "case_url": "/desk/members/c1",
+    },
+    "registers.desk_account_changed": {"volunteer_id": "v1", "number": "V0000002"},
+    "registers.desk_work_due": {
+        "volunteer_id": "v1",
+        "counts": {"new": 2, "due_soon": 1, "overdue": 0, "offered": 0, "overdue_elsewhere": 0},
+    },
     "registers.places_unused": {"volunteer_id": "v1", "titles": ["妇女之家"], "days": 60},
     "hours.objection_decided": {**_CREDIT, "verdict": "upheld"},
     "hours.certificate_superseded": _CERTIFICATE,

@@ -39,6 +39,7 @@ _VERBATIM_FIELDS = (
     "source",
     "number",
     "days",
+    "counts",
 )
 
 

@@ -24,6 +24,69 @@ OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "{number}: sign in to see who has not acknowledged it, and telephone them.",
         ),
     },
+    "desk_work_due": {
+        "zh": MessageTemplate(
+            "权益岗今日待办",
+            "待受理{counts[new]}件，7天内到期{counts[due_soon]}件，已逾期{counts[overdue]}件，"
+            "移交待接收{counts[offered]}件，其他单位逾期{counts[overdue_elsewhere]}件。",
+        ),
+        "en": MessageTemplate(
+            "Your desk today",
+            "New: {counts[new]}. Due within 7 days: {counts[due_soon]}. "
+            "Overdue: {counts[overdue]}. To take over: {counts[offered]}. "
+            "Overdue at other desks: {counts[overdue_elsewhere]}.",
+        ),
+    },
+    "desk_changed": {
+        "zh": MessageTemplate(
+            "权益岗有新的提名", "{number}被提名为{organisation}权益岗成员，确认后才能查看求助。"
+        ),
+        "en": MessageTemplate(
+            "Desk member proposed",
+            "{number} was proposed for the desk of {organisation} and awaits confirmation.",
+        ),
+    },
+    "desk_changed.confirm": {
+        "zh": MessageTemplate("权益岗有新成员", "{number}已成为{organisation}权益岗成员。"),
+        "en": MessageTemplate("New desk member", "{number} has joined the desk of {organisation}."),
+    },
+    "desk_changed.reject": {
+        "zh": MessageTemplate("权益岗提名未通过", "{number}加入{organisation}权益岗的提名未通过。"),
+        "en": MessageTemplate(
+            "Desk proposal rejected", "{number} will not join the desk of {organisation}."
+        ),
+    },
+    "desk_changed.make_head": {
+        "zh": MessageTemplate("权益岗负责人变更", "{number}现为{organisation}权益岗负责人。"),
+        "en": MessageTemplate("New head of desk", "{number} now heads the desk of {organisation}."),
+    },
+    "desk_changed.end": {
+        "zh": MessageTemplate("权益岗成员离岗", "{number}已不再是{organisation}权益岗成员。"),
+        "en": MessageTemplate("Desk member left", "{number} has left the desk of {organisation}."),
+    },
+    "desk_account_changed": {
+        "zh": MessageTemplate(
+            "权益岗成员或协办人的账号有变动",
+            "{number}的登录信息被重置或修改。请向本人核实；如非本人要求，请办理离岗或结束协办。",
+        ),
+        "en": MessageTemplate(
+            "A desk member's or adviser's account changed",
+            "The sign-in details of {number} were reset or changed. Check with them, "
+            "and remove their access if they did not ask for this.",
+        ),
+    },
+    "adviser_invited": {
+        "zh": MessageTemplate("邀请您协办一项工作", "{number}：请登录查看，并对内容保密。"),
+        "en": MessageTemplate(
+            "You are invited to advise", "{number}: sign in to read it, and keep it confidential."
+        ),
+    },
+    "case_opened": {
+        "zh": MessageTemplate("上级查看了您办理的记录", "{number}：查看人和理由见办理记录。"),
+        "en": MessageTemplate(
+            "The desk above opened a case", "{number}: its history shows who opened it and why."
+        ),
+    },
     "tasks_due": {
         "zh": MessageTemplate(
             "计划中的工作尚未安排：{titles}",

@@ -27,6 +27,8 @@ def template_variant(kind: str, data: Data) -> str:
         return "void" if data["void"] else "again"
     if kind == "earlier_hours_credited" and data["star"]:
         return "star"
+    if kind == "desk_changed":
+        return str(data["change"])
     if kind == "sign_up_declined":
         return "had_place" if data.get("was") in _HAD_PLACE else ""
     return str(data.get("done_by", ""))

@@ -35,6 +35,8 @@ _PLAN = ("/desk/plan", Both("查看工作计划", "View work plan"))
 _PLACES = ("/desk/places", Both("查看阵地", "View venues"))
 _CALLS = ("/desk/calls", Both("查看项目征集", "View calls for projects"))
 _PROJECTS = ("/desk/projects", Both("查看项目", "View projects"))
+_OFFICE_TASKS = ("/office", Both("查看待办", "View tasks"))
+_DESK = ("/desk/members", Both("查看权益岗", "View rights desk"))
 _CASE = ("{case_url}", Both("查看记录", "View record"))
 
 
@@ -120,6 +122,16 @@ CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
             "profiles_merged": _kind("资料已合并", "Profiles merged", _ME),
             "profiles_separated": _kind("资料合并已撤销", "Merge undone", _ME),
             "renewal_reused": _kind("设备已下线", "Signed out on a device", _ME),
+        },
+    ),
+    "desk": (
+        Both("权益岗", "Rights desk"),
+        {
+            "desk_work_due": _kind("每日待办", "Daily digest", _OFFICE_TASKS),
+            "desk_changed": _kind("成员变动", "Membership changes", _CASE),
+            "desk_account_changed": _kind("成员或协办人账号变动", "Account changes", _DESK),
+            "adviser_invited": _kind("协办邀请", "Invitation to advise", _CASE),
+            "case_opened": _kind("上级查看了记录", "Opened by the desk above", _CASE),
         },
     ),
     "alerts": (

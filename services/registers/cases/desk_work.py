@@ -8,11 +8,13 @@ from services.registers.cases.desk_policy import own_desks
 from services.registers.context import Context
 from services.registers.domain import desk_errors as errors
 from services.registers.domain.desks import Desk, DeskTree, NoDesk, excluded_ids
+from services.registers.views.confidential_types import REGISTERED
 from shared.auth import Identity
 from shared.cases import ATTACH, NOTE, Access, CaseChange, CaseField, Sensitivity, Transition
 from shared.cases.context import Record
 from shared.cases.fields import MAX_MEMBERS, Options
 from shared.cases.refusals import FieldMissing
+from shared.contracts.registers import AdviserInvited, CaseAlert, CaseOpened
 
 MAX_INVITATION = timedelta(days=365)
 
@@ -133,6 +135,21 @@ def route_case(change: CaseChange) -> Desk:
     return desk
 
 
+def notify_of_access(change: CaseChange) -> None:
+    """Notify the handling desk that the desk above has opened a case."""
+    if desk := change.context.store.desks.tree().handling(change.record):
+        _notify(change, CaseOpened, desk.eligible_ids(change.record))
+
+
+def _notify(change: CaseChange, contract: type[CaseAlert], person_ids: Iterable[str]) -> None:
+    urls = {entry.case_type.collection: entry.url for entry in REGISTERED.values()}
+    url = f"{urls[change.collection]}/{change.record['_id']}"
+    for person_id in person_ids:
+        change.publish(
+            contract, volunteer_id=person_id, number=change.record["number"], case_url=url
+        )
+
+
 def _comparable(text: str) -> str:
     return "".join(text.split()).casefold()
 
@@ -159,7 +176,7 @@ def _recuse(change: CaseChange) -> None:
     route_case(change)
 
 
-def _inherit(change: CaseChange) -> None:
+def inherit_case(change: CaseChange) -> None:
     route_case(change)
 
 
@@ -177,6 +194,7 @@ def _invite(change: CaseChange) -> None:
     if is_self or not adviser.is_active or adviser.is_excluded(change.record):
         raise errors.AdviserNotEligible(field="adviser_id")
     change.record["advisers"] = [*_other_advisers(change), {"id": adviser.id, "until": until}]
+    _notify(change, AdviserInvited, [adviser.id])
 
 
 def _end_invitation(change: CaseChange) -> None:
@@ -318,6 +336,6 @@ def desk_transitions(states: Iterable[str]) -> tuple[Transition, ...]:
             "Moved up: no member could handle it",
             sources=always,
             role="system",
-            on_apply=_inherit,
+            on_apply=inherit_case,
         ),
     )

@@ -56,7 +56,7 @@ class PoliceReportNeeded(Conflict):
     """Raised when a request is closed before its mandatory police report."""
 
     zh = "须先向公安机关报案并登记。报案无需当事人同意或上级批准，报告上级不能代替报案。"
-    en = "Report this to the police and record the report first. Telling a higher desk is not enough."
+    en = "Report this to the police and record it first. Telling a higher desk is not enough."
 
 
 class SafetyPlanNeeded(Conflict):
@@ -134,3 +134,17 @@ class OnlyDeskMembers(Forbidden):
 
     zh = "此操作须由该权益岗的在岗成员办理。"
     en = "Only a current member of the desk can do this."
+
+
+class TooManyRequestsToExport(Invalid):
+    """Raised when a period holds more help requests than one file may."""
+
+    zh = "一次最多导出{limit}条，请缩短时间范围。"
+    en = "You can export up to {limit} requests at a time. Choose a shorter period."
+
+
+class ReferralUnanswered(Conflict):
+    """Raised when a request is answered while an agency has yet to reply to a referral."""
+
+    zh = "转办事项尚未收到回复。请先登记承办部门的回复。"
+    en = "A referral is still open. Record the agency's reply first."

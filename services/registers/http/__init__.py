@@ -27,7 +27,7 @@ def blueprints(context: Context) -> list[Blueprint]:
         case_statistics.blueprint(context),
         plan.annual_plan_blueprint(context),
         *moving.blueprints(context),
-        help_requests.blueprint(context),
+        *help_requests.blueprints(context),
         reports.blueprint(context),
         *case_routes,
     ]

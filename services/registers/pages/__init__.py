@@ -5,6 +5,7 @@ from services.registers.context import Context
 from services.registers.pages import (
     case_statistics,
     closing,
+    desks,
     figures,
     form_fields,
     health,
@@ -46,6 +47,7 @@ def blueprints(context: Context) -> list[Pages]:
         places.public_pages(context),
         places.sign_pages(context),
         *moving.blueprints(context),
+        *desks.blueprints(context),
         help_requests.HelpRequestPages(context).blueprint(),
         team_part.pages(context),
         office_part.pages(context),

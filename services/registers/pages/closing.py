@@ -8,7 +8,7 @@ from services.registers.cases.projects import PROJECTS
 from services.registers.context import Context
 from services.registers.domain.report.numbers import format_exact
 from services.registers.http.registers.cases import cell_of
-from services.registers.pages.sheets import download
+from services.registers.views.papers.downloads import download
 from services.registers.views.papers.labels import format_full_date
 from services.registers.views.papers.tables import Cell, Table
 from services.registers.views.papers.word import render_document

@@ -17,6 +17,9 @@ _HANDLER_LABELS = {
     "registers.handle_data_request": Both(
         "导出或删除个人信息", "Exporting or erasing personal data"
     ),
+    "registers.watch_desk_accounts": Both(
+        "向权益岗通报账号变动", "Notifying desks of account changes"
+    ),
     "registers.keep_calendar": Both("更新工作日历", "Updating working days"),
 }
 

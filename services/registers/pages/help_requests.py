@@ -1,10 +1,155 @@
 """The desk's pages for help requests."""
 
-from services.registers.cases.help_requests import HELP_REQUESTS, URL
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
+from flask import Response, request
+from pymongo.client_session import ClientSession
+
+from services.registers.cases.desk_policy import own_desks
+from services.registers.cases.help_requests import HELP_REQUESTS, URL, exports
 from services.registers.context import Context
+from services.registers.domain.desk_errors import OnlyDeskMembers
+from services.registers.domain.help_requests import (
+    OUTCOMES,
+    is_dangerous,
+    needs_police_report,
+    needs_safety_plan,
+)
+from services.registers.views.papers.downloads import download
+from shared.cases import Access, CaseField, CaseRepository, CaseView
+from shared.cases.display import Names
 from shared.cases.pages import CasePages
+from shared.cases.schemas import input_schema
+from shared.cases.views import CasePage
+from shared.pages import Form, Pages, done, show, t
+from shared.web import allow, current
+
+_MAX_EARLIER_REQUESTS = 10
+_WITHOUT_MEDIATION = {name: label for name, label in OUTCOMES.items() if name != "mediation"}
+_REGISTER_FORM = input_schema("help_register_form", exports.REGISTER_INPUTS)
+_RECORD_FORM = input_schema("help_record_form", exports.RECORD_INPUTS)
 
 
 class HelpRequestPages(CasePages):
+    """The standard pages, with a short intake form, safety prompts and the two exports."""
+
+    list_template = "registers/requests/list.html"
+    form_template = "registers/requests/form.html"
+    detail_template = "registers/requests/detail.html"
+    context: Context
+
     def __init__(self, context: Context) -> None:
         super().__init__(HELP_REQUESTS, context, URL)
+
+    def blueprint(self) -> Pages:
+        blueprint, guard = super().blueprint(), allow("coordinator", secret=True)
+        exporters = {"/register": self.register_page, "/<string:key>/record": self.record_page}
+        for rule, view in exporters.items():
+            blueprint.add_url_rule(rule, view.__name__, guard(view), methods=("GET", "POST"))
+        return blueprint
+
+    def list_context(self, page: CasePage) -> dict[str, Any]:
+        return self._desk_context() | {"organisations": []}
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        if not case.has_content:
+            return {}
+        today = self.context.today.isoformat()
+        advisers = [row for row in case.get("advisers", ()) if row["until"] >= today]
+        names = Names(HELP_REQUESTS, (), self.context, (row["id"] for row in advisers))
+        return {
+            "is_dangerous": is_dangerous(case),
+            "needs_police_report": needs_police_report(case),
+            "needs_safety_plan": needs_safety_plan(case),
+            "advisers": [(names.person(row["id"]), row["until"]) for row in advisers],
+            "same_phone": self._with_same_phone(case) if case.get("phone") else [],
+        }
+
+    def initial_values(self) -> dict[str, Any]:
+        return {"channel": "phone" if own_desks(current(), self.context) else "referral"}
+
+    def create(self, values: dict[str, Any]) -> CaseView:
+        """Record a request and, if it was answered on the spot, close it in the same write."""
+        if request.form.get("next") != "answer_now":
+            return super().create(values)
+
+        def create_and_close(session: ClientSession) -> CaseView:
+            cases = CaseRepository(HELP_REQUESTS, self.context, session)
+            case = cases.create(values, by=current())
+            if case.access < Access.CONTENT:
+                raise OnlyDeskMembers
+            return cases.apply(case["_id"], "answer_now", by=current())
+
+        return self.context.store.transaction(create_and_close)
+
+    def after_write(self, case: CaseView) -> Response:
+        if request.form.get("next") == "answer_now":
+            number = case["number"]
+            return done(URL, f"{number}已登记并办结。", f"{number} recorded and closed.")
+        return super().after_write(case)
+
+    def show_form(
+        self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
+    ) -> Response:
+        case = self.cases.find_one({"_id": key}, by=current()) if key else None
+        if case and is_dangerous(case):
+            fields = [
+                replace(field, choices=_WITHOUT_MEDIATION) if field.name == "outcome" else field
+                for field in fields
+            ]
+        if case and case.get("category") and request.path.endswith("/accept"):
+            fields = [field for field in fields if field.name != "category"]
+        return super().show_form(form, title, fields, key, **self._desk_context(), **variables)
+
+    def register_page(self) -> Response:
+        today, fields = self.context.today, exports.REGISTER_INPUTS
+        form = Form(
+            {
+                "first_day": today.replace(day=1).isoformat(),
+                "last_day": today.isoformat(),
+                "format": "xlsx",
+            }
+        )
+        if form.sent and form.attempt(
+            lambda: exports.export_register(form.load(_REGISTER_FORM), current(), self.context)
+        ):
+            return download(form.result, "register", form.value("format"))
+        title = t("来访登记表", "Register of help requests")
+        return self.show_form(
+            form, title, fields, export="register", submit_label=t("导出", "Export")
+        )
+
+    def record_page(self, key: str) -> Response:
+        form, context = Form(), self.context
+        exports.check_can_export(key, current(), context)
+
+        def export() -> exports.DatedRecord:
+            return exports.export_record(key, form.load(_RECORD_FORM)["reason"], current(), context)
+
+        if not (form.sent and form.attempt(export)):
+            title = t("出具求助记录", "Issue dated record")
+            return self.show_form(form, title, exports.RECORD_INPUTS, key, export="record")
+        record = form.result
+        if form.value("format") == "docx":
+            return download(exports.record_as_docx(record, context), "record", "docx")
+        return show(
+            "registers/requests/record.html",
+            title=record.title,
+            record=record,
+            back=self._back_link(key),
+        )
+
+    def _with_same_phone(self, case: CaseView) -> list[CaseView]:
+        """List the caller's other requests, as far as the user may read them."""
+        return self.cases.find_related(
+            case["_id"], "phone", by=current(), limit=_MAX_EARLIER_REQUESTS
+        )
+
+    def _desk_context(self) -> dict[str, Any]:
+        tree = self.context.store.desks.tree()
+        return {
+            "is_member": bool(own_desks(current(), self.context, tree)),
+            "has_desk": bool(tree.staffed),
+        }

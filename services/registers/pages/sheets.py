@@ -5,7 +5,7 @@ from typing import Any, NamedTuple
 
 from flask import Response, request
 
-from services.registers.views.papers import FILE_FORMATS
+from services.registers.views.papers.downloads import download
 from services.registers.views.papers.sheets import sheet_as_docx, sheet_as_xlsx
 from services.registers.views.papers.tables import Table
 from shared.pages import show, t
@@ -38,11 +38,3 @@ def table_response(
         return show(template, title=table.title, table=table, back=back, **extra)
     kind = request.args["format"]
     return download(_WRITERS[kind](table), name, kind)
-
-
-def download(content: bytes, name: str, kind: str) -> Response:
-    """Return an uncacheable file download."""
-    response = Response(content, mimetype=FILE_FORMATS[kind].mime)
-    response.headers["Content-Disposition"] = f'attachment; filename="{name}.{kind}"'
-    response.headers["Cache-Control"] = "no-store"
-    return response

@@ -43,6 +43,10 @@ OUTBOXES = (
     *(DESK_MEMBERS, HELP_REQUESTS),
 )
 DESK_POLICY_FIELDS = ("organisation_id", "offered_to", "advisers.id")
+EXCLUSION_INDEXES = [
+    IndexModel(field, name=field, sparse=True)
+    for field in ("excluded_people.person_id", "excluded_organisations.organisation_id")
+]
 INDEXES: Indexes = {name: indexes_by("organisation_id", outbox=True) for name in OUTBOXES}
 INDEXES = {
     **INDEXES,
@@ -50,7 +54,7 @@ INDEXES = {
     EXPENSES: [*INDEXES[EXPENSES], *indexes_by("project_id")],
     APPLICATIONS: [*INDEXES[APPLICATIONS], *indexes_by("call_id")],
     DESK_MEMBERS: [*INDEXES[DESK_MEMBERS], *indexes_by("volunteer_id")],
-    HELP_REQUESTS: case_indexes(*DESK_POLICY_FIELDS),
+    HELP_REQUESTS: [*case_indexes(*DESK_POLICY_FIELDS), *EXCLUSION_INDEXES],
 }
 MAX_LISTED = 200
 ACTIVE_PROJECTS = {"status": {"$in": ["open", "midway"]}}

@@ -2,7 +2,8 @@
 
 desk_members  a case per appointment: volunteer_id, organisation_id, status; ``active``: its
               confirmation; ``make_head``: when the member was last made head; ``set_contact``: the
-              desk's public phone and hours as this member entered them (the latest count)
+              desk's public phone and hours as this member entered them (the latest count);
+              ``notices``: the keys of the latest notices, on a person's first appointment
 """
 
 from collections import defaultdict
@@ -14,8 +15,10 @@ from services.registers.domain.desks import Desk, DeskTree, Person, ids_on_path
 from services.registers.store.cases import DESK_MEMBERS
 from shared.copies import Replicas
 from shared.storage.mongo import Db, Document
+from shared.storage.outbox import FIELD, OutboxEntry
 
 _SEAT_FIELDS = ("volunteer_id", "organisation_id", "status", "set_contact")
+_NOTICES_REMEMBERED = 100
 _HEAD_FIRST = [("make_head.at", -1), ("active.at", 1), ("_id", 1)]
 
 
@@ -25,9 +28,9 @@ class Desks:
     def __init__(self, database: Db, replicas: Replicas) -> None:
         self._appointments, self._replicas = database[DESK_MEMBERS], replicas
 
-    def tree(self, session: ClientSession | None = None) -> DeskTree:
+    def tree(self) -> DeskTree:
         confirmed = self._appointments.find(
-            {"active": {"$ne": None}}, _SEAT_FIELDS, sort=_HEAD_FIRST, session=session
+            {"active": {"$ne": None}}, _SEAT_FIELDS, sort=_HEAD_FIRST
         ).to_list()
         seats = [row for row in confirmed if row["status"] == "active"]
         people = self._people({seat["volunteer_id"] for seat in seats}, seats)
@@ -54,6 +57,37 @@ class Desks:
         """Return a person. An unknown one is inactive."""
         seats = self._appointments.find({"volunteer_id": person_id, "status": "active"})
         return self._people([person_id], seats)[person_id]
+
+    def lock(self, organisation_id: str, session: ClientSession) -> None:
+        """Make concurrent appointments to one desk conflict, so that the later one is retried."""
+        organisations = self._replicas.kept["organisations"].rows
+        organisations.update_one(
+            {"_id": organisation_id}, {"$inc": {"desk_locks": 1}}, session=session
+        )
+
+    def is_appointed(self, person_id: str, organisation_id: str, session: ClientSession) -> bool:
+        query = {
+            "volunteer_id": person_id,
+            "organisation_id": organisation_id,
+            "status": {"$in": ["open", "active"]},
+        }
+        return self._appointments.find_one(query, session=session) is not None
+
+    def notify_once(self, member_id: str, key: str, events: list[OutboxEntry]) -> None:
+        """Publish events for a member, unless that was already done under this key."""
+        first = min(
+            self._appointments.find({"volunteer_id": member_id}),
+            key=lambda row: (row["at"], row["_id"]),
+        )
+        push: Document = {"notices": {"$each": [key], "$slice": -_NOTICES_REMEMBERED}}
+        if events:
+            push[FIELD] = {"$each": events}
+        self._appointments.update_one(
+            {"_id": first["_id"], "notices": {"$ne": key}}, {"$push": push}
+        )
+
+    def notified_of(self, key: str) -> set[str]:
+        return set(self._appointments.distinct("volunteer_id", {"notices": key}))
 
     def _people(self, ids: Collection[str], seats: Iterable[Document]) -> dict[str, Person]:
         rows, ties = self._replicas.people(ids), defaultdict(set)

@@ -1,7 +1,7 @@
 """Help requests (12338 calls, visits, letters and petitions), which only a desk can read."""
 
 from services.registers.cases.desk_policy import DeskPolicy
-from services.registers.cases.desk_work import route_case, route_new_case
+from services.registers.cases.desk_work import notify_of_access, route_case, route_new_case
 from services.registers.cases.help_requests.fields import FIELDS
 from services.registers.cases.help_requests.workflow import (
     DEADLINES,
@@ -102,4 +102,5 @@ HELP_REQUESTS = CaseType(
     on_create=_on_create,
     on_edit=_on_edit,
     on_save=_on_save,
+    on_access_request=notify_of_access,
 )

@@ -107,6 +107,8 @@ def _record_referral_reply(change: CaseChange) -> None:
 def _answer(change: CaseChange) -> None:
     record, values = change.record, change.values
     check_can_close(record)
+    if record.get("open_referrals"):
+        raise errors.ReferralUnanswered
     _record_help(change)
     record["answered_on"] = record["decided_on"] = checked_day(change, "day", record["accepted_on"])
     record |= {"outcome": values["outcome"], "conclusion": values["text"]}
@@ -300,7 +302,7 @@ _HANDLING = (
         "答复",
         "Record answer",
         target="answered",
-        sources=("accepted",),
+        sources=_IN_PROGRESS,
         stored_as="answer",
         inputs=(_OUTCOME, _text("处理意见", "answer"), _ANSWER_DAY),
         on_apply=_answer,

@@ -21,12 +21,15 @@ def sheet_as_xlsx(table: Table) -> bytes:
     with workbook(out) as book:
         style = {"border": 1, "text_wrap": True, "valign": "vcenter"}
         sheet = fill_sheet(book, table.title, table.heads, rows, style)
-        for number, line in enumerate(table.signatures, len(rows) + 2):
+        for number, line in enumerate(
+            filter(None, (*table.signatures, table.footer)), len(rows) + 2
+        ):
             sheet.write_string(number, 0, clean_text(line))
             sheet.set_row(number, 24)
         title = clean_text(table.title)[:_MAX_PRINTED_TITLE].replace("&", "&&")
         sheet.set_header(f"&C&18&B{title}", {"margin": 0.6, "scale_with_doc": False})
-        sheet.set_footer("&C— &P —")
+        footer = clean_text(table.footer)[:_MAX_PRINTED_TITLE].replace("&", "&&")
+        sheet.set_footer(f"&L{footer}&R— &P —" if footer else "&C— &P —")
         sheet.set_margins(top=1.2)
         sheet.set_paper(_A4)
         sheet.set_landscape()
@@ -40,4 +43,6 @@ def sheet_as_docx(table: Table) -> bytes:
     """Render the table as a .docx file."""
     document = OfficialDocument(table.title, landscape=True)
     document.table(table)
+    if table.footer:
+        document.footer(table.footer)
     return document.to_bytes()

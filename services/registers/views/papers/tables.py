@@ -36,6 +36,8 @@ class Table(NamedTuple):
     note: str = ""
     total: Sequence[Cell] = ()
     signatures: Sequence[str] = ()
+    footer: str = ""
+    """A line at the foot of every printed page of a download."""
 
     @property
     def rows_with_total(self) -> list[list[Cell]]:

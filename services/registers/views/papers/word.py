@@ -120,6 +120,12 @@ class OfficialDocument:
                 previous = self._add(text, "Cell")
                 previous.paragraph_format.space_before = Pt(space)
 
+    def footer(self, text: str) -> None:
+        """Put a line above the number of every page."""
+        section = self._document.sections[0]
+        for footer in (section.footer, section.even_page_footer):
+            footer.paragraphs[0].insert_paragraph_before(clean_text(text), "Cell")
+
     def to_bytes(self) -> bytes:
         out = io.BytesIO()
         self._document.save(out)

@@ -1,0 +1,175 @@
+"""Appointments to a desk: one coordinator proposes a member and a sitting member confirms."""
+
+from services.registers.context import Context
+from services.registers.domain import desk_errors as errors
+from services.registers.store import cases
+from shared.auth import Identity
+from shared.cases import CaseChange, CaseField, CaseType, RolePolicy, Transition
+from shared.cases.context import Record
+from shared.cases.refusals import EncryptionNotConfigured, OwnCase
+from shared.contracts.registers import DeskChanged
+
+URL = "/desk/members"
+
+
+def _member_ids(appointment: Record, context: Context) -> list[str]:
+    desk = context.store.desks.tree().by_id.get(appointment["organisation_id"])
+    return desk.eligible_ids() if desk else []
+
+
+def _check_can_serve(change: CaseChange) -> None:
+    store, record = change.context.store, change.record
+    store.desks.lock(record["organisation_id"], change.session)
+    if not store.desks.person(record["volunteer_id"]).can_serve(store.copies.path_of(record)):
+        raise errors.NotACoordinator(field="volunteer_id")
+
+
+def _propose(change: CaseChange) -> None:
+    record, store = change.record, change.context.store
+    change.move_to(record["organisation_id"])
+    change.by.must_reach("coordinator", record["organisation_path"])
+    if not store.data_keys.available:
+        raise EncryptionNotConfigured
+    if record["volunteer_id"] == change.by.volunteer_id:
+        raise errors.SelfAppointment(field="volunteer_id")
+    _check_can_serve(change)
+    if store.desks.is_appointed(record["volunteer_id"], record["organisation_id"], change.session):
+        raise errors.AlreadyAppointed(field="volunteer_id")
+
+
+def _check_member(appointment: Record, user: Identity, context: Context) -> None:
+    if user.volunteer_id not in _member_ids(appointment, context):
+        raise errors.OnlyDeskMembers
+
+
+def _check_confirmer(appointment: Record, user: Identity, context: Context) -> None:
+    """Require a sitting member if there is one, and not the proposer unless they sit alone."""
+    members = [
+        key for key in _member_ids(appointment, context) if key != appointment["volunteer_id"]
+    ]
+    if members and user.volunteer_id not in members:
+        raise errors.OnlyDeskMembers
+    if user.volunteer_id == appointment["by"] and members != [user.volunteer_id]:
+        raise OwnCase
+
+
+def _check_can_end(appointment: Record, user: Identity, context: Context) -> None:
+    is_administrator = user.reaches("administrator", context.store.copies.path_of(appointment))
+    if not (is_administrator or user.volunteer_id == appointment["volunteer_id"]):
+        _check_member(appointment, user, context)
+
+
+def _notify_desk(change: CaseChange) -> None:
+    """Notify the person and the desk. For a new desk, notify those directly above and below."""
+    record, store = change.record, change.context.store
+    if change.transition == "set_contact":
+        return
+    members, path = _member_ids(record, change.context), store.copies.path_of(record)
+    if not members:
+        tree = store.desks.tree()
+        above = tree.nearest(path)
+        below = (desk for desk in tree.staffed if desk.path.startswith(path))
+        neighbours = [above, *(desk for desk in below if tree.above(desk) == above)]
+        members = [key for desk in neighbours if desk for key in desk.eligible_ids()]
+    for recipient_id in sorted({*members, record["volunteer_id"]} - {change.by.volunteer_id}):
+        change.publish(
+            DeskChanged,
+            volunteer_id=recipient_id,
+            change=change.transition or "propose",
+            organisation=store.copies.known_organisation(record["organisation_id"])["name"],
+            number=store.copies.person(record["volunteer_id"])["number"],
+            case_url=f"{URL}/{record['_id']}",
+        )
+
+
+DESK_MEMBERS = CaseType(
+    "desk_member",
+    ("权益岗", "Rights desk"),
+    cases.DESK_MEMBERS,
+    noun=("权益岗成员", "desk member"),
+    description=(
+        (
+            "只有权益岗成员能查看求助。成员须是管理员，由他人提名、在岗成员确认；"
+            "首位成员由提名人以外的另一位管理员确认。"
+        ),
+        (
+            "Only desk members can read help requests. Propose another coordinator, and a current "
+            "member confirms them. A third coordinator confirms the first member."
+        ),
+    ),
+    policy=RolePolicy(),
+    timeline=True,
+    fields=(
+        CaseField(name="volunteer_id", zh="成员", en="member", kind="person"),
+        CaseField(name="organisation_id", zh="所属组织", en="organisation", kind="organisation"),
+    ),
+    states={
+        "open": ("待确认", "Awaiting confirmation"),
+        "active": ("已确认", "Confirmed"),
+        "rejected": ("未通过", "Rejected"),
+        "ended": ("已离岗", "Left the desk"),
+    },
+    transitions=(
+        Transition(
+            "confirm",
+            "确认上岗",
+            "Confirm member",
+            target="active",
+            barred={"volunteer_id": errors.SelfAppointment},
+            guard=_check_confirmer,
+            on_apply=_check_can_serve,
+        ),
+        Transition("reject", "驳回", "Reject", target="rejected"),
+        Transition(
+            "set_contact",
+            "设置值班电话和时间",
+            "Set desk phone and hours",
+            sources=("active",),
+            guard=_check_member,
+            inputs=(
+                CaseField(
+                    name="phone",
+                    zh="对外公布的电话",
+                    en="public phone number",
+                    kind="text",
+                    needed=False,
+                    most=40,
+                ),
+                CaseField(name="hours", zh="值班时间", en="staffed hours", needed=False, most=100),
+            ),
+        ),
+        Transition(
+            "make_head",
+            "设为负责人",
+            "Make head of desk",
+            sources=("active",),
+            barred={"volunteer_id": errors.SelfAppointment},
+            guard=_check_member,
+        ),
+        Transition(
+            "end",
+            "离岗",
+            "Remove from desk",
+            target="ended",
+            sources=("active",),
+            guard=_check_can_end,
+            inputs=(
+                CaseField(
+                    name="reason",
+                    zh="原因",
+                    en="reason",
+                    needed=False,
+                    hint=(
+                        "其他管理员可见，请勿写求助内容。最后一位成员离岗后，全部记录转上级权益岗。",
+                        (
+                            "Other coordinators can read this, so mention no case. When the "
+                            "last member leaves, all cases pass to the desk above."
+                        ),
+                    ),
+                ),
+            ),
+        ),
+    ),
+    on_create=_propose,
+    on_save=_notify_desk,
+)

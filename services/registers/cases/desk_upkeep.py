@@ -1,0 +1,110 @@
+"""Background work for desks: inherited cases, the daily digest and notices of account changes."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from datetime import timedelta
+
+from services.registers.cases.desk_policy import (
+    DeskPolicy,
+    exclusion_filters,
+    invitation_filter,
+    own_desks,
+)
+from services.registers.cases.desk_work import inherit_case
+from services.registers.context import Context
+from services.registers.domain.desks import DeskTree, NoDesk
+from services.registers.views.confidential_types import REGISTERED
+from shared.auth import Grant, Identity
+from shared.cases import SYSTEM, CaseRepository, CaseType, CaseView
+from shared.cases.context import Filter
+from shared.contracts.envelope import Event
+from shared.contracts.registers import DeskAccountChanged, DeskWorkDue
+from shared.storage.outbox import outbox_entry
+
+DIGEST_HOUR, DUE_SOON = 8, timedelta(days=7)
+
+
+def maintain_desks(*, context: Context) -> None:
+    """Move up the cases that nobody can read, then send the day's digests. Safe to rerun."""
+    tree = context.store.desks.tree()
+    for case_type in desk_types():
+        _move_unattended(CaseRepository(case_type, context), tree)
+    if context.clock().astimezone(context.zone).hour >= DIGEST_HOUR:
+        _send_digests(tree, context)
+
+
+def count_work(case_type: CaseType, user: Identity, context: Context) -> dict[str, int]:
+    """Count the cases that need a member's attention, among those that the member may see."""
+    cases, now = CaseRepository(case_type, context), context.clock()
+    own = [desk.id for desk in own_desks(user, context)]
+    at_desk = {"organisation_id": {"$in": own}}
+    filters: dict[str, Filter] = {
+        "new": {**at_desk, "status": case_type.initial_state},
+        "due_soon": {**at_desk, "next_due": {"$gt": now, "$lte": now + DUE_SOON}},
+        "overdue": {**at_desk, "next_due": {"$lte": now}},
+        "offered": {"offered_to": {"$in": own}},
+        "overdue_elsewhere": {"organisation_id": {"$nin": own}, "next_due": {"$lte": now}},
+    }
+    return {name: cases.count(where, by=user) for name, where in filters.items()}
+
+
+def report_account_changes(events: Iterable[Event], *, context: Context) -> None:
+    """Notify the desks of a change to a member's or adviser's sign-in, once per event."""
+    store = context.store
+    tree = store.desks.tree()
+    for event in events if tree.staffed else ():
+        person_id = event["data"]["volunteer_id"]
+        recipients: set[str] = set()
+        for desk in tree.of_member(person_id):
+            witness = desk if len(desk.members) > 1 else tree.above(desk) or desk
+            recipients.update(witness.eligible_ids())
+        for case_type in desk_types():
+            cases = CaseRepository(case_type, context)
+            for case in _matching(cases, invitation_filter(person_id, context)):
+                if case.has_content and (handler := tree.handling(case)):
+                    recipients.update(handler.eligible_ids(case))
+        for recipient_id in recipients - {person_id}:
+            number = (store.copies.person(person_id) or {})["number"]
+            data = {"volunteer_id": recipient_id, "number": number}
+            notice = outbox_entry(DeskAccountChanged, person_id, data, at=context.clock())
+            store.desks.notify_once(recipient_id, event["id"], [notice])
+
+
+def desk_types() -> list[CaseType]:
+    types = (entry.case_type for entry in REGISTERED.values())
+    return [case_type for case_type in types if isinstance(case_type.policy, DeskPolicy)]
+
+
+def _matching(cases: CaseRepository, where: Filter) -> Iterator[CaseView]:
+    page = cases.page(by=SYSTEM, where=where)
+    yield from page["items"]
+    while page["next_cursor"]:
+        page = cases.page(by=SYSTEM, where=where, cursor=page["next_cursor"])
+        yield from page["items"]
+
+
+def _move_unattended(cases: CaseRepository, tree: DeskTree) -> None:
+    for desk in filter(tree.above, tree.by_id.values()):
+        conditions: list[Filter] = [{"$or": exclusion_filters(member)} for member in desk.members]
+        where = {"$and": [{"organisation_id": desk.id}, *conditions]}
+        # Counting first lets the exclusion indexes answer, which a sorted query might not use.
+        for case in _matching(cases, where) if cases.count(where, by=SYSTEM) else ():
+            with suppress(NoDesk):  # it waits for the next appointment
+                if case.has_content:
+                    cases.apply(case["_id"], "inherit", by=SYSTEM)
+                else:
+                    cases.update(case["_id"], inherit_case, by=SYSTEM)
+
+
+def _send_digests(tree: DeskTree, context: Context) -> None:
+    desks, today = context.store.desks, context.today.isoformat()
+    member_ids = {key for desk in tree.staffed for key in desk.eligible_ids()}
+    for member_id in member_ids - desks.notified_of(today):
+        grants = tuple(Grant("coordinator", desk.path) for desk in tree.of_member(member_id))
+        counts: Counter[str] = Counter()
+        for case_type in desk_types():
+            counts.update(count_work(case_type, Identity(member_id, "", grants), context))
+        data = {"volunteer_id": member_id, "counts": dict(counts)}
+        digest = outbox_entry(DeskWorkDue, member_id, data, at=context.clock())
+        desks.notify_once(member_id, today, [digest] if counts.total() else [])
