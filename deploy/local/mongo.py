@@ -46,6 +46,9 @@ def process(
     # Start with one eviction thread. The default table of 33,000 sessions takes 55 MB; each of our
     # processes needs about twenty.
     engine = "eviction=(threads_min=1,threads_max=4),session_max=2000"
+    # By default only 5% of the cache may hold changes. That is 13 MB here, so a large import would
+    # write the same index pages over and over. The journal keeps changes durable either way.
+    engine += ",eviction_dirty_target=40,eviction_dirty_trigger=60"
     command += ["--wiredTigerEngineConfigString", engine]
     for name, value in parameters.items():
         command += ["--setParameter", f"{name}={value}"]
