@@ -34,10 +34,11 @@ _POLL_SECONDS = 10  # idle wait between heartbeat checks
 
 @dataclass(slots=True)
 class Delivery:
-    """One AMQP message with the events in it."""
+    """One AMQP message with the events in it, or the ``fault`` that made it unreadable."""
 
     message: Message
-    heard: list[ReceivedEvent]
+    events: list[ReceivedEvent]
+    fault: str | None = None
 
 
 class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
@@ -65,7 +66,8 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
         self._validate = validate
         self._launch = launch
         self._max_events = max_events
-        self._waiting: deque[Delivery] = deque()
+        self._waiting: deque[Message] = deque()
+        self._next_batch: list[Delivery] = []
         self._current_batch: list[Delivery] = []
         self._dead_letter_times: deque[float] = deque()
         self.holds = 0
@@ -78,6 +80,7 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
     def get_consumers(self, _: Any, channel: Any) -> list[Consumer]:
         """Subscribe on a new channel, dropping buffered messages as they will be redelivered."""
         self._waiting.clear()
+        self._next_batch = []
         return [
             Consumer(
                 channel,
@@ -89,26 +92,36 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
         ]
 
     def _on_message(self, message: Message) -> None:
+        self._waiting.append(message)
+        self._fill_next_batch()  # while the current one waits for the database
+        self._start_next_batch()
+
+    def _fill_next_batch(self) -> None:
+        """Decode one batch ahead. The rest of a backlog stays compressed, to save memory."""
+        size = sum(len(delivery.events) for delivery in self._next_batch)
+        while self._waiting and size < self._max_events:
+            delivery = self._decode(self._waiting.popleft())
+            self._next_batch.append(delivery)
+            size += len(delivery.events)
+
+    def _decode(self, message: Message) -> Delivery:
         try:
             payload = parse_body(message.body)
         except ValueError as error:
-            self._dead_letter([(message.body, f"not JSON: {error}")])
-            message.ack()
-            return
+            return Delivery(message, [], f"not JSON: {error}")
         events = payload if isinstance(payload, list) else [payload]
-        self._waiting.append(Delivery(message, [self._validate(event) for event in events]))
-        self._start_next_batch()
+        return Delivery(message, [self._validate(event) for event in events])
 
     def _start_next_batch(self) -> None:
         if self._current_batch or self._finishing:
             return
-        received: list[ReceivedEvent] = []
-        while self._waiting and len(received) < self._max_events:
-            delivery = self._waiting.popleft()
-            self._current_batch.append(delivery)
-            received += delivery.heard
+        self._fill_next_batch()
+        self._current_batch, self._next_batch = self._next_batch, []
         if self._current_batch:
-            self._launch(received)
+            self._launch(self._current_events())
+
+    def _current_events(self) -> list[ReceivedEvent]:
+        return [item for delivery in self._current_batch for item in delivery.events]
 
     def hold(self, reason: str) -> list[ReceivedEvent]:
         """Wait with exponential backoff, then return the current batch for a retry.
@@ -123,16 +136,16 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
             time.sleep(min(pause, 0.1))
         if self._finishing:
             self._current_batch = []
-        return [item for delivery in self._current_batch for item in delivery.heard]
+        return self._current_events()
 
     def acknowledge(self, outcomes: Sequence[Outcome]) -> None:
         """Dead-letter the poison events, acknowledge the batch and start the next one."""
         self.holds = 0
         deliveries = self._current_batch
-        received = [item for delivery in deliveries for item in delivery.heard]
-        dead = [
+        dead = [(item.message.body, item.fault) for item in deliveries if item.fault]
+        dead += [
             (json.dumps(item.event, ensure_ascii=False), outcome.reason)
-            for item, outcome in zip(received, outcomes, strict=True)
+            for item, outcome in zip(self._current_events(), outcomes, strict=True)
             if isinstance(outcome, Poison)
         ]
         try:
