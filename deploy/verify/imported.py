@@ -25,7 +25,7 @@ _COPIED_FIELDS = ("date", "title", "source", "honorary")
 @check("I1")
 def check_imports_posted(databases: Databases) -> Iterator[str]:
     """Check that every approved row is credited, and every reversed one reversed."""
-    for key, group, chains in merge_join(_groups(databases), _chains(databases)):
+    for key, group, chains in merge_join(_groups(databases), _chains(databases, "kind")):
         if group is None:
             continue
         expected = IMPORTED_KINDS[group["status"] == "reversed"]
@@ -87,11 +87,12 @@ def _groups(databases: Databases) -> Iterator[tuple[str, Document]]:
     return ((group["_id"], group) for group in groups.sort("_id"))
 
 
-def _chains(databases: Databases) -> Iterator[tuple[str, Chains]]:
-    """Yield each group's id and its chains by row key."""
+def _chains(databases: Databases, *fields: str) -> Iterator[tuple[str, Chains]]:
+    """Yield each group's id and its chains by row key, with only ``fields`` if any are given."""
     pipeline: list[Document] = [
         {"$match": IMPORTED},
         {"$set": {"group": {"$concat": ["$import_id", ":", ORIGIN]}}},
+        *([{"$project": dict.fromkeys(("group", "key", *fields), 1)}] if fields else []),
         {"$sort": {"group": 1, "_id": 1}},
     ]
     for key, journals in groupby(_aggregate(databases, pipeline), lambda row: row["group"]):

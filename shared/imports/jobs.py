@@ -38,6 +38,7 @@ from shared.ids import command_id
 from shared.imports.extraction import ExtractedTable, extract_table
 from shared.imports.importer import Importer, row_limit
 from shared.imports.mapping import ColumnsMissing
+from shared.memory import release_free_memory
 from shared.refusal import Conflict, NotFound
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
@@ -130,6 +131,8 @@ def start(
         "created_at": now,
         "finished_at": None,
     }
+    del table
+    release_free_memory()  # before the worker reads the same file
     database[COLLECTION].update_one({"_id": job_id}, {"$setOnInsert": job}, upsert=True)
     return get(database, importer.name, job_id)
 

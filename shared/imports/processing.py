@@ -23,6 +23,7 @@ from shared.imports.extraction import extract_table
 from shared.imports.importer import Entry, Importer, row_limit
 from shared.imports.jobs import COLLECTION, PREVIEW_LIFETIME, STAGED, expire_previews
 from shared.imports.validation import ImportValidation
+from shared.memory import release_free_memory
 from shared.storage.faults import is_data_error
 from shared.storage.mongo import Busy, Db, Document, transaction
 
@@ -41,6 +42,7 @@ def run_next(importer: Importer, *, database: Db, clock: Clock) -> bool:
     request_id.set(job["request_id"])
     if job["state"] == "waiting":
         job = _validate_and_stage(importer, job, database, clock)
+        release_free_memory()
     if job["state"] == "writing":
         _import_staged(importer, job, database)
         _finish_job(job, {"state": "done"}, database, clock)

@@ -18,7 +18,7 @@ from calendar import monthrange
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from pymongo import ASCENDING, DESCENDING, DeleteOne, IndexModel, ReplaceOne, UpdateOne
+from pymongo import ASCENDING, DESCENDING, DeleteOne, IndexModel, InsertOne, ReplaceOne, UpdateOne
 from pymongo.client_session import ClientSession
 from pymongo.errors import OperationFailure
 
@@ -35,6 +35,8 @@ from services.registers.domain.reported import CONFIDENTIAL
 from services.registers.store.moves import Moves
 from services.registers.store.rollups import HALVES, MONTHS, field_expression, rollup_deltas
 from shared.storage.mongo import Db, Document
+
+_Write = DeleteOne | InsertOne[Document] | ReplaceOne[Document] | UpdateOne
 
 COLLECTION = "lines"
 _MEMORY_LIMIT_EXCEEDED = 292
@@ -104,20 +106,22 @@ class Lines:
     ) -> int:
         """Write changed rows (None deletes) and update the rollups.
 
-        Returns the number changed, including rows whose organisation has moved.
+        ``before`` must hold the stored rows among ``after``, as read in this transaction. Returns
+        the number changed, including rows whose organisation has moved.
         """
         relocated = self._moves.with_current_paths(after, session)
         changed = {key: new for key, new in relocated.items() if new != before.get(key)}
         if not changed:
             return 0
-        self._collections[COLLECTION].bulk_write(
-            [
-                DeleteOne({"_id": key}) if new is None else ReplaceOne({"_id": key}, new, True)
-                for key, new in changed.items()
-            ],
-            ordered=False,
-            session=session,
-        )
+        writes: list[_Write] = []
+        for key, new in changed.items():
+            if new is None:
+                writes.append(DeleteOne({"_id": key}))
+            elif key in before:
+                writes.append(ReplaceOne({"_id": key}, new))
+            else:
+                writes.append(InsertOne({**new, "_id": key}))
+        self._collections[COLLECTION].bulk_write(writes, ordered=False, session=session)
         for name, deltas in rollup_deltas(
             (before.get(key) for key in changed), changed.values()
         ).items():
@@ -160,17 +164,22 @@ class Lines:
     def _update_rollup(
         self, name: str, sums: Mapping[str, Document], session: ClientSession
     ) -> None:
-        writes = [
-            UpdateOne(
-                {"_id": key}, {"$inc": delta["sums"], "$setOnInsert": delta["of"]}, upsert=True
-            )
-            for key, delta in sorted(sums.items())
-            if any(delta["sums"].values())
-        ]
-        if writes:
-            self._collections[name].bulk_write(writes, session=session)
-            empty = {"_id": {"$in": [*sums]}, "rows": 0}
-            self._collections[name].delete_many(empty, session=session)
+        """Apply the deltas. MongoDB inserts in bulk but upserts row by row, so read first."""
+        rollup = self._collections[name]
+        if not (keys := sorted(key for key, delta in sums.items() if any(delta["sums"].values()))):
+            return
+        stored = rollup.find({"_id": {"$in": keys}}, ["rows"], session=session)
+        counts = {row["_id"]: row["rows"] for row in stored}
+        writes: list[_Write] = []
+        for key in keys:
+            amounts = sums[key]["sums"]
+            if counts.get(key, 0) + amounts["rows"] == 0:
+                writes.append(DeleteOne({"_id": key}))
+            elif key in counts:
+                writes.append(UpdateOne({"_id": key}, {"$inc": amounts}))
+            else:
+                writes.append(InsertOne({"_id": key, **sums[key]["of"], **amounts}))
+        rollup.bulk_write(writes, ordered=False, session=session)
 
     def figure(self, figure: Figure, match: Document, sums: str | None) -> int:
         """Compute a figure, from the rollup collection ``sums`` if one is given."""

@@ -8,6 +8,8 @@ nothing, however the file was sorted, renamed or saved.
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
+from datetime import date
+from functools import cached_property
 from sys import intern
 
 from pymongo.client_session import ClientSession
@@ -79,6 +81,10 @@ class HoursImporter:
         self._repeated: set[str] = set()
         self._preview = Preview()
 
+    @cached_property
+    def _today(self) -> date:
+        return self._context.today
+
     def look_up(self, rows: Sequence[ParsedRow]) -> None:
         self._batch = rows  # loaded with its first entry, which brings the job's scope
 
@@ -94,7 +100,7 @@ class HoursImporter:
         if history.occurrences.total() + len(amounts) > MAX_ROWS_PER_VOLUNTEER:
             raise TooManyRowsForVolunteer(field="name", limit=MAX_ROWS_PER_VOLUNTEER)
         for amount in amounts:
-            check_possible(amount, person.birth_date, self._context.today)
+            check_possible(amount, person.birth_date, self._today)
         built = [_build_row(amount, row, history, job["source"]) for amount in amounts]
         if not (new := [item for item in built if item["key"] not in history.imported]):
             self._repeated.add(key := f"{person.volunteer_id}:{built[0]['key']}")
