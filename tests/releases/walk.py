@@ -40,6 +40,8 @@ _RECORDS = {
     **{one: f"registers.{one}" for one in ("tasks", "projects", "places", "reported", "expenses")},
     **{one: f"registers.{one}" for one in ("calls", "applications")},
     "items": "registers.tasks",
+    **dict.fromkeys(("requests", "help-requests"), "registers.help_requests"),
+    **dict.fromkeys(("members", "desk-members"), "registers.desk_members"),
     "message_id": "notifications.messages",
     "back-entries": "hours.back_entries",
     "corrections": "hours.corrections",

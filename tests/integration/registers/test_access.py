@@ -45,6 +45,7 @@ def test_the_matrix_names_every_route(app: Flask) -> None:
         if rule.rule.startswith("/api/v1/")
         and not rule.rule.startswith(MOVING_ROUTES)
         and not rule.rule.startswith(_CASES)
+        and not rule.rule.startswith("/api/v1/desk-members")  # see test_help_requests.py
         and not rule.rule.startswith(tuple(entry.api for entry in REGISTERED.values()))
         for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}
     }
