@@ -90,12 +90,20 @@ class CaseRepository:
         authoriser.check_edit(match)
         return self._disclose(authoriser, match, "unmasked", "edit")
 
+    def read_unmasked(self, case_id: str, *, by: Principal) -> CaseView:
+        """Return a whole case to SYSTEM, for a hook's checks."""
+        authoriser = self._authoriser(by)
+        authoriser.check_system()
+        return self._disclose(authoriser, authoriser.load(case_id), "unmasked", "view")
+
     def reveal(self, case_id: str, field_name: str, reason: str = "", *, by: Principal) -> Any:
         """Return the value of a masked field, and log that."""
         authoriser = self._authoriser(by)
         document = authoriser.load_readable(case_id, Access.READ_ONLY).document
         for field in self.case_type.masked_fields:
             if field.name == field_name:
+                check = partial(self.case_type.policy.check_reveal, name=field_name)
+                authoriser.check(check, document)
                 self._log(authoriser, document, "reveal", field_name, reason)
                 return authoriser.storage.decrypt(document).get(field.stored_name, field.blank)
         raise self.case_type.not_found_error
@@ -218,12 +226,21 @@ class CaseRepository:
         """Return the newest cases that match, as ``page`` would list them."""
         return self.page(by=by, where=where, limit=limit)["items"]
 
+    def iterate(self, where: Filter, *, by: Principal) -> Iterator[CaseView]:
+        """Yield all cases that match, newest first."""
+        cursor = None
+        while True:
+            page = self.page(by=by, where=where, cursor=cursor, limit=_BATCH_SIZE)
+            yield from page["items"]
+            if not (cursor := page["next_cursor"]):
+                return
+
     def find_one(self, where: Filter, *, by: Principal) -> CaseView | None:
         return next(iter(self.find(where, by=by, limit=1)), None)
 
     def find_by_ids(self, ids: Sequence[str], *, by: Principal) -> list[CaseView]:
         """Return the visible cases with these ids, in the same order."""
-        cases = self.find({"_id": {"$in": [*ids]}}, by=by, limit=len(ids))
+        cases = self.find({"_id": {"$in": [*ids]}}, by=by, limit=len(ids)) if ids else ()
         by_id = {case["_id"]: case for case in cases}
         return [by_id[case_id] for case_id in ids if case_id in by_id]
 
