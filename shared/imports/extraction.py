@@ -67,6 +67,7 @@ class ExtractedTable:
     rows: list[Row] = field(default_factory=list)
     ignored: list[str] = field(default_factory=list)
     left_out: list[Document] = field(default_factory=list)
+    quotes_cells: bool = True
 
     def record_skipped(
         self, sheet: str, reason: Reason, numbers: Sequence[int] = (), text: str = ""
@@ -75,7 +76,7 @@ class ExtractedTable:
         rows, text = format_ranges(numbers), mask_long_numbers(text[:30])
         zh = [f"工作表“{sheet}”"] * bool(sheet) + [f"第 {rows} 行"] * bool(rows)
         en = [f"sheet “{sheet}”"] * bool(sheet) + [f"row {rows}"] * bool(rows)
-        excerpt = f" “{text}”" if text else ""
+        excerpt = f" “{text}”" if text and self.quotes_cells else ""
         note = {"zh": f"{''.join(zh)}{excerpt}：{reason[0]}"}
         self.left_out.append(note | {"en": f"{', '.join(en)}{excerpt}: {reason[1]}"})
 
@@ -85,13 +86,15 @@ def extract_table(
     mapping: bytes | None,
     file: tuple[str, bytes],
     max_rows: int = MAX_ROWS,
+    *,
+    quotes_cells: bool = True,
 ) -> ExtractedTable:
     """Read the rows of every sheet that has the required columns.
 
     Raises NotATable, TableTooLarge and, if no sheet is usable, BadMapping or ColumnsMissing.
     """
     rules = read_choices(mapping, columns) or read_mapping(mapping or b"", columns)
-    table, errors, headers = ExtractedTable(), list[Invalid](), 0
+    table, errors, headers = ExtractedTable(quotes_cells=quotes_cells), list[Invalid](), 0
     sheets = read_sheets(*file, max_rows)
     release_free_memory()  # the reader's buffers are as large as the rows built from here on
     several = sum(bool(sheet.lines) for sheet in sheets) > 1

@@ -74,3 +74,8 @@ class SummarisingImporter(Protocol):
 def row_limit(importer: Importer) -> int:
     """Return the most rows per file. An importer of small records may declare ``max_rows``."""
     return getattr(importer, "max_rows", MAX_ROWS)
+
+
+def is_confidential(importer: Importer) -> bool:
+    """Return whether the job must quote no cells, as every coordinator above can open it."""
+    return getattr(importer, "confidential", False)

@@ -36,7 +36,7 @@ from pymongo.client_session import ClientSession
 from shared.context import request_id
 from shared.ids import command_id
 from shared.imports.extraction import ExtractedTable, extract_table
-from shared.imports.importer import Importer, row_limit
+from shared.imports.importer import Importer, is_confidential, row_limit
 from shared.imports.mapping import ColumnsMissing
 from shared.memory import release_free_memory
 from shared.refusal import Conflict, NotFound
@@ -100,7 +100,13 @@ def start(
     lacks columns is instead stored for ``remap``.
     """
     try:
-        table = extract_table(importer.columns, mapping, file, row_limit(importer))
+        table = extract_table(
+            importer.columns,
+            mapping,
+            file,
+            row_limit(importer),
+            quotes_cells=not is_confidential(importer),
+        )
     except ColumnsMissing:
         if not keep_unmapped:
             raise

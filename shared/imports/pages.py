@@ -10,12 +10,13 @@ from shared.clock import Clock
 from shared.imports import column_choices, jobs, sheets
 from shared.imports.extraction import list_file_columns
 from shared.imports.http import file_response, raise_upload_limit
-from shared.imports.importer import Importer, row_limit
+from shared.imports.importer import Importer, is_confidential, row_limit
 from shared.imports.mapping import ColumnChoices, missing_columns, read_choices
 from shared.pages.forms import Form
 from shared.pages.rendering import done, show
 from shared.pages.routes import Pages
 from shared.pages.words import Both, t
+from shared.refusal import Forbidden
 from shared.storage.mongo import Db, Document
 from shared.web import allow, current
 from shared.web.problems import language
@@ -30,6 +31,11 @@ STATES = {
     "refused": Both("有错误，未导入", "Errors found, nothing imported"),
     "failed": Both("未能完成", "Failed"),
 }
+
+
+class OnlyUploader(Forbidden):
+    zh = "该表格含保密信息，只有上传者本人可以对应各列。"
+    en = "This file is confidential. Only the person who uploaded it can match its columns."
 
 
 class Begin(Input):
@@ -170,6 +176,8 @@ def pages(config: ImportPageConfig) -> Pages:
 def _match_columns(config: ImportPageConfig, job: Document) -> Response:
     """Show the mapping form, and on submission check the file again with the chosen columns."""
     importer, columns, now = config.importer, config.importer.columns, config.clock()
+    if is_confidential(importer) and job["by"] != current().volunteer_id:
+        raise OnlyUploader
     upload = jobs.read_upload(importer, job["_id"], database=config.database, now=now)
     choices = read_choices(upload.mapping, columns) or ColumnChoices()
     file_columns = list_file_columns(columns, choices, upload.file, row_limit(importer))

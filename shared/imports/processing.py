@@ -99,7 +99,7 @@ def _stage(job: Document, entries: Sequence[Entry], database: Db) -> str:
 
 
 def _import_staged(importer: Importer, job: Document, database: Db) -> None:
-    batch_size, has_more = BATCH_SIZE, True
+    batch_size, has_more = getattr(importer, "batch_size", BATCH_SIZE), True
     while has_more:
         try:
             has_more = _import_batch(importer, job, database, batch_size)

@@ -9,7 +9,7 @@ from typing import Any
 import bson
 
 from shared.imports.columns import Column
-from shared.imports.importer import Entry, Importer, ParsedRow, SummarisingImporter
+from shared.imports.importer import Entry, Importer, ParsedRow, SummarisingImporter, is_confidential
 from shared.imports.rows import Row, mask_long_numbers
 from shared.logs import logger
 from shared.refusal import Conflict, Invalid, Refusal
@@ -196,7 +196,9 @@ class ImportValidation:
         column = self._column((error.field or "").replace(".", "_"))
         headings = row.field_map.names(column.name) if column else []
         value = " ".join(row.cells[place] for place in headings)[:80]
-        if column and column.secret:
+        if is_confidential(self.importer):
+            value = ""
+        elif column and column.secret:
             value = "*" * (len(value) - 2) + value[-2:] if len(value) > 6 else "*" * len(value)
         title = ", ".join(headings) or (column.zh if column else error.field or "")
         details = {"zh": error.text("zh"), "en": error.text("en")}
