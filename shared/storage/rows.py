@@ -1,4 +1,4 @@
-"""A generic repository for timestamped records that are listed newest first.
+"""Indexes and paging for timestamped records that are listed newest first.
 
 Each record has ``_id``, ``at`` (its creation time) and optionally ``outbox`` and ``commands``.
 Reads omit the outbox.
@@ -10,6 +10,7 @@ from typing import Any
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
 from pymongo.errors import DuplicateKeyError
 
 from shared import paging
@@ -43,8 +44,33 @@ def unique_active_index() -> IndexModel:
     )
 
 
+def find_newest(
+    rows: Collection[Document],
+    query: Document,
+    after: tuple[datetime, str] | None,
+    limit: int,
+    session: ClientSession | None = None,
+) -> list[Document]:
+    """Return records newest first. ``after`` is the (at, _id) of the previous page's last."""
+    if after:
+        moment, key = after
+        earlier = [{"at": {"$lt": moment}}, {"at": moment, "_id": {"$lt": key}}]
+        query = {"$and": [query, {"$or": earlier}]}
+    return list(rows.find(query, _WITHOUT_OUTBOX, limit=limit, session=session).sort(NEWEST_FIRST))
+
+
+def page_newest(
+    rows: Collection[Document], query: Document, cursor: str | None, limit: int
+) -> dict[str, Any]:
+    """Return {items, next_cursor}, newest first. Raises CursorInvalid."""
+    records = find_newest(rows, query, paging.decode_time_cursor(cursor), limit + 1)
+    items = records[:limit]
+    next_cursor = paging.encode([items[-1]["at"], items[-1]["_id"]]) if records[limit:] else None
+    return {"items": items, "next_cursor": next_cursor}
+
+
 class Rows:
-    """A repository for one collection. ``missing`` is the error raised for an unknown id."""
+    """The unchecked collection access that hooks written for earlier releases receive."""
 
     def __init__(self, database: Db, name: str, missing: type[NotFound]) -> None:
         self._rows = database[name]
@@ -101,19 +127,8 @@ class Rows:
         session: ClientSession | None = None,
     ) -> list[Document]:
         """Return records newest first. ``after`` is the (at, _id) of the previous page's last."""
-        if after:
-            moment, key = after
-            earlier = [{"at": {"$lt": moment}}, {"at": moment, "_id": {"$lt": key}}]
-            query = {"$and": [query, {"$or": earlier}]}
-        return list(
-            self._rows.find(query, _WITHOUT_OUTBOX, limit=limit, session=session).sort(NEWEST_FIRST)
-        )
+        return find_newest(self._rows, query, after, limit, session)
 
     def page(self, query: Document, cursor: str | None, limit: int) -> dict[str, Any]:
         """Return {items, next_cursor}, newest first. Raises CursorInvalid."""
-        records = self.latest(query, paging.decode_time_cursor(cursor), limit + 1)
-        items = records[:limit]
-        next_cursor = (
-            paging.encode([items[-1]["at"], items[-1]["_id"]]) if records[limit:] else None
-        )
-        return {"items": items, "next_cursor": next_cursor}
+        return page_newest(self._rows, query, cursor, limit)

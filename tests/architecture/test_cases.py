@@ -10,8 +10,6 @@ BANNED = {
     "shared.cases.compat": EARLIER_NAMES,
     "shared.storage.rows": {"Rows"},
 }
-# Rewards and reservations are not cases; certificates and course passes use the records in bulk.
-ROWS_SUBCLASSES = {f"services/hours/store/rewards/{name}.py" for name in ("records", "shop")}
 
 
 def test_only_the_compatibility_layer_uses_the_earlier_names():
@@ -23,4 +21,4 @@ def test_only_the_compatibility_layer_uses_the_earlier_names():
         if isinstance(node, ast.ImportFrom)
         and BANNED.get(node.module, set()) & {alias.name for alias in node.names}
     }
-    assert users - ROWS_SUBCLASSES == {"shared/cases/__init__.py", "shared/cases/compat.py"}
+    assert users == {"shared/cases/__init__.py", "shared/cases/compat.py"}

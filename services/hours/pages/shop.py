@@ -80,7 +80,7 @@ def _render_rewards(form: Form, context: Context) -> Response:
     wallet = read_wallet(by.volunteer_id, today, store=context.store)
     total_minutes = get_balance(by.volunteer_id, today, store=context.store)["minutes"]
     query = {"volunteer_id": by.volunteer_id, "status": RESERVED}
-    uncollected = context.store.reservations.latest(query, None, PAGE_SIZE)
+    uncollected = context.store.reservations.page(query, None, PAGE_SIZE)["items"]
     return show(
         "hours/shop.html",
         title=t("兑换", "Rewards"),

@@ -20,39 +20,34 @@ from datetime import datetime
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
-from services.hours.domain.rewards.records import NoSuchRecord
 from shared.contracts.hours_rewards import TrainingRevoked
 from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import outbox_entry
-from shared.storage.rows import Rows, indexes_by
+from shared.storage.rows import find_newest, indexes_by, unique_active_index
 
 HONOURS, TRAININGS, EVALUATIONS = "honours", "trainings", "evaluations"
 _BY_DAY = IndexModel([("organisation_id", ASCENDING), ("date", ASCENDING)], name="days")
-_UNIQUE_KEY_INDEX = IndexModel(
-    [("standing", ASCENDING)],
-    name="standing",
-    unique=True,
-    partialFilterExpression={"standing": {"$exists": True}},
-)
 INDEXES = {
     HONOURS: [*indexes_by("volunteer_id", outbox=True), _BY_DAY],
     TRAININGS: [*indexes_by("volunteer_id", outbox=True), _BY_DAY],
-    EVALUATIONS: [*indexes_by("volunteer_id"), _BY_DAY, _UNIQUE_KEY_INDEX],
+    EVALUATIONS: [*indexes_by("volunteer_id"), _BY_DAY, unique_active_index()],
 }
 _MAX_LISTED = 100
 
 
-class Records(Rows):
-    """Repository of honours, training records or evaluations. Each method is one round trip."""
+class Records:
+    """Bulk queries on honours, training records or evaluations, for certificates and totals."""
 
     def __init__(self, database: Db, name: str) -> None:
-        super().__init__(database, name, NoSuchRecord)
+        self._rows = database[name]
         self.name = name
 
     def valid(self, volunteer_id: str) -> list[Document]:
         """Return a volunteer's latest 100 unrevoked records."""
-        return self.latest({"volunteer_id": volunteer_id, "revoked": None}, None, _MAX_LISTED)
+        return find_newest(
+            self._rows, {"volunteer_id": volunteer_id, "revoked": None}, None, _MAX_LISTED
+        )
 
     def of_volunteers(self, volunteer_ids: Iterable[str]) -> list[Document]:
         """Return all records of these volunteers, including revoked ones, by date."""

@@ -11,17 +11,19 @@ reservations   _id, offer_id, organisation_id, organisation_path, volunteer_id, 
 """
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from datetime import datetime
 from typing import Any
 
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
+from pymongo.errors import DuplicateKeyError
 
 from services.hours.domain.rewards.shop import NoSuchOffer, NoSuchReservation
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
 from shared.storage.repeats import push_command_id
-from shared.storage.rows import Rows, indexes_by
+from shared.storage.rows import indexes_by, page_newest
 
 OFFERS, RESERVATIONS = "offers", "reservations"
 INDEXES = {
@@ -38,11 +40,26 @@ INDEXES = {
 }
 
 
-class Offers(Rows):
+class Offers:
     """Repository of rewards."""
 
     def __init__(self, database: Db) -> None:
-        super().__init__(database, OFFERS, NoSuchOffer)
+        self._rows = database[OFFERS]
+
+    def get(self, offer_id: str, session: ClientSession | None = None) -> Document:
+        if offer := self._rows.find_one({"_id": offer_id}, session=session):
+            return offer
+        raise NoSuchOffer
+
+    def add(self, offer: Document) -> Document:
+        """Insert and return a reward, or return the existing one with its id."""
+        with suppress(DuplicateKeyError):
+            self._rows.insert_one(offer)
+            return offer
+        return self.get(offer["_id"])
+
+    def page(self, query: Document, cursor: str | None, limit: int) -> Document:
+        return page_newest(self._rows, query, cursor, limit)
 
     def page_available(
         self, organisation_ids: Sequence[str], now: datetime, cursor: str | None, limit: int
@@ -65,7 +82,8 @@ class Offers(Rows):
             writes["$set"] = changes
         if command_update := push_command_id():
             writes["$push"] = command_update
-        return self.save(offer_id, writes, session, only={"stock": {"$gte": -stock_delta}})
+        enough = {"_id": offer_id, "stock": {"$gte": -stock_delta}}
+        return self._rows.find_one_and_update(enough, writes, return_document=True, session=session)
 
     def adjust_stock(self, offer_id: str, delta: int, session: ClientSession) -> bool:
         """Add ``delta`` to the stock; return False if that would make it negative."""
@@ -74,18 +92,34 @@ class Offers(Rows):
         return result.matched_count == 1
 
 
-class Reservations(Rows):
+class Reservations:
     """Repository of reward reservations."""
 
     def __init__(self, database: Db) -> None:
-        super().__init__(database, RESERVATIONS, NoSuchReservation)
+        self._rows = database[RESERVATIONS]
+
+    def find(self, key: str, session: ClientSession | None = None) -> Document | None:
+        return self._rows.find_one({"_id": key}, {FIELD: 0}, session=session)
+
+    def get(self, key: str, session: ClientSession | None = None) -> Document:
+        if reservation := self.find(key, session):
+            return reservation
+        raise NoSuchReservation
+
+    def add(self, reservation: Document, session: ClientSession) -> Document:
+        self._rows.insert_one(reservation, session=session)
+        return {name: value for name, value in reservation.items() if name != FIELD}
+
+    def page(self, query: Document, cursor: str | None, limit: int) -> Document:
+        return page_newest(self._rows, query, cursor, limit)
 
     def close(
         self, key: str, changes: Document, event: OutboxEntry, session: ClientSession
     ) -> Document | None:
         """Record a collection or refund with its event, and return the updated reservation."""
-        return self.save(
-            key, {"$set": changes, "$push": {FIELD: event, **push_command_id()}}, session
+        update = {"$set": changes, "$push": {FIELD: event, **push_command_id()}}
+        return self._rows.find_one_and_update(
+            {"_id": key}, update, {FIELD: 0}, return_document=True, session=session
         )
 
     def list_by_code(self, code: str, limit: int) -> list[Document]:
