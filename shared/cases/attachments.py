@@ -8,7 +8,6 @@ import hashlib
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
-from datetime import timedelta
 from pathlib import PurePath
 from typing import TypedDict
 
@@ -28,7 +27,6 @@ EXTENSIONS = (
     *(".pdf", ".ofd", ".doc", ".docx", ".wps", ".xls", ".xlsx", ".txt"),
     *(".jpg", ".jpeg", ".png", ".webp", ".heic", ".mp3", ".m4a", ".amr", ".wav", ".mp4"),
 )
-_ABANDONED_AFTER = timedelta(days=1)
 
 
 @dataclass(frozen=True, slots=True, repr=False)
@@ -96,7 +94,7 @@ class CaseFiles:
 
     def _save(self, file: File) -> StoredFile:
         key, now = generate_key(), self._context.clock()
-        self._discard(self._bucket().pending_since(now - _ABANDONED_AFTER, 10))
+        self._bucket().discard_abandoned(now)
         file_id = str(self._bucket(key).save(file.content, {}, now))
         reference = FileReference(attachment_id=file_id, name=file.name, size=len(file.content))
         return {"reference": reference, "key": key}

@@ -1,4 +1,4 @@
-"""Encrypted files in a GridFS bucket. Each has its own key, wrapped in ``metadata.sealed``.
+"""Files in a GridFS bucket. An encrypted one has its own key in ``metadata.sealed``.
 
 A file is uploaded in chunks and then linked to its record. A process may crash in between, so the
 file is listed in ``<bucket>.pending`` until it is linked, and its service discards stale ones.
@@ -6,7 +6,7 @@ file is listed in ``<bucket>.pending`` until it is linked, and its service disca
 
 from collections.abc import Iterator
 from contextlib import suppress
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from bson import ObjectId
 from gridfs import GridFSBucket
@@ -30,21 +30,22 @@ def indexes(bucket: str) -> dict[str, list[IndexModel]]:
 
 
 class Attachments:
-    """The files of one bucket whose keys ``ring`` protects."""
+    """The files of one bucket, encrypted with keys that ``ring`` protects, or plain without one."""
 
-    def __init__(self, database: Db, bucket: str, ring: KeyRing) -> None:
-        self._database, self._name, self._ring = database, bucket, ring
+    def __init__(self, database: Db, bucket: str, ring: KeyRing | None) -> None:
+        self._database, self._name = database, bucket
+        self._ring, self._encrypts = ring or KeyRing(bucket, {}), ring is not None
         self._files, self._pending = database[f"{bucket}.files"], database[f"{bucket}.pending"]
 
     def save(self, data: bytes, metadata: Document, at: datetime) -> ObjectId:
-        """Encrypt and store a file as pending. ``metadata`` is not encrypted."""
+        """Store a file as pending. ``metadata`` is not encrypted."""
         file_id, key = ObjectId(), generate_key()
         name = str(file_id)
-        metadata = {**metadata, "sealed": self._ring.wrap(key, name)}
+        if self._encrypts:
+            metadata = {**metadata, "sealed": self._ring.wrap(key, name)}
+            data = encrypt(key, data, name)
         self._pending.insert_one({"_id": file_id, "at": at})
-        self._bucket().upload_from_stream_with_id(
-            file_id, name, encrypt(key, data, name), metadata=metadata
-        )
+        self._bucket().upload_from_stream_with_id(file_id, name, data, metadata=metadata)
         return file_id
 
     def mark_linked(
@@ -53,7 +54,15 @@ class Attachments:
         """Mark the file as linked, and queue the file it replaces for deletion."""
         self._pending.delete_one({"_id": file_id}, session=session)
         if old_file_id:
-            self._pending.insert_one({"_id": old_file_id, "at": at}, session=session)
+            self.mark_unlinked(old_file_id, at, session)
+
+    def mark_unlinked(self, file_id: ObjectId, at: datetime, session: ClientSession) -> None:
+        self._pending.insert_one({"_id": file_id, "at": at}, session=session)
+
+    def discard_abandoned(self, now: datetime) -> None:
+        """Delete a few of the files that a crash left pending over a day ago."""
+        for file_id in self.pending_since(now - timedelta(days=1), 10):
+            self.discard(file_id)
 
     def pending_since(self, at: datetime, limit: int) -> list[ObjectId]:
         """Return the ids of files pending since ``at`` or earlier, oldest first."""

@@ -22,7 +22,7 @@ def used_collections(service):
         for literal, constant in OPENED.findall(path.read_text()):
             if isinstance(name := literal or getattr(module, constant), str):
                 names.add(name)
-    return names
+    return {name for name in names if f"{name}.files" not in names}  # a bucket is no collection
 
 
 @pytest.mark.parametrize("service", SERVICES)

@@ -24,7 +24,7 @@ from services.activities.store import (
 from services.activities.store import replicas as own_copies
 from shared import copies
 from shared.imports import jobs
-from shared.storage import kernel, saved_views
+from shared.storage import attachments, kernel, saved_views
 from shared.storage.format import Format, Migration, Progress, rewrite
 from shared.storage.indexes import merge_indexes
 from shared.storage.mongo import Db
@@ -36,7 +36,10 @@ def _add_plan_item_years(database: Db, progress: Progress) -> None:
     rewrite(database["cases"], old, lambda case: {"$set": with_year(case)}, progress)
 
 
-STEPS = (Migration(2, "items of the plan have a year", _add_plan_item_years),)
+STEPS = (
+    Migration(2, "items of the plan have a year", _add_plan_item_years),
+    Migration(3, "photos are attachments", photos.move_images_to_attachments),
+)
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages, photos)
 FORMAT = Format(
     merge_indexes(
@@ -48,6 +51,7 @@ FORMAT = Format(
         {module.COLLECTION: module.INDEXES for module in _COLLECTIONS},
         {sign_ups.COLLECTION: attendance.INDEXES + rosters.INDEXES},
         {invitations.COLLECTION: invitations.INDEXES, "roster_views": saved_views.INDEXES},
+        attachments.indexes(photos.FILES),
         news.INDEXES,
         organiser_queries.INDEXES,
         learners.INDEXES,

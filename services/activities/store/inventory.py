@@ -46,5 +46,9 @@ INVENTORY = Inventory(
     ),
     erasure_steps=(_erase_sign_up_texts,),
     office=("cases", "looks", "news"),
-    exempt=("photos", "pictures", "places"),
+    exempt=(
+        *("photos", "photo_files.chunks", "photo_files.files", "photo_files.pending"),
+        "pictures",
+        "places",
+    ),
 )

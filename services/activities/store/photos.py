@@ -1,24 +1,30 @@
-"""The ``photos`` collection: photos in activity archives, stored inline.
+"""The ``photos`` collection: photos in activity archives, with their images as attachments.
 
-``add_photo`` resizes and re-encodes them first, so each is far below the 16 MB document limit and
-has no metadata such as location or serial number.
+``add_photo`` resizes and re-encodes them first, so they have no metadata such as location.
 
 _id           str
 activity_id   str
 place         int, position from 0; unique within the activity, which enforces the photo limit
 digest        str, SHA-256 of the uploaded file, to detect duplicates
-data          bytes, JPEG
+file_id       the JPEG in the ``photo_files`` bucket
 width, height int, pixels
 about         str, alt text; may be empty
 added_by, added_at
 """
 
+from datetime import datetime
+
+from gridfs.errors import NoFile
 from pymongo import ASCENDING, IndexModel
+from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
-from shared.storage.mongo import Db, Document
+from shared.clock import system_clock
+from shared.storage.attachments import Attachments
+from shared.storage.format import Progress
+from shared.storage.mongo import Db, Document, transaction
 
-COLLECTION = "photos"
+COLLECTION, FILES = "photos", "photo_files"
 INDEXES = [
     IndexModel([("activity_id", ASCENDING), ("place", ASCENDING)], unique=True),
     IndexModel([("activity_id", ASCENDING), ("digest", ASCENDING)], unique=True),
@@ -29,25 +35,40 @@ class Photos:
     """Repository of activity photos."""
 
     def __init__(self, database: Db) -> None:
-        self._rows = database[COLLECTION]
+        self._database, self._rows = database, database[COLLECTION]
+        self._files = Attachments(database, FILES, None)
 
     def list_for_activity(self, activity_id: str) -> list[Document]:
         """Return an activity's photos in order, without the image data."""
-        photos = self._rows.find({"activity_id": activity_id}, {"data": 0})
+        photos = self._rows.find({"activity_id": activity_id})
         return list(photos.sort("place", ASCENDING))
 
     def get_by_digest(self, activity_id: str, digest: str) -> Document | None:
         """Return the activity's photo with this file digest, if any."""
-        return self._rows.find_one({"activity_id": activity_id, "digest": digest}, {"data": 0})
+        return self._rows.find_one({"activity_id": activity_id, "digest": digest})
 
     def get(self, activity_id: str, photo_id: str) -> Document | None:
-        return self._rows.find_one({"_id": photo_id, "activity_id": activity_id})
+        """Return a photo with its image in ``data``."""
+        photo = self._rows.find_one({"_id": photo_id, "activity_id": activity_id})
+        try:
+            return photo and {**photo, "data": b"".join(self._files.read(photo["file_id"]))}
+        except NoFile:  # removed meanwhile
+            return None
 
     def insert(self, photo: Document) -> bool:
-        """Insert a photo. Return False if its position, digest or id is already used."""
+        """Insert a photo with its ``data``. Return False if its position, digest or id is used."""
+        record, at = dict(photo), photo["added_at"]
+        self._files.discard_abandoned(at)
+        file_id = self._files.save(record.pop("data"), {}, at)
+
+        def link(session: ClientSession) -> None:
+            self._rows.insert_one({**record, "file_id": file_id}, session=session)
+            self._files.mark_linked(file_id, None, at, session)
+
         try:
-            self._rows.insert_one(photo)
+            transaction(self._database, link)
         except DuplicateKeyError:
+            self._files.discard(file_id)
             return False
         return True
 
@@ -58,5 +79,33 @@ class Photos:
         )
         return result.matched_count == 1
 
-    def remove(self, activity_id: str, photo_id: str) -> None:
-        self._rows.delete_one({"_id": photo_id, "activity_id": activity_id})
+    def remove(self, activity_id: str, photo_id: str, at: datetime) -> None:
+        def unlink(session: ClientSession) -> Document | None:
+            query = {"_id": photo_id, "activity_id": activity_id}
+            if photo := self._rows.find_one_and_delete(query, session=session):
+                self._files.mark_unlinked(photo["file_id"], at, session)
+            return photo
+
+        if photo := transaction(self._database, unlink):
+            self._files.discard(photo["file_id"])
+
+
+def move_images_to_attachments(database: Db, progress: Progress) -> None:
+    """Migration: move each inline image. An interruption leaves at most one pending copy."""
+    photos, inline = database[COLLECTION], {"data": {"$exists": True}}
+    total = photos.count_documents(inline)
+    for done, photo in enumerate(photos.find(inline, batch_size=20), 1):
+        _move_image(database, photo)
+        progress(done, total)
+
+
+def _move_image(database: Db, photo: Document) -> None:
+    files, now = Attachments(database, FILES, None), system_clock()
+    file_id = files.save(photo["data"], {}, now)
+
+    def link(session: ClientSession) -> None:
+        update = {"$set": {"file_id": file_id}, "$unset": {"data": ""}}
+        database[COLLECTION].update_one({"_id": photo["_id"]}, update, session=session)
+        files.mark_linked(file_id, None, now, session)
+
+    transaction(database, link)

@@ -158,7 +158,7 @@ def add_photo(office: Office) -> Call:
 def remove_photo(office: Office) -> Call:
     site = Site(office)
     file = {"_id": "9f" * 12, "activity_id": site.activity_id, "place": 0, "data": b"x"}
-    office.store.database["photos"].insert_one(file)
+    office.store.photos.insert(file | {"added_at": office.clock()})
     path = f"/activities/{site.activity_id}/photos/{file['_id']}"
     return Call(path, None, office.organiser())
 

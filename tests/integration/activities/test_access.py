@@ -133,7 +133,7 @@ class Scene:
             "photo": PHOTO,
             "view": "9d" * 12,
         }
-        office.store.database["photos"].insert_one(
+        office.store.photos.insert(
             {
                 "_id": PHOTO,
                 "activity_id": published["activity_id"],

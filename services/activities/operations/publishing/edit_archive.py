@@ -135,4 +135,4 @@ def describe_photo(
 def remove_photo(activity_id: str, photo_id: str, by: Identity, *, context: Context) -> None:
     """Delete a photo if it exists. Raises the archive access errors."""
     get_editable_archive(activity_id, by, context.clock(), store=context.store)
-    context.store.photos.remove(activity_id, photo_id)
+    context.store.photos.remove(activity_id, photo_id, context.clock())

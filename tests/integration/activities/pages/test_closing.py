@@ -137,6 +137,7 @@ def test_the_same_photo_twice_is_one_and_a_png_will_do(evening: Evening) -> None
     removing = form_to(evening.page(), "/remove")
     assert "照片已删除" in words(removing.submit().follow())
     assert evening.office.store.database["photos"].count_documents({}) == 0
+    assert evening.office.store.database["photo_files.chunks"].count_documents({}) == 0
 
 
 def test_several_photos_come_at_once_and_it_is_said_which_will_not_do(evening: Evening) -> None:
