@@ -1,6 +1,9 @@
-"""Time a desk's lists and one confidential case, and count the documents that MongoDB examines.
+"""Time the desk's pages and API for help requests, and count the documents that MongoDB examines.
 
 python -m tests.benchmarks.cases [--cases 100000]
+
+A county desk and 20 town desks share ten years of cases. Requests go to the application in this
+process, without nginx. The goal for a list and for one case is 100 ms.
 """
 
 import argparse
@@ -10,47 +13,85 @@ import time
 from datetime import timedelta
 from functools import partial
 
+import bson
+
 from deploy.local.embedded import temporary_mongo
+from deploy.local.keys import token_pair
+from services.registers import wsgi
+from services.registers.cases.help_requests import HELP_REQUESTS, URL
+from services.registers.cases.retention import enforce_retention
+from services.registers.settings import RegistersSettings
 from services.registers.store import Store
-from shared.auth import Grant, Identity
-from shared.cases import SYSTEM, CaseRepository
+from shared import keyring
+from shared.cases import CaseRepository
 from shared.cases.storage import CaseStorage
-from shared.ids import id_from, new_id
+from shared.ids import new_id
+from shared.pages import cookies
 from shared.settings import Settings
 from shared.storage.mongo import connect
+from shared.tokens import sign
 from tests.contexts import context_of
-from tests.integration.registers.consultations import CONSULTATIONS, INDEXES, TEAMS
+from tests.integration.registers import desks
 
-OFFICES = [id_from("office", str(index)) for index in range(21)]
-PATHS = [f"/{OFFICES[0]}/", *(f"/{OFFICES[0]}/{town}/" for town in OFFICES[1:])]
-BATCH = 500
-
-
-def add_office(database, office, path):
-    database.organisations.insert_one({"_id": office, "path": path})
-    member = Identity(new_id(), "", (Grant("coordinator", path),))
-    database.people.insert_one({"_id": member.volunteer_id, "status": "active"})
-    database[TEAMS].insert_one({"_id": office, "members": [member.volunteer_id]})
-    return member
+API, BATCH, SPAN = "/api/v1/help-requests", 5000, timedelta(days=3650)
+VALUES = {"channel": "phone", "category": "divorce", "story": "经过" * 200, "name": "李梅"}
 
 
-def add_cases(context, indexes, session):
-    storage = CaseStorage(CONSULTATIONS, context, session)
-    for index in indexes:
-        at, is_open = context.clock() - timedelta(minutes=index), index % 10 == 0
-        record = {
-            "_id": new_id(),
+def add_desks(database):
+    """Return a member of each desk by organisation, the county's first."""
+    towns = [new_id() for _ in range(20)]
+    desks.PATHS |= {key: f"{desks.PATHS[desks.COUNTY]}{key}/" for key in towns}
+    desks.LEVELS |= dict.fromkeys(towns, "town")
+    desks.add_organisations(database)
+    return {key: desks.add_member(database, key, key) for key in (desks.COUNTY, *towns)}
+
+
+def work_case(cases, member, *, close):
+    case_id = cases.create(VALUES | {"phone": "13800000001"}, by=member)["_id"]
+    cases.apply(case_id, "accept", by=member)
+    for _ in range(10):
+        cases.apply(case_id, "note", {"text": "已联系" * 50}, by=member)
+    if close:
+        cases.apply(case_id, "answer", {"outcome": "advice", "text": "已答复"}, by=member)
+        cases.apply(case_id, "follow_up", {"satisfaction": "satisfied"}, by=member)
+    return case_id
+
+
+def copy_cases(context, open_id, closed_id, offices, count):
+    """Insert copies in bulk, each under its own key. The newest 2% are open."""
+    database, ring = context.store.database, keyring.KeyRing("CASE_KEYS", desks.KEYS)
+    rows, cipher = (
+        database[HELP_REQUESTS.collection],
+        CaseStorage(HELP_REQUESTS, context, None).cipher,
+    )
+    models = [rows.find_one({"_id": key}, {"outbox": 0}) for key in (open_id, closed_id)]
+    secrets = cipher.decrypt(open_id, "fields", models[0]["_encrypted"])
+
+    def copy(index):
+        model, office = models[index > count / 50], offices[index % len(offices)]
+        case_id, key, phone = new_id(), keyring.generate_key(), f"+86138{index:08}"
+        name, at = f"cases/{rows.name}/{case_id}", model["at"] - SPAN * index / count
+        day = at.date().isoformat()
+        case = model | {
+            "_id": case_id,
             "at": at,
-            "number": f"咨2026-{index:04}",
-            "status": "open" if is_open else "closed",
-            "next_due": at + timedelta(days=15) if is_open else None,
-            "organisation_id": OFFICES[index % len(OFFICES)],
-            "organisation_path": PATHS[index % len(OFFICES)],
-            "story": "经过" * 200,
-            "name": "李梅",
-            "phone": f"+86138{index:08}",
+            "received_on": day,
+            "number": f"求{at.year}-{index:06}",
+            "next_due": model["next_due"] and at + timedelta(days=60),
+            "organisation_id": office,
+            "organisation_path": desks.PATHS[office],
+            "_facts": [fact | {"day": day} for fact in model["_facts"]],
+            "_lookups": [cipher.blind_hash("phone", phone)],
+            "_encrypted": keyring.encrypt(
+                key, bson.encode(secrets | {"phone": phone}), f"{name}/fields"
+            ),
         }
-        storage.insert(record, [])
+        return case, {"_id": name, **ring.wrap(key, name)}
+
+    for start in range(0, count, BATCH):
+        cases, keys = zip(*map(copy, range(count)[start : start + BATCH]), strict=True)
+        rows.insert_many(cases)
+        database.data_keys.insert_many(keys)
 
 
 def measure(database, name, read):
@@ -58,6 +99,7 @@ def measure(database, name, read):
         return database.command("serverStatus")["metrics"]["queryExecutor"]["scannedObjects"]
 
     times = []
+    read()  # compiles the templates
     for _ in range(20):
         before, start = examined(), time.perf_counter()
         read()
@@ -68,28 +110,41 @@ def measure(database, name, read):
     )
 
 
-def run(database, count):
-    context = context_of(Store(database, {1: b"k" * 32}))
+def request(client, token, url, body=None):
+    headers = {"Authorization": f"Bearer {token}", "Cookie": f"{cookies.SESSION}={token}"}
+    response = client.open(url, method="POST" if body else "GET", json=body, headers=headers)
+    assert response.status_code == 200, (url, response.status)
+    return response
+
+
+def run(uri, count):
+    private_key, public_key = token_pair()
+    settings = Settings("registers", uri, "cases", "", public_key, "http://kindhours.test")
+    database, own = connect(settings), RegistersSettings(case_keys=desks.KEYS)
+    context = context_of(Store(database, desks.KEYS), settings=own)
     context.store.prepare()
-    database[CONSULTATIONS.collection].create_indexes(INDEXES)
-    county, town, *_ = map(partial(add_office, database), OFFICES, PATHS)
-    for start in range(0, count, BATCH):
-        context.store.transaction(partial(add_cases, context, range(count)[start : start + BATCH]))
-    cases = CaseRepository(CONSULTATIONS, context)
-    for level, member in (("town", town), ("county", county)):
-        page = partial(cases.page, by=member)
+    members, cases = add_desks(database), CaseRepository(HELP_REQUESTS, context)
+    county, town, *_ = members.values()
+    open_id, closed_id = work_case(cases, town, close=False), work_case(cases, county, close=True)
+    copy_cases(context, open_id, closed_id, [*members], count)
+    client = wsgi.create(settings, own=own).test_client(use_cookies=False)
+    for level, member, case_id in (("town", town, open_id), ("county", county, closed_id)):
+        send = partial(request, client, sign(member, private_key, at=context.clock(), minutes=60))
         reads = {
-            "list": page,
-            "second page": partial(page, cursor=page()["next_cursor"]),
-            "open": partial(page, state="open"),
-            "by deadline": partial(page, order="due"),
-            "by phone": partial(page, where=cases.lookup_filter("phone", "13800000001")),
-            "one case": partial(cases.get, page()["items"][-1]["_id"], by=member),
+            "list": [URL],
+            "second page": [f"{URL}?cursor={send(API).json['next_cursor'] or ''}"],
+            "in progress": [f"{URL}?state=accepted"],
+            "by deadline": [f"{URL}?state=by-deadline"],
+            "one case": [f"{URL}/{case_id}"],
+            "API list": [API],
+            "API case": [f"{API}/{case_id}"],
+            "API by phone": [f"{API}/search", {"index": "phone", "text": "13800000001"}],
+            "statistics": ["/desk/statistics"],
+            "retention": ["/desk/retention"],
         }
-        for name, read in reads.items():
-            measure(database, f"{level}: {name}", read)
-    overdue = {"next_due": {"$lte": context.clock()}}
-    measure(database, "job: overdue", partial(cases.page, by=SYSTEM, where=overdue, order="due"))
+        for name, arguments in reads.items():
+            measure(database, f"{level}: {name}", partial(send, *arguments))
+    measure(database, "job: retention", partial(enforce_retention, context=context))
 
 
 if __name__ == "__main__":
@@ -97,4 +152,4 @@ if __name__ == "__main__":
     parser.add_argument("--cases", type=int, default=100_000)
     arguments = parser.parse_args()
     with temporary_mongo(durable=False) as uri:
-        run(connect(Settings("registers", uri, "cases", "", "", "")), arguments.cases)
+        run(uri, arguments.cases)
