@@ -103,18 +103,12 @@ class QualificationExpiry(TypedDict):
     until: str | None  # the last valid day
 
 
-class DayTotal(TypedDict):
-    day: str  # or only the month or year of imported service
-    minutes: int
-
-
 class ServiceTotals(TypedDict):
     """A volunteer's credited minutes, replicated from the hours ledger."""
 
     minutes: int
     last: str | None  # the latest day of service, or its month or year if only that is known
     periods: dict[str, int]  # minutes by year and by month: "2026", "2026-05"
-    days: list[DayTotal]
 
 
 class DailyCount(TypedDict):
@@ -191,6 +185,7 @@ class AccountState(MergeFields, SearchFields):
     qualification_expiry: NotRequired[list[QualificationExpiry]]  # of the attested ones that expire
     earned: NotRequired[list[QualificationExpiry]]  # derived from course passes
     service: NotRequired[ServiceTotals]  # derived from credits; absent without any
+    service_days: NotRequired[str]  # see encode_days; an index returns top-level fields fastest
     period_minutes: NotRequired[int]  # not stored; added by a search with a period
     availability: NotRequired[list[str]]  # keys of WEEKLY_SLOTS; empty if not stated
     accepts_invitations: NotRequired[bool]  # True if absent

@@ -1,9 +1,11 @@
 """Sum a volunteer's credits by year, month and day."""
 
+import re
+from bisect import bisect_left
 from calendar import monthrange
 from collections import Counter
-from collections.abc import Iterable
-from datetime import date
+from collections.abc import Callable, Iterable
+from datetime import date, timedelta
 from typing import TypedDict
 
 from services.volunteers.domain.records import ServiceTotals
@@ -22,20 +24,49 @@ class Credit(TypedDict):
 
 def sum_credits(entries: Iterable[tuple[str | None, int]]) -> ServiceTotals | None:
     """Total (day, minutes) pairs. Return None if no minutes are credited."""
-    total, periods, days = 0, Counter[str](), Counter[str]()
+    total, periods, last = 0, Counter[str](), ""
     for day, minutes in entries:
         total += minutes
         if day and minutes:
-            days[day] += minutes
+            last = max(last, day)
             periods.update(dict.fromkeys((day[:4], day[:7]), minutes))
     if not total:
         return None
     return {
         "minutes": total,
-        "last": max(days, default=None),
+        "last": last or None,
         "periods": dict(sorted(periods.items())),
-        "days": [{"day": day, "minutes": days[day]} for day in sorted(days)],
     }
+
+
+def encode_days(entries: Iterable[tuple[str | None, int]]) -> str:
+    """Return the minutes by date as one text that an index can hold: "2025 600,2026-05-20 90"."""
+    days = Counter[str]()
+    for day, minutes in entries:
+        if day and minutes:
+            days[day] += minutes
+    return ",".join(f"{day} {days[day]}" for day in sorted(days))
+
+
+def range_total(first: date, last: date) -> Callable[[str], int]:
+    """Return a function that sums the encoded days, months and years wholly in the range."""
+    start, end = lower_bound(first.isoformat()), (last + timedelta(days=1)).isoformat()
+    unfinished = (end[:4], end[:7])
+
+    def total(days: str) -> int:
+        entries, result = days.split(","), 0
+        for entry in entries[bisect_left(entries, start) : bisect_left(entries, end)]:
+            day, _, minutes = entry.partition(" ")
+            if day not in unfinished:
+                result += int(minutes)
+        return result
+
+    return total
+
+
+def lower_bound(day: str) -> str:
+    """Shorten a first day, so that it includes service dated by just that month or year."""
+    return re.sub(r"(-01)+$", "", day)
 
 
 def period_key(first: date, last: date) -> str | None:

@@ -10,8 +10,9 @@ from pymongo.client_session import ClientSession
 from services.volunteers.domain.directory import SkipReason
 from services.volunteers.domain.records import Volunteer
 from services.volunteers.store import people
+from services.volunteers.store.date_ranges import plan_search
 from services.volunteers.store.records import WITHOUT_OUTBOX
-from services.volunteers.store.search import UNLISTED, Search, build_query
+from services.volunteers.store.search import UNLISTED, Search
 from shared.storage.mongo import Db
 from shared.storage.outbox import OutboxEntry, outbox_index
 
@@ -51,7 +52,7 @@ class OfficeMessages:
         self, filters: Search, limit: int, session: ClientSession | None
     ) -> list[Volunteer]:
         """Return the matching people, with the fields that decide whether they get a message."""
-        query = build_query(self._people, filters) | {"$nor": [UNLISTED]}
+        query = plan_search(self._people, filters).query() | {"$nor": [UNLISTED]}
         fields = ["status", "accepts_messages", "messaged"]
         rows = self._people.find(query, fields, limit=limit, session=session)
         return cast(list[Volunteer], list(rows))

@@ -22,6 +22,7 @@ from services.volunteers.domain.roles import RoleNotYours
 from services.volunteers.domain.unverified import UNVERIFIED
 from services.volunteers.domain.volunteers import AlreadyRegistered, event_payload, status_reason
 from services.volunteers.store import search
+from services.volunteers.store.date_ranges import plan_search
 from services.volunteers.store.phones import national_digits
 from services.volunteers.store.records import (
     WITHOUT_OUTBOX,
@@ -147,14 +148,17 @@ class People:
 
     def search(self, filters: Search) -> tuple[list[Volunteer], str | None]:
         """Return a page of matches (list fields only) and the next cursor. Raises CursorInvalid."""
-        rows = search.find_page(self._documents, filters)
-        has_more, rows = len(rows) > filters.limit, rows[: filters.limit]
-        cursor = paging.encode([rows[-1].get("key"), rows[-1]["_id"]]) if has_more else None
-        return cast(list[Volunteer], rows), cursor
+        return _split_page(plan_search(self._documents, filters).page(), filters.limit)
+
+    def search_and_count(self, filters: Search) -> tuple[list[Volunteer], str | None, int]:
+        """Return the results of ``search`` and ``count``, doing their common work once."""
+        plan = plan_search(self._documents, filters)
+        rows, cursor = _split_page(plan.page(), filters.limit)
+        return rows, cursor, plan.count() if cursor or filters.cursor else len(rows)
 
     def count(self, filters: Search, limit: int | None = None) -> int:
         """Count the matching volunteers on all pages, stopping at ``limit``."""
-        return search.count_matches(self._documents, filters, limit)
+        return plan_search(self._documents, filters).count(limit)
 
     def qualification_names(self) -> list[str]:
         """Return the name of every qualification that somebody holds or held."""
@@ -335,6 +339,12 @@ class People:
     reseal = save_reencrypted
     sealed_with_other_keys = iter_with_outdated_keys
     tell = append_event
+
+
+def _split_page(rows: list[Document], limit: int) -> tuple[list[Volunteer], str | None]:
+    has_more, rows = len(rows) > limit, rows[:limit]
+    cursor = paging.encode([rows[-1].get("key"), rows[-1]["_id"]]) if has_more else None
+    return cast(list[Volunteer], rows), cursor
 
 
 def _derive_search_fields(fields: Volunteer | VolunteerChanges) -> SearchFields:

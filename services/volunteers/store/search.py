@@ -11,7 +11,7 @@ from pymongo.collection import Collection
 
 from services.volunteers.domain.directory import EXPIRING_DAYS, Period
 from services.volunteers.domain.names import is_han, normalise_query
-from services.volunteers.domain.service_totals import period_key
+from services.volunteers.domain.service_totals import lower_bound, period_key
 from services.volunteers.domain.unverified import UNVERIFIED
 from services.volunteers.store.records import starts_with, within
 from shared import paging
@@ -29,6 +29,7 @@ INDEXES = [
     IndexModel(["ancestors", "service.last", "_id", "status", "created_at"], name="last_service"),
     IndexModel(["ancestors", "birth_date", "status"], name="age"),
     IndexModel(["service.periods.$**", "_id", *_SCOPE_KEYS], name="period_hours"),
+    IndexModel(["service.last", *_SCOPE_KEYS, "_id", "service_days"], name="service_days"),
     IndexModel(["skills", *_SCOPE_KEYS], name="skills"),
     IndexModel(["availability", *_SCOPE_KEYS], name="availability"),
     IndexModel("qualifications"),
@@ -36,7 +37,7 @@ INDEXES = [
     IndexModel("qualification_expiry.until", sparse=True),
     IndexModel("erased_at", name="unlisted", partialFilterExpression=UNLISTED),
 ]
-_ROW_FIELDS = (
+ROW_FIELDS = (
     "number",
     "name",
     "sex",
@@ -54,7 +55,7 @@ _ROW_FIELDS = (
     "service.minutes",
     "service.last",
 )
-_SORTS = {
+SORTS = {
     "name": ("sort_name", 1),
     "newest": ("created_at", -1),
     "most_hours": ("service.minutes", -1),
@@ -101,29 +102,46 @@ class Search:
     inactive_since: datetime | None = None  # local midnight
 
 
+@dataclass(frozen=True, slots=True)
+class IndexedSearch:
+    """A search over all time, a calendar month or a year. See date_ranges.py for other periods."""
+
+    people: Collection[Document]
+    filters: Search
+
+    def page(self) -> list[Document]:
+        return find_page(self.people, self.filters)
+
+    def count(self, limit: int | None = None) -> int:
+        return count_matches(self.people, self.filters, limit)
+
+    def query(self) -> Document:
+        return build_query(self.people, self.filters)
+
+
 def find_page(people: Collection[Document], filters: Search) -> list[Document]:
     """Return a page and one more row, each with its sort ``key``. Raises CursorInvalid."""
     if filters.sort == "most_hours" and filters.period and not filters.min_minutes:
         rows = find_page(people, replace(filters, min_minutes=1))  # these come first, from an index
         if len(rows) > filters.limit:
             return rows
-    field, direction = _SORTS[filters.sort]
+    field, direction = SORTS[filters.sort]
     period = filters.period if field == "service.minutes" else None
     query = build_query(people, filters, by_path=period is not None)
-    stages: list[Document] = [{"$match": query | _listed(filters)}]
-    if period and filters.min_minutes and (key := period_key(*period)):
-        field = f"service.periods.{key}"
+    stages: list[Document] = [{"$match": query | listed(filters)}]
+    if period and filters.min_minutes:
+        field = _minutes_field(period)
     elif period:
         field = "key"
         stages.append({"$project": {field: _period_minutes(period)}})
     if filters.cursor:
-        stages.append({"$match": _after_cursor(filters.cursor, field, direction)})
+        stages.append({"$match": after_cursor(filters.cursor, field, direction)})
     stages += [{"$sort": {field: direction, "_id": direction}}, {"$limit": filters.limit + 1}]
     if field == "key":  # only the keys were sorted
         lookup = {"from": people.name, "localField": "_id", "foreignField": "_id", "as": "person"}
         merged = {"$mergeObjects": [{"$first": "$person"}, {"key": "$key"}]}
         stages += [{"$lookup": lookup}, {"$replaceWith": merged}]
-    projection: Document = {**dict.fromkeys(_ROW_FIELDS, 1), "key": f"${field}"}
+    projection: Document = {**dict.fromkeys(ROW_FIELDS, 1), "key": f"${field}"}
     if filters.period:
         projection["period_minutes"] = _period_minutes(filters.period)
     return list(people.aggregate([*stages, {"$project": projection}]))
@@ -131,30 +149,34 @@ def find_page(people: Collection[Document], filters: Search) -> list[Document]:
 
 def count_matches(people: Collection[Document], filters: Search, limit: int | None = None) -> int:
     """Count the matches. Exclusions are subtracted, so that each count can use an index alone."""
-    by_month_or_year = bool(filters.period and period_key(*filters.period))
-    if limit is None and by_month_or_year and filters.max_minutes is not None:
+    if limit is None and filters.period and filters.max_minutes is not None:
         unbounded = replace(filters, max_minutes=None)
         above = replace(unbounded, min_minutes=max(filters.min_minutes, filters.max_minutes + 1))
         return count_matches(people, unbounded) - count_matches(people, above)
-    by_path = filters.skills or filters.available or (by_month_or_year and filters.min_minutes)
+    by_path = filters.skills or filters.available or (filters.period and filters.min_minutes)
     query = build_query(people, filters, by_path=bool(by_path))
     may_be_unlisted = filters.status in (None, "left")
     if limit is not None:
-        return people.count_documents(query | _listed(filters), limit=limit)
+        return people.count_documents(query | listed(filters), limit=limit)
     if filters.number:
-        return people.count_documents(query | _listed(filters))
+        return people.count_documents(query | listed(filters))
     unlisted = people.count_documents(query | UNLISTED, hint="unlisted") if may_be_unlisted else 0
     return people.count_documents(query, **_covering_hint(query)) - unlisted
 
 
-def _listed(filters: Search) -> Document:
+def listed(filters: Search) -> Document:
     """Exclude UNLISTED records, except that a deleted account can be found by its number."""
     return {"merged_into": None} if filters.number else {"$nor": [UNLISTED]}
 
 
+def fields_beyond_scope(query: Document) -> set[str]:
+    """Return the fields by which a ``by_path`` query filters, besides status and organisation."""
+    return {field for condition in query["$and"] for field in condition} - set(_SCOPE_KEYS)
+
+
 def _covering_hint(query: Document) -> Document:
     """Name the index that holds all the query's fields; the planner often prefers another."""
-    fields = {field for condition in query["$and"] for field in condition} - set(_SCOPE_KEYS)
+    fields = fields_beyond_scope(query)
     indexes = ["period_hours" if name.startswith("service.periods.") else name for name in fields]
     is_covered = indexes in (["period_hours"], ["skills"], ["availability"])
     return {"hint": indexes[0]} if is_covered else {}
@@ -268,22 +290,15 @@ def _names_valid_on(day: date) -> Document:
 def _service_conditions(filters: Search) -> Iterator[Document]:
     if filters.min_minutes:
         yield _has_minutes(filters.min_minutes, filters.period)
-        if filters.period and not period_key(*filters.period):  # implied, but indexed
-            yield {"service.last": {"$gte": _lower_bound(filters.period.first.isoformat())}}
     if filters.max_minutes is not None:
         yield {"$nor": [_has_minutes(filters.max_minutes + 1, filters.period)]}
     if filters.last_service_from:
-        yield {"service.last": {"$gte": _lower_bound(filters.last_service_from)}}
+        yield {"service.last": {"$gte": lower_bound(filters.last_service_from)}}
     if filters.last_service_before:
         yield _last_served_before(filters.last_service_before)
     if since := filters.inactive_since:
         never_served = {"service.last": {"$not": {"$gte": ""}}, "created_at": {"$lt": since}}
         yield {"$or": [_last_served_before(since.date().isoformat()), never_served]}
-
-
-def _lower_bound(day: str) -> str:
-    """Shorten a first day, so that it includes service dated by just that month or year."""
-    return re.sub(r"(-01)+$", "", day)
 
 
 def _last_served_before(day: str) -> Document:
@@ -292,31 +307,22 @@ def _last_served_before(day: str) -> Document:
 
 
 def _has_minutes(minimum: int, period: Period | None) -> Document:
+    return {_minutes_field(period): {"$gte": minimum}}
+
+
+def _minutes_field(period: Period | None) -> str:
     if period is None:
-        return {"service.minutes": {"$gte": minimum}}
-    if key := period_key(*period):
-        return {f"service.periods.{key}": {"$gte": minimum}}
-    condition: Document = {"$expr": {"$gte": [_period_minutes(period), minimum]}}
-    if period.first.year == period.last.year:  # implied, but indexed
-        condition[f"service.periods.{period.first.year}"] = {"$gte": minimum}
-    return condition
+        return "service.minutes"
+    if not (key := period_key(*period)):
+        raise ValueError("only calendar months and years have a stored total")
+    return f"service.periods.{key}"
 
 
 def _period_minutes(period: Period) -> Document:
-    """Build an expression for the minutes whose day, month or year lies wholly in the period."""
-    if key := period_key(*period):
-        return {"$ifNull": [f"$service.periods.{key}", 0]}
-    end = (period.last + timedelta(days=1)).isoformat()
-    inside = [
-        {"$gte": ["$$this.day", _lower_bound(period.first.isoformat())]},
-        {"$lt": ["$$this.day", end]},
-        {"$not": {"$in": ["$$this.day", [end[:4], end[:7]]]}},
-    ]
-    minutes = {"$cond": [{"$and": inside}, "$$this.minutes", 0]}
-    return {"$sum": {"$map": {"input": "$service.days", "in": minutes}}}
+    return {"$ifNull": [f"${_minutes_field(period)}", 0]}
 
 
-def _after_cursor(cursor: str, field: str, direction: int) -> Document:
+def after_cursor(cursor: str, field: str, direction: int) -> Document:
     """Match the rows after the cursor. People without service have no key, which sorts lowest."""
     key, last_id = paging.decode(cursor, 2)
     operator = "$gt" if direction == 1 else "$lt"

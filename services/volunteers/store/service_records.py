@@ -4,17 +4,17 @@ credits         see Credit in domain/service_totals.py
 course_passes   {_id, volunteer_id, revision, qualification, until, void}, and the office's last
                 ``decision``: {number, revoked}
 
-The summaries, ``service`` and ``earned``, are recomputed in the transaction that changes a replica.
+``service``, ``service_days`` and ``earned`` are recomputed in the same transaction as a replica.
 They leave the volunteer's revision alone, so that a check-out does not invalidate an open form.
 """
 
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 
-from pymongo import IndexModel, ReplaceOne, UpdateOne
+from pymongo import IndexModel, InsertOne, ReplaceOne, UpdateOne
 from pymongo.client_session import ClientSession
 
-from services.volunteers.domain.service_totals import Credit, sum_credits
+from services.volunteers.domain.service_totals import Credit, encode_days, sum_credits
 from services.volunteers.store import people
 from shared.json_types import JsonDict
 from shared.storage.mongo import Db, Document
@@ -35,18 +35,21 @@ class ServiceRecords:
         """Store the latest state of each credit and update its owner's totals."""
         ordered = sorted(states, key=lambda state: state["journal_id"])
         latest = {state["_id"]: state for state in ordered}
-        owners = set()
+        previous_owners = {}
         for stored in self._credits.find({"_id": {"$in": list(latest)}}, session=session):
             if stored["journal_id"] >= latest[stored["_id"]]["journal_id"]:
                 del latest[stored["_id"]]
             else:
-                owners.add(stored["volunteer_id"])
+                previous_owners[stored["_id"]] = stored["volunteer_id"]
         writes = [
-            ReplaceOne({"_id": key}, dict(state), upsert=True) for key, state in latest.items()
+            ReplaceOne({"_id": key}, dict(state))
+            if key in previous_owners
+            else InsertOne(dict(state))
+            for key, state in latest.items()
         ]
-        owners |= {state["volunteer_id"] for state in latest.values()}
+        owners = {*previous_owners.values(), *(state["volunteer_id"] for state in latest.values())}
         if writes:
-            self._credits.bulk_write(writes, session=session)
+            self._credits.bulk_write(writes, ordered=False, session=session)
             self._refresh_totals(owners, session)
 
     def save_pass(self, state: JsonDict, session: ClientSession) -> None:
@@ -80,9 +83,7 @@ class ServiceRecords:
             by_expiry = sorted(passes, key=lambda row: row["until"] or "9")
             longest = {row["qualification"]: row["until"] for row in by_expiry}
             earned = [{"name": name, "until": longest[name]} for name in sorted(longest)]
-            self._people.bulk_write(
-                [_summary_write(volunteer_id, "earned", earned)], session=session
-            )
+            self._people.bulk_write([_summary_write(volunteer_id, earned=earned)], session=session)
 
     def _refresh_totals(self, volunteer_ids: Collection[str], session: ClientSession) -> None:
         entries: defaultdict[str, list[tuple[str | None, int]]] = defaultdict(list)
@@ -90,12 +91,17 @@ class ServiceRecords:
         for row in self._credits.find(query, ["volunteer_id", "day", "minutes"], session=session):
             entries[row["volunteer_id"]].append((row["day"], row["minutes"]))
         writes = [
-            _summary_write(key, "service", sum_credits(entries[key])) for key in volunteer_ids
+            _summary_write(
+                key, service=sum_credits(entries[key]), service_days=encode_days(entries[key])
+            )
+            for key in volunteer_ids
         ]
         self._people.bulk_write(writes, session=session)
 
 
-def _summary_write(volunteer_id: str, field: str, value: object) -> UpdateOne:
-    """Set or remove a summary. The counter makes concurrent recomputations conflict and retry."""
-    update: Document = {"$set": {field: value}} if value else {"$unset": {field: ""}}
-    return UpdateOne({"_id": volunteer_id}, update | {"$inc": {"summary_writes": 1}})
+def _summary_write(volunteer_id: str, **fields: object) -> UpdateOne:
+    """Set or remove summaries. The counter makes concurrent recomputations conflict and retry."""
+    update: Document = {"$inc": {"summary_writes": 1}}
+    for field, value in fields.items():
+        update.setdefault("$set" if value else "$unset", {})[field] = value
+    return UpdateOne({"_id": volunteer_id}, update)

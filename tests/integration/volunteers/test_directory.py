@@ -8,6 +8,7 @@ import pytest
 
 from services.volunteers.consumers import handlers
 from services.volunteers.domain import directory
+from services.volunteers.store import date_ranges
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import new_event
 from shared.ids import new_id
@@ -116,6 +117,23 @@ def county(town_hall):
     }.items():
         house.store.people.change_silently(house.who(role), fields)
     return house
+
+
+@pytest.mark.parametrize("sort", directory.SORTS)
+@pytest.mark.parametrize("max_ids", [0, 10])
+def test_a_date_range_equals_the_year_with_the_same_service(county, monkeypatch, sort, max_ids):
+    monkeypatch.setattr(date_ranges, "_MAX_IDS_IN_QUERY", max_ids)
+    for query in (
+        "status=active",
+        "served=true",
+        "served=false",
+        "max_hours=2",
+        "min_hours=2&skill=sign",
+    ):
+        year = search(county, f"{query}&sort={sort}&period=this_year")
+        dates = search(county, f"{query}&sort={sort}&period_from=2026-05-20&period_to=2026-10-31")
+        assert year
+        assert list(dates.items()) == list(year.items()), query
 
 
 def test_totals_follow_the_ledger(county):
@@ -282,7 +300,13 @@ def test_merged_and_deleted_records_are_neither_listed_nor_counted(house):
         path, request = prepare(scene)
         assert house.call("POST", path, "root", **request).status_code < 300
     recorded_death(scene)
-    for query, expected in (("", 6), ("&status=left", 1), ("&period=this_year&served=false", 6)):
+    dates = "&period_from=2026-01-02&period_to=2026-02-03&served=false"
+    for query, expected in (
+        ("", 6),
+        (dates, 6),
+        ("&status=left", 1),
+        ("&period=this_year&served=false", 6),
+    ):
         for limit in (1, 50):
             page = house.call("GET", f"/volunteers?limit={limit}{query}", "coordinator").json
             assert page["total"] == expected

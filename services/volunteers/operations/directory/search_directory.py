@@ -16,13 +16,12 @@ from shared.auth import Identity
 
 def search_directory(filters: Search, *, actor: Identity, context: Context) -> DirectoryPage:
     """Return a page of results and their exact number. Raises CursorInvalid."""
-    people, next_cursor = context.store.people.search(filters)
+    people, next_cursor, total = context.store.people.search_and_count(filters)
     log_list_access([person["_id"] for person in people], actor=actor, context=context)
-    is_only_page = not (next_cursor or filters.cursor)
     return {
         "items": serialise_rows(people, context),
         "next_cursor": next_cursor,
-        "total": len(people) if is_only_page else context.store.people.count(filters),
+        "total": total,
     }
 
 
