@@ -17,11 +17,12 @@ from timeit import repeat
 from urllib.parse import parse_qsl
 
 import click
+import pymongo
 from psutil import Process
 
 from deploy.local.embedded import temporary_mongo
 from services.volunteers.context import Context
-from services.volunteers.domain.service_totals import sum_credits
+from services.volunteers.domain.service_totals import encode_days, sum_credits
 from services.volunteers.http.directory_schemas import DirectoryArgs
 from services.volunteers.http.responses import VolunteersAnswer
 from services.volunteers.operations.directory.search_directory import search_directory
@@ -32,6 +33,7 @@ from services.volunteers.operations.organisations.bootstrap import (
 )
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
+from services.volunteers.store.people import INDEXES
 from services.volunteers.store.spelling import name_search_fields
 from services.volunteers.views.directory import build_search
 from shared.auth import Grant, Identity
@@ -39,11 +41,14 @@ from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.ids import id_from
 from shared.settings import Settings
 from shared.storage.mongo import Document, connect
+from tests.benchmarks.features import is_missed, row
+from tests.benchmarks.parts import CACHE
+from tests.benchmarks.publish import check_publishable, publish_option, report_feature
 from tests.contexts import context_of
 from tests.unit.volunteers.samples import typed
 
 NOW = datetime(2026, 11, 21, 1, tzinfo=UTC)
-RUNS = 5
+RUNS, SIZES = 5, (10_000, 100_000)
 ARGS, RESPONSE = DirectoryArgs(), VolunteersAnswer()
 SKILLS = ("急救", "手语", "驾驶", "摄影", "理发", "法律", "护理", "心理咨询", "烹饪", "英语")
 QUALIFICATIONS = ("急救员", "社工证", "驾照", "教师资格")
@@ -67,6 +72,9 @@ QUERIES = (
     "period=this_year&sort=most_hours",
     "period=this_year&served=false",
     "period_from=2026-03-08&period_to=2026-06-15&min_hours=5",
+    "period_from=2026-01-01&period_to=2026-06-30&served=true",
+    "period_from=2025-09-15&period_to=2026-07-10&sort=most_hours",
+    "period_from=2026-10-01&period_to=2026-10-07&served=false",
     "qualification=急救员&available=sat&max_age=55&period=this_year&served=true",
 )
 
@@ -107,9 +115,8 @@ def generate_people(count: int, template: Document, towns: list[Document]) -> It
             person["earned"] = [{"name": rng.choice(QUALIFICATIONS), "until": day(-200, 700)}]
         if rng.random() < 0.7:
             attendances = range(1 + int(rng.expovariate(0.1)))
-            person["service"] = sum_credits(
-                (day(-1095, 0), rng.randint(60, 240)) for _ in attendances
-            )
+            entries = [(day(-1095, 0), rng.randint(60, 240)) for _ in attendances]
+            person |= {"service": sum_credits(entries), "service_days": encode_days(entries)}
         yield person
 
 
@@ -133,9 +140,12 @@ def build_county(mongo_uri: str, size: int) -> tuple[Context, Identity, str]:
     owner = store.people.get(result.people[0]["_id"])
     towns = [result.organisations[child["name"]] for child in children]
     people = generate_people(size - 1, owner, towns)
+    store.people.collection.drop_indexes()  # building them afterwards is quicker
     while batch := list(islice(people, 2_000)):
         store.people.collection.insert_many(batch)
-    store.database.client.admin.command("fsync")
+    with pymongo.timeout(600):
+        store.people.collection.create_indexes(INDEXES)
+        store.database.client.admin.command("fsync")
     grant = Grant("coordinator", owner["organisation_path"])
     return context, Identity(owner["_id"], owner["number"], (grant,)), towns[0]["_id"]
 
@@ -157,16 +167,17 @@ def cpu_seconds() -> float:
 
 
 @click.command(help=__doc__)
-@click.option(
-    "--people", "sizes", type=click.IntRange(100), multiple=True, default=(10_000, 100_000)
-)
-def main(sizes: tuple[int, ...]) -> None:
-    missed = False
-    with temporary_mongo() as mongo_uri:
+@click.option("--people", "sizes", type=click.IntRange(100), multiple=True, default=SIZES)
+@publish_option
+def main(sizes: tuple[int, ...], publish: bool) -> None:
+    check_publishable(publish, full_size=sizes == SIZES)
+    rows = []
+    with temporary_mongo(cache=CACHE) as mongo_uri:
         for size in sizes:
             context, actor, town_id = build_county(mongo_uri, size)
             goal = 100 if size <= 10_000 else 300
             click.echo(f"{size:,} people\nmedian ms  CPU ms  examined   matches  query")
+            times = {}
             for query in QUERIES:
                 run = partial(
                     run_query, query.format(town=town_id, team=id_from("team", "0")), actor, context
@@ -176,10 +187,20 @@ def main(sizes: tuple[int, ...]) -> None:
                 elapsed = 1000 * median(repeat(run, number=1, repeat=RUNS))
                 cpu = 1000 * (cpu_seconds() - cpu) / RUNS
                 examined = (documents_examined(context) - examined) // RUNS
-                missed |= elapsed > goal
+                times[query] = elapsed
                 verdict = "  MISSED" if elapsed > goal else ""
                 click.echo(f"{elapsed:9.0f}{cpu:8.0f}{examined:10,}{total:10,}  {query}{verdict}")
-    raise SystemExit(missed)
+            ranges = [times.pop(query) for query in QUERIES if "period_from" in query]
+            summary = {
+                f"median of {len(QUERIES)} queries": median([*ranges, *times.values()]),
+                f"slowest of {len(ranges)} with a custom date range": max(ranges),
+                f"slowest of the other {len(times)}": max(times.values()),
+            }
+            rows += [
+                row(f"{size:,} people, {title}", ms, "ms", goal) for title, ms in summary.items()
+            ]
+    report_feature("directory", rows, publish=publish)
+    raise SystemExit(any(map(is_missed, rows)))
 
 
 if __name__ == "__main__":

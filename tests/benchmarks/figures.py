@@ -11,14 +11,15 @@ from collections.abc import Callable, Iterator
 from datetime import date, timedelta
 
 import click
+import pymongo
 from psutil import Process
 
 from deploy.local.embedded import temporary_mongo
-from services.registers.domain.figures import Figure, period_of
+from services.registers.domain.figures import Figure
 from services.registers.domain.lines import Line
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
-from services.registers.store.lines import COLLECTION
+from services.registers.store.lines import COLLECTION, INDEXES
 from services.registers.store.rollups import rollup_deltas
 from services.registers.views.papers import FILE_FORMATS
 from services.registers.views.plan import plan_of
@@ -27,6 +28,8 @@ from shared.auth import Grant, Identity
 from shared.ids import id_from
 from shared.settings import Settings
 from shared.storage.mongo import connect
+from tests.benchmarks.features import is_missed, row
+from tests.benchmarks.publish import check_publishable, publish_option, report_feature
 from tests.contexts import context_of
 
 COUNTY, YEAR, VOLUNTEERS, BATCH = id_from("county"), 2026, 10_000, 5_000
@@ -98,12 +101,16 @@ def plant(store: Store, count: int) -> None:
         {"organisation_id": key, "path": path, "name": key, "revision": 1, "level": "county"}
         for key, path in paths.items()
     )
+    store.database[COLLECTION].drop_indexes()  # building them afterwards is quicker
     planted = list(lines(count))
     plan(store, planted)
     _insert(store, COLLECTION, planted)
+    with pymongo.timeout(600):
+        store.database[COLLECTION].create_indexes(INDEXES[COLLECTION])
     for name, sums in rollup_deltas((), planted).items():
         rows = [{"_id": key, **one["of"], **one["sums"]} for key, one in sums.items()]
         _insert(store, name, rows)
+    store.database.client.admin.command("fsync")  # a later checkpoint would count as a query's CPU
 
 
 def _insert(store: Store, name: str, rows: list[Line]) -> None:
@@ -113,7 +120,9 @@ def _insert(store: Store, name: str, rows: list[Line]) -> None:
 
 @click.command()
 @click.option("--lines", "count", default=550_000, show_default=True)
-def main(count: int) -> None:
+@publish_option
+def main(count: int, publish: bool) -> None:
+    check_publishable(publish, full_size=count == 550_000)
     with temporary_mongo(durable=False) as uri:
         store = Store(connect(Settings("registers", uri, "figures", "", "", "")))
         begun = time.perf_counter()
@@ -135,18 +144,14 @@ def main(count: int) -> None:
         worst["a page of its list"] = _milliseconds(lambda: report().scope.page(listed, None, 50))
         for name, took in sorted(worst.items(), key=lambda one: -one[1])[:5]:
             click.echo(f"{took:7.0f} ms  {name}")
+        rows = [row(f"Slowest of {len(worst)} figures", max(worst.values()), "ms", 100)]
         took = _milliseconds(lambda: plan_of(county, YEAR, by=by, context=context))
-        click.echo(f"{took:7.0f} ms  a plan of {_ITEMS} items")
-        click.echo(
-            f"{_milliseconds(lambda: report().included_sentences('zh')):7.0f} ms  the sentences"
-        )
+        rows.append(row(f"A plan of {_ITEMS} items", took, "ms"))
         for kind in FILE_FORMATS:
-            took = _milliseconds(lambda one=kind: FILE_FORMATS[one].write(report(), "zh"))
-            click.echo(f"{took:7.0f} ms  the whole report as {kind}")
-        period = period_of(YEAR)
-        click.echo(
-            f"{period.first} to {period.last}: {report().included_sentences('zh')[1]['text']}"
-        )
+            took = _milliseconds(lambda kind=kind: FILE_FORMATS[kind].write(report(), "zh"))
+            rows.append(row(f"The whole report as {kind}", took, "ms", 3_000))
+    report_feature("figures", rows, publish=publish)
+    raise SystemExit(any(map(is_missed, rows)))
 
 
 def _milliseconds(work: Callable[[], object]) -> float:

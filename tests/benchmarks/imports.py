@@ -24,6 +24,8 @@ from shared.contracts.catalogue import SERVICES
 from shared.identity_numbers import check_character
 from shared.json_types import JsonDict
 from shared.tables import write_xlsx
+from tests.benchmarks.features import is_missed, row
+from tests.benchmarks.publish import check_publishable, publish_option, report_feature
 from tests.benchmarks.result import percentile
 from tests.browser.scene import Scene
 
@@ -47,7 +49,7 @@ def build_workbooks(size: int) -> tuple[bytes, bytes]:
     return (
         write_xlsx(
             (*headings, "居住区域代码", "本人同意"),
-            [(*row, "330603", "是") for row in people],
+            [(*person, "330603", "是") for person in people],
             "名单",
         ),
         write_xlsx((*headings, "服务日期", "活动名称", "服务时长"), hours, "时长"),
@@ -63,7 +65,8 @@ class Move:
         self.idle_memory = self.peak_memory = self._memory()
         self._started = time.monotonic()
 
-    def run(self, people: bytes, hours: bytes, size: int) -> None:
+    def run(self, people: bytes, hours: bytes, size: int) -> float:
+        """Return the seconds until every service has the imported hours."""
         scene, rows = self.scene, size * _ROWS_EACH
         databases = scene.theatre.stage.databases
         path = self._upload("volunteers", people)
@@ -94,6 +97,25 @@ class Move:
             lambda: databases.notifications["messages"].count_documents(message),
             size,
         )
+        listed = {
+            "ancestors": scene.coordinator.organisation_id,
+            "service.minutes": _ROWS_EACH * _MINUTES,
+        }
+        self._wait(
+            "people with hours in the directory",
+            lambda: databases.volunteers["people"].count_documents(listed),
+            size,
+            "volunteers",
+        )
+        self._wait(
+            "rows in the statistics",
+            lambda: sum(
+                month["rows"] for month in databases.registers["months"].find({"kind": "imported"})
+            ),
+            rows,
+            "registers",
+        )
+        return time.monotonic() - self._started
 
     def check_in_and_out(self, activity: JsonDict, sign_ups: list[JsonDict]) -> list[float]:
         """Call each volunteer in and out in turn until the end; return the response times."""
@@ -137,7 +159,7 @@ class Move:
                 psutil.Process(self._stack.process(f"{service}.worker").pid).kill()
                 self._report(f"killed the {service} worker at {count:,} {label}")
                 service = ""
-            time.sleep(0.05 if self._kill else 0.5)
+            time.sleep(0.05 if self._kill else 1)
         self._report(f"{total:,} {label}")
 
     def _report(self, text: str) -> None:
@@ -156,8 +178,10 @@ class Move:
 @click.command()
 @click.option("--people", type=click.IntRange(1, 10_000), default=10_000, show_default=True)
 @click.option("--kill", is_flag=True, help="Kill the workers in the middle.")
-def main(people: int, kill: bool) -> None:
+@publish_option
+def main(people: int, kill: bool, publish: bool) -> None:
     """Import people and their hours, then verify every invariant."""
+    check_publishable(publish, full_size=people == 10_000 and not kill)
     workbooks = build_workbooks(people)
     with open_demo_stack(0, Console(quiet=True)) as demo, ThreadPoolExecutor(2) as pool:
         scene = Scene(demo)
@@ -169,17 +193,25 @@ def main(people: int, kill: bool) -> None:
         pool.submit(move.watch_memory)
         calls = pool.submit(move.check_in_and_out, activity, sign_ups)
         try:
-            move.run(*workbooks, people)
+            elapsed = move.run(*workbooks, people)
         finally:
             move.finished.set()
         seconds = calls.result()
-        click.echo(f"{len(seconds)} check-ins and -outs, p99 {percentile(seconds, 0.99):.2f} s")
-        verdict, settled = verify_when_idle(
+        verdict, _ = verify_when_idle(
             demo.stage.databases, demo.stack.run.amqp_uri, Evidence(), patience=120
         )
         if not verdict.exact:
             raise click.ClickException(str(verdict.findings[:5]))
-        click.echo(f"every service had caught up {settled:.0f} s later; verify found no faults")
+        click.echo(f"verify found no faults; seconds: {verdict.seconds}")
+    rows = [
+        row(f"{people:,} people and {people * _ROWS_EACH:,} rows of hours", elapsed, "s", 300),
+        row("Additional memory", (move.peak_memory - move.idle_memory) / 1e6, "MB", 300),
+        row("Check-in or check-out meanwhile, median", 1000 * percentile(seconds, 0.5), "ms"),
+        row(f"The slowest of these {len(seconds)}", 1000 * max(seconds), "ms"),
+        row("`verify` afterwards", sum(verdict.seconds.values()), "s"),
+    ]
+    report_feature("imports", rows, publish=publish)
+    raise SystemExit(any(map(is_missed, rows)))
 
 
 if __name__ == "__main__":

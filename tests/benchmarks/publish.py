@@ -8,22 +8,51 @@ import json
 from pathlib import Path
 from typing import Any
 
-from tests.benchmarks import report
+import click
+
+from tests.benchmarks import features, report
+from tests.benchmarks.machine import description
+from tests.benchmarks.parts import ROOT
 
 WHOLE_EVENTS, WHOLE_ROUNDS = 50_000, 3
 _THE_MACHINE = ("processor", "cores", "memory", "system")
+publish_option = click.option(
+    "--publish", is_flag=True, help="Write the results to docs/benchmarks.md."
+)
 
 
 def page(kept: dict[str, Any], docs: Path, var: Path) -> Path:
     """Write the page with its pictures; where it is."""
     if not _is_whole(kept.get("run", {})):
         return report.write(kept, var, var / "pictures")
+    return _save(merge(_load(docs), kept), docs)
+
+
+def check_publishable(publish: bool, *, full_size: bool) -> None:
+    if publish and not full_size:
+        raise click.UsageError("--publish needs the default size")
+
+
+def report_feature(
+    name: str, rows: list[features.Row], *, publish: bool, docs: Path = ROOT / "docs"
+) -> None:
+    """Print a feature benchmark's results, and optionally replace them on the page."""
+    click.echo(features.table(rows))
+    if publish:
+        results, machine = _load(docs), "{processor}, {cores} cores".format_map(description())
+        results.setdefault("features", {})[name] = {"machine": machine, "rows": rows}
+        click.echo(f"written: {_save(results, docs)}")
+
+
+def _load(docs: Path) -> dict[str, Any]:
     data = docs / "benchmarks.json"
-    known = json.loads(data.read_text(encoding="utf-8")) if data.exists() else {}
-    merged = merge(known, kept)
-    text = json.dumps(merged, ensure_ascii=False, indent=1, sort_keys=True)
-    data.write_text(text + "\n", encoding="utf-8")
-    return report.write(merged, docs, docs / "pictures")
+    return json.loads(data.read_text(encoding="utf-8")) if data.exists() else {}
+
+
+def _save(results: dict[str, Any], docs: Path) -> Path:
+    text = json.dumps(results, ensure_ascii=False, indent=1, sort_keys=True)
+    (docs / "benchmarks.json").write_text(text + "\n", encoding="utf-8")
+    return report.write(results, docs, docs / "pictures")
 
 
 def merge(known: dict[str, Any], kept: dict[str, Any]) -> dict[str, Any]:

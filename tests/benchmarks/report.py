@@ -4,7 +4,7 @@ import tomllib
 from pathlib import Path
 from typing import Any
 
-from tests.benchmarks import sections
+from tests.benchmarks import features, sections
 from tests.benchmarks.notebook import SERVERS
 from tests.benchmarks.result import lead
 from tests.benchmarks.sections import figure
@@ -53,6 +53,7 @@ def text(kept: dict[str, Any], pictures: Path, link: Path) -> str:
         _head(kept.get("machine", {})),
         _goals({name: row for name, row in found.items() if row["goal"]}),
         _missed(found, why),
+        features.section(kept.get("features", {}), why["missed"]),
         sections.contenders(kept, pictures, link),
         sections.latency(kept, pictures, link),
         sections.growth(kept, pictures, link),

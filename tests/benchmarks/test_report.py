@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
-from tests.benchmarks import publish, report
+from tests.benchmarks import features, publish, report
 from tests.benchmarks.compare import compare, far, in_lines
 from tests.benchmarks.main import main
 from tests.benchmarks.result import Result
@@ -51,6 +51,17 @@ def test_a_reached_goal_says_nothing_more(tmp_path: Path) -> None:
     text = page(tmp_path, P1=row(12.0))
     assert "The disk is slow" not in text
     assert "## Missed" not in text
+
+
+def test_feature_results_replace_only_their_own_rows(tmp_path: Path) -> None:
+    for name, value in (("imports", 400), ("directory", 301), ("imports", 300)):
+        rows = [features.row(name, value, "s", 300)]
+        publish.report_feature(name, rows, publish=True, docs=tmp_path)
+    text = (tmp_path / "benchmarks.md").read_text(encoding="utf-8")
+    assert "| imports | 300 s | ≤ 300 | yes |" in text
+    assert "| directory | 301 s | ≤ 300 | **no** |" in text
+    assert text.count("Missed:") == 1
+    assert "benchmarks.figures" not in text
 
 
 def test_less_is_better_where_the_goal_says_so() -> None:

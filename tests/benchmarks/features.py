@@ -1,0 +1,68 @@
+"""The page's section for benchmarks that are programs of their own, outside ``make bench``."""
+
+from collections.abc import Mapping
+from typing import TypedDict
+
+
+class Row(TypedDict):
+    """A measurement; ``limit`` is the most that its target allows, if it has one."""
+
+    title: str
+    value: float
+    unit: str
+    limit: float | None
+
+
+class FeatureRun(TypedDict):
+    machine: str
+    rows: list[Row]
+
+
+METHODS = {
+    "imports": """### Importing people and hours
+
+A workbook of 10,000 people and one of 100,000 rows of hours go through the API of a whole local
+installation, while a volunteer checks in or out every 2.5 seconds. The time runs from the first
+upload until balances, messages, the directory and the statistics are complete. Memory is the peak
+growth of the services' processes (PSS, sampled each second), without MongoDB and RabbitMQ. A run
+counts only if `verify` then finds no faults.""",
+    "directory": """### Directory
+
+A county's coordinator requests 50 rows and the exact total. Seven in ten people have served, about
+ten times in three years. Each query's time is the median of five runs after a first one, with
+validation, the access log and serialisation, but without HTTP. MongoDB has a 1 GB cache.""",
+    "figures": """### Statistics and the annual report
+
+A county with 300 villages and 10,000 volunteers has 550,000 rows over three years. Times are the
+CPU time of the service and MongoDB together, without HTTP, averaged over five runs after a first
+one. MongoDB has a 256 MB cache.""",
+}
+
+
+def row(title: str, value: float, unit: str, limit: float | None = None) -> Row:
+    return {"title": title, "value": round(value, 1), "unit": unit, "limit": limit}
+
+
+def is_missed(result: Row) -> bool:
+    return result["limit"] is not None and result["value"] > result["limit"]
+
+
+def table(rows: list[Row]) -> str:
+    lines = ["| Measurement | Result | Target | Met |", "|---|---|---|---|"]
+    for result in rows:
+        met = "**no**" if is_missed(result) else "yes"
+        target = "– | –" if result["limit"] is None else f"≤ {result['limit']:,} | {met}"
+        lines.append(f"| {result['title']} | {result['value']:,g} {result['unit']} | {target} |")
+    return "\n".join(lines)
+
+
+def section(runs: Mapping[str, FeatureRun], reasons: Mapping[str, str]) -> str:
+    """Describe the benchmarks that have been run, with the reason for any missed target."""
+    parts = []
+    for name, method in METHODS.items():
+        if run := runs.get(name):
+            command = f"`.venv/bin/python -m tests.benchmarks.{name} --publish`"
+            parts += [method, table(run["rows"]), f"Measured with {command} on {run['machine']}."]
+            if any(map(is_missed, run["rows"])):
+                parts.append(f"Missed: {reasons.get(name, 'Not investigated.')}")
+    return "\n\n".join(["## A large office", *parts]) if parts else ""
