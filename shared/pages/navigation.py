@@ -33,6 +33,7 @@ MENU = (
             MenuEntry("/office", "待办", "To do", "organiser"),
             MenuEntry("/office/hours", "法定期限", "Deadlines", "organiser"),
             MenuEntry("/desk/requests", "求助登记", "Help requests", desk_only=True),
+            MenuEntry("/desk/incidents", "事件报告", "Incidents", desk_only=True),
         ),
     ),
     MenuSection(

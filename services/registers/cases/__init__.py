@@ -8,6 +8,7 @@ from services.registers.cases.applications import APPLICATIONS
 from services.registers.cases.calls import CALLS
 from services.registers.cases.expenses import EXPENSES
 from services.registers.cases.help_requests import HELP_REQUESTS
+from services.registers.cases.incidents import INCIDENTS
 from services.registers.cases.places import PLACES
 from services.registers.cases.projects import PROJECTS
 from services.registers.cases.reported import REPORTED
@@ -26,3 +27,4 @@ KINDS = {
 """Each kind is served under /api/v1/<key> and /desk/<key>."""
 
 register(HELP_REQUESTS, url="/desk/requests", api="/api/v1/help-requests", statistics=True)
+register(INCIDENTS, url="/desk/incidents", api="/api/v1/incidents", statistics=True)

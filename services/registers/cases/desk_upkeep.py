@@ -40,7 +40,7 @@ def count_work(case_type: CaseType, user: Identity, context: Context) -> dict[st
     own = [desk.id for desk in own_desks(user, context)]
     at_desk = {"organisation_id": {"$in": own}}
     filters: dict[str, Filter] = {
-        "new": {**at_desk, "status": case_type.initial_state},
+        "new": {**at_desk, "status": {"$in": [case_type.initial_state, "triage"]}},
         "due_soon": {**at_desk, "next_due": {"$gt": now, "$lte": now + DUE_SOON}},
         "overdue": {**at_desk, "next_due": {"$lte": now}},
         "offered": {"offered_to": {"$in": own}},

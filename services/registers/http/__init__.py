@@ -9,6 +9,7 @@ from services.registers.http import (
     figures,
     form_fields,
     help_requests,
+    incidents,
     moving,
     plan,
     register_layouts,
@@ -28,6 +29,7 @@ def blueprints(context: Context) -> list[Blueprint]:
         plan.annual_plan_blueprint(context),
         *moving.blueprints(context),
         *help_requests.blueprints(context),
+        incidents.blueprint(context),
         reports.blueprint(context),
         *case_routes,
     ]

@@ -7,6 +7,7 @@ from typing import Any
 from flask import Response, request
 from pymongo.client_session import ClientSession
 
+from services.registers.cases.alerts import awaiting_user
 from services.registers.cases.desk_policy import own_desks
 from services.registers.cases.help_requests import HELP_REQUESTS, URL, exports
 from services.registers.context import Context
@@ -51,7 +52,11 @@ class HelpRequestPages(CasePages):
         return blueprint
 
     def list_context(self, page: CasePage) -> dict[str, Any]:
-        return self._desk_context() | {"organisations": []}
+        return self._desk_context() | {
+            "organisations": [],
+            "waiting": awaiting_user(self.cases, current(), self.context),
+            "triage_count": self.cases.count({"status": "triage"}, by=current()),
+        }
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         if not case.has_content:

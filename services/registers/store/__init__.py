@@ -24,6 +24,7 @@ from services.registers.store.moves import Moves
 from services.registers.store.releases import Releases
 from services.registers.store.replicas import Replicas
 from services.registers.store.reports import Reports
+from services.registers.store.throttles import Throttles
 from shared.keyring import KeyRing
 from shared.merges import Merges
 from shared.office_calendar import Calendar
@@ -55,6 +56,7 @@ class Store:
         self.activities = Activities(database)
         self.lines = Lines(database)
         self.moves = Moves(database)
+        self.throttles = Throttles(database)
         self.items = Items(database)
         self.releases = Releases(database)
         self.reports = Reports(database)

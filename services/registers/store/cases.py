@@ -27,6 +27,7 @@ from services.registers.domain.figures import Period
 from services.registers.domain.reported import CONFIDENTIAL
 from shared.auth import Identity
 from shared.cases import case_indexes
+from shared.cases.indexes import deadline_index
 from shared.cases.refusals import NoSuchCase
 from shared.ids import id_from
 from shared.storage.indexes import Indexes
@@ -37,12 +38,12 @@ from shared.storage.rows import NEWEST_FIRST, indexes_by
 
 TASKS, PROJECTS, PLACES, REPORTED = "tasks", "projects", "places", "reported"
 EXPENSES, CALLS, APPLICATIONS = "expenses", "calls", "applications"
-DESK_MEMBERS, HELP_REQUESTS = "desk_members", "help_requests"
+DESK_MEMBERS, HELP_REQUESTS, INCIDENTS = "desk_members", "help_requests", "incidents"
 OUTBOXES = (
     *(TASKS, PROJECTS, PLACES, REPORTED, EXPENSES, CALLS, APPLICATIONS),
-    *(DESK_MEMBERS, HELP_REQUESTS),
+    *(DESK_MEMBERS, HELP_REQUESTS, INCIDENTS),
 )
-DESK_POLICY_FIELDS = ("organisation_id", "offered_to", "advisers.id")
+DESK_POLICY_FIELDS = ("organisation_id", "offered_to", "advisers.id", "alerts.desk_id")
 EXCLUSION_INDEXES = [
     IndexModel(field, name=field, sparse=True)
     for field in ("excluded_people.person_id", "excluded_organisations.organisation_id")
@@ -54,7 +55,17 @@ INDEXES = {
     EXPENSES: [*INDEXES[EXPENSES], *indexes_by("project_id")],
     APPLICATIONS: [*INDEXES[APPLICATIONS], *indexes_by("call_id")],
     DESK_MEMBERS: [*INDEXES[DESK_MEMBERS], *indexes_by("volunteer_id")],
-    HELP_REQUESTS: [*case_indexes(*DESK_POLICY_FIELDS), *EXCLUSION_INDEXES],
+    HELP_REQUESTS: [
+        *case_indexes(*DESK_POLICY_FIELDS),
+        *EXCLUSION_INDEXES,
+        deadline_index("alert"),
+    ],
+    INCIDENTS: [
+        *case_indexes(*DESK_POLICY_FIELDS),
+        *EXCLUSION_INDEXES,
+        deadline_index("alert"),
+        IndexModel([("by", ASCENDING), *NEWEST_FIRST], name="reporter"),
+    ],
 }
 MAX_LISTED = 200
 ACTIVE_PROJECTS = {"status": {"$in": ["open", "midway"]}}

@@ -3,7 +3,16 @@
 See CONTRIBUTING.md for how to add a migration.
 """
 
-from services.registers.store import activities, cases, forms, layouts, lines, replicas, reports
+from services.registers.store import (
+    activities,
+    cases,
+    forms,
+    layouts,
+    lines,
+    replicas,
+    reports,
+    throttles,
+)
 from services.registers.store.recount import recount_rows
 from shared.cases.indexes import SHARED_INDEXES
 from shared.imports import jobs
@@ -27,6 +36,7 @@ FORMAT = Format(
         SHARED_INDEXES,
         layouts.INDEXES,
         forms.INDEXES,
+        throttles.INDEXES,
     ),
     STEPS,
 )

@@ -34,7 +34,9 @@ INVENTORY = Inventory(
         *("case_files.chunks", "case_files.files", "case_files.pending"),
         "forms",
         "help_requests",  # encrypted evidence, which must not reach the people it names
+        "incidents",  # likewise
         "layouts",
         "months",
+        "throttles",
     ),
 )

@@ -1,8 +1,24 @@
 """Help requests (12338 calls, visits, letters and petitions), which only a desk can read."""
 
-from services.registers.cases.desk_policy import DeskPolicy
+from dataclasses import replace
+
+from services.registers.cases.alerts import (
+    ALERT_DEADLINE,
+    ESCALATION,
+    Alerts,
+    acknowledgement,
+    alert_rows,
+    stop_climbing,
+)
 from services.registers.cases.desk_work import notify_of_access, route_case, route_new_case
 from services.registers.cases.help_requests.fields import FIELDS
+from services.registers.cases.help_requests.online import (
+    ADD,
+    ADDITION_DEADLINE,
+    INCOMING,
+    REVOKE_RECEIPT,
+    HelpRequestPolicy,
+)
 from services.registers.cases.help_requests.workflow import (
     DEADLINES,
     EARLIEST_DAY,
@@ -18,17 +34,20 @@ from shared.cases.context import Record
 from shared.cases.principals import actor_id
 
 URL = "/desk/requests"
+_ALERTS = Alerts(URL, recipients=lambda chain: chain[:1])
 
 
 def _on_create(change: CaseChange) -> None:
     record, desk = change.record, route_new_case(change)
     record["received_on"] = checked_day(change, "received_on", EARLIEST_DAY)
+    if record.get("flood"):
+        record["status"] = "triage"
     if not record.get("story"):
         if record["by"] not in desk.eligible_ids(record):
             raise RequestEmpty(field="story")
         if not record.get("category"):
             raise CategoryNeeded(field="category")
-    _assess_danger(change)
+    assess_danger(change)
 
 
 def _on_edit(change: CaseChange) -> None:
@@ -40,7 +59,7 @@ def _on_edit(change: CaseChange) -> None:
     if change.before.get("category") and not record.get("category"):
         raise CategoryNeeded(field="category")
     route_case(change)
-    _assess_danger(change)
+    assess_danger(change)
 
 
 def _on_save(change: CaseChange) -> None:
@@ -48,7 +67,25 @@ def _on_save(change: CaseChange) -> None:
     record["safe_contact"] = record.get("safe_contact") or "none"
     if HELP_REQUESTS.is_final(record["status"]):
         record["offered_to"] = None
+    _update_alerts(change)
     change.set_facts(_facts(record))
+
+
+def _on_addition(change: CaseChange) -> None:
+    dangers = [*(change.record.get("dangers") or ()), *(change.values.get("dangers") or ())]
+    change.record["dangers"] = [*dict.fromkeys(dangers)]
+    assess_danger(change)
+
+
+def _update_alerts(change: CaseChange) -> None:
+    """Alert on danger. The access that an alert gives ends with the danger or with a transfer."""
+    record = change.record
+    is_urgent = record.get("dangers") and not HELP_REQUESTS.is_final(record["status"])
+    if not is_urgent or record["organisation_id"] != change.before.get("organisation_id"):
+        record["alerts"] = []
+        stop_climbing(change)
+    if is_urgent:
+        _ALERTS.update(change)
 
 
 def _facts(record: Record) -> list[Fact]:
@@ -68,7 +105,7 @@ def _facts(record: Record) -> list[Fact]:
     return [received, *(Fact(name, day) for name, applies in results.items() if applies)]
 
 
-def _assess_danger(change: CaseChange) -> None:
+def assess_danger(change: CaseChange) -> None:
     """Record the duties that follow from danger. Unticking a box does not lift them."""
     record = change.record
     record["was_dangerous"] = record.get("was_dangerous") or is_dangerous(record)
@@ -88,13 +125,21 @@ HELP_REQUESTS = CaseType(
     noun=("求助", "help request"),
     confidential=True,
     number_prefix="求",
-    policy=DeskPolicy(),
+    policy=HelpRequestPolicy(),
     editable=True,
     fields=FIELDS,
     list_fields=("category", "dangers", "name", "phone", "organisation_id"),
     states=STATES,
-    transitions=TRANSITIONS,
-    deadlines=DEADLINES,
+    transitions=(
+        acknowledgement(STATES),
+        *INCOMING,
+        *TRANSITIONS,
+        *ESCALATION,
+        replace(ADD, on_apply=_on_addition),
+        REVOKE_RECEIPT,
+    ),
+    deadlines=(ALERT_DEADLINE, ADDITION_DEADLINE, *DEADLINES),
+    detail_rows=alert_rows,
     retention=Retention(
         expires=lambda record: bool(record.get("answer_now")) and not record.get("reopened"),
         involves_child=lambda record: bool(record.get("involves_child")),

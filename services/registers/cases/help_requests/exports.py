@@ -4,11 +4,17 @@ Both are unmasked, so each needs a reason, is logged per case and names its expo
 """
 
 from collections.abc import Iterator, Sequence
-from datetime import datetime
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from services.registers.cases.desk_policy import own_desks
 from services.registers.cases.help_requests import HELP_REQUESTS
+from services.registers.cases.paper_text import (
+    export_footer,
+    field_lines,
+    full_history,
+    local_time,
+    paper_value,
+)
 from services.registers.context import Context
 from services.registers.domain.desk_errors import OnlyDeskMembers, TooManyRequestsToExport
 from services.registers.domain.refusals import PeriodTurned
@@ -18,7 +24,7 @@ from services.registers.views.papers.word import OfficialDocument
 from shared.auth import Identity
 from shared.cases import CaseField, CaseRepository, CaseView
 from shared.cases.context import Record
-from shared.cases.display import Names, entry_fields, format_state, format_value
+from shared.cases.display import Names, entry_fields, format_state
 from shared.cases.refusals import ActionNotAllowed
 from shared.cases.views import HistoryEntry
 from shared.pages import t
@@ -115,7 +121,7 @@ def export_register(values: Record, user: Identity, context: Context) -> bytes:
         [t(*label) for label in _COLUMNS.values()],
         [_register_row(case, names, context, shorten=is_word) for case in requests],
         note=t(f"{first}至{last}", f"{first} to {last}"),
-        footer=_footer(user, context),
+        footer=export_footer(HELP_REQUESTS, user, context),
     ).with_signatures(t("、", ", ").join(desk.name for desk in desks), language())
     return sheet_as_docx(table) if is_word else sheet_as_xlsx(table)
 
@@ -127,22 +133,17 @@ def export_record(case_id: str, reason: str, user: Identity, context: Context) -
     case = next(cases.export({"_id": case_id}, reason, by=user), None)
     if case is None:
         raise ActionNotAllowed
-    page = cases.history(case_id, by=user)
-    history = page["items"]
-    while page["next_cursor"]:
-        page = cases.history(case_id, by=user, cursor=page["next_cursor"])
-        history += page["items"]
     names = Names(HELP_REQUESTS, [case], context)
     fields = [field for field in HELP_REQUESTS.fields if field.name in _RECORD_FIELDS]
     intake = Section(
-        f"{_local_time(case['at'], context)} {t('登记', 'Recorded')}",
-        _lines(fields, case, names, context),
+        f"{local_time(case['at'], context)} {t('登记', 'Recorded')}",
+        field_lines(fields, case, names, context),
     )
     return DatedRecord(
         title=f"{t('求助记录', 'Record of help request')} {case['number']}",
-        sections=[intake, *_steps(history[::-1], fields, names, context)],
+        sections=[intake, *_steps(full_history(cases, case_id, user), fields, names, context)],
         issuer=names.organisation(case["organisation_id"]),
-        footer=_footer(user, context),
+        footer=export_footer(HELP_REQUESTS, user, context),
     )
 
 
@@ -167,8 +168,8 @@ def _steps(
     """Yield the steps, their corrections, and the earlier wording of what was edited."""
     quoted: dict[int | None, str] = {}
     for entry in history:
-        time = _local_time(entry.at, context)
-        lines = _lines(entry_fields(HELP_REQUESTS, entry), entry.values, names, context)
+        time = local_time(entry.at, context)
+        lines = field_lines(entry_fields(HELP_REQUESTS, entry), entry.values, names, context)
         if entry.transition and entry.transition in _RECORD_STEPS_IN_FULL + _RECORD_STEPS_DATED:
             transition = HELP_REQUESTS.transition(entry.transition)
             heading = f"{time} {t(transition.zh, transition.en)}"
@@ -179,13 +180,13 @@ def _steps(
             quoted[entry.sequence] = quoted[entry.corrects]
             yield Section(f"{time} {t('更正：', 'Correction of ')}{quoted[entry.corrects]}", lines)
         elif edited := [field for field in fields if field.name in entry.previous]:
-            earlier = _lines(edited, entry.previous, names, context, t("（空）", "(empty)"))
+            earlier = field_lines(edited, entry.previous, names, context, t("（空）", "(empty)"))
             yield Section(f"{time} {t('修改，此前内容为', 'Edited. It previously read')}", earlier)
 
 
 def _register_row(case: CaseView, names: Names, context: Context, *, shorten: bool) -> list[Cell]:
     texts = {
-        field.name: _format(field, case.get(field.name), names, context)
+        field.name: paper_value(field, case.get(field.name), names, context)
         for field in HELP_REQUESTS.fields
     }
     combined = {
@@ -200,32 +201,3 @@ def _register_row(case: CaseView, names: Names, context: Context, *, shorten: bo
     return [
         f"{text[:_MAX_WORD_CELL]}…" if shorten and text[_MAX_WORD_CELL:] else text for text in cells
     ]
-
-
-def _lines(
-    fields: Sequence[CaseField], values: Record, names: Names, context: Context, empty: str = ""
-) -> list[str]:
-    texts = (
-        (field, _format(field, values.get(field.name), names, context) or empty) for field in fields
-    )
-    return [f"{t(*field.words)}{t('：', ': ')}{text}" for field, text in texts if text]
-
-
-def _format(field: CaseField, value: Any, names: Names, context: Context) -> str:
-    """Format a value for paper, where a date always needs its year."""
-    if value and field.kind in ("date", "moment"):
-        return _local_time(value, context) if field.kind == "moment" else str(value)
-    return format_value(field, value, names)
-
-
-def _local_time(moment: datetime, context: Context) -> str:
-    return moment.astimezone(context.zone).strftime("%Y-%m-%d %H:%M")
-
-
-def _footer(user: Identity, context: Context) -> str:
-    exporter = Names(HELP_REQUESTS, (), context, [user.volunteer_id]).person(user.volunteer_id)
-    time = _local_time(context.clock(), context)
-    return t(
-        f"含个人隐私，请妥善保管。导出人：{exporter}，{time}",
-        f"Confidential. Exported by {exporter} on {time}",
-    )

@@ -63,6 +63,13 @@ FIELDS = (
     _text(name="petition_number", zh="信访信息系统编号", en="state petition number", most=50),
     DESK,
     _optional(
+        name="flood",
+        zh="同一网络短时间内大量提交",
+        en="one of many from the same network",
+        kind="yes",
+        computed=True,
+    ),
+    _optional(
         name="offered_to",
         zh="待接收单位",
         en="being handed over to",

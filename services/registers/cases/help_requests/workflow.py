@@ -40,6 +40,7 @@ EARLIEST_DAY = "2000-01-01"
 _MAX_REVIEWS, _TIME_TO_ASK_FOR_REVIEW = 2, timedelta(days=30)
 STATES = {
     "open": ("待受理", "New"),
+    "triage": ("待甄别", "Awaiting triage"),
     "accepted": ("办理中", "In progress"),
     "referred": ("已转办，待回复", "Referred, awaiting reply"),
     "answered": ("已答复，待回访", "Answered, follow-up due"),
@@ -240,6 +241,7 @@ _HANDLING = (
         "受理",
         "Accept request",
         target="accepted",
+        sources=("open", "triage"),
         inputs=(
             CATEGORY,
             optional_day(name="day", zh="受理告知日期", en="date accepted and acknowledged"),
@@ -421,6 +423,7 @@ _CORRECTIONS = (
         "标为垃圾信息",
         "Mark as spam",
         target="spam",
+        sources=("open", "triage"),
         when=lambda record: record["by"] == "public",
         inputs=(replace(REASON, needed=False, least=0),),
         on_apply=_mark_spam,
@@ -479,7 +482,8 @@ DEADLINES = (
         within=calendar_days(15),
         counted_from="received_on",
         applies=lambda record: (
-            record["status"] == "open" and bool(record.get("name") and record.get("address"))
+            record["status"] in ("open", "triage")
+            and bool(record.get("name") and record.get("address"))
         ),
         met_by=("accept", "answer_now"),
     ),

@@ -1,0 +1,95 @@
+"""The policy and transitions for help requests that arrive through the public page."""
+
+from collections.abc import Collection
+from dataclasses import replace
+
+from services.registers.cases.alerts import AlertPolicy
+from services.registers.cases.desk_policy import desk_filters
+from services.registers.cases.desk_work import REASON
+from services.registers.cases.help_requests.workflow import STATES
+from services.registers.domain.help_requests import DANGERS
+from shared.cases import (
+    Access,
+    AccessRules,
+    Anonymous,
+    CaseField,
+    Deadline,
+    Transition,
+    working_days,
+)
+from shared.cases.context import Record
+from shared.cases.policy import Caller
+
+
+class HelpRequestPolicy(AlertPolicy):
+    """A receipt shows the status and replies. An alerted desk can open the case with a reason."""
+
+    def rules(self, caller: Caller) -> AccessRules:
+        if isinstance(caller.principal, Anonymous):
+            valid = {"by": "public", "revoke_receipt": None, "locked_at": None}
+            return AccessRules(metadata=[{"_id": caller.principal.credential, **valid}])
+        rules, alerted = super().rules(caller), desk_filters("alerts.desk_id", self.desks(caller))
+        return replace(rules, on_request=[*rules.on_request, *alerted])
+
+    def shared_transitions(self, caller: Caller) -> Collection[str]:
+        return () if caller.identity else ("reply",)
+
+
+def _has_unread_addition(record: Record) -> bool:
+    state = record.get("deadlines", {}).get("addition")
+    return bool(state) and not state["met_at"]
+
+
+ADD = Transition(
+    "add",
+    "求助人补充",
+    "Addition from the receipt holder",
+    role="public",
+    access=Access.METADATA,
+    inputs=(
+        CaseField(name="text", zh="补充内容", en="addition", least=1, most=5000),
+        CaseField(
+            name="dangers",
+            zh="危险情形",
+            en="danger",
+            kind="choices",
+            needed=False,
+            choices=DANGERS,
+        ),
+    ),
+)
+INCOMING = (
+    Transition(
+        "admit",
+        "转入待受理",
+        "Move to new requests",
+        target="open",
+        sources=("triage",),
+        stored_as="admitted",
+    ),
+    Transition("read_addition", "补充内容已阅", "Mark addition as read", when=_has_unread_addition),
+)
+REVOKE_RECEIPT = Transition(
+    "revoke_receipt",
+    "停用查询码",
+    "Disable receipt",
+    sources=tuple(STATES),
+    when=lambda record: record["by"] == "public" and not record.get("revoke_receipt"),
+    inputs=(
+        replace(
+            REASON,
+            hint=(
+                "用于查询码落入他人之手时，不能撤销。",
+                "Use this if someone else has the receipt. It is permanent.",
+            ),
+        ),
+    ),
+)
+ADDITION_DEADLINE = Deadline(
+    "addition",
+    "查看求助人补充",
+    "Read the addition",
+    within=working_days(1),
+    started_by=("add",),
+    met_by=("read_addition", "reply", "accept", "answer"),
+)

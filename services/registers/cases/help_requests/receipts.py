@@ -1,0 +1,178 @@
+"""Submit a help request without signing in, and follow it with a 16-digit receipt.
+
+The receipt is stored only as a keyed hash, which is the case's id.
+"""
+
+import re
+import unicodedata
+from datetime import timedelta
+from typing import NamedTuple
+
+from services.registers.cases.help_requests import HELP_REQUESTS
+from services.registers.context import Context
+from services.registers.domain.alerts import is_below_county
+from services.registers.domain.desks import Desk, NoDesk
+from shared.cases import Anonymous, CaseRepository
+from shared.cases.context import Record
+from shared.cases.refusals import StepTaken
+from shared.cases.views import CaseView, HistoryEntry
+from shared.fields import Words
+from shared.ids import command_id, id_from
+from shared.refusal import Conflict, Invalid, NotFound, TooMany
+from shared.text import clean_text
+
+_DIGITS, _HOUR = 16, timedelta(hours=1)
+_MAX_WRONG_RECEIPTS, _LOCKOUT = 10, timedelta(minutes=10)
+_MAX_REPLIES = 1000
+
+
+class ReceiptUnreadable(Invalid):
+    """Raised when a receipt is not 16 digits."""
+
+    zh = "查询码是 16 位数字，请核对。"
+    en = "A receipt has 16 digits. Check it and try again."
+
+
+class ReceiptUnknown(NotFound):
+    """Raised for a wrong receipt and, alike, for one that was disabled."""
+
+    zh = "查不到这个查询码。请核对，或写新的留言。"
+    en = "We could not find that receipt. Check it, or write a new message."
+
+
+class RequestFinished(Conflict):
+    """Raised for an addition that nobody would read, because the request is closed."""
+
+    zh = "这条留言已结束，补充内容没有发出。请复制下面的内容，写新的留言。"
+    en = "This message is closed, so your addition was not sent. Copy it into a new message."
+
+
+class ContactMissing(Invalid):
+    """Raised when someone asks to be contacted without saying where."""
+
+    zh = "请填写电话号码，或选择“不要联系”。"
+    en = "Enter a phone number, or choose “Do not make contact”."
+
+
+class DestinationMissing(Invalid):
+    """Raised when several desks could take a request, or the chosen one does not."""
+
+    zh = "请核对留言发给哪里的妇联，然后再次提交。"
+    en = "Check which federation should get your message, then send it again."
+
+
+class Destinations(NamedTuple):
+    """The desks that take requests online, and the one for a visitor who does not choose."""
+
+    desks: list[Desk]
+    default: Desk | None
+
+
+class Progress(NamedTuple):
+    """Everything that a receipt discloses."""
+
+    status: Words
+    is_open: bool
+    replies: list[HistoryEntry]
+
+
+def destinations(context: Context) -> Destinations:
+    """Offer desks from the county upward. A lower desk qualifies only if none is above it."""
+    tree, counties = context.store.desks.tree(), context.store.copies.county_paths(limit=2)
+    if not context.store.data_keys.available:
+        return Destinations([], None)
+    if len(counties) == 1 and (desk := tree.nearest(counties[0])):
+        return Destinations([desk], desk)
+    highest = [desk for desk in tree.staffed if tree.above(desk) is None]
+    desks = [desk for desk in tree.staffed if desk in highest or not is_below_county(desk)]
+    return Destinations(desks, highest[0] if len(highest) == 1 else None)
+
+
+class Receipts:
+    """The operations of a visitor from the IP address or IPv6 network ``network``."""
+
+    def __init__(self, context: Context, network: str) -> None:
+        self._context, self._network = context, network
+        self._cases, self._throttles = (
+            CaseRepository(HELP_REQUESTS, context),
+            context.store.throttles,
+        )
+
+    def submit(self, values: Record) -> str:
+        """Store a request and return its receipt. A repeated command gets the same one."""
+        digest = self._cases.keyed_hash(
+            "receipt digits", id_from(command_id(), repr(sorted(values.items())))
+        )
+        receipt = f"{int(digest, 16) % 10**_DIGITS:0{_DIGITS}}"
+        holder = self._holder(receipt)
+        if self._cases.count(by=holder):
+            return receipt
+        contact = values.get("safe_contact") or "none"
+        if contact != "none" and not (
+            values.get("phone") or (contact == "any" and values.get("address"))
+        ):
+            raise ContactMissing(field="phone")
+        values = {**values, "channel": "web", "organisation_id": self._desk_for(values).id}
+        key = self._cases.keyed_hash("submissions", self._network)
+        if (
+            self._throttles.hit(key, self._context.clock(), _HOUR).hits
+            > self._context.settings.help_hourly_limit
+        ):
+            values["flood"] = True
+        try:
+            self._cases.create(values, by=holder, case_id=holder.credential)
+        except (Invalid, NoDesk):
+            self._throttles.refund(key)
+            raise
+        return receipt
+
+    def progress(self, receipt: str) -> Progress:
+        """Return the replies and a status too coarse to reveal a referral or a spam marking."""
+        holder, case = self._open(receipt)
+        is_open = not HELP_REQUESTS.is_final(case["status"])
+        status = ("办理中", "In progress") if is_open else ("已结束", "Closed")
+        if case["status"] in ("open", "triage"):
+            status = ("已收到", "Received")
+        replies = self._cases.history(case["_id"], by=holder, limit=_MAX_REPLIES)
+        return Progress(status, is_open, replies["items"])
+
+    def add(self, receipt: str, values: Record) -> None:
+        holder, case = self._open(receipt)
+        key = self._cases.keyed_hash("additions", case["_id"])
+        self._limit(key, self._context.settings.help_hourly_limit, _HOUR)
+        try:
+            self._cases.apply(case["_id"], "add", values, by=holder)
+        except StepTaken:
+            raise RequestFinished from None
+
+    def _desk_for(self, values: Record) -> Desk:
+        desks, desk = destinations(self._context)
+        if not desks:
+            raise NoDesk
+        if chosen := values.get("organisation_id"):
+            desk = next((desk for desk in desks if desk.id == chosen), None)
+        if desk is None:
+            raise DestinationMissing(field="organisation_id")
+        return desk
+
+    def _holder(self, receipt: str) -> Anonymous:
+        return Anonymous(self._cases.keyed_hash("receipt", receipt)[:24])
+
+    def _open(self, text: str) -> tuple[Anonymous, CaseView]:
+        receipt = re.sub(r"[\s‐-—-]", "", unicodedata.normalize("NFKC", clean_text(text)))
+        if not re.fullmatch(f"[0-9]{{{_DIGITS}}}", receipt):
+            raise ReceiptUnreadable(field="receipt")
+        key, holder = self._cases.keyed_hash("lookups", self._network), self._holder(receipt)
+        self._limit(key, _MAX_WRONG_RECEIPTS, _LOCKOUT)
+        case = self._cases.find_one({}, by=holder)
+        if case is None:
+            raise ReceiptUnknown(field="receipt")
+        self._throttles.refund(key)
+        return holder, case
+
+    def _limit(self, key: str, limit: int, window: timedelta) -> None:
+        now = self._context.clock()
+        usage = self._throttles.hit(key, now, window)
+        if usage.hits > limit:
+            self._throttles.refund(key)
+            raise TooMany(seconds=int((usage.since + window - now).total_seconds()) + 1)

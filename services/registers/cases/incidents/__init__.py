@@ -1,0 +1,284 @@
+"""Incidents under the rule 三个及时: report upward, take a position and act, each in time."""
+
+from dataclasses import replace
+from functools import partial
+
+from services.registers.cases.alerts import (
+    ALERT_DEADLINE,
+    ESCALATION,
+    AlertPolicy,
+    Alerts,
+    acknowledgement,
+    alert_rows,
+    stop_climbing,
+)
+from services.registers.cases.desk_policy import desk_filters
+from services.registers.cases.desk_work import (
+    DESK,
+    EXCLUSION_FIELDS,
+    REASON,
+    desk_transitions,
+    notify_of_access,
+    organisation_options,
+    route_case,
+    route_new_case,
+)
+from services.registers.cases.help_requests import HELP_REQUESTS, assess_danger
+from services.registers.domain.alerts import up_to_county, waiting_desk_ids
+from services.registers.domain.help_requests import DANGERS, check_can_close
+from services.registers.store import cases
+from shared.cases import (
+    AccessRules,
+    CaseChange,
+    CaseField,
+    CaseType,
+    Deadline,
+    Fact,
+    Retention,
+    Sensitivity,
+    Transition,
+    minutes,
+)
+from shared.cases.context import Record
+from shared.cases.policy import Caller
+from shared.contracts.registers import AlertUnanswered
+from shared.refusal import Invalid
+
+URL = "/desk/incidents"
+_ALERTS = Alerts(URL, up_to_county)
+_ONE_DAY = minutes(24 * 60)
+_STATES = {
+    "open": ("已上报", "Reported"),
+    "stated": ("已表明态度", "Position stated"),
+    "acting": ("处置中", "Action under way"),
+    "closed": ("已办结", "Closed"),
+    "void": ("已作废", "Void"),
+}
+_UNFINISHED = ("open", "stated", "acting")
+_SAFETY = ("police_report", "safety_plan")
+
+
+class IncidentInFuture(Invalid):
+    """Raised when an incident is dated after the present."""
+
+    zh = "发生时间不能晚于现在。"
+    en = "The time of the incident cannot be in the future."
+
+
+class IncidentPolicy(AlertPolicy):
+    """Every desk that an incident was reported to reads it and can act. The reporter does not."""
+
+    alerted_transitions = (
+        *AlertPolicy.alerted_transitions,
+        *_SAFETY,
+        "state_position",
+        "act",
+        "exclude",
+    )
+
+    def rules(self, caller: Caller) -> AccessRules:
+        rules, alerted = super().rules(caller), desk_filters("alerts.desk_id", self.desks(caller))
+        return replace(rules, content=[*rules.content, *alerted])
+
+    def check_export(self, caller: Caller, record: Record) -> None:
+        if not self.is_alerted(caller, record):
+            super().check_export(caller, record)
+
+
+def _on_create(change: CaseChange) -> None:
+    record = change.record
+    if place_id := record.get("place_id"):
+        change.context.store.copies.known_organisation(place_id, "place_id")
+        record["organisation_id"] = place_id
+    route_new_case(change)
+    _assess(change)
+
+
+def _on_edit(change: CaseChange) -> None:
+    route_case(change)
+    _assess(change)
+
+
+def _assess(change: CaseChange) -> None:
+    if (change.record.get("occurred_at") or change.at) > change.at:
+        raise IncidentInFuture(field="occurred_at")
+    assess_danger(change)
+
+
+def _on_save(change: CaseChange) -> None:
+    record = change.record
+    if record["status"] in _UNFINISHED:
+        _ALERTS.update(change, actor_acknowledges=bool(change.before))
+    else:
+        stop_climbing(change)
+    if change.transition == "escalate" and not change.before.get("escalate"):
+        reporter = change.context.store.desks.person(record["by"])
+        if reporter.is_active and not reporter.is_excluded(record):
+            _ALERTS.publish(change, AlertUnanswered, reporter.id, "reported")
+    day = record["at"].astimezone(change.context.zone).date().isoformat()
+    change.set_facts([] if record["status"] == "void" else [Fact("incidents", day)])
+
+
+def _set_progress(change: CaseChange) -> None:
+    """Show the furthest step, as action need not wait for a statement."""
+    record = change.record
+    record["status"] = next((state for state in ("acting", "stated") if record.get(state)), "open")
+
+
+def _text(zh: str, en: str) -> tuple[CaseField]:
+    return (CaseField(name="text", zh=zh, en=en, least=1, most=5000),)
+
+
+_optional = partial(CaseField, needed=False, blank=None)
+INCIDENTS = CaseType(
+    "incident",
+    ("事件报告", "Incidents"),
+    cases.INCIDENTS,
+    noun=("事件", "incident"),
+    description=(
+        "侵害妇女儿童权益的事件：及时了解并上报，及时表明态度，及时行动。",
+        "When a woman or child is harmed: report it, take a position and act, without delay.",
+    ),
+    confidential=True,
+    number_prefix="事",
+    policy=IncidentPolicy(),
+    editable=True,
+    fields=(
+        CaseField(
+            name="dangers",
+            zh="危险情形",
+            en="danger",
+            kind="choices",
+            needed=False,
+            choices=DANGERS,
+        ),
+        CaseField(
+            name="what",
+            zh="发生了什么",
+            en="what happened",
+            least=1,
+            most=5000,
+            hint=("一句话即可。", "One sentence is enough."),
+        ),
+        _optional(
+            name="place_id",
+            zh="发生地",
+            en="where it happened",
+            kind="organisation",
+            options=organisation_options,
+            hint=(
+                "不选则报给您所在地的权益岗。",
+                "If you leave this empty, it goes to the desks for your own area.",
+            ),
+        ),
+        _optional(
+            name="occurred_at",
+            zh="发生时间",
+            en="when it happened",
+            kind="moment",
+            sensitivity=Sensitivity.ENCRYPTED,
+        ),
+        _optional(
+            name="source",
+            zh="线索来源",
+            en="how it became known",
+            kind="choice",
+            choices={
+                "request": ("求助", "Help request"),
+                "visit": ("走访", "Visit"),
+                "media": ("媒体", "Media"),
+                "online": ("网络", "Online"),
+                "other": ("其他", "Other"),
+            },
+        ),
+        CaseField(
+            name="persons",
+            zh="涉及人员",
+            en="people involved",
+            needed=False,
+            most=1000,
+            sensitivity=Sensitivity.MASKED,
+        ),
+        CaseField(
+            name="measures", zh="已采取的措施", en="steps already taken", needed=False, most=1000
+        ),
+        _optional(name="phone", zh="报告人电话", en="reporter's phone", kind="phone"),
+        *EXCLUSION_FIELDS,
+        replace(DESK, computed=True),
+    ),
+    list_fields=("dangers", "place_id", "organisation_id"),
+    states=_STATES,
+    transitions=(
+        acknowledgement(_STATES),
+        *map(HELP_REQUESTS.transition, _SAFETY),
+        Transition(
+            "state_position",
+            "表明态度",
+            "State position",
+            target="stated",
+            sources=_UNFINISHED,
+            inputs=_text("态度及表达方式", "position, and how it was made known"),
+            on_apply=_set_progress,
+        ),
+        Transition(
+            "act",
+            "登记行动",
+            "Record action",
+            target="acting",
+            sources=_UNFINISHED,
+            inputs=_text("采取的行动", "action taken"),
+        ),
+        Transition(
+            "close",
+            "办结",
+            "Close incident",
+            target="closed",
+            sources=("acting",),
+            inputs=_text("处理结果", "outcome"),
+            on_apply=lambda change: check_can_close(change.record),
+        ),
+        *ESCALATION,
+        *desk_transitions(_STATES),
+        *map(HELP_REQUESTS.transition, ("require_police_report", "cancel_police_report")),
+        replace(HELP_REQUESTS.transition("void"), sources=_UNFINISHED),
+        Transition(
+            "reopen",
+            "恢复办理",
+            "Reopen",
+            target="open",
+            sources=("closed", "void"),
+            stored_as="reopened",
+            reopens=True,
+            inputs=(REASON,),
+            on_apply=_set_progress,
+        ),
+    ),
+    deadlines=(
+        ALERT_DEADLINE,
+        *(deadline for deadline in HELP_REQUESTS.deadlines if deadline.name in _SAFETY),
+        Deadline(
+            "acknowledgement",
+            "各级知悉（工作目标）",
+            "Acknowledgement by each level (target)",
+            within=_ONE_DAY,
+            applies=lambda record: bool(waiting_desk_ids(record)),
+            met_by=(),
+        ),
+        Deadline(
+            "position",
+            "表明态度（工作目标）",
+            "Position (target)",
+            within=_ONE_DAY,
+            met_by=("state_position",),
+        ),
+        Deadline(
+            "action", "采取行动（工作目标）", "Action (target)", within=_ONE_DAY, met_by=("act",)
+        ),
+    ),
+    retention=Retention(involves_child=HELP_REQUESTS.retention.involves_child),
+    detail_rows=alert_rows,
+    on_create=_on_create,
+    on_edit=_on_edit,
+    on_save=_on_save,
+    on_access_request=notify_of_access,
+)

@@ -1,0 +1,155 @@
+"""The public page /help. It has one URL, ignores any sign-in and sets no cookie."""
+
+import secrets
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+
+from flask import Response, make_response, render_template, request
+from werkzeug.exceptions import HTTPException
+
+from services.registers.cases.help_requests import HELP_REQUESTS
+from services.registers.cases.help_requests.online import ADD
+from services.registers.cases.help_requests.receipts import Destinations, Receipts, destinations
+from services.registers.context import Context
+from shared.cases import CaseRepository
+from shared.cases.schemas import input_schema
+from shared.ids import command_id
+from shared.logs import logger
+from shared.pages import Form, Pages, fragment, t
+from shared.pages.error_pages import status_of
+from shared.pages.routes import FormNotOurs
+from shared.refusal import Refusal
+from shared.web import allow
+from shared.web.caller import client_network
+
+_FIELDS = {field.name: field for field in HELP_REQUESTS.fields}
+_OPTIONAL = (
+    "dangers",
+    "organisation_id",
+    "keep_from",
+    "safe_contact",
+    "phone",
+    "name",
+    "address",
+    "contact_note",
+)
+_REQUEST = input_schema(
+    "public_request",
+    [replace(_FIELDS["story"], needed=True, least=1), *(_FIELDS[name] for name in _OPTIONAL)],
+)
+_ADDITION = input_schema("public_addition", ADD.inputs)
+_DOUBLE_TAP, _REPLAY_MEMORY = timedelta(seconds=20), timedelta(days=30)
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("public_help", __name__, anonymous=True)
+    for error_type in (Refusal, HTTPException, Exception):
+        routes.register_error_handler(error_type, _show_failure)
+
+    @routes.route("/help", methods=["GET", "POST"], strict_slashes=False)
+    @allow("public", secret=True)
+    def help_page() -> Response:
+        receipts, receipt = Receipts(context, client_network()), request.form.get("receipt", "")
+        form, lookup, addition = _forms()
+        targets = destinations(context)
+        if form.sent and form.attempt(lambda: receipts.submit(form.load(_REQUEST))):
+            return _render("receipt", receipt=form.result, desks=targets.desks)
+        is_saved = addition.sent and addition.attempt(
+            lambda: receipts.add(receipt, addition.load(_ADDITION))
+        )
+        if (lookup.sent or is_saved) and lookup.attempt(lambda: receipts.progress(receipt)):
+            addition.sent = False
+            return _render(
+                "status", form=addition, receipt=receipt, progress=lookup.result, is_saved=is_saved
+            )
+        if (form.sent or addition.sent) and _is_replay(context):
+            return _render("error", max(form.status, addition.status, lookup.status))
+        return _show_forms(form, lookup, addition, targets)
+
+    return routes
+
+
+def link_fragment(context: Context) -> Pages:
+    routes = Pages("public_links", __name__)
+
+    @routes.get("/registers/parts/public-links")
+    @allow("public")
+    def links() -> Response:
+        """Link to the page and to incident reporting, once the office has a desk."""
+        has_desk = bool(context.store.desks.tree().staffed)
+        return fragment("registers/parts/public_links.html", has_desk=has_desk)
+
+    return routes
+
+
+def _forms() -> tuple[Form, Form, Form]:
+    form, lookup, addition = (
+        Form({"safe_contact": "none"}),
+        Form(name="lookup"),
+        Form(name="addition"),
+    )
+    form.sent = form.sent and not (lookup.sent or addition.sent)
+    return form, lookup, addition
+
+
+def _is_replay(context: Context) -> bool:
+    """Recognise a refused form that Back and Reload send again, perhaps for another reader."""
+    key, now = (
+        CaseRepository(HELP_REQUESTS, context).keyed_hash("refused", command_id()),
+        context.clock(),
+    )
+    return now - context.store.throttles.hit(key, now, _REPLAY_MEMORY).since > _DOUBLE_TAP
+
+
+def _show_forms(
+    form: Form, lookup: Form, addition: Form, targets: Destinations, token: str = ""
+) -> Response:
+    status = max(form.status, lookup.status, addition.status)
+    if addition.sent:
+        return _render("status", status, token, form=addition, receipt=addition.value("receipt"))
+    return _render(
+        "form",
+        status,
+        token,
+        form=form,
+        lookup=lookup,
+        desks=targets.desks,
+        default_desk=targets.default,
+    )
+
+
+def _show_failure(error: Exception) -> Response:
+    """Show the hotlines and the visitor's text without using the database."""
+    if isinstance(error, HTTPException):
+        return _render("error", error.code or 500)
+    if isinstance(error, FormNotOurs):
+        return _render("error", status_of(error))
+    logger().error("public page failed", exc_info=error)
+    forms = _forms()
+    for form in forms:
+        form.status = 503
+        if form.sent:
+            form.trouble = t(
+                "网页暂时出了故障，我们可能没有收到。您填写的内容还在下面，请稍后再次提交，或打电话。",
+                "Something went wrong, and this may not have reached us. Your text is still below. "
+                "Send it again in a moment, or telephone.",
+            )
+    # The same token makes the next attempt a retry, in case this one was stored after all.
+    return _show_forms(*forms, Destinations([], None), request.form.get("command", ""))
+
+
+def _render(page: str, status: int = 200, token: str = "", **variables: Any) -> Response:
+    options = {
+        name: [(value, t(*label)) for value, label in _FIELDS[name].choices.items()]
+        for name in ("dangers", "safe_contact")
+    }
+    options["desks"] = [(desk.id, desk.name) for desk in variables.get("desks", ())]
+    body = render_template(
+        f"registers/public_help/{page}.html",
+        token=token or secrets.token_urlsafe(24),
+        options=options,
+        **variables,
+    )
+    # With the full URL as referrer, a failed request for a style sheet would log the visit.
+    return make_response(body, status, {"Referrer-Policy": "strict-origin"})

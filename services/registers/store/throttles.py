@@ -1,0 +1,48 @@
+"""Short-lived counters for rate limits.
+
+throttles  _id = a desk or a keyed hash, never an IP address; count, since, expires_at
+"""
+
+from datetime import datetime, timedelta
+from typing import NamedTuple
+
+from pymongo import IndexModel, ReturnDocument
+from pymongo.client_session import ClientSession
+
+from shared.storage.mongo import Db
+
+_COLLECTION = "throttles"
+INDEXES = {_COLLECTION: [IndexModel("expires_at", name="expiry", expireAfterSeconds=0)]}
+
+
+class Usage(NamedTuple):
+    hits: int
+    since: datetime
+
+
+class Throttles:
+    """Counters whose window opens with their first hit."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database[_COLLECTION]
+
+    def hit(
+        self, key: str, now: datetime, window: timedelta, session: ClientSession | None = None
+    ) -> Usage:
+        is_open = {"$gt": ["$since", now - window]}
+        change = {
+            "count": {"$cond": [is_open, {"$add": ["$count", 1]}, 1]},
+            "since": {"$cond": [is_open, "$since", now]},
+            "expires_at": {"$add": ["$$NOW", window // timedelta(milliseconds=1)]},
+        }
+        row = self._rows.find_one_and_update(
+            {"_id": key},
+            [{"$set": change}],
+            upsert=True,
+            return_document=ReturnDocument.AFTER,
+            session=session,
+        )
+        return Usage(row["count"], row["since"]) if row else Usage(1, now)
+
+    def refund(self, key: str) -> None:
+        self._rows.update_one({"_id": key, "count": {"$gt": 0}}, {"$inc": {"count": -1}})
