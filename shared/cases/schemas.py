@@ -33,6 +33,7 @@ RETENTION_INPUTS = (
     CHILD_BORN_ON,
 )
 _CUSTOM_DESCRIPTION = "Custom field values by field name. If omitted, they are left unchanged."
+_ROW_SCHEMAS: dict[tuple[str, str], Schema] = {}
 
 
 class Money(Measure):
@@ -276,11 +277,17 @@ def _input(field: CaseField, verb: str, *, for_form: bool) -> SchemaField:
             return _Choices(_one_of(field.choices), validate=length, **options)
         case "members":
             row = _body(f"{verb}_{field.name}_row", _inputs(field.members, for_form=for_form))
+            row = row if for_form else _shared_row(field, row)
             return fields.List(fields.Nested(row), validate=length, **options)
         case "file":
             return fields.Nested(CaseUpload, **options)
         case _:
             return input_field(field)
+
+
+def _shared_row(field: CaseField, row: Schema) -> Schema:
+    """Reuse the row schema of a field that several types have, so that it is published once."""
+    return _ROW_SCHEMAS.setdefault((type(row).__name__, repr(field.members)), row)
 
 
 def _custom_input(case_type: CaseType, form: FormSettings | None) -> dict[str, SchemaField]:
@@ -311,7 +318,7 @@ def _output(field: CaseField) -> SchemaField:
         case "members":
             members = _outputs(field.members, partial=True)
             row = Schema.from_dict(members, name=_class_name(f"{field.name}_row"))
-            return fields.List(fields.Nested(row))
+            return fields.List(fields.Nested(_shared_row(field, row())))
         case "file":
             return fields.Nested(CaseAttachment, allow_none=True)
         case _:
