@@ -11,6 +11,7 @@ statistics. A correction arrives as a later revision and updates its row.
 from collections.abc import Callable
 from functools import partial
 
+from services.registers.cases.care.families import follow_closed_accounts
 from services.registers.cases.desk_upkeep import report_account_changes
 from services.registers.context import Context
 from services.registers.operations.count_activity import count_activity
@@ -49,6 +50,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
 
     def people(batch: Batch) -> None:
         replicas["people"].keep(event["data"] for event in batch.events)
+        follow_closed_accounts((event["data"] for event in batch.events), context)
         follow_merges(batch.events, context=context)
 
     def unit(batch: Batch, what: str) -> None:

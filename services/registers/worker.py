@@ -7,7 +7,7 @@ import os
 
 from services.registers import settings
 from services.registers.cases.desk_upkeep import maintain_desks
-from services.registers.cases.place_sheets import import_places
+from services.registers.cases.imports import run_imports
 from services.registers.cases.retention import enforce_retention
 from services.registers.cases.timed_types import TIMED_TYPES
 from services.registers.consumers import handlers
@@ -39,7 +39,7 @@ def build(general: Settings) -> WorkerConfig:
             Job("maintain_desks", 30, lambda: maintain_desks(context=context), rest=300),
             Job("follow_moves", 30, lambda: follow_moves(context=context), rest=30),
             Job("renew_case_keys", 300, context.store.data_keys.renew, rest=3600),
-            Job("import_places", 2, lambda: import_places(context=context), rest=60),
+            Job("import_places", 2, lambda: run_imports(context=context), rest=60),
             Job("enforce_retention", 60, lambda: enforce_retention(context=context), rest=600),
             Job("count_cases", 3600, lambda: count_cases(context=context)),
         ),

@@ -31,6 +31,7 @@ MENU = (
         "To do",
         (
             MenuEntry("/office", "待办", "To do", "organiser"),
+            MenuEntry("/desk", "工作台", "My desk"),
             MenuEntry("/office/hours", "法定期限", "Deadlines", "organiser"),
             MenuEntry("/desk/requests", "求助登记", "Help requests", desk_only=True),
             MenuEntry("/desk/incidents", "事件报告", "Incidents", desk_only=True),
@@ -64,6 +65,19 @@ MENU = (
             MenuEntry("/desk/places", "阵地", "Venues", "organiser"),
             MenuEntry("/office/activities/import", "导入活动", "Import activities"),
             MenuEntry("/office/front", "首页和新闻", "Home page and news"),
+        ),
+    ),
+    MenuSection(
+        "关爱",
+        "Care",
+        (
+            MenuEntry("/desk/visits/due", "走访", "Visit families"),
+            MenuEntry("/desk/families", "家庭档案", "Families"),
+            MenuEntry("/desk/pairings", "结对", "Pairings"),
+            MenuEntry("/desk/visits", "走访记录", "Visits"),
+            MenuEntry("/desk/gifts", "慰问与救助", "Gifts and grants"),
+            MenuEntry("/desk/screenings", "违法犯罪记录查询", "Record checks"),
+            MenuEntry("/desk/visit-pauses", "暂停走访", "Paused volunteers"),
         ),
     ),
     MenuSection(
@@ -143,4 +157,4 @@ def build_menu(path: str, user: Identity | None) -> list[VisibleSection]:
 
 
 def _within(path: str, href: str) -> bool:
-    return path == href or path.startswith(f"{href}/")
+    return path == href or (href != "/desk" and path.startswith(f"{href}/"))

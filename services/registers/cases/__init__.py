@@ -6,6 +6,7 @@ its ``CaseType`` declares the fields and transitions.
 
 from services.registers.cases.applications import APPLICATIONS
 from services.registers.cases.calls import CALLS
+from services.registers.cases.care.catalogue import CARE_TYPES
 from services.registers.cases.expenses import EXPENSES
 from services.registers.cases.help_requests import HELP_REQUESTS
 from services.registers.cases.incidents import INCIDENTS
@@ -28,3 +29,5 @@ KINDS = {
 
 register(HELP_REQUESTS, url="/desk/requests", api="/api/v1/help-requests", statistics=True)
 register(INCIDENTS, url="/desk/incidents", api="/api/v1/incidents", statistics=True)
+for _path, _case_type in CARE_TYPES.items():
+    register(_case_type, url=f"/desk/{_path}", api=f"/api/v1/{_path}")

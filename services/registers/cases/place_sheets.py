@@ -16,7 +16,7 @@ from shared.coordinates import MapMissing
 from shared.exports.archive import Cells, ExportTable
 from shared.exports.exporter import Exporter, ExportScope
 from shared.ids import id_from
-from shared.imports.base import BaseImporter, run_pending, uploader_of
+from shared.imports.base import BaseImporter, uploader_of
 from shared.imports.columns import CellUnreadable, Column, parse_count, parse_yes_no, text_up_to
 from shared.imports.dates import parse_date
 from shared.imports.importer import Entry, ParsedRow
@@ -139,14 +139,8 @@ def _backdate(dates: Document, change: CaseChange) -> None:
 
 
 def _iter_venues(context: Context, organisation_ids: Iterable[str]) -> Iterator[Document]:
-    where, cursor = {"organisation_id": {"$in": list(organisation_ids)}}, None
-    while True:
-        page = CaseRepository(PLACES, context).page(
-            by=SYSTEM, where=where, cursor=cursor, limit=200
-        )
-        yield from page["items"]
-        if not (cursor := page["next_cursor"]):
-            return
+    where = {"organisation_id": {"$in": list(organisation_ids)}}
+    return CaseRepository(PLACES, context).iterate(where, by=SYSTEM)
 
 
 def _check_ranges(values: Mapping[str, Any], today: date) -> None:
@@ -158,11 +152,6 @@ def _check_ranges(values: Mapping[str, Any], today: date) -> None:
     low, high = _FIELDS["radius"].least, _FIELDS["radius"].most
     if values["radius"] is not None and not low <= values["radius"] <= high:
         raise CellUnreadable(field="radius", zh=f"{low}至{high}", en=f"{low} to {high}")
-
-
-def import_places(*, context: Context) -> None:
-    """Run all pending venue imports."""
-    run_pending([PlaceImporter], context, context.store.database, context.clock)
 
 
 def build_exporter(context: Context) -> Exporter:

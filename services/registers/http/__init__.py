@@ -5,6 +5,7 @@ from flask_smorest import Blueprint
 from services.registers.cases import KINDS
 from services.registers.context import Context
 from services.registers.http import (
+    care,
     case_statistics,
     figures,
     form_fields,
@@ -27,6 +28,7 @@ def blueprints(context: Context) -> list[Blueprint]:
         *(module.blueprint(context) for module in modules),
         case_statistics.blueprint(context),
         plan.annual_plan_blueprint(context),
+        *care.blueprints(context),
         *moving.blueprints(context),
         *help_requests.blueprints(context),
         incidents.blueprint(context),

@@ -8,7 +8,7 @@ Cases are office records such as plan items, projects and venues.
 from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
-from services.registers.store import cases, lines, reports
+from services.registers.store import care, cases, lines, reports
 
 _BATCH = 500
 
@@ -19,7 +19,7 @@ def follow_moves(*, context: Context) -> int:
     for path in store.moves.outdated_paths(lines.COLLECTION):
         while moved := _move_batch(path, context):
             changed += moved
-    for name in (*cases.OUTBOXES, reports.COLLECTION):
+    for name in (*cases.OUTBOXES, *care.INDEXES, reports.COLLECTION):
         for path, new_path in store.moves.outdated_paths(name).items():
             changed += store.moves.update_path(name, path, new_path)
     return changed

@@ -3,8 +3,10 @@
 from services.registers.cases import KINDS
 from services.registers.context import Context
 from services.registers.pages import (
+    care,
     case_statistics,
     closing,
+    desk_home,
     desks,
     figures,
     form_fields,
@@ -48,6 +50,8 @@ def blueprints(context: Context) -> list[Pages]:
         registers.pages(context),
         places.public_pages(context),
         places.sign_pages(context),
+        *care.blueprints(context),
+        desk_home.pages(context),
         *moving.blueprints(context),
         *desks.blueprints(context),
         help_requests.HelpRequestPages(context).blueprint(),

@@ -1,5 +1,6 @@
-"""Pages that import and export venues."""
+"""Pages that import and export venues, and import families."""
 
+from services.registers.cases.care.family_import import FamilyImporter
 from services.registers.cases.place_sheets import PlaceImporter, build_exporter
 from services.registers.context import Context
 from shared.exports import routes as exports
@@ -13,6 +14,12 @@ def blueprints(context: Context) -> list[Pages]:
             PlaceImporter(context),
             "/desk/places/import",
             Both("导入阵地", "Import venues"),
+            context,
+        ),
+        import_pages(
+            FamilyImporter(context),
+            "/desk/families/import",
+            Both("导入家庭", "Import families"),
             context,
         ),
         exports.pages(build_exporter(context)),

@@ -5,6 +5,7 @@ See CONTRIBUTING.md for how to add a migration.
 
 from services.registers.store import (
     activities,
+    care,
     cases,
     forms,
     layouts,
@@ -32,6 +33,7 @@ FORMAT = Format(
         activities.INDEXES,
         lines.INDEXES,
         reports.INDEXES,
+        care.INDEXES,
         cases.INDEXES,
         SHARED_INDEXES,
         layouts.INDEXES,

@@ -2,6 +2,10 @@
 
 from shared.storage.inventory import Inventory, Personal, derived
 
+_ABOUT_THE_FAMILY = (
+    *("family_id", "village_id", "organisation_id", "organisation_path", "has_children"),
+    *("guardian_consent", "visitors", "_encrypted", "_lookups", "_retention"),
+)
 INVENTORY = Inventory(
     personal=(
         Personal("lines", "统计明细", "Statistics entries", "pseudonymous", owner=("who",)),
@@ -14,6 +18,24 @@ INVENTORY = Inventory(
             "pseudonymous",
             hidden=("notices",),
         ),
+        # Access rules match all of a person's merged records, so these need not move.
+        Personal(
+            "pairings",
+            "结对记录",
+            "Pairings",
+            "pseudonymous",
+            owner=("volunteer_id", "visitors.volunteer_id"),
+            hidden=_ABOUT_THE_FAMILY,
+        ),
+        Personal("visits", "走访记录", "Visits", "pseudonymous", hidden=_ABOUT_THE_FAMILY),
+        Personal(
+            "screenings",
+            "违法犯罪记录查询",
+            "Record checks",
+            "pseudonymous",
+            hidden=_ABOUT_THE_FAMILY,
+        ),
+        derived("visit_pauses"),  # an allegation must not reach the person it is about
         derived("tasks", "owner_id"),
         derived("places", "keeper_id"),
         derived("teams", "leader_ids"),
@@ -32,6 +54,7 @@ INVENTORY = Inventory(
     exempt=(
         *("case_accesses", "case_counters", "case_releases"),
         *("case_files.chunks", "case_files.files", "case_files.pending"),
+        *("families", "gifts"),  # encrypted, and linked to no account
         "forms",
         "help_requests",  # encrypted evidence, which must not reach the people it names
         "incidents",  # likewise

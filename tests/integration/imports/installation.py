@@ -6,7 +6,7 @@ from zipfile import ZipFile
 
 from services.activities.operations.publishing.import_activities import import_activities
 from services.hours.cases.record_imports import import_records
-from services.registers.cases.place_sheets import import_places
+from services.registers.cases.imports import run_imports as run_register_imports
 from services.registers.settings import RegistersSettings
 from services.volunteers.operations.earlier_hours.publishing import import_hours
 from services.volunteers.operations.move_in import run_imports
@@ -36,7 +36,7 @@ JOBS = [
     ("volunteers", import_hours),
     ("hours", import_records),
     ("activities", import_activities),
-    ("registers", import_places),
+    ("registers", run_register_imports),
 ]
 SERVICE_OF = IMPORTS | {
     "volunteers": "volunteers",

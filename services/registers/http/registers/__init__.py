@@ -11,6 +11,7 @@ from services.registers.context import Context
 from services.registers.domain.figures import period_of
 from services.registers.domain.headings import UnknownLayout
 from services.registers.http.registers.activities import ACTIVITIES, COURSES
+from services.registers.http.registers.care import CARE_REGISTERS
 from services.registers.http.registers.cases import PLACES_REGISTER, PROJECTS_REGISTER
 from services.registers.http.registers.people import HONOURS, TEAMS
 from services.registers.http.registers.register import NUMBER, Register, Row
@@ -21,7 +22,7 @@ from shared.json_types import JsonDict
 from shared.pages import t
 from shared.storage.mongo import Document
 from shared.web import allow, current
-from shared.web.schemas import Id, Input, QueryNumber
+from shared.web.schemas import Id, Input, Prose, QueryNumber
 
 REGISTERS: dict[str, Register] = {
     "activities": ACTIVITIES,
@@ -30,6 +31,7 @@ REGISTERS: dict[str, Register] = {
     "places": PLACES_REGISTER,
     "projects": PROJECTS_REGISTER,
     "honours": HONOURS,
+    **CARE_REGISTERS,
 }
 
 
@@ -44,6 +46,10 @@ class RegisterArgs(Input):
     half = QueryNumber(
         load_default=None, min=1, max=2, metadata={"description": "Defaults to the whole year."}
     )
+
+
+class RegisterExport(Input):
+    reason = Prose(required=True, min=2, max=200)
 
 
 class ColumnAnswer(Schema):
@@ -70,14 +76,27 @@ def blueprint(context: Context) -> Blueprint:
     def get_register(args: JsonDict, name: str) -> JsonDict:
         """Get a register for an organisation and those under it.
 
-        ``name`` is activities, courses, teams, places, projects or honours. Returns the latest
-        5,000 rows at most.
+        ``name`` is activities, courses, teams, places, projects or honours or, with masked names,
+        families, children, pairings, visits, gifts or distribution. Returns the latest 5,000
+        records at most.
         """
+        return serialise(args, name)
+
+    @routes.post("/<string:name>/export")
+    @allow("coordinator", secret=True)
+    @routes.arguments(RegisterArgs(), location="query")
+    @routes.arguments(RegisterExport())
+    @routes.response(200, RegisterAnswer())
+    def export_register(args: JsonDict, body: JsonDict, name: str) -> JsonDict:
+        """Get your own organisation's part of a masked register in full. This is logged."""
+        return serialise(args, name, body["reason"])
+
+    def serialise(args: JsonDict, name: str, reason: str = "") -> JsonDict:
         organisation = resolve_organisation(
             args["organisation_id"], current(), context=context, role="organiser"
         )
         register = register_of(name).with_custom_columns(organisation["path"], context)
-        rows = register_rows(register, organisation, args["year"], args["half"], context)
+        rows = register_rows(register, organisation, args["year"], args["half"], context, reason)
         columns = [(column.name, t(*column.heading(export=True))) for column in register.columns]
         if args["layout"]:
             layouts = context.store.layouts.available(organisation["path"], name)
@@ -106,9 +125,17 @@ def register_of(name: str) -> Register:
 
 
 def register_rows(
-    register: Register, organisation: Document, year: int | None, half: int | None, context: Context
+    register: Register,
+    organisation: Document,
+    year: int | None,
+    half: int | None,
+    context: Context,
+    reason: str = "",
 ) -> list[Row]:
     """Return a register's rows up to today; the year defaults to the current one."""
     today = context.today
     period = period_of(year or today.year, half).until(today.isoformat())
-    return register.rows(FigureScope(organisation, period, current(), context))
+    scope = FigureScope(organisation, period, current(), context)
+    if reason and register.unmasked_rows:
+        return register.unmasked_rows(scope, reason)
+    return register.rows(scope)

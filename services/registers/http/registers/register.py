@@ -33,6 +33,8 @@ class Register(NamedTuple):
     """The English title in downloads and the API, where it differs."""
     summed: tuple[str, ...] = ()
     """The columns that the total row adds up."""
+    unmasked_rows: Callable[[FigureScope, str], list[Row]] | None = None
+    """For a register of confidential records: returns the rows in full, and logs the reason."""
 
     def heading(self, *, export: bool) -> Words:
         """Return the title for an export or for a page."""

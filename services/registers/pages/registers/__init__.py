@@ -10,8 +10,10 @@ from typing import Any
 from flask import Response, request
 from marshmallow import fields
 
+from services.registers.cases.care.families import FAMILIES
+from services.registers.cases.paper_text import export_footer
 from services.registers.context import Context
-from services.registers.http.registers import REGISTERS, register_of, register_rows
+from services.registers.http.registers import REGISTERS, RegisterExport, register_of, register_rows
 from services.registers.http.registers.register import MAX_ROWS, NUMBER, Register
 from services.registers.operations.delete_layout import delete_layout
 from services.registers.pages.registers.layouts import read_headings
@@ -52,13 +54,17 @@ def pages(context: Context) -> Pages:
             "registers/registers.html",
             title=t("台账", "Registers"),
             own=layouts,
-            registers=[(name, t(*definition.title)) for name, definition in REGISTERS.items()],
+            registers=[
+                (name, t(*definition.title))
+                for name, definition in REGISTERS.items()
+                if current().has("coordinator") or not definition.unmasked_rows
+            ],
         )
 
-    @routes.get("/<string:name>")
-    @allow("organiser")
+    @routes.route("/<string:name>", methods=["GET", "POST"])
+    @allow("organiser", secret=True)
     def show_register(name: str) -> Response:
-        """Show or download one register."""
+        """Show or download one register. A POST gives the reason for unmasking it."""
         return _register_page(context, name)
 
     @routes.route("/<string:name>/columns", methods=["GET", "POST"])
@@ -85,7 +91,10 @@ def _register_page(context: Context, name: str) -> Response:
     home, args = selected_organisation(context), load_query(RegisterArgs())
     definition = register_of(name).with_custom_columns(home["path"], context)
     year = args["year"] or context.today.year
-    rows = register_rows(definition, home, year, args["half"], context)
+    unmask, reason = Form(), ""
+    if unmask.sent and unmask.attempt(lambda: unmask.load(RegisterExport())):
+        reason = unmask.result["reason"]
+    rows = register_rows(definition, home, year, args["half"], context, reason)
     rows.reverse()  # they come newest first, also within a day
     rows.sort(key=lambda row: row.get("day", ""))
     layouts = context.store.layouts.available(home["path"], name)
@@ -109,6 +118,7 @@ def _register_page(context: Context, name: str) -> Response:
             for number, row in enumerate(rows, 1)
         ],
         _source_note(definition, heads),
+        footer=export_footer(FAMILIES, current(), context) if reason else "",
     )
     summed = [index for index, head in enumerate(heads) if head["column"] in definition.summed]
     return table_response(
@@ -117,6 +127,8 @@ def _register_page(context: Context, name: str) -> Response:
         BackLink(HREF, t("台账", "Registers")),
         "registers/register.html",
         register=name,
+        status=unmask.status,
+        unmask=unmask if definition.unmasked_rows else None,
         layouts=[(layout["_id"], layout["name"]) for layout in layouts],
         units=context.store.copies.choices(current().paths("organiser")),
         form=Form({**args, "year": year, "organisation_id": home["_id"]}),

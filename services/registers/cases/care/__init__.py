@@ -1,0 +1,8 @@
+"""Care for families in need (关爱帮扶): confidential case types and their rules.
+
+policy      access for an organisation's own coordinators
+screening   record checks and pauses of volunteers
+visitors    the pairings under which a volunteer may visit now
+schedule    the visiting interval of a family or pairing
+families    families and pairings; then visits and gifts
+"""

@@ -1,0 +1,99 @@
+"""The fields of a family record, which its form, import and registers share."""
+
+from dataclasses import replace
+from typing import Any
+
+from services.registers.cases.care.schedule import CLOSED_ON, INTERVAL, LAST_SEEN
+from services.registers.cases.common import ORGANISATION_FIELD
+from services.registers.domain.families import FAMILY_TYPES
+from shared.cases import CaseField, Sensitivity
+
+ENCRYPTED, MASKED = Sensitivity.ENCRYPTED, Sensitivity.MASKED
+
+
+def _optional(name: str, zh: str, en: str, **options: Any) -> CaseField:
+    return CaseField(name=name, zh=zh, en=en, needed=False, **options)
+
+
+NAME = CaseField(
+    name="name", zh="姓名", en="name", kind="text", least=1, most=50, blind_index="name"
+)
+IDENTITY = _optional(
+    "identity_number", "身份证号", "ID number", most=30, sensitivity=MASKED, blind_index="identity"
+)
+_SEXES = {"female": ("女", "Female"), "male": ("男", "Male")}
+PERSON_DETAILS = (
+    _optional("relation", "与户主关系", "relationship to the head", most=20),
+    _optional(
+        "sex", "性别", "gender", kind="choice", choices=_SEXES, blank=None, sensitivity=ENCRYPTED
+    ),
+    _optional(
+        "birth_date", "出生日期", "date of birth", kind="date", blank=None, sensitivity=ENCRYPTED
+    ),
+    _optional("ethnicity", "民族", "ethnicity", most=20),
+    _optional("health", "身体情况", "health"),
+    _optional("schooling", "就学情况", "schooling"),
+)
+MEMBERS = _optional(
+    "members",
+    "其他家庭成员",
+    "other family members",
+    kind="members",
+    most=10,
+    members=(NAME, IDENTITY, *PERSON_DETAILS),
+)
+FURTHER_DETAILS = (
+    *PERSON_DETAILS,
+    _optional("registered_address", "户籍地", "registered address", sensitivity=MASKED),
+    _optional("parents", "父母务工地点及电话", "parents' workplace and phone", sensitivity=MASKED),
+    _optional("guardian", "委托监护人及关系", "carer and relationship"),
+    _optional("assessment", "监护评估", "assessment of care"),
+    _optional("aid", "救助情况", "help received so far", most=1000),
+    _optional("seen_before", "建档前最近走访", "last earlier visit", kind="date", blank=None),
+)
+"""The form folds these away."""
+FIELDS = (
+    replace(
+        ORGANISATION_FIELD,
+        hint=(
+            "只有该组织的管理员和结对志愿者可以查看档案，上级只能看到编号和走访期限。",
+            (
+                "Only this organisation's coordinators and the paired volunteers can read the "
+                "record. Higher levels see its number and when a visit is due."
+            ),
+        ),
+    ),
+    replace(NAME, hint=("主要关爱对象或户主。", "The person you support, or the family's head.")),
+    CaseField(name="types", zh="困难类型", en="situation", kind="choices", choices=FAMILY_TYPES),
+    CaseField(
+        name="consent",
+        zh="建档依据",
+        en="basis for this record",
+        kind="choice",
+        radios=True,
+        choices={
+            "self": ("本人同意", "The person consented"),
+            "guardian": ("监护人同意", "A guardian consented"),
+            "duty": ("履行法定职责", "Legal duty"),
+        },
+    ),
+    IDENTITY,
+    _optional("phone", "联系电话", "phone", kind="phone", blind_index="phone"),
+    _optional("address", "现居住地", "address", sensitivity=MASKED),
+    _optional("needs", "困难和需求", "needs", most=2000),
+    INTERVAL,
+    MEMBERS,
+    *FURTHER_DETAILS,
+    CaseField(name="children", zh="儿童", en="children", kind="texts", blank=[], computed=True),
+    CaseField(
+        name="child_count",
+        zh="儿童人数",
+        en="number of children",
+        kind="number",
+        computed=True,
+        sensitivity=Sensitivity.METADATA,
+    ),
+    LAST_SEEN,
+    CLOSED_ON,
+)
+BY_NAME = {field.name: field for field in FIELDS}

@@ -1,0 +1,233 @@
+"""Import families from a spreadsheet with one row per person. Nothing is stored in clear."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+import bson
+from pymongo.client_session import ClientSession
+
+from services.registers.cases.care.families import FAMILIES, DuplicateFamily, find_duplicate
+from services.registers.cases.care.family_fields import BY_NAME, MEMBERS
+from services.registers.context import Context
+from services.registers.domain.families import (
+    FAMILY_TYPES,
+    check_past,
+    complete_people,
+    is_duplicate,
+    parse_identity_number,
+    people_of,
+)
+from shared import keyring
+from shared.cases import CaseRepository
+from shared.cases.refusals import EncryptionNotConfigured
+from shared.ids import id_from
+from shared.imports.base import BaseImporter, uploader_of
+from shared.imports.columns import (
+    CellMissing,
+    CellUnreadable,
+    Column,
+    parse_code,
+    parse_count,
+    parse_list,
+    text_up_to,
+)
+from shared.imports.dates import parse_date
+from shared.imports.importer import Entry, ParsedRow
+from shared.imports.jobs import record_outdated
+from shared.imports.organisations import ORGANISATION, OrganisationNames, name_key
+from shared.imports.validation import SameAgain
+from shared.phones import parse_phone
+from shared.refusal import Invalid
+from shared.storage.mongo import Document
+
+_KEY_NAME = "imports/families"
+_PERSON_FIELDS = [field.name for field in MEMBERS.members]
+_TYPE_SYNONYMS = {
+    "single_parent": ("单亲家庭", "单亲母亲"),
+    "illness": ("大病",),
+    "cancer": ("两癌妇女", "两癌患者"),
+    "disability": ("残疾人", "残疾妇女"),
+    "low_income": ("低保", "低保户", "低收入家庭"),
+    "unsupported": ("事实无人抚养",),
+    "elderly": ("独居老人",),
+}
+_ONE_TYPE = Column(
+    *("types", "", "", "", ""),
+    choices={key: (*label, *_TYPE_SYNONYMS.get(key, ())) for key, label in FAMILY_TYPES.items()},
+)
+
+
+class HouseholdRowsDiffer(Invalid):
+    zh = "同一户的第{row}行此列内容不同。请改为一致，或只填第一行；不同的户请用不同的户编号。"
+    en = "Row {row} has the same household number but another value here. Make them agree."
+
+
+class HouseholdTooLarge(Invalid):
+    zh, en = "一户最多{most}人。", "A household can have at most {most} people."
+
+
+def _parse_types(text: str, formats: Sequence[str]) -> list[str]:
+    return [_ONE_TYPE.value(item, formats) for item in parse_list(text)]
+
+
+def _parse_interval(text: str, _formats: Sequence[str]) -> int:
+    field, days = BY_NAME["every_days"], parse_count(text.removesuffix("天"))
+    if not field.least <= days <= field.most:
+        raise CellUnreadable(zh=f"{field.least}至{field.most}", en=f"{field.least} to {field.most}")
+    return days
+
+
+def _column(name: str, *also: str, **options: Any) -> Column:
+    field = BY_NAME[name]
+    parse = parse_date if field.kind == "date" else text_up_to(field.most)
+    column = Column(name, *field.words, *field.hint, parse, field.needed, choices=field.choices)
+    return replace(column, also=also, **options)
+
+
+COLUMNS = (
+    _column("name", "户主姓名", "儿童姓名", "关爱对象", "帮扶对象", example="李秀兰"),
+    _column(
+        *("types", "类型", "类别", "家庭类型", "困难类别", "对象类别"),
+        parse=_parse_types,
+        choices={},
+        same_for_all=True,
+        unless=("household",),
+        example="单亲、重病",
+        zh_help="可填多项：" + "、".join(zh for zh, _ in FAMILY_TYPES.values()),
+        en_help="One or more of: " + "; ".join(en for _, en in FAMILY_TYPES.values()),
+    ),
+    _column("consent", same_for_all=True, unless=("household",), example="本人同意"),
+    replace(ORGANISATION, also=(*ORGANISATION.also, "村社区", "村", "所在村")),
+    _column(
+        *("identity_number", "身份证号码", "身份证", "证件号码"),
+        parse=lambda text, _: parse_identity_number(parse_code(text), "identity_number"),
+    ),
+    _column(
+        *("phone", "电话", "手机", "手机号", "联系方式"),
+        parse=lambda text, _: parse_phone(parse_code(text), "CN", field="phone"),
+    ),
+    _column("address", "住址", "家庭住址", "地址", "现住址"),
+    _column("needs", "困难情况", "困难原因", "家庭情况", "需求"),
+    _column("every_days", "走访间隔", parse=_parse_interval, same_for_all=True),
+    _column("seen_before", "最近走访日期", "最近走访", "上次走访"),
+    Column(
+        *("household", "户编号", "Household number"),
+        "同一户的各行填相同编号，第一行为主要关爱对象；空白为单独一户。",
+        "Rows with the same number form one family, named after the first. Empty: a family alone.",
+        parse=parse_code,
+        also=("户号", "家庭编号"),
+    ),
+    _column("relation", "家庭关系", "关系"),
+    _column("sex"),
+    _column("birth_date", "出生年月日", "生日"),
+    _column("ethnicity"),
+    _column("health", "健康状况", "身体状况"),
+    _column("schooling", "就读学校", "就读情况"),
+    _column("registered_address", "户籍地址"),
+    _column("parents", "父母务工地点"),
+    _column("guardian", "委托监护人", "监护人"),
+    _column("assessment"),
+    _column("aid", "帮扶情况"),
+)
+
+
+class FamilyImporter(BaseImporter):
+    """The importer for one job. It never changes an existing family."""
+
+    name = "families"
+    columns = COLUMNS
+    group_by = "household"
+    confidential = True
+    batch_size = 25
+    """Each batch holds the case number, for which people who add a family must wait."""
+
+    def __init__(self, context: Context) -> None:
+        super().__init__(keys=None)
+        self._context, self._families = context, CaseRepository(FAMILIES, context)
+        self._names: OrganisationNames[Document] | None = None
+        self._earlier: dict[tuple[str, str], list[tuple[int, Document]]] = {}
+        self._stored: set[str] = set()
+
+    def seal(self, data: bytes, job_id: str) -> bytes:
+        return keyring.encrypt(self._key(), data, job_id)
+
+    def unseal(self, data: bytes, job_id: str) -> bytes:
+        return keyring.decrypt(self._key(), data, job_id)
+
+    def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
+        """Check all that the form would. Only an unchanged family passes as already imported."""
+        family, today = _family_of(rows), self._context.today
+        self._names = self._names or OrganisationNames(
+            self._context.store.copies.within([job["organisation_path"]]), job["organisation_id"]
+        )
+        family["organisation_id"] = self._names.find(family.pop("organisation", None))["_id"]
+        complete_people(family, today)
+        check_past(family["seen_before"], today, "seen_before")
+        self._check_earlier_rows(family, rows[0].number)
+        key = id_from(job["_id"], rows[0].sheet, str(rows[0].number))
+        if other := find_duplicate(self._families, family):
+            if any(value and value != other.get(name) for name, value in family.items()):
+                raise DuplicateFamily(field="name", number=other["number"])
+            self._stored.add(key)
+        values = self.seal(bson.encode(family), job["_id"])
+        return Entry([key], {"id": key, "row": rows[0].number, "values": values}, len(rows))
+
+    def known(self, keys: Sequence[str]) -> set[str]:
+        return self._stored.intersection(keys)
+
+    def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
+        families = CaseRepository(FAMILIES, self._context, session)
+        for record in records:
+            family = bson.decode(self.unseal(record["values"], job["_id"]))
+            try:
+                families.create(family, by=uploader_of(job), case_id=record["id"])
+            except DuplicateFamily:  # added since the file was checked
+                subject = f"#{record['row']}"
+                record_outdated(self._context.store.database, job["_id"], subject, session)
+
+    def _check_earlier_rows(self, family: Document, row: int) -> None:
+        keys = [(family["organisation_id"], text) for text in _identifiers(family)]
+        for key in keys:
+            for earlier_row, earlier in self._earlier.get(key, ()):
+                if is_duplicate(family, earlier):
+                    raise SameAgain(row=earlier_row)
+        for key in keys:
+            self._earlier.setdefault(key, []).append((row, family))
+
+    def _key(self) -> bytes:
+        data_keys = self._context.store.data_keys
+        if not data_keys.available:
+            raise EncryptionNotConfigured
+        return data_keys.get_many([_KEY_NAME]).get(_KEY_NAME) or data_keys.get_or_create(_KEY_NAME)
+
+
+def _identifiers(family: Mapping[str, Any]) -> Iterator[str]:
+    for _, person in people_of(family):
+        yield from filter(None, (name_key(person["name"]), person["identity_number"]))
+
+
+def _family_of(rows: Sequence[ParsedRow]) -> Document:
+    """Join a household's rows. The family's own columns may be filled in on any of them."""
+    if len(rows) > MEMBERS.most + 1:
+        raise HouseholdTooLarge(field="household", most=MEMBERS.most + 1)
+    common: Document = {}
+    people, types = [], []
+    for row in rows:
+        values = {
+            name: value.isoformat() if isinstance(value, date) else value
+            for name, value in row.values.items()
+            if value and name != "household"
+        }
+        people.append({name: values.pop(name, BY_NAME[name].blank) for name in _PERSON_FIELDS})
+        types += values.pop("types", ())
+        for name, value in values.items():
+            if common.setdefault(name, value) != value:
+                raise HouseholdRowsDiffer(field=name, row=row.number)
+    family = {field.name: field.blank for field in FAMILIES.input_fields} | common | people[0]
+    family |= {"members": people[1:], "types": [*dict.fromkeys(types)]}
+    for name in ("types", "consent"):
+        if not family[name]:
+            raise CellMissing(field=name)
+    return family

@@ -1,0 +1,226 @@
+"""Gifts and grants (慰问): cash and goods for one member of a family."""
+
+import secrets
+from dataclasses import replace
+from datetime import date
+
+from services.registers.cases.care.families import FAMILIES, FAMILY, FAMILY_LINK
+from services.registers.cases.care.family_fields import NAME
+from services.registers.cases.care.policy import (
+    CHILD_RETENTION,
+    DAY,
+    VOID,
+    LocalPolicy,
+    local_organisations,
+    open_case,
+)
+from services.registers.cases.counting import replace_fact_rows
+from services.registers.domain.families import (
+    Person,
+    check_past,
+    children_of,
+    is_same_name,
+    people_of,
+)
+from services.registers.domain.lines.care import gift_rows
+from shared.cases import (
+    SYSTEM,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    Record,
+    Sensitivity,
+    Transition,
+)
+from shared.cases.refusals import ActionNotAllowed, FieldMissing
+from shared.refusal import Conflict, Invalid
+
+_MAX_YUAN = 1_000_000
+_ONCE_ONLY = ("cancer", "once")
+_CANCER_GRANT = "两癌救助"
+
+
+class GiftEmpty(Invalid):
+    zh = "请填写慰问金或物品。"
+    en = "Enter an amount of cash or some goods."
+
+
+class RecipientNotInFamily(Invalid):
+    zh = "该家庭档案中没有此人，请先添加为家庭成员。"
+    en = "This person is not in the family's record. Add them as a member first."
+
+
+class RecipientNotIdentified(Invalid):
+    zh = "一次性救助须核对身份证号，请先在家庭档案中填写领取人的身份证号。"
+    en = "A once-only grant needs the recipient's ID number. Add it to the family's record first."
+
+
+class GrantAlreadyGiven(Conflict):
+    """Raised without any detail, as the earlier record may belong to another organisation."""
+
+    zh = "此人已登记过该项救助，每人只能享受一次。"
+    en = "This grant has already been recorded for this person. It can only be given once."
+
+
+class GiftPolicy(LocalPolicy):
+    read_role = "coordinator"
+
+
+def _create_gift(change: CaseChange) -> None:
+    record, gifts = change.record, CaseRepository.joining(change, GIFTS)
+    change.move_to(open_case(change, FAMILIES, "family_id")["organisation_id"])
+    if record["organisation_id"] not in local_organisations(change.by, change.context):
+        raise ActionNotAllowed  # before any message could reveal the family's members
+    _check_amounts(record)
+    record["day"] = record["day"] or str(change.today)
+    record["status"] = "planned" if record["planned"] else "given"
+    family = CaseRepository.joining(change, FAMILIES).read_unmasked(record["family_id"], by=SYSTEM)
+    person = _recipient(family, record["recipient"])
+    record["recipient"] = person["name"]
+    record["has_children"] = person in children_of(family, date.fromisoformat(record["day"]))
+    same = {**gifts.lookup_filter("name", person["name"]), "family_id": family["_id"]}
+    earlier = gifts.find_one(same, by=SYSTEM)
+    record["recipient_id"] = (earlier or {}).get("recipient_id") or secrets.token_hex(12)
+    if record["kind"] in _ONCE_ONLY:
+        # Concurrent creations conflict on the case number, so the later one repeats this check.
+        record["_grant"] = key = gifts.keyed_hash("grant", _grant_key(record, person))
+        if gifts.count({"_grant": key, "status": {"$ne": "void"}}, by=SYSTEM):
+            raise GrantAlreadyGiven
+
+
+def _check_amounts(gift: Record) -> None:
+    if gift["kind"] == "parcel":
+        if not gift["quantity"]:
+            raise FieldMissing(field="quantity")
+    elif (gift["goods_value"] or gift["quantity"]) and not gift["goods"]:
+        raise FieldMissing(field="goods")
+    elif not (gift["cash"] or gift["goods"]):
+        raise GiftEmpty(field="cash")
+
+
+def _recipient(family: Record, name: str) -> Person:
+    for _, person in people_of(family):
+        if not name or is_same_name(name, person["name"]):
+            return person
+    raise RecipientNotInFamily(field="recipient")
+
+
+def _grant_key(gift: Record, person: Person) -> str:
+    """Name a grant and its recipient, ignoring the punctuation in the grant's name."""
+    grant = _CANCER_GRANT if gift["kind"] == "cancer" else gift["occasion"]
+    if not (grant := "".join(filter(str.isalnum, grant))):
+        raise FieldMissing(field="occasion")
+    if not person.get("identity_number"):
+        raise RecipientNotIdentified(field="recipient")
+    return f"{grant}/{person['identity_number']}"
+
+
+def _hand_over(change: CaseChange) -> None:
+    change.record |= {"day": change.values.get("day") or str(change.today), "planned": False}
+
+
+def _save_gift(change: CaseChange) -> None:
+    record = change.record
+    if record["status"] == "given":
+        check_past(record["day"], change.today, "day")
+    replace_fact_rows(change, gift_rows(record))
+
+
+_MONEY = CaseField(
+    name="cash",
+    zh="慰问金",
+    en="cash",
+    kind="money",
+    needed=False,
+    most=_MAX_YUAN,
+    sensitivity=Sensitivity.METADATA,
+)
+GIFTS = CaseType(
+    "gift",
+    ("慰问与救助", "Gifts and grants"),
+    "gifts",
+    noun=("慰问", "gift"),
+    confidential=True,
+    number_prefix="慰",
+    policy=GiftPolicy(),
+    retention=replace(CHILD_RETENTION, closed_in=("given",)),
+    fields=(
+        FAMILY,
+        CaseField(
+            name="kind",
+            zh="类别",
+            en="type",
+            kind="choice",
+            radios=True,
+            choices={
+                "gift": ("慰问", "Gift"),
+                "parcel": ("母亲邮包", "Parcel for mothers"),
+                "cancer": ("两癌救助（每人一次）", "Cancer grant (once per person)"),
+                "once": ("其他一次性救助", "Other once-only grant"),
+            },
+        ),
+        _MONEY,
+        CaseField(name="goods", zh="物品", en="goods", needed=False),
+        CaseField(
+            name="quantity",
+            zh="物品数量",
+            en="quantity",
+            kind="number",
+            needed=False,
+            blank=None,
+            least=1,
+            most=1000,
+        ),
+        replace(_MONEY, name="goods_value", zh="物品折款", en="total value of goods"),
+        CaseField(
+            name="occasion",
+            zh="事由或救助项目",
+            en="occasion or name of grant",
+            needed=False,
+            most=100,
+            hint=(
+                "如“春节慰问”。其他一次性救助按此名称查重。",
+                "For example, New Year. Other once-only grants are checked by this name.",
+            ),
+        ),
+        replace(
+            NAME,
+            name="recipient",
+            zh="领取人",
+            en="recipient",
+            needed=False,
+            least=0,
+            hint=("不填为档案的主要关爱对象。", "By default the main person in the record."),
+        ),
+        DAY,
+        CaseField(
+            name="planned",
+            zh="尚未发放，先列入发放表",
+            en="not yet handed over",
+            kind="yes",
+            needed=False,
+            blank=False,
+        ),
+    ),
+    links=FAMILY_LINK,
+    list_fields=("recipient", "kind", "cash", "goods", "occasion", "day"),
+    states={
+        "planned": ("待发放", "Planned"),
+        "given": ("已发放", "Handed over"),
+        "void": ("已作废", "Void"),
+    },
+    transitions=(
+        Transition(
+            "hand_over",
+            "确认发放",
+            "Mark as handed over",
+            target="given",
+            inputs=(DAY,),
+            on_apply=_hand_over,
+        ),
+        replace(VOID, sources=("planned", "given")),
+    ),
+    on_create=_create_gift,
+    on_save=_save_gift,
+)

@@ -1,0 +1,121 @@
+"""The policy, fields and checks that all care records share."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from services.registers.cases.common import ORGANISATION_FIELD
+from services.registers.context import Context
+from services.registers.domain.lines import organisation_id_of
+from shared.auth import Identity
+from shared.cases import (
+    AccessRules,
+    Caller,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    CaseView,
+    Policy,
+    Retention,
+    Sensitivity,
+    Transition,
+)
+from shared.cases.context import Filter, Record
+from shared.cases.fields import Options
+from shared.cases.refusals import ActionNotAllowed, UnknownLinkedCase
+from shared.cases.schemas import REASON
+from shared.refusal import Conflict
+
+_MAX_IDS_PER_FILTER = 200
+CHILD_RETENTION = Retention(involves_child=lambda record: bool(record.get("has_children")))
+VOID = Transition("void", "作废", "Void", target="void", inputs=(REASON,))
+DAY = CaseField(
+    name="day",
+    zh="日期",
+    en="date",
+    kind="date",
+    needed=False,
+    blank=None,
+    sensitivity=Sensitivity.METADATA,
+    hint=("不填为今天。", "Today if left empty."),
+)
+
+
+class CareEnded(Conflict):
+    zh = "该家庭已结案，或该结对已结束。"
+    en = "This family's record is closed, or the pairing has ended."
+
+
+def local_organisations(by: Identity | None, context: Context) -> list[str]:
+    """Return the organisations where the person is a coordinator, and those merged into them."""
+    grants, replicas = by.grants if by else (), context.store.copies
+    paths = [grant.organisation_path for grant in grants if grant.role == "coordinator"]
+    if not paths:
+        return []
+    own = [organisation_id_of(path) or (replicas.root() or {}).get("_id", "") for path in paths]
+    return replicas.with_predecessors(own)
+
+
+def _local_options(by: Identity, context: Context) -> Options:
+    rows = context.store.copies.organisations(local_organisations(by, context))
+    return [(key, row["name"]) for key, row in rows.items() if row["status"] == "active"]
+
+
+LOCAL_ORGANISATION = replace(ORGANISATION_FIELD, options=_local_options)
+
+
+class LocalPolicy(Policy):
+    """Coordinators read and change their own organisation's records, and count those below it."""
+
+    create_role = "coordinator"
+
+    def rules(self, caller: Caller) -> AccessRules:
+        local = self.handled_organisations(caller)
+        subtree = caller.context.store.copies.within(caller.paths("coordinator"))
+        below = [row["_id"] for row in subtree if row["_id"] not in local]
+        return AccessRules(content=_in_organisations(local), metadata=_in_organisations(below))
+
+    def handled_organisations(self, caller: Caller) -> list[str]:
+        return local_organisations(caller.identity, caller.context)
+
+    def check_create(self, caller: Caller, record: Record) -> None:
+        self.check_edit(caller, record)
+
+    def check_edit(self, caller: Caller, record: Record) -> None:
+        if record["organisation_id"] not in self.handled_organisations(caller):
+            raise ActionNotAllowed
+
+    def check_export(self, caller: Caller, record: Record) -> None:
+        self.check_edit(caller, record)
+
+    def check_transition(self, caller: Caller, record: Record, name: str, role: str) -> None:
+        self.check_edit(caller, record)
+
+    def people_paths(self, caller: Caller) -> list[str]:
+        """Return the caller's counties, because a village's helpers often come from elsewhere."""
+        return county_paths(caller.paths("coordinator"), caller.context)
+
+
+def county_paths(paths: Sequence[str], context: Context) -> list[str]:
+    """Widen organisation paths to the towns and counties that they lie in."""
+    ancestors = context.store.copies.organisations(key for path in paths for key in path.split("/"))
+    wider = (row["path"] for row in ancestors.values() if row.get("level") in ("county", "town"))
+    return [*paths, *wider]
+
+
+def open_case(change: CaseChange, case_type: CaseType, field: str) -> CaseView:
+    """Return the family or pairing that the record links to, which must be readable and open."""
+    cases = CaseRepository.joining(change, case_type)
+    case = cases.find_one({"_id": change.record[field]}, by=change.principal)
+    if case is None or not case.has_content:
+        raise UnknownLinkedCase(field=field)
+    if case["status"] != "open":
+        raise CareEnded(field=field)
+    return case
+
+
+def _in_organisations(ids: Sequence[str]) -> list[Filter]:
+    return [
+        {"organisation_id": {"$in": ids[start : start + _MAX_IDS_PER_FILTER]}}
+        for start in range(0, len(ids), _MAX_IDS_PER_FILTER)
+    ]

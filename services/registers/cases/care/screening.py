@@ -1,0 +1,158 @@
+"""Safeguards for visits: a volunteer's yearly record check, and a pause after an allegation."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from services.registers.cases.care.policy import LOCAL_ORGANISATION, VOID, LocalPolicy
+from services.registers.cases.desk_policy import own_desks
+from services.registers.context import Context
+from services.registers.domain.families import check_past, is_within_years
+from shared.auth import Identity
+from shared.cases import (
+    SYSTEM,
+    AccessRules,
+    Caller,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    Record,
+    Retention,
+    Transition,
+)
+from shared.cases.fields import Options
+from shared.cases.refusals import OwnCase
+from shared.cases.retention import stage_filter
+from shared.cases.schemas import REASON
+from shared.refusal import Invalid
+
+_VALID_YEARS = 1
+VOLUNTEER = CaseField(name="volunteer_id", zh="志愿者", en="volunteer", kind="person")
+
+
+class CheckTooOld(Invalid):
+    zh = "该查询已满一年，请重新查询后登记。"
+    en = "This check is a year old or more. Record a new one."
+
+
+class ScreeningPolicy(LocalPolicy):
+    """Nobody attests their own check."""
+
+    read_role = "coordinator"
+
+    def check_edit(self, caller: Caller, record: Record) -> None:
+        super().check_edit(caller, record)
+        if record["volunteer_id"] in caller.person_ids:
+            raise OwnCase
+
+
+class PausePolicy(ScreeningPolicy):
+    """Only the desk that ordered a pause knows about it, and never the person concerned."""
+
+    def rules(self, caller: Caller) -> AccessRules:
+        return AccessRules(
+            content=[{"organisation_id": {"$in": self.handled_organisations(caller)}}],
+            excluded=[{"volunteer_id": {"$in": caller.person_ids}}],
+        )
+
+    def handled_organisations(self, caller: Caller) -> list[str]:
+        """Return the caller's desks, and the unstaffed ones that those stand in for."""
+        tree = caller.context.store.desks.tree()
+        own = own_desks(caller.identity, caller.context, tree) if caller.identity else []
+        unstaffed = (desk for desk in tree.by_id.values() if not desk.members)
+        return [desk.id for desk in (*own, *(row for row in unstaffed if tree.above(row) in own))]
+
+
+def _desk_options(by: Identity, context: Context) -> Options:
+    return [(desk.id, desk.name) for desk in own_desks(by, context)]
+
+
+def _check_date(change: CaseChange) -> None:
+    check_past(change.record["checked_on"], change.today, "checked_on")
+    if not is_within_years(change.record["checked_on"], _VALID_YEARS, change.today):
+        raise CheckTooOld(field="checked_on")
+
+
+SCREENINGS = CaseType(
+    "screening",
+    ("违法犯罪记录查询", "Record checks"),
+    "screenings",
+    noun=("查询记录", "record check"),
+    description=(
+        (
+            "走访儿童的志愿者每年须查询一次。登记即表示您已核实：该志愿者没有性侵害、虐待、拐卖、"
+            "暴力伤害等违法犯罪记录。不能为本人登记。"
+        ),
+        (
+            "Volunteers who visit children need a check every year. By recording one, you confirm "
+            "that it showed no sexual offence, abuse, trafficking or violence. You cannot record "
+            "your own."
+        ),
+    ),
+    confidential=True,
+    number_prefix="查",
+    policy=ScreeningPolicy(),
+    retention=Retention(closed_in=("recorded",)),
+    fields=(
+        VOLUNTEER,
+        CaseField(name="checked_on", zh="查询日期", en="date of check", kind="date"),
+        CaseField(name="source", zh="查询机关或证明编号", en="authority or reference", least=2),
+        LOCAL_ORGANISATION,
+    ),
+    list_fields=("volunteer_id", "checked_on", "organisation_id"),
+    states={"recorded": ("已登记", "Recorded"), "void": ("已作废", "Void")},
+    transitions=(VOID,),
+    on_create=_check_date,
+)
+PAUSES = CaseType(
+    "pause",
+    ("暂停走访", "Paused volunteers"),
+    "visit_pauses",
+    description=(
+        (
+            "收到对志愿者的举报后，权益岗可暂停其全部结对：该志愿者立即不能查看家庭档案或记录走访。"
+            "理由仅本岗可见。"
+        ),
+        (
+            "After an allegation, a desk can pause all of a volunteer's pairings. The volunteer "
+            "immediately loses access to families and visits. Only this desk sees the reason."
+        ),
+    ),
+    confidential=True,
+    number_prefix="停",
+    policy=PausePolicy(),
+    fields=(
+        VOLUNTEER,
+        REASON,
+        replace(LOCAL_ORGANISATION, zh="权益岗", en="desk", options=_desk_options),
+    ),
+    list_fields=("volunteer_id", "organisation_id"),
+    states={"open": ("暂停中", "Paused"), "lifted": ("已解除", "Lifted")},
+    transitions=(Transition("lift", "解除暂停", "Lift pause", target="lifted", inputs=(REASON,)),),
+)
+
+
+def is_paused(person_ids: Sequence[str], context: Context) -> bool:
+    where = {"volunteer_id": {"$in": person_ids}, "status": "open"}
+    return bool(CaseRepository(PAUSES, context).count(where, by=SYSTEM))
+
+
+def is_screened(person_ids: Sequence[str], context: Context) -> bool:
+    """Return whether someone else has attested a check that is less than a year old."""
+    today = context.today
+    where = {
+        "volunteer_id": {"$in": person_ids},
+        "status": "recorded",
+        "by": {"$nin": person_ids},
+        "checked_on": {"$gt": f"{today.year - _VALID_YEARS}-{today:%m-%d}"},
+    }
+    return bool(CaseRepository(SCREENINGS, context).count(where, by=SYSTEM))
+
+
+def destroy_checks_of(volunteer_ids: Sequence[str], context: Context) -> None:
+    """Destroy the record checks of erased people, unless on legal hold. Safe to rerun."""
+    checks = CaseRepository(SCREENINGS, context)
+    where = {"volunteer_id": {"$in": volunteer_ids}, "$nor": [stage_filter("held", context)]}
+    for check in checks.iterate(where, by=SYSTEM):
+        checks.lock(check["_id"], by=SYSTEM)
+        checks.destroy(check["_id"], by=SYSTEM)

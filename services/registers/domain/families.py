@@ -1,0 +1,146 @@
+"""The people of a family record: their ID numbers, ages and the rules on children."""
+
+import re
+import unicodedata
+from collections.abc import Iterator, Mapping
+from datetime import date
+from typing import Any, TypedDict, cast
+
+from shared.identity_numbers import check_character
+from shared.refusal import Invalid
+
+FAMILY_TYPES = {
+    "single_parent": ("单亲", "Single parent"),
+    "illness": ("重病", "Serious illness"),
+    "cancer": ("两癌", "Breast or cervical cancer"),
+    "disability": ("残疾", "Disability"),
+    "low_income": ("低收入", "Low income"),
+    "left_behind": ("留守儿童", "Left-behind child"),
+    "unsupported": ("事实无人抚养儿童", "Child without parental care"),
+    "child_in_need": ("困境儿童", "Child in need"),
+    "elderly": ("空巢老人", "Older person living alone"),
+    "other": ("其他", "Other"),
+}
+CHILD_TYPES = frozenset({"left_behind", "unsupported", "child_in_need"})
+ADULT_AGE, CONSENT_AGE = 18, 14
+
+
+class Person(TypedDict, total=False):
+    """The person whom a family record is named after, or another member of the family."""
+
+    name: str
+    identity_number: str
+    sex: str | None
+    birth_date: str | None
+
+
+class IdentityNumberInvalid(Invalid):
+    zh = "身份证号应为18位且校验正确，请对照证件重新输入；没有身份证号可不填。"
+    en = "Enter a valid ID number of 18 characters, or leave this empty."
+
+
+class DiffersFromIdentityNumber(Invalid):
+    zh = "与身份证号不一致，请检查两者。"
+    en = "This does not match the ID number. Check both."
+
+
+class MemberListedTwice(Invalid):
+    zh = "本户已有相同姓名或身份证号的成员。"
+    en = "This family already has a member with this name or ID number."
+
+
+class DateNotInPast(Invalid):
+    zh = "请填写{year}年至今天的日期。"
+    en = "Enter a date from {year} to today."
+
+
+class GuardianMustConsent(Invalid):
+    zh = "不满14周岁的儿童须由监护人同意。"
+    en = "A guardian must consent for a child under 14."
+
+
+def check_past(day: str | None, today: date, field: str, first_year: int = 2000) -> None:
+    if day and not str(first_year) <= day <= today.isoformat():
+        raise DateNotInPast(field=field, year=first_year)
+
+
+def is_within_years(start: str, years: int, today: date) -> bool:
+    """Return whether fewer than ``years`` whole years have passed since an ISO date."""
+    return today.isoformat() < f"{int(start[:4]) + years:04}{start[4:]}"
+
+
+def people_of(family: Mapping[str, Any]) -> Iterator[tuple[str, Person]]:
+    """Yield each person with the prefix of their input names, the main person first."""
+    yield "", cast("Person", family)
+    for index, member in enumerate(family.get("members") or ()):
+        yield f"members.{index}.", member
+
+
+def children_of(family: Mapping[str, Any], today: date) -> list[Person]:
+    """List the minors. If no birth date says otherwise, a child's record is named after one."""
+    main, *others = (person for _, person in people_of(family))
+    children = [
+        person
+        for person in (main, *others)
+        if (born := person.get("birth_date")) and is_within_years(born, ADULT_AGE, today)
+    ]
+    if not (children or main.get("birth_date")) and CHILD_TYPES.intersection(family["types"]):
+        return [main]
+    return children
+
+
+def complete_people(family: dict[str, Any], today: date) -> None:
+    """Validate a family's people, and fill in birth dates and genders from their ID numbers."""
+    seen: set[object] = set()
+    for prefix, person in people_of(family):
+        _read_identity_number(person, prefix)
+        check_past(person.get("birth_date"), today, f"{prefix}birth_date", 1900)
+        for name in filter(person.get, ("name", "identity_number")):
+            if person.get(name) in seen:
+                raise MemberListedTwice(field=prefix + name)
+            seen.add(person.get(name))
+    born = family.get("birth_date")
+    if family["consent"] == "self" and born and is_within_years(born, CONSENT_AGE, today):
+        raise GuardianMustConsent(field="consent")
+
+
+def is_same_name(first: str, second: str) -> bool:
+    return "".join(first.casefold().split()) == "".join(second.casefold().split())
+
+
+def is_duplicate(family: Mapping[str, Any], other: Mapping[str, Any]) -> bool:
+    """Look for a shared ID number, or a namesake of the main person whom nothing tells apart."""
+    numbers = {person.get("identity_number") for _, person in people_of(family)} - {"", None}
+    for _, person in people_of(other):
+        pairs = ((family.get(name), person.get(name)) for name in ("identity_number", "birth_date"))
+        differs = any(ours and theirs and ours != theirs for ours, theirs in pairs)
+        is_namesake = is_same_name(family["name"], person["name"])
+        if person.get("identity_number") in numbers or (is_namesake and not differs):
+            return True
+    return False
+
+
+def parse_identity_number(text: str, field: str) -> str:
+    """Normalise a resident ID number. Raises IdentityNumberInvalid."""
+    number = re.sub(r"[\s-]", "", unicodedata.normalize("NFKC", text)).upper().replace("×", "X")
+    if not re.fullmatch("[0-9]{17}[0-9X]", number) or check_character(number[:17]) != number[17]:
+        raise IdentityNumberInvalid(field=field)
+    try:
+        date.fromisoformat(number[6:14])
+    except ValueError:
+        raise IdentityNumberInvalid(field=field) from None
+    return number
+
+
+def _read_identity_number(person: Person, prefix: str) -> None:
+    if not person.get("identity_number"):
+        return
+    number = parse_identity_number(person["identity_number"], f"{prefix}identity_number")
+    encoded = Person(
+        birth_date=date.fromisoformat(number[6:14]).isoformat(),
+        sex="male" if int(number[16]) % 2 else "female",
+    )
+    for name, value in encoded.items():
+        if person.get(name) not in (None, value):
+            raise DiffersFromIdentityNumber(field=prefix + name)
+    person.update({**encoded, "identity_number": number})

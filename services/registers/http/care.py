@@ -1,0 +1,36 @@
+"""The API of families, pairings, visits, gifts and their safeguards."""
+
+from flask_smorest import Blueprint
+
+from services.registers.cases.care.catalogue import CARE_TYPES
+from services.registers.cases.care.due import families_to_visit
+from services.registers.cases.care.families import FAMILIES
+from services.registers.context import Context
+from shared.cases import CasePage, schemas
+from shared.cases.repository import PAGE_SIZE
+from shared.cases.routes import CaseRoutes, routes
+from shared.json_types import JsonDict
+from shared.web import allow, current
+
+
+def blueprints(context: Context) -> list[Blueprint]:
+    others = {path: kind for path, kind in CARE_TYPES.items() if kind is not FAMILIES}
+    return [_families(context), *(routes(kind, context, path) for path, kind in others.items())]
+
+
+def _families(context: Context) -> Blueprint:
+    blueprint = Blueprint(
+        "families", __name__, url_prefix="/api/v1/families", description="Families"
+    )
+    generated = CaseRoutes(blueprint, FAMILIES, context)
+    generated.add_all()
+
+    @blueprint.get("/due")
+    @allow("coordinator", secret=True)
+    @blueprint.arguments(schemas.paging_schema(PAGE_SIZE), location="query")
+    @blueprint.response(200, generated.page_schema)
+    def get_due(args: JsonDict) -> CasePage:
+        """List your organisation's families, longest unvisited first."""
+        return families_to_visit(current(), context, **args)
+
+    return blueprint

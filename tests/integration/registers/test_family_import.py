@@ -1,0 +1,95 @@
+"""Import families from an office's spreadsheet."""
+
+import io
+
+import pytest
+
+from services.registers.cases.care.family_import import FamilyImporter
+from services.registers.cases.imports import run_imports
+from tests.integration.registers.care import identity_number, village
+from tests.integration.registers.desks import VILLAGE
+
+__all__ = ["village"]
+MOTHER, CHILD = identity_number("19800305"), identity_number("20170601", 1)
+HEADER = "户号,姓名,身份证号码,困难类别,建档依据,家庭住址,电话,最近走访日期\n"
+TABLE = (
+    f"{HEADER}1,李秀兰,{MOTHER},低保、大病,本人同意,桥头3号,138 0000 0421,2026年8月1日\n"
+    f"1,李小军,{CHILD},困境儿童,,,,\n"
+    ",王桂花,无,独居老人,本人同意,河西9号,,\n"
+    "备注：王桂花耳背,,,,,,,\n"
+)
+
+
+def upload(village, table, **options):
+    form = {"organisation_id": VILLAGE, "file": (io.BytesIO(table.encode()), "a.csv"), **options}
+    return village.call("POST", "imports/families", data=form).json["id"]
+
+
+def finish(village, job_id):
+    run_imports(context=village.context)
+    return village.get(f"imports/families/{job_id}")
+
+
+def assert_nothing_in_clear(village):
+    stored = village.dump()
+    assert not [text for text in ("秀兰", "桂花", "桥头", MOTHER, "00000421") if text in stored]
+
+
+def test_households_are_imported_once(village):
+    job = finish(village, upload(village, TABLE))
+    assert (job["problems"], job["accepted"]) == ([], 3)
+    alone, family = village.get("families/due")["items"]
+    assert (alone["name"], family["children"]) == ("王桂花", ["李小军"])
+    assert family["types"] == ["low_income", "illness", "child_in_need"]
+    job = finish(village, upload(village, TABLE))
+    assert (job["problems"], job["accepted"], job["repeated"]) == ([], 0, 3)
+
+
+def test_duplicates_and_errors_name_their_cause(village):
+    village.add_family(address="桥头3号")
+    rows = {
+        ",李秀兰,,重病,本人同意,桥头5号,,": "家2026-0001",
+        ",王桂花,,重病,本人同意,,,": "",
+        ",王桂花,,残疾,本人同意,,,": "与第 3 行",
+        ",赵一,3.30100E+17,重病,本人同意,,,": "前15位",
+        ",赵二,,桥头,本人同意,,,": "单亲/重病",
+        ",赵三,,重病,,桥头,,": "必填",
+    }
+    job = finish(village, upload(village, HEADER + "\n".join(rows)))
+    for problem, text in zip(job["problems"], filter(None, rows.values()), strict=True):
+        assert text in str(problem)
+    assert len(village.get("families")["items"]) == 1
+    assert_nothing_in_clear(village)
+
+
+def test_an_interrupted_import_resumes_and_skips_a_family_added_meanwhile(village, monkeypatch):
+    job_id = upload(village, TABLE)
+    with monkeypatch.context() as patch:
+        patch.setattr(FamilyImporter, "write", lambda *_: 1 / 0)
+        with pytest.raises(ZeroDivisionError):
+            finish(village, job_id)
+    assert village.database.imports_staged.count_documents({}) == 2
+    assert_nothing_in_clear(village)
+    village.add_family("王桂花")
+    job = finish(village, job_id)
+    assert (job["state"], job["accepted"], job["refused"]) == ("done", 2, 1)
+    assert len(village.get("families")["items"]) == 2
+
+
+def test_only_the_uploader_sees_sample_values(village):
+    job = finish(village, upload(village, TABLE, preview="true"))
+    url = f"/desk/families/import/{job['id']}?columns=1"
+    assert "李秀兰" in village.browser().get(url)
+    village.browser(village.county).get(url, status=403)
+    village.browser(village.neighbour).get(url, status=403)
+
+
+def test_only_coordinators_of_the_area_use_the_import(village):
+    job_id, volunteer = upload(village, TABLE, preview="true"), village.add_volunteer("甲")
+    rules = [rule for rule in village.app.url_map.iter_rules() if "imports/families" in rule.rule]
+    assert rules
+    for rule in rules:
+        path = rule.rule.removeprefix("/api/v1/").replace("<job_id>", job_id)
+        method = "GET" if "GET" in rule.methods else "POST"
+        for outsider in (volunteer, village.neighbour) if rule.arguments else (volunteer,):
+            assert village.call(method, path, outsider, json={}).status_code == 403, path
