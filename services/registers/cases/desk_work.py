@@ -17,6 +17,7 @@ from shared.cases.refusals import FieldMissing
 from shared.contracts.registers import AdviserInvited, CaseAlert, CaseOpened
 
 MAX_INVITATION = timedelta(days=365)
+EXCLUSION_LISTS = ("excluded_people", "excluded_organisations")
 
 
 def desk_options(user: Identity, context: Context) -> Options:
@@ -24,7 +25,16 @@ def desk_options(user: Identity, context: Context) -> Options:
 
 
 def organisation_options(user: Identity, context: Context) -> Options:
-    return context.store.copies.choices(["/"])
+    """Offer the top of the tree and, however large that is, all of the user's own county."""
+    replicas = context.store.copies
+    own = replicas.organisations(context.store.desks.person(user.volunteer_id).organisation_ids)
+    rows = replicas.organisations(key for key, _ in replicas.choices(["/"]))
+    counties = [row["path"] for row in own.values() if row["level"] == "county"]
+    rows |= {row["_id"]: row for row in replicas.within(counties)}
+    return [
+        (row["_id"], "\u3000" * (row["path"].count("/") - 2) + row["name"])
+        for row in sorted(rows.values(), key=lambda row: row["path"])
+    ]
 
 
 REASON = CaseField(name="reason", zh="理由", en="reason", least=1, most=1000)
@@ -119,6 +129,8 @@ def route_case(change: CaseChange) -> Desk:
     """
     record, store = change.record, change.context.store
     tree: DeskTree = store.desks.tree()
+    for name in EXCLUSION_LISTS:  # an edit may leave them out
+        record[name] = record.get(name) or change.before.get(name, [])
     if excluded_ids(change.before) - excluded_ids(record):
         raise errors.ExclusionPermanent
     for row in record.get("excluded_organisations") or ():

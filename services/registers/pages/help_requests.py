@@ -9,6 +9,7 @@ from pymongo.client_session import ClientSession
 
 from services.registers.cases.alerts import awaiting_user
 from services.registers.cases.desk_policy import own_desks
+from services.registers.cases.desk_work import EXCLUSION_LISTS
 from services.registers.cases.help_requests import HELP_REQUESTS, URL, exports
 from services.registers.context import Context
 from services.registers.domain.desk_errors import OnlyDeskMembers
@@ -106,7 +107,15 @@ class HelpRequestPages(CasePages):
             ]
         if case and case.get("category") and request.path.endswith("/accept"):
             fields = [field for field in fields if field.name != "category"]
-        return super().show_form(form, title, fields, key, **self._desk_context(), **variables)
+        variables |= self._desk_context()
+        if request.path.endswith(("/new", "/accept")):
+            needed = "category" if variables["is_member"] else "story"
+            fields = [
+                replace(field, needed=True) if field.name == needed else field for field in fields
+            ]
+        if key:  # saved exclusions cannot be edited, and a transition adds new ones
+            fields = [field for field in fields if field.name not in EXCLUSION_LISTS]
+        return super().show_form(form, title, fields, key, **variables)
 
     def register_page(self) -> Response:
         today, fields = self.context.today, exports.REGISTER_INPUTS
