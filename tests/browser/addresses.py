@@ -67,6 +67,17 @@ _PARTS = {
     "/desk/places/<string:key>/change": {"key": "place_id"},
 }
 
+# Cases with a page per transition: the scene's case, and the pages that its state offers.
+# The other transitions have the same generated form.
+_CASES = {
+    "/desk/members/<string:key>": ("desk_member_id", ("", "/set_contact", "/end")),
+    "/desk/requests/<string:key>": (
+        "help_request_id",
+        ("", "/change", "/accesses", "/record", "/police_report", "/safety_plan", "/hand_over"),
+    ),
+}
+_PARTS |= {case + page: {"key": key} for case, (key, pages) in _CASES.items() for page in pages}
+
 _QUERIES = {
     "/certificates/<string:number>": "?c={certificate_code}",
     "/my/corrections/new": "?journal_id={journal_id}",
@@ -119,6 +130,8 @@ def pages_of(scene: Scene, service: str) -> Iterator[Address]:
     for one in rules(scene, service):
         rule = one["rule"]
         if _FILES.search(rule) or _SENT_ON.search(rule) or rule in _NOT_HERE:
+            continue
+        if rule.startswith(tuple(_CASES)) and rule not in _PARTS:
             continue
         who = next((role for start, role in _WHO if rule.startswith(start)), one["role"])
         who = one["role"] if one["role"] == "administrator" else who

@@ -8,6 +8,7 @@ import segno
 
 from deploy.demo.waiting import wait_for
 from tests.browser.scene import Plain, Scene
+from tests.browser.scene_desk import set_up_desk
 
 HOUR = timedelta(hours=1)
 _DAWN = 6  # local hour: eleven hours later, when the browser opens, it is still the same day
@@ -35,6 +36,7 @@ def play(scene: Scene) -> None:
     _news(scene)
     _ahead(scene)
     _running(scene)
+    set_up_desk(scene)
     for role, person in scene.people.items():
         scene.known[f"{role}_id"] = person.volunteer_id
     scene.known["volunteer_id"] = helper.volunteer_id

@@ -13,7 +13,7 @@ GROUP = "/office/records"
 @pytest.mark.parametrize("language", ["zh", "en"])
 def test_each_page_is_called_as_its_way(visits: Visits, language: str) -> None:
     with visits.opened("administrator", language=language) as page:
-        for way in (one for part in MENU for one in part.pages):
+        for way in (one for part in MENU for one in part.pages if not one.desk_only):
             page.goto(way.href)
             expect(page.locator(".ways [aria-current]")).to_have_text(getattr(way, language))
             if way.href != GROUP:

@@ -7,8 +7,11 @@ import pytest
 
 from services.volunteers.domain.roles import LastAdministrator
 from services.volunteers.operations.organisations.grant_role import RoleAssignment, revoke_role
+from services.volunteers.store.format import STEPS
 from shared.auth import Grant, Identity
+from shared.storage.outbox import unpack_events
 from tests.integration.volunteers.conftest import House
+from tests.steps import carried
 
 
 def give(house: House, by: str, to: str, role: str, where: str) -> Any:
@@ -44,6 +47,21 @@ def test_who_gives_what_where(
     town_hall: House, by: str, role: str, where: str, status: int
 ) -> None:
     assert give(town_hall, by, "stranger", role, where).status_code == status
+
+
+def test_roles_are_published_on_each_change_and_by_the_migration(house, make_database):
+    def published_roles(person):
+        events = unpack_events(person["outbox"])
+        return [event["data"]["roles"] for event in events if "roles" in event["data"]]
+
+    people, key = house.store.people.collection, house.who("stranger")["_id"]
+    role = {"role": "coordinator", "organisation_id": house.org("东一镇")}
+    give(house, "root", "stranger", "coordinator", "东一镇")
+    before = {"people": [people.find_one(key, {"outbox": 0})]}
+    take(house, "root", "stranger", "coordinator", "东一镇")
+    assert published_roles(people.find_one(key))[-2:] == [[role], []]
+    [migrated] = carried(make_database("volunteers"), STEPS[0], before)["people"]
+    assert published_roles(migrated) == [[role]]
 
 
 def test_nobody_gives_to_herself(house: House) -> None:

@@ -1,0 +1,91 @@
+"""A desk member's day, and the safeguards that need all the services."""
+
+from playwright.sync_api import expect
+
+from deploy.demo.waiting import wait_for
+from tests.browser import looking
+
+
+def test_a_member_records_a_call_in_four_taps_and_closes_a_case(visits, way):
+    with visits.by(way, "coordinator") as page:
+
+        def tap(role, zh, en):
+            page.get_by_role(role, name=way.say(zh, en), exact=True).click()
+
+        def take_step(zh, en, fill=lambda: None):
+            tap("link", zh, en)
+            fill()
+            assert looking.layout(page) == []
+            tap("button", zh, en)
+
+        def fill_safety_plan():
+            page.locator("[name=options][value=shelter]").check()
+            page.locator("[name=decision][value=no_police]").check()
+            page.locator("[name=text]").fill("She will call us")
+
+        def fill_answer():
+            page.locator("[name=outcome]").select_option("legal_aid")
+            page.locator("[name=text]").fill("Lawyer arranged")
+
+        page.goto("/office")
+        tap("link", "求助登记", "Help requests")
+        tap("link", "有人求助", "Record a request")
+        tap("radio", "财产权益", "Property")
+        tap("button", "已当场解答", "Answered on the spot")
+        expect(page.locator("main")).to_contain_text(way.say("已登记并办结", "recorded and closed"))
+
+        tap("link", "有人求助", "Record a request")
+        tap("radio", "家庭暴力", "Domestic violence")
+        page.locator("[name=story]").fill("He threatens me")
+        tap("button", "已当场解答", "Answered on the spot")
+        expect(page.locator("[name=story]")).to_have_value("He threatens me")
+        tap("button", "登记，继续办理", "Save for follow-up")
+        expect(page.locator(".alert-danger").first).to_contain_text("110")
+        take_step("登记安全告知", "Record safety plan", fill_safety_plan)
+        take_step("受理", "Accept request")
+        take_step("答复", "Record answer", fill_answer)
+        take_step("回访并办结", "Follow up and close", lambda: tap("radio", "满意", "Satisfied"))
+        tap("link", "出具求助记录", "Issue dated record")
+        page.locator("[name=reason]").fill("Protection order")
+        tap("button", "查看并打印", "View and print")
+        expect(page.locator("main")).to_contain_text("He threatens me")
+        assert looking.layout(page) == []
+
+
+def test_a_reset_opens_nothing_and_an_exclusion_leaves_no_trace(scene):
+    member, administrator, accused = (
+        scene.coordinator,
+        scene.people["administrator"],
+        scene.people["colleague"],
+    )
+    lawyer, accesses = scene.newcomer(), scene.get("volunteers/me/accesses", accused)
+    values = {
+        "channel": "phone",
+        "category": "property",
+        "excluded_people": [{"person_id": accused.volunteer_id}],
+    }
+    case = scene.post("help-requests", values, member)
+    path = f"help-requests/{case['help_request_id']}"
+    scene.post(
+        f"{path}/invite",
+        {"adviser_id": lawyer.volunteer_id, "until": case["next_due"][:10], "basis": "consent"},
+        member,
+    )
+    assert scene.get(path, lawyer)["access"] == "content"
+    assert scene.get("volunteers/me/accesses", accused) == accesses
+
+    code = scene.post(f"volunteers/{lawyer.volunteer_id}/sign-in-code", None, administrator)["code"]
+    password = "another-long-phrase-7"
+    scene.client.send_ok(
+        "PUT",
+        "/api/v1/volunteers/password",
+        {"number": lawyer.number, "code": code, "new_password": password},
+    )
+    session = scene.client.send_ok(
+        "POST", "/api/v1/sessions", {"phone": lawyer.phone, "password": password}
+    )
+    assert (
+        scene.client.send("GET", f"/api/v1/{path}", None, token=session["access_token"]).status
+        == 404
+    )
+    wait_for(lambda: lawyer.number in str(scene.get("messages", member)), "the notice to the desk")
