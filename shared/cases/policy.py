@@ -15,6 +15,8 @@ from shared.cases.principals import Principal
 from shared.cases.refusals import ActionNotAllowed
 from shared.copies import Replicas
 
+_MAX_IDS_PER_FILTER = 200
+
 
 class Access(IntEnum):
     """A principal's access to one case. Each level includes those before it."""
@@ -41,6 +43,12 @@ class AccessRules:
     metadata: Sequence[Filter] = ()
     excluded: Sequence[Filter] = ()
     """No access at all, whatever else matches."""
+
+
+def id_filters(name: str, ids: Sequence[str]) -> list[Filter]:
+    """Match a field against ids, in filters short enough for an index to sort."""
+    starts = range(0, len(ids), _MAX_IDS_PER_FILTER)
+    return [{name: {"$in": ids[start : start + _MAX_IDS_PER_FILTER]}} for start in starts]
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,10 +13,8 @@ from services.registers.domain.desks import Desk, DeskTree, Person
 from shared.auth import Identity
 from shared.cases import AccessRules, Policy
 from shared.cases.context import Filter, Record
-from shared.cases.policy import Caller
+from shared.cases.policy import Caller, id_filters
 from shared.cases.refusals import ActionNotAllowed
-
-_MAX_IDS_PER_FILTER = 200
 
 
 def own_desks(user: Identity, context: Context, tree: DeskTree | None = None) -> list[Desk]:
@@ -41,10 +39,7 @@ def invitation_filter(person_id: str, context: Context) -> Filter:
 
 
 def desk_filters(field: str, desks: Sequence[Desk]) -> list[Filter]:
-    """Match a field against desks, in filters short enough for an index to sort."""
-    starts = range(0, len(desks), _MAX_IDS_PER_FILTER)
-    batches = (desks[start : start + _MAX_IDS_PER_FILTER] for start in starts)
-    return [{field: {"$in": [desk.id for desk in batch]}} for batch in batches]
+    return id_filters(field, [desk.id for desk in desks])
 
 
 class DeskPolicy(Policy):

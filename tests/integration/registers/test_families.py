@@ -103,6 +103,9 @@ def test_an_ended_pairing_takes_the_family_and_the_notes_away(village):
     assert village.post(f"{family}/reveal", volunteer, field="address") == {"value": "桥头3号"}
     refusal = village.refusal(f"{family}/reveal", volunteer, field="identity_number")
     assert refusal == "action-not-allowed"
+    village.browser(volunteer).get(f"/desk/{family}").mustcontain(
+        "现居住地", no=["身份证号", "慰问"]
+    )
 
     village.post(f"pairings/{pairing_id}/end")
     for path in (family, f"pairings/{pairing_id}", f"visits/{visit['visit_id']}"):

@@ -64,7 +64,14 @@ FIELDS = (
         ),
     ),
     replace(NAME, hint=("主要关爱对象或户主。", "The person you support, or the family's head.")),
-    CaseField(name="types", zh="困难类型", en="situation", kind="choices", choices=FAMILY_TYPES),
+    CaseField(
+        name="types",
+        zh="困难类型",
+        en="situation",
+        kind="choices",
+        choices=FAMILY_TYPES,
+        sensitivity=ENCRYPTED,
+    ),
     CaseField(
         name="consent",
         zh="建档依据",

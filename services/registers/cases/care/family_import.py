@@ -157,7 +157,7 @@ class FamilyImporter(BaseImporter):
         return keyring.decrypt(self._key(), data, job_id)
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
-        """Check all that the form would. Only an unchanged family passes as already imported."""
+        """Check all that the form would. The uploader's own unchanged families are skipped."""
         family, today = _family_of(rows), self._context.today
         self._names = self._names or OrganisationNames(
             self._context.store.copies.within([job["organisation_path"]]), job["organisation_id"]
@@ -168,7 +168,9 @@ class FamilyImporter(BaseImporter):
         self._check_earlier_rows(family, rows[0].number)
         key = id_from(job["_id"], rows[0].sheet, str(rows[0].number))
         if other := find_duplicate(self._families, family):
-            if any(value and value != other.get(name) for name, value in family.items()):
+            # Comparing someone else's record would let a higher level test guesses about it.
+            differs = any(value and value != other.get(name) for name, value in family.items())
+            if differs or other["by"] != job["by"]:
                 raise DuplicateFamily(field="name", number=other["number"])
             self._stored.add(key)
         values = self.seal(bson.encode(family), job["_id"])
@@ -213,7 +215,7 @@ def _family_of(rows: Sequence[ParsedRow]) -> Document:
     if len(rows) > MEMBERS.most + 1:
         raise HouseholdTooLarge(field="household", most=MEMBERS.most + 1)
     common: Document = {}
-    people, types = [], []
+    people, types = [], list[str]()
     for row in rows:
         values = {
             name: value.isoformat() if isinstance(value, date) else value

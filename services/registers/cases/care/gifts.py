@@ -80,8 +80,8 @@ def _create_gift(change: CaseChange) -> None:
     record["recipient"] = person["name"]
     record["has_children"] = person in children_of(family, date.fromisoformat(record["day"]))
     same = {**gifts.lookup_filter("name", person["name"]), "family_id": family["_id"]}
-    earlier = gifts.find_one(same, by=SYSTEM)
-    record["recipient_id"] = (earlier or {}).get("recipient_id") or secrets.token_hex(12)
+    earlier = gifts.find_one({**same, "locked_at": None}, by=SYSTEM)
+    record["recipient_id"] = earlier["recipient_id"] if earlier else secrets.token_hex(12)
     if record["kind"] in _ONCE_ONLY:
         # Concurrent creations conflict on the case number, so the later one repeats this check.
         record["_grant"] = key = gifts.keyed_hash("grant", _grant_key(record, person))
@@ -153,6 +153,7 @@ GIFTS = CaseType(
             en="type",
             kind="choice",
             radios=True,
+            sensitivity=Sensitivity.ENCRYPTED,
             choices={
                 "gift": ("慰问", "Gift"),
                 "parcel": ("母亲邮包", "Parcel for mothers"),

@@ -20,13 +20,13 @@ from shared.cases import (
     Sensitivity,
     Transition,
 )
-from shared.cases.context import Filter, Record
+from shared.cases.context import Record
 from shared.cases.fields import Options
+from shared.cases.policy import id_filters
 from shared.cases.refusals import ActionNotAllowed, UnknownLinkedCase
 from shared.cases.schemas import REASON
 from shared.refusal import Conflict
 
-_MAX_IDS_PER_FILTER = 200
 CHILD_RETENTION = Retention(involves_child=lambda record: bool(record.get("has_children")))
 VOID = Transition("void", "作废", "Void", target="void", inputs=(REASON,))
 DAY = CaseField(
@@ -73,7 +73,10 @@ class LocalPolicy(Policy):
         local = self.handled_organisations(caller)
         subtree = caller.context.store.copies.within(caller.paths("coordinator"))
         below = [row["_id"] for row in subtree if row["_id"] not in local]
-        return AccessRules(content=_in_organisations(local), metadata=_in_organisations(below))
+        return AccessRules(
+            content=id_filters("organisation_id", local),
+            metadata=id_filters("organisation_id", below),
+        )
 
     def handled_organisations(self, caller: Caller) -> list[str]:
         return local_organisations(caller.identity, caller.context)
@@ -112,10 +115,3 @@ def open_case(change: CaseChange, case_type: CaseType, field: str) -> CaseView:
     if case["status"] != "open":
         raise CareEnded(field=field)
     return case
-
-
-def _in_organisations(ids: Sequence[str]) -> list[Filter]:
-    return [
-        {"organisation_id": {"$in": ids[start : start + _MAX_IDS_PER_FILTER]}}
-        for start in range(0, len(ids), _MAX_IDS_PER_FILTER)
-    ]

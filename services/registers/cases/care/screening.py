@@ -124,7 +124,13 @@ PAUSES = CaseType(
     fields=(
         VOLUNTEER,
         REASON,
-        replace(LOCAL_ORGANISATION, zh="权益岗", en="desk", options=_desk_options),
+        replace(
+            LOCAL_ORGANISATION,
+            zh="权益岗",
+            en="desk",
+            options=_desk_options,
+            hint=("只有权益岗成员可以暂停走访。", "Only a desk member can order a pause."),
+        ),
     ),
     list_fields=("volunteer_id", "organisation_id"),
     states={"open": ("暂停中", "Paused"), "lifted": ("已解除", "Lifted")},

@@ -97,7 +97,7 @@ class _Source:
             value, sensitivity = record.get(field.name), field.confidential_sensitivity
             if not value:
                 yield field.name, ""
-            elif masked and sensitivity >= Sensitivity.ENCRYPTED:
+            elif masked and sensitivity >= Sensitivity.ENCRYPTED and not field.choices:
                 is_mask = sensitivity is Sensitivity.MASKED
                 yield field.name, value if is_mask else mask_text(format_value(field, value, names))
             elif field.kind in ("money", "date", "number"):

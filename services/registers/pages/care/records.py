@@ -6,7 +6,7 @@ from typing import Any
 from flask import Response, request
 
 from services.registers.cases.care.catalogue import CARE_TYPES
-from services.registers.cases.care.families import FAMILIES
+from services.registers.cases.care.families import FAMILIES, VISITOR_FIELDS
 from services.registers.cases.care.family_fields import FURTHER_DETAILS
 from services.registers.cases.care.policy import local_organisations
 from services.registers.cases.care.visitors import Visitor, VisitorsNotNamed, named_visitors
@@ -53,6 +53,7 @@ def care_rows(
 class CarePages(CasePages):
     """Case pages that name the linked family, and prefill forms with it."""
 
+    context: Context
     form_template = "registers/care/form.html"
     detail_template = "registers/care/detail.html"
     folded: tuple[str, ...] = ()
@@ -90,7 +91,8 @@ class CarePages(CasePages):
         """Replace the choice of a family with its name, if the URL already names one."""
         family = None if key else self._family(request.args.get("family_id"))
         settled = ("family_id", "village_id", "pairing_id") if family else ()
-        remaining = [field for field in fields if field.name not in settled]
+        implied = ("family_id",) if request.args.get("pairing_id") else ()
+        remaining = [field for field in fields if field.name not in (*settled, *implied)]
         folded = [field.name for field in remaining if field.name in self.folded]
         is_unfolded = any(form.value(name) or name in form.errors for name in folded)
         variables |= {"family": family, "folded": folded, "is_unfolded": is_unfolded}
@@ -121,6 +123,10 @@ class CarePages(CasePages):
 class FamilyPages(CarePages):
     folded = tuple(field.name for field in FURTHER_DETAILS)
     sections = ("visits", "gifts", "pairings")
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        withheld = () if case.access is Access.CONTENT else {*case.masked} - {*VISITOR_FIELDS}
+        return super().detail_context(case) | {"withheld": withheld}
 
 
 class PairingPages(CarePages):
