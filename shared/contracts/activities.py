@@ -101,6 +101,9 @@ class ActivityState(Contract):
         metadata={"description": "Null unless it is a course, whose shifts are its lessons."},
     )
     results = fields.Nested(Results(), allow_none=True)
+    summary_excerpt = fields.String(
+        metadata={"description": "The opening sentences of the organiser's summary."}
+    )
     head_counts = fields.List(fields.Nested(HeadCount()))
     voided = fields.Boolean(
         metadata={"description": "True: no shift counts, even past ones. False: just restored."}

@@ -13,6 +13,7 @@ from services.activities.domain.records import (
     SignUpChanges,
     VolunteerReplica,
 )
+from services.activities.domain.summaries import summary_excerpt
 from shared.contracts.activity_fields import ON_ROSTER as OF_ACTIVITY
 from shared.contracts.volunteer_fields import ON_ROSTER as OF_PERSON
 from shared.fields import Field, field_values
@@ -115,6 +116,8 @@ def activity_data(activity: Activity, **extra: Any) -> dict[str, Any]:
     """Build an activity event payload (ActivityState) from the activity about to be saved."""
     if counts := activity.get("head_counts"):
         extra["head_counts"] = [{**row, "start": format_timestamp(row["start"])} for row in counts]
+    if excerpt := summary_excerpt(activity.get("summary") or ""):
+        extra["summary_excerpt"] = excerpt
     credit_types = role_credits.credit_types_by_shift(activity["shifts"])
     return {
         "activity_id": activity["_id"],

@@ -1,6 +1,7 @@
 """The ``activities`` collection: a replica of the activity fields that statistics need.
 
 _id = activity_id, title, status, shifts [{shift_id, start, end}], revision,
+address and summary_excerpt (absent in rows of earlier releases),
 head_counts [{start, count}] (imported activities only),
 belongings: ids of the linked plan items, projects, venue and teams
 """
@@ -18,6 +19,7 @@ from shared.storage.mongo import Db, Document
 COLLECTION = "activities"
 INDEXES = {COLLECTION: [IndexModel([("belongings", ASCENDING)], name="belongings")]}
 _REPLICATED_FIELDS = ("title", "status", "shifts", "revision")
+_OPTIONAL_FIELDS = ("head_counts", "address", "summary_excerpt")
 
 
 def next_shift(activity: Mapping[str, Any], moment: str) -> Mapping[str, Any]:
@@ -51,8 +53,7 @@ class Activities:
                 "_id": state["activity_id"],
                 **{name: state[name] for name in _REPLICATED_FIELDS},
             }
-            if "head_counts" in state:
-                row["head_counts"] = state["head_counts"]
+            row |= {name: state[name] for name in _OPTIONAL_FIELDS if name in state}
             writes.append(ReplaceOne({"_id": row["_id"]}, {**row, "belongings": belongings}, True))
         if writes:
             self._rows.bulk_write(writes, ordered=False, session=session)
