@@ -12,6 +12,7 @@ from deploy.demo.waiting import wait_for
 from deploy.example import county, programme
 from deploy.example.api_client import ExampleClient
 from deploy.example.programme import ExampleActivity
+from deploy.example.report_records import SUMMARIES
 from shared.json_types import JsonDict
 
 
@@ -44,10 +45,14 @@ def transition_activity(
 
 
 def record_results(cast: ExampleClient, activity_id: str, event: ExampleActivity) -> None:
-    """Record the activity's results, which feed the work report."""
+    """Record the activity's results and summary, which feed the work report."""
     body = {"guests": event.guests, "goods": {"宣传册": event.guests * 2}}
     organiser = county.IN_CHARGE[event.unit]
     cast.send(f"activities/{activity_id}/results", body, organiser, method="PUT")
+    if summary := SUMMARIES.get(event.title):
+        cast.send(
+            f"activities/{activity_id}/summary", {"summary": summary}, organiser, method="PUT"
+        )
 
 
 def draft(cast: ExampleClient, event: ExampleActivity, starts: Sequence[datetime]) -> JsonDict:

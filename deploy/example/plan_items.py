@@ -9,12 +9,20 @@ from datetime import date, timedelta
 from deploy.example import programme
 from deploy.example.programme import ExampleActivity
 
-_ITEMS = {  # title and weight, by the kind of activity that counts towards the item
-    "关爱儿童": ("困境儿童关爱行动", 25),
-    "助老": ("邻里助老服务", 20),
-    "法律援助": ("反家暴普法宣传", 20),
-    "技能培训": ("妇女技能培训", 20),
-    "环境保护": ("美丽庭院创建", 15),
+_CARE, _RIGHTS, FAMILY = "关爱“一老一小”", "妇女权益与发展", "家庭文明建设"
+_ITEMS = {  # title, chapter and weight, by the kind of activity that counts towards the item
+    "关爱儿童": ("困境儿童关爱行动", _CARE, 25),
+    "助老": ("邻里助老服务", _CARE, 20),
+    "法律援助": ("反家暴普法宣传", _RIGHTS, 20),
+    "技能培训": ("妇女技能培训", _RIGHTS, 20),
+    "环境保护": ("美丽庭院创建", FAMILY, 15),
+}
+_NEXT_YEAR = {
+    "关爱儿童": {"sessions": 50, "people": 600},
+    "助老": {"sessions": 24, "volunteers": 40},
+    "法律援助": {"sessions": 12, "people": 1_000},
+    "技能培训": {"courses": 6, "learners": 90},
+    "环境保护": {"sessions": 12},
 }
 _PLANNED_AHEAD = timedelta(days=60)
 _MAX_GROWTH = 2  # a few days of January say little about the pace of a quarter
@@ -34,6 +42,7 @@ class PlanItem:
 
     kind: str
     title: str
+    chapter: str
     weight: int
     year: int
     first_month: int
@@ -42,7 +51,7 @@ class PlanItem:
 
 
 def plan_items(today: date) -> list[PlanItem]:
-    """Return an item for each kind of activity in each year in which one takes place."""
+    """Return an item for each kind of activity in each year that has one, and for next year."""
     schedule: dict[tuple[int, str], list[ExampleActivity]] = {}
     courses = (programme.COURSE, programme.NEXT_COURSE)
     for event in (
@@ -54,7 +63,15 @@ def plan_items(today: date) -> list[PlanItem]:
         if event.kind in _ITEMS:
             year = (today + timedelta(days=event.day)).year
             schedule.setdefault((year, event.kind), []).append(event)
-    return [_plan_item(year, kind, events, today) for (year, kind), events in schedule.items()]
+    items = [
+        _plan_item(year, kind, events, today)
+        for (year, kind), events in schedule.items()
+        if year <= today.year
+    ]
+    for kind, goals in _NEXT_YEAR.items():
+        targets = {name: Target(0, goal) for name, goal in goals.items()}
+        items.append(PlanItem(kind, *_ITEMS[kind], today.year + 1, 1, 12, targets))
+    return items
 
 
 def _plan_item(year: int, kind: str, events: list[ExampleActivity], today: date) -> PlanItem:

@@ -7,6 +7,7 @@ from deploy.demo.waiting import wait_for
 from deploy.example import county
 from deploy.example.api_client import ExampleClient
 from deploy.example.plan_items import plan_items
+from deploy.example.report_records import log_talks, plan_talks
 
 _PROJECT, _PROJECT_KIND = "暖心银龄项目", "助老"
 _CALL = {
@@ -39,7 +40,7 @@ def create_plan(cast: ExampleClient) -> None:
     for item in plan_items(cast.today.date()):
         fields = {
             "title": item.title,
-            "chapter": "服务妇女儿童",
+            "chapter": item.chapter,
             "weight": item.weight,
             "year": item.year,
             "first_month": item.first_month,
@@ -48,6 +49,7 @@ def create_plan(cast: ExampleClient) -> None:
         }
         task = cast.send("tasks", scope | fields, "coordinator")
         cast.plan_items[item.year, item.kind] = task["task_id"]
+    plan_talks(cast)
     body = {
         "title": _PROJECT,
         "starts": f"{cast.at(-86, 0):%Y-%m-%d}",
@@ -79,6 +81,7 @@ def create_plan(cast: ExampleClient) -> None:
     cast.places[_PLACE] = cast.send("places", place, "organiser")["place_id"]
     replicas, expected = cast.databases.activities["cases"], len(cast.plan_items) + 3
     wait_for(lambda: replicas.count_documents({}) >= expected, "the replicas of the plan")
+    log_talks(cast)
 
 
 def finish_last_year(cast: ExampleClient) -> None:

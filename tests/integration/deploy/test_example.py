@@ -22,6 +22,7 @@ from deploy.demo.client import Client
 from deploy.demo.people import identity_number
 from deploy.example import county, manifest_file, programme
 from deploy.example.lifecycle import ExampleLifecycle
+from deploy.example.report_records import TALKS
 from deploy.example.user_records import people_with_hours
 from deploy.first_people import ACCOUNTS
 from deploy.local.service_environment import ROOT
@@ -128,7 +129,7 @@ def test_it_is_made_once_and_exact_though_workers_die(folder: Path) -> None:
                     one.kill()
             reached(run, "Start the tour")
             activities = [one["title"] for one in client.kindhours_activities.activities.find()]
-            assert len(activities) == len(programme.PAST) + len(programme.UPCOMING) + 6
+            assert len(activities) == len(programme.PAST) + len(programme.UPCOMING) + len(TALKS) + 6
             for activity in client.kindhours_activities.activities.find():
                 texts = [activity[name] for name in ("title", "kind", "description", "address")]
                 assert not re.search("[一-鿿]", str(texts))
