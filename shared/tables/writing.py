@@ -77,14 +77,14 @@ def fill_sheet(
     sheet.freeze_panes(1, 0)
     plain = book.add_format({**style}) if style else None
     bold = book.add_format({**(style or {}), "bold": True, "bg_color": "#EEEEEE"})
-    widths = [8] * len(columns)
+    widths, widest = [8] * len(columns), 24 if style and style.get("text_wrap") else 60
     for number, line in enumerate((columns, *rows)):
         for column, value in enumerate(line):
             cell = _cell_value(value)
             write = sheet.write_string if isinstance(cell, str) else sheet.write  # "{=1}" too
             write(number, column, cell, bold if number == 0 else plain)
             display_width = sum(1 + (letter > "\u2e7f") for letter in str(cell)[:60])
-            widths[column] = min(60, max(widths[column], display_width + 2))
+            widths[column] = min(widest, max(widths[column], display_width + 2))
     for column, width in enumerate(widths):
         sheet.set_column(column, column, width)
     return sheet

@@ -57,7 +57,7 @@ def pages(context: Context) -> Pages:
     @allow("organiser")
     def table(year: int) -> Response:
         """Show or download the plan as a table."""
-        home, lines = selected_organisation(context), _plan_rows(context, year)
+        home, lines = selected_organisation(context), _by_deadline(context, year)
         plan_table = _with_custom_columns(_table(lines, year, home["name"]), lines, home, context)
         plan_table = _with_completion(plan_table, lines).with_signatures(home["name"], language())
         return table_response(plan_table, f"plan-{year}", _back(year))
@@ -67,7 +67,7 @@ def pages(context: Context) -> Pages:
     def show_assessment(year: int) -> Response:
         """Show or download the table that scores each item against its targets."""
         scores = _assessment(
-            _plan_rows(context, year), year, selected_organisation(context)["name"]
+            _by_deadline(context, year), year, selected_organisation(context)["name"]
         )
         about = t(
             "“建议得分”按完成比例计算，仅供评定参考。",
@@ -155,6 +155,11 @@ def _plan_rows(context: Context, year: int) -> list[PlanRow]:
     return sorted(rows, key=lambda row: chapter_sort_key(row.item["chapter"]))
 
 
+def _by_deadline(context: Context, year: int) -> list[PlanRow]:
+    """Return the plan's rows for the tables, which show no sections."""
+    return sorted(_plan_rows(context, year), key=lambda row: row.item["last_month"])
+
+
 def _chapters(lines: list[PlanRow]) -> list[tuple[str, list[PlanRow]]]:
     """Group the rows by section."""
     return [(name, [*rows]) for name, rows in groupby(lines, lambda row: row.item["chapter"])]
@@ -234,7 +239,7 @@ def _total_progress(lines: list[PlanRow]) -> list[Progress]:
 
 def _completion_cells(targets: Sequence[Progress]) -> list[str]:
     return [
-        t("，", ", ").join(f"{target.percent:g}%" for target in targets),
+        " / ".join(f"{target.percent:g}%" for target in targets),
         _format_targets([target for target in targets if target.remaining], "remaining"),
     ]
 

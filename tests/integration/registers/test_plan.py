@@ -68,7 +68,7 @@ def test_it_fills_itself_also_from_below(
         "Sessions held: 2 of 40, 5% complete, 38 to go, 3 including scheduled, 11 behind schedule"
         in page.text
     )
-    assert "People reached: 250 of 10000, 3095 behind" in page.text
+    assert "People reached: 250 of 10000, 2.5% complete, 9750 to go, 3095 behind" in page.text
     facts = page.click("家教巡回报告").html.select("dl")[1].text
     assert "2 / 40" in facts
 

@@ -33,7 +33,7 @@ def _activity_rows(scope: FigureScope) -> list[Row]:
         key = (item.get("activity_id", item["id"]), item["day"])
         row = rows.setdefault(key, {**item, "sessions": 0, "people": 0, "yuan": 0, "goods": ""})
         row["volunteers"] = max(attendances.get(key, 0), imported[key])  # the same people
-        row["sessions"] = int(str(row["sessions"])) + 1
+        row["sessions"] = row["merged"] = int(str(row["sessions"])) + 1
         if item.get("people") or item.get("fen") or item.get("goods"):
             row |= {"people": item.get("people", 0), "yuan": _yuan(item.get("fen", 0))}
             goods = (f"{name}{number}" for name, number in item.get("goods", {}).items())

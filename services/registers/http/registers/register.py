@@ -40,6 +40,10 @@ class Register(NamedTuple):
         """Return the title for an export or for a page."""
         return (self.title[0], self.exported) if export and self.exported else self.title
 
+    def is_truncated(self, rows: list[Row]) -> bool:
+        """Check whether the limit was reached. An activity's row merges that day's sessions."""
+        return sum(row.get("merged", 1) for row in rows) >= MAX_ROWS
+
     def export_row(self, row: Row) -> Row:
         """Return the row with its choices and states worded for downloads and the API."""
         cells = dict(row)

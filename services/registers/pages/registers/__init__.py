@@ -5,8 +5,6 @@ offices print or export. A layout is a saved selection of columns; its ``heads``
 with a column.
 """
 
-from typing import Any
-
 from flask import Response, request
 from marshmallow import fields
 
@@ -121,8 +119,10 @@ def _register_page(context: Context, name: str) -> Response:
         footer=export_footer(FAMILIES, current(), context) if reason else "",
     )
     summed = [index for index, head in enumerate(heads) if head["column"] in definition.summed]
+    if not definition.is_truncated(rows):
+        table = table.with_total(summed, language())
     return table_response(
-        table.with_total(summed, language()).with_signatures(home["name"], language()),
+        table.with_signatures(home["name"], language()),
         f"{name}-{year}",
         BackLink(HREF, t("台账", "Registers")),
         "registers/register.html",
@@ -132,7 +132,7 @@ def _register_page(context: Context, name: str) -> Response:
         layouts=[(layout["_id"], layout["name"]) for layout in layouts],
         units=context.store.copies.choices(current().paths("organiser")),
         form=Form({**args, "year": year, "organisation_id": home["_id"]}),
-        about=_notice(heads, rows),
+        about=_notice(heads, definition.is_truncated(rows)),
     )
 
 
@@ -162,7 +162,7 @@ def _page_headings(definition: Register, heads: list[dict[str, str]]) -> list[di
     ]
 
 
-def _notice(heads: list[dict[str, str]], rows: list[Any]) -> str:
+def _notice(heads: list[dict[str, str]], is_truncated: bool) -> str:
     """Write the notice about unmatched columns and truncated rows."""
     empty = t("、", ", ").join(head["head"] for head in heads if not head["column"])
     unmatched = t(
@@ -170,8 +170,11 @@ def _notice(heads: list[dict[str, str]], rows: list[Any]) -> str:
         f"These columns have no matching data and are blank: {empty}.",
     )
     truncated = (
-        t(f"只显示最近{MAX_ROWS}条。", f"Showing the latest {MAX_ROWS} rows.")
-        if len(rows) >= MAX_ROWS
+        t(
+            f"只显示最近{MAX_ROWS}条，不作合计。",
+            f"Showing the latest {MAX_ROWS} rows, without a total.",
+        )
+        if is_truncated
         else ""
     )
     return f"{unmatched if empty else ''}{truncated}"
