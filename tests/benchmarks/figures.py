@@ -86,7 +86,7 @@ def plan(store: Store, planted: list[Line]) -> None:
     rows = []
     for number, line in enumerate(held):
         item = items[number % _ITEMS]
-        rows.append({"_id": line["ids"][0], "title": "", "belongings": [item]})
+        rows.append({"_id": line["ids"][0], "title": f"活动{number}", "belongings": [item]})
         line["ids"].append(item)
     _insert(store, "activities", rows)
 

@@ -62,6 +62,7 @@ _RECORDS = {
 }
 # What stands in no record, or is asked in a query.
 _WORDS = {"name": "places", "kind": "xlsx", "way": "in", "year": "2027", "token": "0" * 12}
+_WORDS["report_photo_id"] = "0" * 24
 _QUERIES = {
     "organisation_id": "{organisation_id}",
     "volunteer_id": "{volunteer_id}",
@@ -80,6 +81,8 @@ _SECRET = {
     "/my/shifts/calendar.ics",
     "/certificates/<string:number>",
     "/desk/figures",
+    "/api/v1/reports/{year}/photos/{report_photo_id}",  # no release has report photos yet
+    "/desk/report/<string:year>/photos/<string:report_photo_id>",
     "/api/v1/figures/cases",  # a running year is for the desk alone
 }
 

@@ -55,6 +55,34 @@ class NoSuchSentence(NotFound):
     en = "This sentence is not in the report."
 
 
+class NoSuchSection(NotFound):
+    """Raised when a report has no section with that name."""
+
+    zh = "总结中未找到该章节。"
+    en = "This section is not in the report."
+
+
+class SectionNotEmpty(Conflict):
+    """Raised when deleting an added section that still has paragraphs."""
+
+    zh = "请先移走或删除该章节的段落。"
+    en = "Move or delete this section's paragraphs first."
+
+
+class NoSuchReportPhoto(NotFound):
+    """Raised when a report has no photo with that id."""
+
+    zh = "总结中未找到该照片。"
+    en = "This photo is not in the report."
+
+
+class ReportFull(Conflict):
+    """Raised when a report has reached its limit of photos or sections."""
+
+    zh = "数量已达上限（{most}），请先删除一项。"
+    en = "The limit of {most} has been reached. Delete one first."
+
+
 class NoSuchYear(NotFound):
     """Raised when the year in a report URL is invalid."""
 

@@ -8,26 +8,31 @@ from collections.abc import Callable
 
 from flask import Response, request
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields, validate
+from marshmallow import Schema, ValidationError, fields, validate, validates_schema
 
 from services.registers.context import Context
 from services.registers.domain.refusals import NoSuchYear
+from services.registers.domain.report.outline import ANNEXES
+from services.registers.operations.reports.annex_photos import add_photo, remove_photo
+from services.registers.operations.reports.edit_layout import SectionEdit, edit_layout, edit_section
 from services.registers.operations.reports.reword_sentence import SentenceEdit, reword_sentence
 from services.registers.operations.reports.submit_report import submit_report, withdraw_report
-from services.registers.operations.reports.write_report import ReportRef
 from services.registers.views.breakdowns import build_breakdowns
 from services.registers.views.organisations import resolve_organisation
 from services.registers.views.papers import FILE_FORMATS
-from services.registers.views.report import Report
+from services.registers.views.report import LANGUAGES, Report
+from services.registers.views.report_paper import annexes_of, paper_of, photo_of, photos_of
+from shared.imports.http import File, Routes
 from shared.json_types import JsonDict
 from shared.web import allow, current, sends
+from shared.web.middleware import MAX_UPLOAD_BODY_BYTES
 from shared.web.problems import language
-from shared.web.revisions import Tagged, etag, if_match
-from shared.web.schemas import Id, Input, Instant, Prose, QueryNumber, YesNo
+from shared.web.revisions import Tagged, View, etag, if_match
+from shared.web.schema_fields import Day
+from shared.web.schemas import Id, Input, Instant, Prose, QueryNumber, Text, WholeNumber, YesNo
 
 _YEARS = range(2000, 2100)
-MAX_SENTENCE_LENGTH = 1_000
-_LANGUAGES = ("zh", "en")
+MAX_SENTENCE_LENGTH = 5_000
 
 
 class WhichArgs(Input):
@@ -46,8 +51,9 @@ class ReportArgs(WhichArgs):
 
 
 class SentenceInput(Input):
-    """An edit to a sentence. Numbers that match a figure stay linked to it. Empty text restores a
-    generated sentence or deletes an added one.
+    """An edit to a sentence and the paragraph of that name. Text is stored as typed; a live figure
+    is written {{name}}, or {{~name}} to round it. Empty text restores a generated sentence or
+    deletes an added one, unless the sentence is being moved.
     """
 
     name = fields.String(
@@ -58,14 +64,55 @@ class SentenceInput(Input):
     )
     text = Prose(load_default="", min=0, max=MAX_SENTENCE_LENGTH)
     rounded = YesNo(
-        load_default=False, metadata={"description": ("Round large numbers, as in 1300多.")}
+        load_default=False, metadata={"description": ("Round the live figures, as in 1300多.")}
     )
     left = YesNo(load_default=False, metadata={"description": "Exclude it from the report."})
+    section = Text(load_default=None, max=60, metadata={"description": "Move it to this section."})
+    position = WholeNumber(
+        load_default=None, min=1, max=10_000, metadata={"description": "Its place in its section."}
+    )
+
+
+class ReportSectionInput(Input):
+    """An edit to a section, or a new one if ``name`` is omitted. Omitted fields stay as they are.
+    An empty title restores a generated section's, or deletes an added section.
+    """
+
+    name = Text(max=60)
+    title = Prose(min=0, max=100)
+    left = YesNo(metadata={"description": "Exclude it from the report."})
+    position = WholeNumber(min=1, max=10_000, metadata={"description": "Its place in `sections`."})
+
+    @validates_schema
+    def require_title(self, data: JsonDict, **_: object) -> None:
+        if not (data.get("name") or data.get("title")):
+            raise ValidationError("Missing data for required field.", "title")
+
+
+class ReportLayoutInput(Input):
+    """The text around the sections, and the annexes. An empty text or date restores the default."""
+
+    title = Prose(min=0, max=100)
+    addressee = Prose(min=0, max=100)
+    signature = Prose(min=0, max=100)
+    date = Day(allow_none=True)
+    annexes = fields.List(
+        fields.String(validate=validate.OneOf(ANNEXES)), validate=validate.Length(max=len(ANNEXES))
+    )
+
+
+class ReportPhotoInput(Input):
+    photo = File(required=True)
+    caption = Prose(load_default="", min=0, max=200)
 
 
 class FigureOfSentence(Schema):
     """A figure in a sentence. ``value`` is null if it is small enough to identify people."""
 
+    name = fields.String()
+    linked_automatically = fields.Boolean(
+        metadata={"description": "An earlier release linked a typed number to it; check it."}
+    )
     value = fields.Float(required=True, allow_none=True)
     unit = fields.String(required=True)
     source = fields.String(
@@ -87,6 +134,36 @@ class SentenceAnswer(Schema):
     figures = fields.List(fields.Nested(FigureOfSentence()), required=True)
 
 
+class CitationAnswer(Schema):
+    """A record that a generated paragraph draws on."""
+
+    kind = fields.String(required=True)
+    id = fields.String(required=True)
+    title = fields.String(required=True)
+
+
+class ParagraphAnswer(SentenceAnswer):
+    marker = fields.String(required=True, metadata={"description": "Its number, like 一是."})
+    template = fields.String(metadata={"description": "The text with placeholders, for editing."})
+    left = fields.Boolean(required=True)
+    records = fields.List(fields.Nested(CitationAnswer()), required=True)
+
+
+class ReportSectionAnswer(Schema):
+    """A section. A draft also lists those that are empty or excluded (``left``)."""
+
+    name = fields.String(required=True)
+    title = fields.String(required=True)
+    heading = fields.String(required=True, metadata={"description": "The numbered title."})
+    left = fields.Boolean(required=True)
+    paragraphs = fields.List(fields.Nested(ParagraphAnswer()), required=True)
+
+
+class ReportPhotoAnswer(Schema):
+    photo_id = fields.String(required=True)
+    caption = fields.String(required=True)
+
+
 class ReportAnswer(Schema):
     organisation_id = fields.String(required=True)
     organisation = fields.String(required=True)
@@ -94,11 +171,20 @@ class ReportAnswer(Schema):
     half = fields.Integer(required=True, allow_none=True)
     sent_at = Instant(required=True, allow_none=True)
     sentences = fields.List(fields.Nested(SentenceAnswer()), required=True)
+    title = fields.String(required=True)
+    addressee = fields.String(required=True)
+    sections = fields.List(fields.Nested(ReportSectionAnswer()), required=True)
+    signature = fields.String(required=True)
+    date = fields.String(
+        required=True, allow_none=True, metadata={"description": "Null until set or submitted."}
+    )
+    annexes = fields.List(fields.String(), required=True)
+    photos = fields.List(fields.Nested(ReportPhotoAnswer()), required=True)
 
 
 def blueprint(context: Context) -> Blueprint:
     """Build the work report routes. Those that change it return the updated report."""
-    routes = Blueprint("reports", __name__, url_prefix="/api/v1/reports")
+    routes = Routes("reports", __name__, url_prefix="/api/v1/reports")
 
     @routes.get("/<string:year>")
     @allow("coordinator")
@@ -112,26 +198,41 @@ def blueprint(context: Context) -> Blueprint:
             return as_file(report, args["format"])
         return serialise_report(report), etag(report.record)
 
-    def load_requested_report() -> Report:
-        args, year = WhichArgs().load(request.args), (request.view_args or {})["year"]
-        return load_report(year, args["half"], args["organisation_id"], context)
-
-    def apply_change(year: str, args: JsonDict, change: Callable[[Report], None]) -> Tagged:
-        """Apply a change and return the updated report with its ETag."""
-        report_args = (year, args["half"], args["organisation_id"], context)
-        change(load_report(*report_args))
-        report = load_report(*report_args)
-        return serialise_report(report), etag(report.record)
-
     @routes.post("/<string:year>/sentences")
     @allow("coordinator")
     @routes.arguments(WhichArgs(), location="query")
     @routes.arguments(SentenceInput())
     @routes.response(200, ReportAnswer())
-    @if_match(lambda _: load_requested_report().record, key=lambda: load_requested_report().key)
+    @_if_unchanged(context)
     def post_sentence(args: JsonDict, body: JsonDict, year: str) -> Tagged:
-        """Edit, exclude or add a sentence."""
-        return apply_change(year, args, lambda report: reword(report, body, context))
+        """Edit, move, exclude or add a sentence and its paragraph."""
+        edit = SentenceEdit(language=language(), **body)
+        return _apply_change(year, args, context, lambda report: reword_sentence(report, edit))
+
+    @routes.post("/<string:year>/sections")
+    @allow("coordinator")
+    @routes.arguments(WhichArgs(), location="query")
+    @routes.arguments(ReportSectionInput())
+    @routes.response(200, ReportAnswer())
+    @_if_unchanged(context)
+    def post_section(args: JsonDict, body: JsonDict, year: str) -> Tagged:
+        """Add, rename, move or exclude a section."""
+        return _apply_change(
+            year,
+            args,
+            context,
+            lambda report: edit_section(report, SectionEdit(language(), **body)),
+        )
+
+    @routes.patch("/<string:year>")
+    @allow("coordinator")
+    @routes.arguments(WhichArgs(), location="query")
+    @routes.arguments(ReportLayoutInput())
+    @routes.response(200, ReportAnswer())
+    @_if_unchanged(context)
+    def patch_report(args: JsonDict, body: JsonDict, year: str) -> Tagged:
+        """Set the title, addressee, signature, date or annexes."""
+        return _apply_change(year, args, context, lambda report: edit_layout(report, body))
 
     @routes.post("/<string:year>/send")
     @allow("coordinator")
@@ -139,7 +240,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, ReportAnswer())
     def post_submission(args: JsonDict, year: str) -> Tagged:
         """Submit the report to parent organisations and freeze its content."""
-        return apply_change(year, args, lambda report: submit(report, context))
+        return _apply_change(year, args, context, submit)
 
     @routes.post("/<string:year>/take-back")
     @allow("coordinator")
@@ -147,9 +248,72 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, ReportAnswer())
     def post_withdrawal(args: JsonDict, year: str) -> Tagged:
         """Withdraw a submitted report so that it can be edited."""
-        return apply_change(year, args, lambda report: withdraw(report, context))
+        return _apply_change(year, args, context, withdraw_report)
 
+    _add_photo_routes(routes, context)
     return routes
+
+
+def _add_photo_routes(routes: Blueprint, context: Context) -> None:
+    @routes.post("/<string:year>/photos")
+    @allow("coordinator")
+    @routes.arguments(WhichArgs(), location="query")
+    @routes.arguments(ReportPhotoInput(), location="files", unknown=None)
+    @routes.response(200, ReportAnswer())
+    def post_photo(args: JsonDict, body: JsonDict, year: str) -> Tagged:
+        """Add a photo to the annex."""
+        return _apply_change(
+            year,
+            args,
+            context,
+            lambda report: add_photo(report, body["photo"].read(), body["caption"]),
+        )
+
+    @routes.delete("/<string:year>/photos/<string:report_photo_id>")
+    @allow("coordinator")
+    @routes.arguments(WhichArgs(), location="query")
+    @routes.response(200, ReportAnswer())
+    @_if_unchanged(context)
+    def delete_photo(args: JsonDict, year: str, report_photo_id: str) -> Tagged:
+        """Remove a photo from the annex."""
+        return _apply_change(
+            year, args, context, lambda report: remove_photo(report, report_photo_id)
+        )
+
+    @routes.get("/<string:year>/photos/<string:report_photo_id>")
+    @allow("coordinator")
+    @routes.arguments(WhichArgs(), location="query")
+    @sends(routes, "image/jpeg")
+    def get_photo(args: JsonDict, year: str, report_photo_id: str) -> Response:
+        """Download a photo of the annex."""
+        report = load_report(year, args["half"], args["organisation_id"], context)
+        return photo_response(report, report_photo_id)
+
+    @routes.before_request
+    def raise_upload_limit() -> None:
+        if request.endpoint == "reports.post_photo":
+            request.max_content_length = MAX_UPLOAD_BODY_BYTES
+
+
+def _requested_report(context: Context) -> Report:
+    args, year = WhichArgs().load(request.args), (request.view_args or {})["year"]
+    return load_report(year, args["half"], args["organisation_id"], context)
+
+
+def _if_unchanged(context: Context) -> Callable[[View], View]:
+    return if_match(
+        lambda *_: _requested_report(context).record, key=lambda: _requested_report(context).key
+    )
+
+
+def _apply_change(
+    year: str, args: JsonDict, context: Context, change: Callable[[Report], object]
+) -> Tagged:
+    """Apply a change and return the updated report with its ETag."""
+    report_args = (year, args["half"], args["organisation_id"], context)
+    change(load_report(*report_args))
+    report = load_report(*report_args)
+    return serialise_report(report), etag(report.record)
 
 
 def load_report(
@@ -174,52 +338,36 @@ def as_file(report: Report, kind: str) -> Response:
     return response
 
 
+def photo_response(report: Report, photo_id: str) -> Response:
+    """Return an annex photo. Raises NoSuchReportPhoto."""
+    headers = {"Cache-Control": "no-store"}
+    return Response(photo_of(report, photo_id), mimetype="image/jpeg", headers=headers)
+
+
 def serialise_report(report: Report) -> JsonDict:
     """Serialise the report for the API."""
-    names = [*FigureOfSentence().fields]
-    sent = report.record["sent"]
+    sent, paper = report.record["sent"], paper_of(report, language())
+    sections = paper["sections"] if sent else report.live_sections(language())
     return {
         "organisation_id": report.organisation["_id"],
         "organisation": report.organisation["name"],
         "year": report.year,
         "half": report.half,
         "sent_at": sent and sent["at"],
-        "sentences": [
-            {
-                "name": sentence["name"],
-                "text": sentence["text"],
-                "figures": [
-                    {name: figure[name] for name in names if name in figure}
-                    for figure in sentence["figures"]
-                ],
-            }
-            for sentence in report.included_sentences(language())
-        ],
+        "sentences": report.included_sentences(language()),
+        **paper,
+        "date": paper["date"] if sent else report.record["layout"].get("date"),
+        "sections": sections,
+        "annexes": annexes_of(report),
+        "photos": photos_of(report),
     }
 
 
-def reword(report: Report, data: JsonDict, context: Context) -> None:
-    """Apply an edit to one sentence. Raises NoSuchSentence, ReportSent."""
-    name = data["name"] or None
-    pieces = report.pieces(name, data["text"], rounded=data["rounded"])
-    message = SentenceEdit(name, language(), pieces, left=data["left"])
-    reword_sentence(_report_ref(report), message, context=context)
-
-
-def submit(report: Report, context: Context) -> None:
+def submit(report: Report) -> None:
     """Submit a snapshot of the tables and text in both languages. Raises ReportSent."""
-    sentences = {
-        code: [row for row in report.live_sentences(code) if not row["left"]] for code in _LANGUAGES
+    snapshot = {
+        "sentences": {language: report.included_sentences(language) for language in LANGUAGES},
+        "paper": {language: paper_of(report, language) for language in LANGUAGES},
+        **build_breakdowns(report),
     }
-    submit_report(
-        _report_ref(report), {"sentences": sentences, **build_breakdowns(report)}, context=context
-    )
-
-
-def withdraw(report: Report, context: Context) -> None:
-    """Withdraw the submitted report. Raises ReportSent."""
-    withdraw_report(_report_ref(report), context=context)
-
-
-def _report_ref(report: Report) -> ReportRef:
-    return ReportRef(report.organisation, report.year, report.half, current())
+    submit_report(report, snapshot)

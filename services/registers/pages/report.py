@@ -7,27 +7,41 @@ submitted to its parent organisations.
 import re
 from calendar import month_name
 from datetime import date
+from urllib.parse import quote
 
 from flask import Response, redirect, request
 
 from services.registers.context import Context
+from services.registers.domain.report.outline import ANNEXES, Section
 from services.registers.domain.report.sentences import Clause
+from services.registers.domain.report.wording import PLACEHOLDER
 from services.registers.http.reports import (
     MAX_SENTENCE_LENGTH,
     ReportArgs,
+    ReportLayoutInput,
+    ReportPhotoInput,
+    ReportSectionInput,
     SentenceInput,
     WhichArgs,
     as_file,
     load_report,
-    reword,
+    photo_response,
     submit,
-    withdraw,
 )
+from services.registers.operations.reports.annex_photos import MAX_PHOTOS, add_photo, remove_photo
+from services.registers.operations.reports.edit_layout import SectionEdit, edit_layout, edit_section
+from services.registers.operations.reports.reword_sentence import SentenceEdit, reword_sentence
+from services.registers.operations.reports.submit_report import withdraw_report
 from services.registers.views.breakdowns import COLUMNS, by_month, by_organisation
 from services.registers.views.figures import figure_page_url
 from services.registers.views.organisations import resolve_organisation
-from services.registers.views.papers.labels import format_number, title_of
+from services.registers.views.papers.labels import (
+    format_full_date,
+    format_number,
+    imported_note,
+)
 from services.registers.views.report import Report
+from services.registers.views.report_paper import annexes_of, paper_of, photos_of
 from shared.english import agree
 from shared.json_types import JsonDict
 from shared.pages import EditForm, Form, Pages, done, show, t
@@ -46,6 +60,13 @@ _SOURCES = {
     "counted": ("来自现场清点：", "Counted by organisers: "),
     "reported": ("来自填报数据：", "From reported figures: "),
     "recorded": ("来自系统记录：", "From system records: "),
+}
+_RECORD_URLS = {
+    "task": "/desk/tasks/",
+    "project": "/desk/projects/",
+    "activity": "/organise/",
+    "team": "/office/teams/",
+    "honour": "/office/records/honours/",
 }
 
 
@@ -83,15 +104,26 @@ def pages(context: Context) -> Pages:
     @routes.post("/<string:year>")
     @allow("coordinator")
     def update_report(year: str) -> Response:
-        """Edit a sentence, or submit or withdraw the report."""
+        """Edit, submit or withdraw the report."""
         args = load_query(ReportArgs())
         work_report = load_report(year, args["half"], args["organisation_id"], context)
         lock_for_edit(work_report.key)
         form = _submitted_form(work_report)
-        if form.attempt(lambda: _apply_form(form, work_report, context)):
+        if form.attempt(lambda: _apply_form(form, work_report)):
             url = report_url(work_report.organisation["_id"], work_report.year, work_report.half)
+            if form.name in ("sentence", "section") and form.value("name"):
+                url += f"#{form.name}-{quote(form.value('name'))}"
+            elif form.name in ("photo", "remove_photo"):
+                url += "#photos"
             return done(url, "已保存。", "Changes saved.")
         return render_report_page(work_report, form, context)
+
+    @routes.get("/<string:year>/photos/<string:report_photo_id>")
+    @allow("coordinator")
+    def show_photo(year: str, report_photo_id: str) -> Response:
+        args = load_query(WhichArgs())
+        work_report = load_report(year, args["half"], args["organisation_id"], context)
+        return photo_response(work_report, report_photo_id)
 
     return routes
 
@@ -106,21 +138,38 @@ def default_period(today: date) -> tuple[int, int | None]:
 
 
 def _submitted_form(report: Report) -> Form:
-    name = request.form.get("name")
-    for sentence in report.live_sentences(language()) if name and not report.record["sent"] else ():
-        if sentence["name"] == name:
-            return sentence_form(sentence, sent=True)
-    return Form(name=request.form.get("form", ""))
+    name, kind = request.form.get("name"), request.form.get("form", "")
+    if kind == "layout":
+        return _layout_form(report)
+    for section in report.live_sections(language()) if name and not report.record["sent"] else ():
+        if kind == "section" and section["name"] == name:
+            return section_form(section, sent=True)
+        for paragraph in section["paragraphs"]:
+            if kind != "section" and paragraph["name"] == name:
+                return sentence_form(paragraph, sent=True)
+    return Form(name=kind)
 
 
-def _apply_form(form: Form, report: Report, context: Context) -> None:
+def _apply_form(form: Form, report: Report) -> None:
     """Submit, withdraw or edit the report, according to the posted form."""
-    if form.name == "send":
-        submit(report, context)
-    elif form.name == "take_back":
-        withdraw(report, context)
-    else:
-        reword(report, form.load(SentenceInput()), context)
+    match form.name:
+        case "send":
+            submit(report)
+        case "take_back":
+            withdraw_report(report)
+        case "section":
+            data = form.load(ReportSectionInput()) | {"left": "left" in form.submitted}
+            edit_section(report, SectionEdit(language(), **data))
+        case "layout":
+            edit_layout(report, {"annexes": []} | form.load(ReportLayoutInput()))
+        case "photo":
+            caption = form.load(ReportPhotoInput(only=["caption"]))["caption"]
+            file = request.files.get("photo")
+            add_photo(report, file.read() if file else b"", caption)
+        case "remove_photo":
+            remove_photo(report, form.value("photo_id"))
+        case _:
+            reword_sentence(report, SentenceEdit(language=language(), **form.load(SentenceInput())))
 
 
 def report_url(organisation_id: str, year: int, half: int | None) -> str:
@@ -132,7 +181,8 @@ def report_url(organisation_id: str, year: int, half: int | None) -> str:
 def render_report_page(report: Report, form: Form, context: Context) -> Response:
     """Render the page; ``form`` is the submitted form, if any."""
     locale, sent = language(), report.record["sent"]
-    sentences = report.included_sentences(locale) if sent else report.live_sentences(locale)
+    paper, editable = paper_of(report, locale), report.is_own and not sent
+    sections = report.live_sections(locale) if editable else paper["sections"]
     clauses = {
         f"{sentence.name}.{clause.name}": clause
         for sentence in report.sentences
@@ -140,7 +190,17 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
     }
     return show(
         "registers/report.html",
-        title=title_of(report, locale),
+        title=paper["title"],
+        paper=paper,
+        day=format_full_date(date.fromisoformat(paper["date"]), locale),
+        editable=editable,
+        section_form=section_form,
+        layout=form if form.name == "layout" else _layout_form(report),
+        annexes=[(name, t(*title)) for name, title in ANNEXES.items()],
+        photos=photos_of(report),
+        max_photos=MAX_PHOTOS,
+        record_urls=_RECORD_URLS,
+        placeholders=_placeholders(report) if editable else [],
         status=form.status,
         form=form,
         **_filter_options(report, context),
@@ -154,11 +214,17 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
         compared=report.has_comparison,
         earlier=t(*(_SAME_PERIOD if report.has_ended else _WHOLE_PERIOD)),
         here=report_url(report.organisation["_id"], report.year, report.half),
-        sentences=[
-            _sentence_view(row, report, clauses) for row in sentences if not row.get("left")
+        sections=[
+            {
+                **section,
+                "paragraphs": [
+                    _sentence_view(row, report, clauses) for row in section["paragraphs"]
+                ],
+            }
+            for section in sections
         ],
-        left=[row for row in sentences if row.get("left")],
         months=[{**row, "name": _month(row["name"])} for row in by_month(report)],
+        imported_note=imported_note(report, locale),
         organisations=by_organisation(report),
         columns=[(name, t(*labels)) for name, labels in COLUMNS.items()],
         below=_submitted_below(report, context),
@@ -167,7 +233,24 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
 
 def sentence_form(sentence: JsonDict, *, sent: bool = False) -> EditForm:
     """Build a sentence's edit form; its ``left`` box excludes the sentence from the report."""
-    return EditForm({"text": sentence["text"], "left": sentence["left"]}, "sentence", sent=sent)
+    return EditForm({"text": sentence["template"], "left": sentence["left"]}, "sentence", sent=sent)
+
+
+def section_form(section: Section, *, sent: bool = False) -> EditForm:
+    return EditForm({"title": section["title"], "left": section["left"]}, "section", sent=sent)
+
+
+def _layout_form(report: Report) -> EditForm:
+    return EditForm({**report.record["layout"], "annexes": annexes_of(report)}, "layout")
+
+
+def _placeholders(report: Report) -> list[tuple[str, str]]:
+    """List the label and current text of each figure that is not zero."""
+    return [
+        (label, report.text_of([{"figure": name, "about": False}], language()))
+        for name, label in report.labels[language()].items()
+        if report.facts[name].number.value
+    ]
 
 
 def _month(number: str) -> str:
@@ -216,10 +299,31 @@ def _sentence_view(sentence: JsonDict, report: Report, clauses: dict[str, Clause
         for figure in sentence["figures"]
     }
     pieces = [
-        {"text": _pad_money(piece["text"]), "figure": figures.get(piece["figure"])}
+        {
+            "text": _pad_money(piece["text"]) if piece["figure"] else piece["text"],
+            "figure": figures.get(piece["figure"]),
+        }
         for piece in sentence["pieces"]
     ]
-    return {**sentence, "pieces": pieces, "figures": [*figures.values()]}
+    labels = {*report.labels[language()].values()}
+    placeholders = PLACEHOLDER.finditer(sentence.get("template", ""))
+    return {
+        **sentence,
+        "pieces": pieces,
+        "figures": [
+            figure
+            for name, figure in figures.items()
+            if name in clauses or figure.get("now", figure["value"]) != figure["value"]
+        ],
+        "may_count_twice": [
+            figure["label"]
+            for name, figure in figures.items()
+            if report.is_own
+            and name in clauses
+            and report.scope.may_count_twice(clauses[name].figure)
+        ],
+        "unknown": [match[0] for match in placeholders if match[2] not in labels],
+    }
 
 
 def _submitted_below(report: Report, context: Context) -> list[tuple[str, str]]:

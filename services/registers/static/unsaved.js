@@ -5,7 +5,7 @@
   function changed(form) {
     return form.querySelector(".conflict") || [].some.call(form.elements, function (field) {
       return field.type === "checkbox" ? field.checked !== field.defaultChecked
-        : field.type === "textarea" && field.value !== field.defaultValue;
+        : /^(text|textarea|date)$/.test(field.type) && field.value !== field.defaultValue;
     });
   }
   function save(form) {

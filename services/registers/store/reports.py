@@ -7,7 +7,11 @@ organisation_id, organisation_path, year, half (None for the whole year)
 texts  {sentence: {zh: pieces, en: pieces}}: edited sentences (domain/report/wording.py)
 own    names of added sentences
 left   names of excluded sentences
-sent   None, or the submitted snapshot: {at, by, sentences, months, organisations}
+order, placed   the paragraph names in their chosen order, and {paragraph: its chosen section}
+section_titles, section_order, left_sections   renamed or added, moved and excluded sections
+layout  the typed title, addressee, signature and date, and the chosen annexes
+photos  [{photo_id, caption, file}], with the images in the service's attachment store
+sent   None, or the submitted snapshot: {at, by, sentences, paper, months, organisations}
 commands  recent command ids, for idempotency
 """
 
@@ -39,7 +43,7 @@ class Reports:
     ) -> Document:
         """Return the stored record, or a blank one."""
         blank = self.blank(organisation, year, half)
-        return self._rows.find_one({"_id": blank["_id"]}, session=session) or blank
+        return blank | (self._rows.find_one({"_id": blank["_id"]}, session=session) or {})
 
     def blank(self, organisation: Document, year: int, half: int | None) -> Document:
         """Return the record of an unedited report."""
@@ -52,6 +56,13 @@ class Reports:
             "texts": {},
             "own": [],
             "left": [],
+            "order": [],
+            "placed": {},
+            "section_titles": {},
+            "section_order": [],
+            "left_sections": [],
+            "layout": {},
+            "photos": [],
             "sent": None,
             "commands": [],
         }

@@ -16,6 +16,7 @@ from tests.unit.registers import heard
 from tests.unit.registers.heard import ABOVE, TOWN, event
 
 ROLES = ("volunteer", "organiser", "coordinator", "administrator")
+_PHOTO = f"/api/v1/reports/2026/photos/{TOWN}"
 _DAYS = "first=2026-01-01&last=2026-12-31"
 _CASES = tuple(f"/api/v1/{path}" for path in KINDS)
 """Who may do what with them is tried in test_cases.py."""
@@ -31,6 +32,11 @@ ROUTES = {
     "DELETE /api/v1/registers/layouts/<string:key>": f"/api/v1/registers/layouts/{TOWN}",
     "GET /api/v1/registers/<string:name>": "/api/v1/registers/activities",
     "POST /api/v1/reports/<string:year>/sentences": "/api/v1/reports/2026/sentences",
+    "PATCH /api/v1/reports/<string:year>": "/api/v1/reports/2026",
+    "POST /api/v1/reports/<string:year>/sections": "/api/v1/reports/2026/sections",
+    "POST /api/v1/reports/<string:year>/photos": "/api/v1/reports/2026/photos",
+    "GET /api/v1/reports/<string:year>/photos/<string:report_photo_id>": _PHOTO,
+    "DELETE /api/v1/reports/<string:year>/photos/<string:report_photo_id>": _PHOTO,
     "POST /api/v1/reports/<string:year>/send": "/api/v1/reports/2026/send",
     "POST /api/v1/reports/<string:year>/take-back": "/api/v1/reports/2026/take-back",
 }

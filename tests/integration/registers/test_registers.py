@@ -198,3 +198,39 @@ def test_a_team_says_what_it_did_this_year(app: Flask, visitor: Any, deliver: De
     found = visitor(app, HER, [("coordinator", PATH)]).get(piece)
     assert "参与志愿者1" in "".join(found.html.text.split())
     assert visitor(app, HER, ORGANISER).get(piece, status="*").body == b""
+
+
+def test_a_register_is_in_date_order_with_totals_and_signature_lines(app, visitor, deliver):
+    deliver([heard.activity("early", MARCH.replace(month=1), results=RESULTS)])
+    page = visitor(app, HER, ORGANISER).get("/desk/registers/activities")
+    [sheet] = read_sheets("x.xlsx", page.click("Excel").body)
+    _, first, second, total, signatures = (line.cells for line in sheet.lines)
+    assert (first[1], second[1]) == ("2026-01-05", "2026-03-05")
+    assert (total[0], total[5], total[7], total[9]) == ("合计", "3", "240", "1000")
+    assert signatures[0].split()[:3] == [
+        "填报单位（盖章）：青禾村",
+        "填表人：",
+        "审核人：",
+    ]
+
+
+@pytest.mark.parametrize("name", ["places", "projects"])
+def test_an_earlier_year_lists_a_village_that_has_moved_away(ask, deliver, clock, name):
+    clock.now, other = datetime(2027, 6, 1, tzinfo=UTC), id_from("other town")
+    moved = {
+        "path": f"/{other}/{VILLAGE}/",
+        "former_parents": [{"last_year": 2026, "parent_id": heard.TOWN}],
+    }
+    deliver(
+        [
+            event(volunteers.OrganisationChanged, organisation_id=other, path=f"/{other}/"),
+            event(volunteers.OrganisationChanged, organisation_id=VILLAGE, revision=99, **moved),
+        ]
+    )
+    for path, year, rows in (
+        (heard.ABOVE, 2026, 1),
+        (heard.ABOVE, 2027, 0),
+        (f"/{other}/", 2026, 0),
+    ):
+        register = ask("GET", f"registers/{name}?year={year}", None, [("coordinator", path)])
+        assert len(register.json["items"]) == rows

@@ -14,6 +14,7 @@ from tests.unit.registers.heard import ABOVE
 __all__ = ["tree"]
 COMMANDS = {
     "sentences": {"text": "宣讲进村，120名群众到场。"},
+    "sections": {"title": "思想引领"},
     "send": {},
 }
 

@@ -15,11 +15,12 @@ from tests.contexts import context_of
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.test_lines import JULY
 from tests.integration.registers.test_reports import YEAR, tree
-from tests.unit.registers.heard import ABOVE, PATH, TOWN, VILLAGE, credit
+from tests.unit.registers.heard import ABOVE, PATH, TOWN, VILLAGE, activity, credit
 
 __all__ = ["tree"]
 PAGE = f"/desk/report/2026?organisation_id={TOWN}"
 HELD = "开展活动1场，服务群众120人次，发放慰问款物500元。"
+OPENING = "开展各类活动1场，服务群众120人次，发放慰问款物500元。"
 GRANTS = [("coordinator", ABOVE)]
 Texts = Callable[..., list[str]]
 
@@ -40,17 +41,17 @@ def texts(client: FlaskClient, bearer: Callable[..., dict[str, str]]) -> Texts:
     return read
 
 
-def sentence(page: Any, beginning: str = "开展活动") -> Any:
+def sentence(page: Any, phrase: str = "开展各类活动") -> Any:
     """The form that rewords this one."""
     found = [form for form in page.forms.values() if "text" in form.fields]
-    return next(form for form in found if form["text"].value.startswith(beginning))
+    return next(form for form in found if phrase in form["text"].value)
 
 
 def test_each_number_opens_to_its_records(her: Any) -> None:
     page = her.get("/desk/report").follow()
     assert "2026年工作总结" in page.html.h1.text
     assert "来自系统记录：开展活动1场" in page.text
-    guests = page.click("^120$")
+    guests = page.click("^120$", index=0)
     assert "120" in guests.html.find(class_="lead").text
     assert guests.html.find("a", href=lambda to: to.startswith("/organise/"))
 
@@ -70,38 +71,41 @@ def test_the_year_before_stands_beside_it_once_there_is_one(her: Any) -> None:
 def test_a_sentence_is_reworded_and_its_figures_go_on(
     her: Any, deliver: Deliver, texts: Texts
 ) -> None:
-    form = sentence(her.get(PAGE), "参与志愿者")
-    form["text"] = "全镇有2名志愿者参加了服务，共2.5小时。"
+    form = sentence(her.get(PAGE), "名志愿者")
+    form["text"] = "全镇有{{志愿服务·参与志愿者}}名志愿者参加了服务，共2.5小时。"
     page = form.submit().follow()
     assert page.click("^2$").html.find(class_="lead").strong.text == "2"
     deliver([credit("talk", JULY, "qian", 0)])
     assert "全镇有3名志愿者参加了服务，共2.5小时。" in texts()
-    form = sentence(her.get(PAGE), "全镇有3名")
+    form = sentence(her.get(PAGE), "全镇有")
     form["text"] = ""
     form.submit()
     assert "参与志愿者3人，服务3人次，共2.5小时。" in texts()
 
 
-def test_large_numbers_are_rounded(her: Any, texts: Texts) -> None:
+def test_large_numbers_are_rounded(her: Any, deliver: Deliver, texts: Texts) -> None:
     form = sentence(her.get(PAGE))
-    form["rounded"] = True
+    form["text"], form["rounded"] = "走访1312户，服务{{活动·受益人次}}人次。", True
     form.submit()
-    assert texts()[0] == "开展活动1场，服务群众120人次，发放慰问款物500元。"
+    deliver([activity("fair", JULY, results={"guests": 1192, "goods": {}, "fen": 0})])
+    assert texts()[0] == "走访1312户，服务1300多人次。"
 
 
 def test_a_sentence_is_left_out_and_put_in_again(her: Any, texts: Texts) -> None:
     sentence(her.get(PAGE)).submit("left")
     assert HELD not in texts()
     page = her.get(PAGE)
-    assert HELD in page.text
+    assert OPENING in page.text
     back = next(form for form in page.forms.values() if form.html.button.text == "列入总结")
     back.submit()
     assert texts()[0] == HELD
 
 
-def test_one_of_her_own_follows_the_records_too(her: Any, deliver: Deliver, texts: Texts) -> None:
+def test_a_paragraph_is_added_and_deleted(her: Any, texts: Texts) -> None:
     def add(text: str) -> None:
-        form = next(form for form in her.get(PAGE).forms.values() if "添加" in form.html.text)
+        form = next(
+            form for form in her.get(PAGE).forms.values() if form.html.button.text == "添加"
+        )
         form["text"] = text
         form.submit().follow()
 
@@ -138,7 +142,7 @@ def test_the_level_above_reads_what_was_made_of_it_once_it_is_sent(
     form["text"] = "全村办了1场活动。"
     form.submit().follow()
     above = her.get(page)
-    assert HELD in above.html.text
+    assert OPENING in above.html.text
     assert "尚未报送" in above.text
     assert not [form for form in above.forms.values() if form.method == "post"]
     send = next(

@@ -65,10 +65,9 @@ def test_as_word_it_has_the_sentences_and_the_tables(
     properties = paper.core_properties
     assert (properties.title, properties.author) == ("town2026年下半年工作总结", "")
     texts = [line.text for line in paper.paragraphs]
-    assert texts[:2] == [
-        "town2026年下半年工作总结", "开展活动1场，服务群众120人次，发放慰问款物500元。"
-    ]  # fmt: skip
-    sources, months, units = paper.tables
+    assert texts[0] == "town2026年下半年工作总结"
+    assert texts[1].endswith("town共开展各类活动1场，服务群众120人次，发放慰问款物500元。")
+    sources, months, units, _ = paper.tables
     assert [cell.text for cell in sources.rows[2].cells] == ["", "120", "人次", "清点"]
     assert [cell.text for cell in months.rows[1].cells][:3] == ["7", "1", "120"]
     assert [row.cells[0].text for row in units.rows] == ["组织", "village"]
@@ -79,7 +78,7 @@ def test_the_year_before_stands_in_the_tables_once_there_is_one(
 ) -> None:
     deliver([heard.activity("before", JULY.replace(year=2025))])
     paper = Document(io.BytesIO(client.get(f"{YEAR}?format=docx", headers=who).data))
-    sources, months, _ = paper.tables
+    sources, months, *_ = paper.tables
     assert [cell.text for cell in sources.rows[1].cells][1:] == ["1", "场", "系统记录", "1"]
     assert [cell.text for cell in months.rows[1].cells][:4] == ["7", "1", "1", "120"]
 

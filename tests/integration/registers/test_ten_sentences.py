@@ -5,6 +5,7 @@ and all of it again: twice, in disorder.
 """
 
 import io
+import re
 from collections.abc import Callable, Iterator, Sequence
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -58,15 +59,16 @@ def report(ask: Ask, **facts: int) -> None:
 
 
 def reworded(ask: Ask, beginning: str, text: str) -> None:
-    """The coordinator types another text for the sentence that begins so."""
+    """Rewrite the sentence with this beginning; {clause} inserts one of its live figures."""
     names = [one["name"] for one in ask(YEAR)["sentences"] if one["text"].startswith(beginning)]
-    ask(f"{YEAR}/sentences", {"name": names[0], "text": text})
+    template = re.sub(r"\{(~?)(\w+)}", lambda m: "{{" + f"{m[1]}{names[0]}.{m[2]}" + "}}", text)
+    ask(f"{YEAR}/sentences", {"name": names[0], "text": template})
 
 
 def figures_of(ask: Ask, text: str) -> list[float]:
     """Those of a sentence that stands in Word; each is what its own list comes to."""
     paper = Document(io.BytesIO(ask(f"{YEAR}?format=docx")["file"]))
-    assert text in [line.text for line in paper.paragraphs]
+    assert sum(text in line.text for line in paper.paragraphs) == 1
     [found] = [one for one in ask(YEAR)["sentences"] if one["text"] == text]
     told = [figure["value"] for figure in found["figures"]]
     assert [counted(ask, figure["lines"]) for figure in found["figures"]] == told
@@ -122,7 +124,9 @@ def test_1_lectures(ask: Ask, deliver: Deliver) -> None:
         9800,
     ]
     text = "男女平等基本国策讲座12场，参与1300多人，发放资料近万份。"
-    reworded(ask, "男女平等", text)
+    reworded(
+        ask, "男女平等", "男女平等基本国策讲座{sessions}场，参与{~guests}人，发放资料{~资料}份。"
+    )
     assert figures_of(ask, text) == [12, 1312, 9800]
     results = {"guests": 210, "goods": {"资料": 816}, "fen": 0}
     corrected = activity(
@@ -139,7 +143,7 @@ def test_2_courses(ask: Ask, deliver: Deliver) -> None:
         told += [attendance(f"c{n}", start, f"p{who}", gives="training") for who in range(learners)]
     deliver(told)
     assert figures_of(ask, "举办33期培训4867人次。") == [33, 4867]
-    reworded(ask, "举办33期", "全年举办33期培训4867人次。")
+    reworded(ask, "举办33期", "全年举办{courses}期培训{learners}人次。")
     absent = attendance("c0", NEW_YEAR, "p0", revision=2, gives="training", void=True)
     deliver(in_disorder([*told[:600], absent]))
     assert figures_of(ask, "全年举办33期培训4866人次。") == [33, 4866]
@@ -168,7 +172,7 @@ def test_5_children(ask: Ask) -> None:
         505,
     ]
     text = "儿童慰问与结对活动55次，赠物70多万元，受益505人。"
-    reworded(ask, "儿童慰问", text)
+    reworded(ask, "儿童慰问", "儿童慰问与结对活动{visits}次，赠物{~gifts}，受益{children}人。")
     assert figures_of(ask, text) == [55, 713_000, 505]
 
 
@@ -209,7 +213,7 @@ def test_9_organisations(ask: Ask, deliver: Deliver) -> None:
     ]
     deliver(in_disorder(told))
     report(ask, units=628)
-    reworded(ask, "新建单位", "新建两新妇联组织489个，组建率95.54%。")
+    reworded(ask, "新建单位", "新建两新妇联组织{founded}个，组建率{share}%。")
     assert figures_of(ask, "新建两新妇联组织489个，组建率95.54%。") == [489, 95.54]
 
 
@@ -225,6 +229,6 @@ def test_10_a_campaign(ask: Ask, deliver: Deliver) -> None:
         told += [credit(f"b{n}", start, f"v{who}", 120) for who in (*people, n + 1)]
     deliver(told)
     assert figures_of(ask, "美丽家园行动：参与志愿者2968人，开展活动33次。") == [2968, 33]
-    reworded(ask, "美丽家园", "参与服务志愿者近3000人，开展活动33次。")
+    reworded(ask, "美丽家园", "参与服务志愿者{~people}人，开展活动{sessions}次。")
     deliver(in_disorder(told[:400]))
     assert figures_of(ask, "参与服务志愿者近3000人，开展活动33次。") == [2968, 33]

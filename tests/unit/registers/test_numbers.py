@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.registers.domain.report.numbers import find_numbers, format_approximate
+from services.registers.domain.report.numbers import format_approximate
 
 
 @pytest.mark.parametrize(
@@ -25,5 +25,3 @@ def test_about(value: float, unit: str, zh: str, en: str) -> None:
         zh,
         en,
     )
-    [said] = find_numbers(f"共{zh}")
-    assert said.least <= value <= said.most

@@ -1,27 +1,11 @@
-"""Format and parse the exact and approximate numbers (约数) used in reports."""
+"""Format the exact and approximate numbers (约数) used in reports."""
 
-import re
 from math import floor, log10
-from typing import NamedTuple
 
 _WAN = 10_000  # 万, the Chinese counting unit
 _NEARLY = 0.98
 """A value at or above this fraction of a round number is "nearly" that number."""
 _MIN_APPROXIMATE = 100
-_NUMBER_PATTERN = re.compile(
-    r"(?P<near>近|约|nearly |about |over )?(?P<digits>\d[\d,]*(?:\.\d+)?)?"
-    r"(?P<more>[多余])?(?P<wan>万)?(?P<after>[多余])?"
-)
-
-
-class NumberMention(NamedTuple):
-    """A number found in a text: its position and the range of values it could stand for."""
-
-    start: int
-    end: int
-    least: float
-    most: float
-    about: bool  # whether the number is approximate
 
 
 def format_exact(value: float, unit: str, language: str) -> str:
@@ -58,38 +42,6 @@ def format_approximate(value: float, unit: str, language: str) -> str:
         return f"over {below:,}{money}"
     tens = below >= 10 * _WAN and below % (10 * _WAN) == 0
     return (f"{_format_decimal(below / _WAN)}多万" if tens else f"{_format_round(below)}多") + money
-
-
-def find_numbers(text: str) -> list[NumberMention]:
-    """Find the numbers in a text, in order."""
-    matches = _NUMBER_PATTERN.finditer(text)
-    return [
-        _parse_mention(match)
-        for match in matches
-        if match["digits"] or (match["near"] and match["wan"])
-    ]
-
-
-def _parse_mention(match: re.Match[str]) -> NumberMention:
-    digits = (match["digits"] or "1").replace(",", "")
-    number = float(digits) * (_WAN if match["wan"] else 1)
-    near, more = (match["near"] or "").strip(), match["more"] or match["after"]
-    if more or near == "over":
-        return NumberMention(*match.span(), number, number + _last_place(number) - 0.01, True)
-    if near:
-        return NumberMention(
-            *match.span(), number * 0.9, number * (1 if near != "约" else 1.1), True
-        )
-    half = 0.5 * 10.0 ** -len(digits.partition(".")[2]) * (_WAN if match["wan"] else 1)
-    return NumberMention(*match.span(), number - half / 1.0001, number + half / 1.0001, False)
-
-
-def _last_place(number: float) -> float:
-    """Return the place value of the last non-zero digit: 100 for 1300."""
-    place = 1
-    while number % (place * 10) == 0 and place < number:
-        place *= 10
-    return place
 
 
 def _format_decimal(value: float, group: str = "") -> str:

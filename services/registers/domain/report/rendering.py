@@ -5,7 +5,6 @@ whose current value is filled in.
 """
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 from services.registers.domain.figures import Figure
 from services.registers.domain.lines.earlier_hours import IMPORTED
@@ -30,37 +29,12 @@ UNITS = {
 _CHECKED_IN = ("presence", "learner")
 
 
-def render_sentences(
-    sentences: Sequence[Sentence],
-    numbers: Mapping[str, Number],
-    record: Mapping[str, Any],
-    language: str,
-    threshold: int,
-) -> list[JsonDict]:
-    """Render each non-empty sentence with its name, text, pieces and whether it was ``reworded``.
-
-    ``numbers`` is keyed by ``<sentence>.<clause>``. In the stored ``record``, ``texts`` overrides
-    the templates and ``own`` names added sentences. A suppressed value reads "fewer than
-    ``threshold``".
-    """
-    generated = []
-    for sentence in sentences:
-        clause_numbers = {
-            name: numbers[f"{sentence.name}.{name}"] for name in _clause_names(sentence)
-        }
-        pieces = _qualify_names(sentence.name, compose_sentence(sentence, clause_numbers, language))
-        generated.append((sentence.name, pieces))
-    generated += [(name, []) for name in record["own"]]
-    result = []
-    for name, default in generated:
-        reworded = record["texts"].get(name, {}).get(language)
-        if pieces := reworded or default:
-            rendered = [_render_piece(piece, numbers, language, threshold) for piece in pieces]
-            text = "".join(piece["text"] for piece in rendered)
-            result.append(
-                {"name": name, "text": text, "pieces": rendered, "reworded": bool(reworded)}
-            )
-    return result
+def generate_sentence(
+    sentence: Sentence, numbers: Mapping[str, Number], language: str
+) -> list[Piece]:
+    """Compose a sentence from ``numbers``, which is keyed by ``<sentence>.<clause>``."""
+    own = {clause.name: numbers[f"{sentence.name}.{clause.name}"] for clause in sentence.clauses}
+    return _qualify_names(sentence.name, compose_sentence(sentence, own, language))
 
 
 def figures_by_name(sentences: Sequence[Sentence]) -> dict[str, tuple[Figure, str]]:
@@ -85,11 +59,7 @@ def source_of(figure: Figure) -> str:
 
 def unit_of(unit: str, language: str) -> str:
     """Translate a unit."""
-    return UNITS[unit] if language == "en" else unit
-
-
-def _clause_names(sentence: Sentence) -> list[str]:
-    return [clause.name for clause in sentence.clauses]
+    return UNITS.get(unit, unit) if language == "en" else unit
 
 
 def _qualify_names(name: str, pieces: Sequence[Piece]) -> list[Piece]:
@@ -100,7 +70,7 @@ def _qualify_names(name: str, pieces: Sequence[Piece]) -> list[Piece]:
     ]
 
 
-def _render_piece(
+def render_piece(
     piece: Piece, numbers: Mapping[str, Number], language: str, threshold: int
 ) -> JsonDict:
     figure = None if isinstance(piece, str) else piece["figure"]

@@ -3,18 +3,24 @@
 A sentence is a list of pieces: literal text, or a reference to a figure (a computed statistic)
 whose current value is filled in.
 
-When a coordinator edits a sentence, numbers that match a figure stay linked to it and follow later
-corrections.
+In text that is being edited, a figure is a placeholder: {{label}}, or {{~label}} to round it. All
+other text is stored as typed.
 """
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from services.registers.domain.report.numbers import find_numbers, format_approximate, format_exact
+from services.registers.domain.report.numbers import format_approximate, format_exact
 
 Piece = str | Mapping[str, Any]
-"""Text, or {figure: its name, about: whether it is rounded}."""
-_MONEY = {"元": ("元", " yuan")}
+"""Text, or {figure: its name, about: whether it is rounded, explicit: True}.
+
+Earlier releases linked typed numbers by their value. Those stored pieces lack ``explicit``.
+"""
+CHANGE = "±%"
+"""The unit of a rate of change, whose text includes its direction."""
+PLACEHOLDER = re.compile(r"\{\{(~?)([^{}\n]+)\}\}")
 
 
 class Number(NamedTuple):
@@ -24,24 +30,27 @@ class Number(NamedTuple):
     unit: str
 
 
-def link_figures(text: str, numbers: Mapping[str, Number], least: float = 0) -> list[Piece]:
-    """Split text into pieces, linking each matching figure once.
-
-    Values below ``least`` are not linked, since a small number could match by chance.
-    """
+def parse_template(text: str, labels: Mapping[str, str]) -> list[Piece]:
+    """Split text at the placeholders that hold a figure's label or name. Others stay text."""
+    names = {label: name for name, label in labels.items()} | {name: name for name in labels}
     pieces: list[Piece] = []
-    unlinked, position = dict(numbers), 0
-    for mention in find_numbers(text):
-        name = _matching_figure(mention.least, mention.most, unlinked, least)
-        if name is None:
-            continue
-        pieces += [text[position : mention.start], {"figure": name, "about": mention.about}]
-        position = mention.end
-        for suffix in _MONEY.get(unlinked.pop(name).unit, ()):
-            if text.startswith(suffix, position):
-                position += len(suffix)
-                break
+    position = 0
+    for match in PLACEHOLDER.finditer(text):
+        if match[2] in names:
+            figure = {"figure": names[match[2]], "about": bool(match[1]), "explicit": True}
+            pieces += [text[position : match.start()], figure]
+            position = match.end()
     return [piece for piece in (*pieces, text[position:]) if piece]
+
+
+def format_template(pieces: Iterable[Piece], labels: Mapping[str, str]) -> str:
+    """Write pieces as editable text, the reverse of ``parse_template``."""
+    return "".join(
+        piece
+        if isinstance(piece, str)
+        else "{{" + "~" * piece["about"] + labels.get(piece["figure"], piece["figure"]) + "}}"
+        for piece in pieces
+    ).strip()
 
 
 def render_text(
@@ -55,11 +64,15 @@ def piece_text(piece: Piece, numbers: Mapping[str, Number], language: str, thres
     """Render one piece: text, a number, or the stand-in for a suppressed value."""
     if isinstance(piece, str):
         return piece
-    value, unit = numbers.get(piece["figure"], Number(0, ""))
+    if piece["figure"] not in numbers:
+        return "—"
+    value, unit = numbers[piece["figure"]]
     if value is None:
         if unit == "%":
             return "—"
         return f"fewer than {threshold}" if language == "en" else f"少于{threshold}"
+    if unit == CHANGE:
+        return _format_change(value, language)
     return (format_approximate if piece["about"] else format_exact)(value, unit, language)
 
 
@@ -68,10 +81,7 @@ def mark_approximate(pieces: Sequence[Piece]) -> list[Piece]:
     return [piece if isinstance(piece, str) else {**piece, "about": True} for piece in pieces]
 
 
-def _matching_figure(
-    low: float, high: float, numbers: Mapping[str, Number], least: float
-) -> str | None:
-    for name, (value, _) in numbers.items():
-        if value is not None and value >= least and low <= value <= high:
-            return name
-    return None
+def _format_change(percent: float, language: str) -> str:
+    level, up, down = ("level", "up ", "down ") if language == "en" else ("持平", "增长", "下降")
+    size = format_exact(abs(percent), "%", language)
+    return f"{up if percent > 0 else down}{size}%" if percent else level

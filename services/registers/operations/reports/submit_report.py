@@ -4,28 +4,21 @@ The work report is an organisation's annual or half-year summary, written from i
 submitted to its parent organisations. The snapshot is stored under ``sent``.
 """
 
-from collections.abc import Mapping
-from typing import Any
+from pymongo.client_session import ClientSession
 
-from services.registers.context import Context
-from services.registers.operations.reports.write_report import ReportRef, write_report
+from services.registers.operations.reports.write_report import EditableReport, write_report
 from shared.storage.mongo import Document
 
 
-def submit_report(ref: ReportRef, snapshot: Mapping[str, Any], *, context: Context) -> Document:
-    """Store a snapshot of the sentences and tables. Raises OutOfScope, ReportSent."""
+def submit_report(report: EditableReport, snapshot: Document) -> Document:
+    """Store a snapshot of the tables and text in both languages. Raises OutOfScope, ReportSent."""
 
-    def change(report: Document) -> None:
-        submitter_id = ref.by.volunteer_id
-        report["sent"] = {"at": context.clock(), "by": submitter_id, **snapshot}
+    def change(record: Document, _: ClientSession) -> None:
+        record["sent"] = {"at": report.context.clock(), "by": report.by.volunteer_id, **snapshot}
 
-    return write_report(ref, change, context=context)
+    return write_report(report, change)
 
 
-def withdraw_report(ref: ReportRef, *, context: Context) -> Document:
+def withdraw_report(report: EditableReport) -> Document:
     """Discard the snapshot, so that the report uses live data. Raises OutOfScope, ReportSent."""
-
-    def change(report: Document) -> None:
-        report["sent"] = None
-
-    return write_report(ref, change, context=context, sent=True)
+    return write_report(report, lambda record, _: record.update(sent=None), sent=True)

@@ -4,47 +4,71 @@ The work report is an organisation's annual or half-year summary, written from i
 submitted to its parent organisations.
 """
 
-from collections.abc import Callable
-from dataclasses import dataclass
+from collections.abc import Callable, Sequence
+from typing import Protocol
 
 from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
 from services.registers.domain.refusals import ReportSent
+from services.registers.domain.report.draft import Draft
+from services.registers.domain.report.outline import Section
+from services.registers.domain.report.wording import Piece
 from shared.auth import Identity, OutOfScope
 from shared.storage.mongo import Document
 from shared.storage.repeats import command_id_field, is_retry
 
 
-@dataclass(frozen=True, slots=True)
-class ReportRef:
-    """A report's organisation and period, and the user who is changing it."""
+class EditableReport(Protocol):
+    """A report as its editor sees it before a change; ``views.report.Report`` implements it."""
 
-    organisation: Document
-    year: int
-    half: int | None
-    by: Identity
+    @property
+    def organisation(self) -> Document: ...
+    @property
+    def year(self) -> int: ...
+    @property
+    def half(self) -> int | None: ...
+    @property
+    def by(self) -> Identity: ...
+    @property
+    def context(self) -> Context: ...
+    @property
+    def record(self) -> Document: ...
+    @property
+    def labels(self) -> dict[str, dict[str, str]]: ...
+    def draft(self, language: str) -> Draft: ...
+    def live_sections(self, language: str) -> list[Section]: ...
+    def generated_sentences(self, language: str) -> dict[str, list[Piece]]: ...
+    def edited(self, name: str, language: str) -> list[Piece]: ...
+    def text_of(self, pieces: Sequence[Piece], language: str) -> str: ...
+
+
+def require_editor(report: EditableReport) -> None:
+    """Require a coordinator of this very organisation. Raises OutOfScope."""
+    if report.organisation["path"] not in report.by.paths("coordinator"):
+        raise OutOfScope
 
 
 def write_report(
-    ref: ReportRef, change: Callable[[Document], None], *, context: Context, sent: bool = False
+    report: EditableReport, change: Callable[[Document, ClientSession], None], *, sent: bool = False
 ) -> Document:
     """Apply ``change`` and return the report. Only the organisation's own coordinators may.
 
     ``sent`` is the required submission state. Raises OutOfScope, ReportSent.
     """
-    if ref.organisation["path"] not in ref.by.paths("coordinator"):
-        raise OutOfScope
+    require_editor(report)
 
     def work(session: ClientSession) -> Document:
-        report = context.store.reports.get(ref.organisation, ref.year, ref.half, session)
-        if is_retry(report):
-            return report
-        if bool(report["sent"]) is not sent:
+        record = report.context.store.reports.get(
+            report.organisation, report.year, report.half, session
+        )
+        if is_retry(record):
+            return record
+        if bool(record["sent"]) is not sent:
             raise ReportSent
-        change(report)
-        report["commands"] = [*report["commands"], *command_id_field().get("commands", ())][-8:]
-        context.store.reports.save(report, session)
-        return report
+        change(record, session)
+        record["commands"] = [*record["commands"], *command_id_field().get("commands", ())][-8:]
+        report.context.store.reports.save(record, session)
+        return record
 
-    return context.store.transaction(work)
+    return report.context.store.transaction(work)

@@ -2,9 +2,9 @@
 
 import io
 
-from services.registers.views.papers.labels import title_of
 from services.registers.views.papers.tables import tables_of
 from services.registers.views.report import Report
+from services.registers.views.report_paper import title_of
 
 
 def as_xlsx(report: Report, language: str) -> bytes:

@@ -25,16 +25,6 @@ MONTH, UNIT = ("月份", "Month"), ("组织", "Organisation")
 BEFORE = ("去年", "before")
 
 
-def title_of(report: Report, language: str) -> str:
-    """Return the report's title, like 文溪县妇女联合会2026年上半年工作总结."""
-    name, year = report.organisation["name"], report.year
-    if language == "en":
-        half = {None: "", 1: "first half of ", 2: "second half of "}[report.half]
-        return f"{name}: work report, {half}{year}"
-    half = {None: "", 1: "上半年", 2: "下半年"}[report.half]
-    return f"{name}{year}年{half}工作总结"
-
-
 def format_number(value: float | None) -> str:
     """Format a number for a table, or a dash for None."""
     return "–" if value is None else f"{value:,.2f}".rstrip("0").rstrip(".")
@@ -43,3 +33,14 @@ def format_number(value: float | None) -> str:
 def format_full_date(day: date, language: str) -> str:
     """Format a date in words, including the year."""
     return f"{day.day} {day:%B %Y}" if language == "en" else f"{day.year}年{day.month}月{day.day}日"
+
+
+def imported_note(report: Report, language: str) -> str:
+    """Return the note for tables and charts whose hours include imported ones, or ""."""
+    if not any(
+        year["volunteers.imported"].value for year in (report.numbers, report.previous_year)
+    ):
+        return ""
+    if language == "en":
+        return "Hours include imported hours. Those dated only by a year are in no month."
+    return "注：服务时长含导入时长，其中只有年份的不计入各月。"

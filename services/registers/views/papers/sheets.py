@@ -19,13 +19,16 @@ def sheet_as_xlsx(table: Table) -> bytes:
 
     out, rows = io.BytesIO(), table.rows_with_total
     with workbook(out) as book:
-        style = {"border": 1, "text_wrap": True, "valign": "vcenter"}
+        style = {"border": 1, "text_wrap": True, "align": "center", "valign": "vcenter"}
         sheet = fill_sheet(book, table.title, table.heads, rows, style)
-        for number, line in enumerate(
-            filter(None, (*table.signatures, table.footer)), len(rows) + 2
-        ):
-            sheet.write_string(number, 0, clean_text(line))
-            sheet.set_row(number, 24)
+        signatures, below = clean_text(table.signature_block), len(rows) + 2
+        if signatures:  # in one cell, which no page break divides
+            wrapped = book.add_format({"text_wrap": True, "valign": "vcenter"})
+            sheet.merge_range(below, 0, below, max(len(table.heads) - 1, 4), "", wrapped)
+            sheet.write_string(below, 0, signatures, wrapped)
+            sheet.set_row(below, 64)
+        if table.footer:
+            sheet.write_string(below + 1, 0, clean_text(table.footer))
         title = clean_text(table.title)[:_MAX_PRINTED_TITLE].replace("&", "&&")
         sheet.set_header(f"&C&18&B{title}", {"margin": 0.6, "scale_with_doc": False})
         footer = clean_text(table.footer)[:_MAX_PRINTED_TITLE].replace("&", "&&")

@@ -19,6 +19,7 @@ from services.registers.views.papers.labels import (
     UNIT,
     UNITS,
     WHOLE_EARLIER,
+    imported_note,
 )
 from services.registers.views.report import Report
 
@@ -44,9 +45,9 @@ class Table(NamedTuple):
         return [*self.rows, [*self.total]] if self.total else self.rows
 
     @property
-    def signature_line(self) -> str:
-        """Join the signature lines, leaving room to write after each."""
-        return ("\u3000" * 6).join(self.signatures)
+    def signature_block(self) -> str:
+        """Put the seal's line above the others, leaving room to write after each."""
+        return "\n\n".join([*self.signatures[:1], ("\u3000" * 5).join(self.signatures[1:])])
 
     def with_total(self, columns: Iterable[int], language: str) -> "Table":
         """Add a row with the sums of these columns, or with the row count if there are none."""
@@ -110,7 +111,8 @@ def tables_of(report: Report, language: str) -> Iterator[Table]:
         heads = [head[language_index]]
         for labels in _EXPORTED_COLUMNS.values():
             heads += [labels[language_index], *([BEFORE[language_index]] * compared)]
-        yield Table(title[language_index], heads, [_row_cells(row, compared) for row in breakdown])
+        cells = [_row_cells(row, compared) for row in breakdown]
+        yield Table(title[language_index], heads, cells, imported_note(report, language))
 
 
 def _row_cells(row: dict[str, Any], compared: bool) -> list[Cell]:

@@ -59,6 +59,22 @@ class OfficialDocument:
             paragraph.add_run(clean_text(line))
             lead = ""
 
+    def annex_list(self, label: str, titles: Sequence[str]) -> None:
+        """List the annexes, a blank line below the text. Several are numbered and aligned."""
+        from docx.shared import Pt
+
+        for number, title in enumerate(titles, 1):
+            entry = f"{number}. {title}" if titles[1:] else title
+            layout = self._add(
+                label + entry if number == 1 else entry, "Body Text"
+            ).paragraph_format
+            layout.keep_with_next = True
+            if number == 1:
+                self._document.paragraphs[-2].paragraph_format.keep_with_next = True
+                layout.space_before = Pt(_LINE)
+            else:
+                layout.left_indent = Pt(_display_width(label) / 2 * _BODY_SIZE)
+
     def sign(self, organisation: str, day: date, language: str) -> None:
         """Add the issuer centred over the date, never on a page without other text."""
         from docx.enum.text import WD_ALIGN_PARAGRAPH
@@ -114,10 +130,11 @@ class OfficialDocument:
         for cell in grid.rows[0].cells:
             cell.paragraphs[0].runs[0].bold = True
         previous = grid.rows[-1].cells[0].paragraphs[0]
-        for text, space in ((table.note, 4), (table.signature_line, 20)):
+        for text, space in ((table.note, 4), (table.signature_block, 20)):
             if text:
                 previous.paragraph_format.keep_with_next = True
                 previous = self._add(text, "Cell")
+                previous.paragraph_format.keep_together = True
                 previous.paragraph_format.space_before = Pt(space)
 
     def footer(self, text: str) -> None:
@@ -232,7 +249,7 @@ def _column_widths(rows: Sequence[Sequence[str]], total_width: int) -> list[int]
     needed, wanted = [], []
     for head, *cells in zip(*rows, strict=True):
         unbroken = max((len(text) for text in cells if text.isascii()), default=0)
-        least = min(max(unbroken, _MIN_COLUMN), _UNBROKEN)
+        least = max(min(unbroken, _UNBROKEN) * 1.25, _MIN_COLUMN)  # substitute fonts are wider
         longest = max([_display_width(head) // 2, least, *map(_display_width, cells)])
         needed.append(Pt((least + _CELL_PADDING) * _STYLES["Cell"][1] / 2))
         wanted.append(min(longest, _MAX_COLUMN) - least + 2)
