@@ -8,13 +8,13 @@ import os
 from services.registers import settings
 from services.registers.cases.desk_upkeep import maintain_desks
 from services.registers.cases.imports import run_imports
+from services.registers.cases.reminders import send_reminders
 from services.registers.cases.retention import enforce_retention
 from services.registers.cases.timed_types import TIMED_TYPES
 from services.registers.consumers import handlers
 from services.registers.context import Context
 from services.registers.operations.count_cases import count_cases
 from services.registers.operations.follow_moves import follow_moves
-from services.registers.operations.send_reminders import send_reminders
 from services.registers.store import OUTBOXES, Store
 from services.registers.store.format import FORMAT
 from shared.cases.deadline_job import DeadlineJob

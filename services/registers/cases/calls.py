@@ -11,7 +11,19 @@ from services.registers.domain.calls import (
     grant_of,
     resolve_deadlines,
 )
-from shared.cases import CaseChange, CaseField, CaseType, DetailRow, Record, RolePolicy, Transition
+from services.registers.store.cases import MAX_LISTED, awaiting_review, valid_calls
+from shared.auth import Identity
+from shared.cases import (
+    SYSTEM,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    DetailRow,
+    Record,
+    RolePolicy,
+    Transition,
+)
 from shared.cases.display import format_state
 from shared.pages import t
 
@@ -35,7 +47,7 @@ def _fill_deadlines(change: CaseChange) -> None:
 def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
     """Return detail rows for the granted total, each application and the link to add one."""
     key = record["_id"]
-    rows = context.store.cases.applications_to(key)
+    rows = CaseRepository(APPLICATIONS, context).find({"call_id": key}, by=SYSTEM, limit=MAX_LISTED)
     granted = f"{record.get('granted', 0):,} / {record['yuan']:,}"
     details = [DetailRow(t("已签约资助（元）", "Grants signed (yuan)"), granted)]
     for application in rows:
@@ -129,3 +141,11 @@ CALLS = CaseType(
     detail_rows=_detail_rows,
     **OFFICE_RECORD | {"policy": RolePolicy(read_role="organiser")},
 )
+
+
+def count_awaiting_review(by: Identity, context: Context) -> int:
+    """Count the other people's applications to the calls that the caller coordinates."""
+    organisation_ids = (row["_id"] for row in context.store.copies.within(by.paths("coordinator")))
+    calls = CaseRepository(CALLS, context).iterate(valid_calls(organisation_ids), by=SYSTEM)
+    waiting = awaiting_review((call["_id"] for call in calls), by.volunteer_id)
+    return CaseRepository(APPLICATIONS, context).count(waiting, by=by)

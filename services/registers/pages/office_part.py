@@ -2,6 +2,7 @@
 
 from flask import Response
 
+from services.registers.cases.calls import count_awaiting_review
 from services.registers.context import Context
 from services.registers.domain.report.due import due_on
 from services.registers.pages.report import report_url
@@ -24,11 +25,7 @@ def pages(context: Context) -> Pages:
         home = resolve_organisation(None, by, context=context)
         if due and context.store.reports.get(home, due.year, due.half)["sent"]:
             due = None
-        organisation_ids = [
-            organisation["_id"]
-            for organisation in context.store.copies.within(by.paths("coordinator"))
-        ]
-        to_judge = context.store.cases.count_awaiting_review(organisation_ids, by.volunteer_id)
+        to_judge = count_awaiting_review(by, context)
         if not (due or to_judge):
             return empty_fragment()
         href = due and report_url(home["_id"], due.year, due.half)

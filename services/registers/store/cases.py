@@ -32,7 +32,7 @@ from shared.cases.refusals import NoSuchCase
 from shared.ids import id_from
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import FIELD, OutboxEntry
+from shared.storage.outbox import FIELD
 from shared.storage.repeats import push_command_id
 from shared.storage.rows import NEWEST_FIRST, indexes_by
 
@@ -68,6 +68,7 @@ INDEXES = {
     ],
 }
 MAX_LISTED = 200
+MANAGED_PLACES = {"status": "open", "keeper_id": {"$ne": None}}
 ACTIVE_PROJECTS = {"status": {"$in": ["open", "midway"]}}
 
 
@@ -96,6 +97,26 @@ def active_during(organisation_ids: Iterable[str], period: Period) -> Document:
     }
 
 
+def unreminded_tasks(year: int, month: int) -> Document:
+    return {"status": "open", "year": year, "last_month": month, "reminded": None}
+
+
+def with_milestone(status: str, field: str, first: str, last: str) -> Document:
+    return {"status": status, field: {"$gte": first, "$lte": last}}
+
+
+def calls_with_deadlines(today: str) -> Document:
+    return {"status": "open", "sign_by": {"$gte": today}}
+
+
+def valid_calls(organisation_ids: Iterable[str]) -> Document:
+    return {"organisation_id": {"$in": [*organisation_ids]}, "status": {"$ne": "void"}}
+
+
+def awaiting_review(call_ids: Iterable[str], reviewer_id: str) -> Document:
+    return {"call_id": {"$in": [*call_ids]}, "status": "applied", "by": {"$ne": reviewer_id}}
+
+
 def copy_id(item_id: str) -> str:
     """Return the id of a plan item's copy in the following year, whether or not it exists yet."""
     return id_from("copied", item_id)
@@ -107,7 +128,7 @@ def position_of(item: Mapping[str, Any]) -> str:
 
 
 class Cases:
-    """Statistics and reminders for ordinary office records. Never query a confidential type."""
+    """Links and sums between ordinary office records. Never query a confidential type."""
 
     def __init__(self, database: Db) -> None:
         self._database, self._tasks = database, database[TASKS]
@@ -150,20 +171,6 @@ class Cases:
             change["$push"] = commands
         self._tasks.update_many(query, change, session=session)
 
-    def tasks_ending_in(self, year: int, month: int) -> list[Document]:
-        """List open plan items that end in this month and have had no reminder."""
-        query = {"status": "open", "year": year, "last_month": month, "reminded": None}
-        return list(self._tasks.find(query, {"outbox": 0}))
-
-    def due_projects(self, first: str, last: str) -> list[tuple[Document, str]]:
-        """List (project, date) for milestones in this range that have had no reminder."""
-        due = []
-        for status, name in (("open", "check_on"), ("open", "ends"), ("midway", "ends")):
-            query = {"status": status, name: {"$gte": first, "$lte": last}}
-            rows = self._database[PROJECTS].find(query, {"outbox": 0})
-            due += [(row, row[name]) for row in rows if (row.get("reminded") or "") < row[name]]
-        return due
-
     def get_call(self, call_id: str, session: ClientSession | None = None) -> Document:
         """Return a call for projects. Raises NoSuchCase."""
         if call := self._database[CALLS].find_one({"_id": call_id}, {FIELD: 0}, session=session):
@@ -188,45 +195,12 @@ class Cases:
         }
         return self._newest(CALLS, query)
 
-    def applications_to(self, call_id: str) -> list[Document]:
-        """List the applications to a call, newest first."""
-        return self._newest(APPLICATIONS, {"call_id": call_id})
-
-    def open_calls(self, today: str) -> list[Document]:
-        """List open calls that still have a deadline ahead."""
-        query = {"status": "open", "sign_by": {"$gte": today}}
-        return list(self._database[CALLS].find(query, {"outbox": 0}))
-
-    def count_awaiting_review(self, organisation_ids: Iterable[str], by: str) -> int:
-        """Count applications awaiting review by these organisations.
-
-        Excludes those filed by ``by`` and those to cancelled calls.
-        """
-        call_query = {"organisation_id": {"$in": [*organisation_ids]}, "status": {"$ne": "void"}}
-        calls = self._database[CALLS].distinct("_id", call_query)
-        waiting = {"call_id": {"$in": calls}, "status": "applied", "by": {"$ne": by}}
-        return self._database[APPLICATIONS].count_documents(waiting)
-
     def spending_by_line(self, project_id: str, first: str, last: str) -> dict[str, float]:
         """Total a project's expenses in a date range, in yuan by budget line."""
         query = {"project_id": project_id, "status": "open", "day": {"$gte": first, "$lte": last}}
         group = {"_id": "$budget_line", "yuan": {"$sum": "$yuan"}}
         rows = self._database[EXPENSES].aggregate([{"$match": query}, {"$group": group}])
         return {row["_id"]: round(row["yuan"], 2) for row in rows if row["_id"]}
-
-    def managed_places(self) -> list[Document]:
-        """List the venues in use that have a manager."""
-        query = {"status": "open", "keeper_id": {"$ne": None}}
-        return list(self._database[PLACES].find(query, {"outbox": 0}))
-
-    def remind(
-        self, collection: str, dates: Mapping[str, str], event: OutboxEntry, session: ClientSession
-    ) -> None:
-        """Set ``reminded`` on each record and add the event to the first one's outbox."""
-        for index, (key, day) in enumerate(dates.items()):
-            push = {} if index else {"$push": {FIELD: event}}
-            change = {"$set": {"reminded": day}, **push}
-            self._database[collection].update_one({"_id": key}, change, session=session)
 
     def direct_assignments(self, key: str) -> list[Document]:
         """List the items assigned directly from this one."""

@@ -7,6 +7,10 @@ from collections import defaultdict
 
 from pymongo.client_session import ClientSession
 
+from services.registers.cases.calls import CALLS
+from services.registers.cases.places import PLACES
+from services.registers.cases.projects import PROJECTS
+from services.registers.cases.tasks import TASKS
 from services.registers.context import Context
 from services.registers.domain.calls import next_deadline
 from services.registers.domain.plan import last_day
@@ -17,7 +21,8 @@ from services.registers.domain.reminders import (
     is_idle,
     months_ending_soon,
 )
-from services.registers.store.cases import CALLS, PLACES, PROJECTS, TASKS
+from services.registers.store import cases
+from shared.cases import SYSTEM, CaseChange, CaseRepository, CaseType
 from shared.contracts.registers import CallsDue, PlacesUnused, ProjectsDue, TasksDue
 from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry, outbox_entry
@@ -49,7 +54,7 @@ def send_reminders(*, context: Context) -> int:
 def _unscheduled_tasks(context: Context) -> DueRecords:
     records: DueRecords = defaultdict(list)
     for year, month in months_ending_soon(context.today):
-        items = context.store.cases.tasks_ending_in(year, month)
+        items = _find(TASKS, cases.unreminded_tasks(year, month), context)
         assigned = context.store.cases.assigned_ids([item["_id"] for item in items])
         for item in items:
             if not context.store.lines.last_days([item["_id"], *assigned.get(item["_id"], ())]):
@@ -60,17 +65,18 @@ def _unscheduled_tasks(context: Context) -> DueRecords:
 
 def _due_projects(context: Context) -> DueRecords:
     """Find projects whose mid-term review or closing date is near."""
-    today, records = context.today, defaultdict(list)
-    for project, day in context.store.cases.due_projects(
-        today.isoformat(), (today + MILESTONE_NOTICE).isoformat()
-    ):
-        records[project["by"], day].append((project, day))
+    records: DueRecords = defaultdict(list)
+    days = context.today.isoformat(), (context.today + MILESTONE_NOTICE).isoformat()
+    for status, field in (("open", "check_on"), ("open", "ends"), ("midway", "ends")):
+        for project in _find(PROJECTS, cases.with_milestone(status, field, *days), context):
+            if (project.get("reminded") or "") < project[field]:
+                records[project["by"], project[field]].append((project, project[field]))
     return records
 
 
 def _due_calls(context: Context) -> DueRecords:
     today, records = context.today, defaultdict(list)
-    for call in context.store.cases.open_calls(today.isoformat()):
+    for call in _find(CALLS, cases.calls_with_deadlines(today.isoformat()), context):
         day = next_deadline(call, today.isoformat())
         if day <= (today + DEADLINE_NOTICE).isoformat() and (call.get("reminded") or "") < day:
             records[call["by"], day].append((call, day))
@@ -79,7 +85,7 @@ def _due_calls(context: Context) -> DueRecords:
 
 def _idle_places(context: Context) -> DueRecords:
     records: DueRecords = defaultdict(list)
-    places = context.store.cases.managed_places()
+    places = _find(PLACES, cases.MANAGED_PLACES, context)
     last_used = context.store.lines.last_days(place["_id"] for place in places)
     for place in places:
         recorded = place["at"].astimezone(context.zone).date().isoformat()
@@ -89,16 +95,28 @@ def _idle_places(context: Context) -> DueRecords:
     return records
 
 
+def _find(case_type: CaseType, where: Document, context: Context) -> list[Document]:
+    """Return all matching records, oldest first."""
+    records: list[Document] = list(CaseRepository(case_type, context).iterate(where, by=SYSTEM))
+    return records[::-1]
+
+
 def _titles(records: list[tuple[Document, str]]) -> list[str]:
     return [record["title"] for record, _ in records]
 
 
 def _remind(
-    collection: str, records: list[tuple[Document, str]], event: OutboxEntry, context: Context
+    case_type: CaseType, records: list[tuple[Document, str]], event: OutboxEntry, context: Context
 ) -> None:
     dates = {record["_id"]: day for record, day in records}
 
+    def mark(change: CaseChange) -> None:
+        change.record["reminded"] = dates[change.record["_id"]]
+        if change.record["_id"] == records[0][0]["_id"]:
+            change.events.append(event)
+
     def work(session: ClientSession) -> None:
-        context.store.cases.remind(collection, dates, event, session)
+        for case_id in dates:
+            CaseRepository(case_type, context, session).update(case_id, mark, by=SYSTEM)
 
     context.store.transaction(work)
