@@ -49,7 +49,7 @@ def outsiders(database, case_type):
 
 def body_for(case_type, rule, now):
     """Return input that passes validation, so that the request reaches the access check."""
-    segment, ids = rule.rpartition("/")[2], {"person": id_from("member"), "organisation": TOWN}
+    segment, ids = rule.rpartition("/")[2], {"person": id_from("accused"), "organisation": TOWN}
     if segment == "search":
         return {"index": "number", "text": f"{now.year}-0001"}
     if segment == "reveal":
@@ -90,7 +90,7 @@ def store_case(case_type, context):
 
     bare = replace(case_type, on_create=place, on_save=None, deadlines=())
     fields = [field for field in case_type.input_fields if field.kind != "case"]
-    body = api_body(fields, context.clock(), {"person": id_from("member"), "organisation": TOWN})
+    body = api_body(fields, context.clock(), {"person": id_from("accused"), "organisation": TOWN})
     values = schemas.input_schema("sample", fields).load(body)
     CaseRepository(bare, context).create(values, by=SYSTEM, case_id=CASE_ID)
 
