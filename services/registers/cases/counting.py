@@ -7,7 +7,6 @@ behind the statistics, such as a session held or an attendance.
 
 from services.registers.domain.lines.care import CARE_ROW_TYPES
 from services.registers.domain.lines.cases import Lines
-from services.registers.domain.privacy import CONFIDENTIAL_TYPES
 from shared.cases import (
     CaseChange,
 )
@@ -16,7 +15,7 @@ from shared.cases import (
 def replace_fact_rows(change: CaseChange, lines: Lines) -> None:
     """Replace the case's fact rows within its transaction."""
     row_types = {line["what"] for line in lines.values() if line and "what" in line}
-    if change.confidential and not row_types <= {*CONFIDENTIAL_TYPES, *CARE_ROW_TYPES}:
-        raise ValueError("a confidential case may only write CONFIDENTIAL_TYPES or CARE_ROW_TYPES")
+    if change.confidential and not row_types <= {*CARE_ROW_TYPES}:
+        raise ValueError("a confidential case may only write CARE_ROW_TYPES; use set_facts")
     store = change.context.store
     store.lines.put(store.lines.get_many(lines, change.session), lines, change.session)

@@ -10,8 +10,6 @@ from typing import NamedTuple
 from services.registers.domain.figures import DENOMINATORS, Figure
 from services.registers.domain.reported import CONFIDENTIAL as CONFIDENTIAL_INDICATORS
 
-CONFIDENTIAL_TYPES = ("request", "incident")
-"""Row types that only the staff handling them may list."""
 _FROM_TOWN_UPWARD = ("city", "county", "town")
 RELEASED_LEVELS = ("city", "county")
 """The levels for which outsiders get totals of confidential cases."""
@@ -50,9 +48,7 @@ def is_confidential(figure: Figure) -> bool:
         return True
     what, kind = figure.filters["what"], figure.filters.get("kind")
     kinds = {*kind} if isinstance(kind, tuple) else {kind}
-    return what in CONFIDENTIAL_TYPES or (
-        what == "reported" and bool(kinds & {None, *CONFIDENTIAL_INDICATORS})
-    )
+    return what == "reported" and bool(kinds & {None, *CONFIDENTIAL_INDICATORS})
 
 
 def could_identify_people(people: float, level: str, threshold: int) -> bool:

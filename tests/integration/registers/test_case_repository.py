@@ -445,7 +445,7 @@ def test_hooks_cannot_publish_or_count_confidential_text(context):
     for name in ("story", "phone"):
         with pytest.raises(ValueError, match="cannot publish"):
             create(publish(name))
-    with pytest.raises(ValueError, match="CONFIDENTIAL_TYPES"):
+    with pytest.raises(ValueError, match="set_facts"):
         create(lambda change: replace_fact_rows(change, {"row": {"what": "session"}}))
     with pytest.raises(ValueError, match="does not accept"):
         create(None, undeclared=MARKER)
