@@ -52,6 +52,8 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         replicas["people"].keep(event["data"] for event in batch.events)
         follow_closed_accounts((event["data"] for event in batch.events), context)
         follow_merges(batch.events, context=context)
+        if merged := [event for event in batch.events if event["data"].get("merged_into")]:
+            report_account_changes(merged, context=context)
 
     def unit(batch: Batch, what: str) -> None:
         """Replicate and count organisations or teams, as ``what`` says."""

@@ -67,12 +67,12 @@ OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "desk_account_changed": {
         "zh": MessageTemplate(
             "权益岗成员或协办人的账号有变动",
-            "{number}的登录信息被重置或修改。请向本人核实；如非本人要求，请办理离岗或结束协办。",
+            "{number}的登录信息有变动或资料被合并。请向本人核实；如非本人要求，请办理离岗或结束协办。",
         ),
         "en": MessageTemplate(
             "A desk member's or adviser's account changed",
-            "The sign-in details of {number} were reset or changed. Check with them, "
-            "and remove their access if they did not ask for this.",
+            "The sign-in details of {number} changed, or the profile was merged. "
+            "Check with them, and remove their access if they did not ask for this.",
         ),
     },
     "adviser_invited": {
