@@ -1,5 +1,7 @@
 """Appointments to a desk: one coordinator proposes a member and a sitting member confirms."""
 
+from services.registers.cases.desk_upkeep import desk_types
+from services.registers.cases.desk_work import EXCLUSION_FIELDS, exclude_where_named
 from services.registers.context import Context
 from services.registers.domain import desk_errors as errors
 from services.registers.store import cases
@@ -22,6 +24,13 @@ def _check_can_serve(change: CaseChange) -> None:
     store.desks.lock(record["organisation_id"], change.session)
     if not store.desks.person(record["volunteer_id"]).can_serve(store.copies.path_of(record)):
         raise errors.NotACoordinator(field="volunteer_id")
+
+
+def _confirm(change: CaseChange) -> None:
+    _check_can_serve(change)
+    for case_type in desk_types():
+        if EXCLUSION_FIELDS[0] in case_type.fields:
+            exclude_where_named(change, case_type)
 
 
 def _propose(change: CaseChange) -> None:
@@ -117,7 +126,7 @@ DESK_MEMBERS = CaseType(
             target="active",
             barred={"volunteer_id": errors.SelfAppointment},
             guard=_check_confirmer,
-            on_apply=_check_can_serve,
+            on_apply=_confirm,
         ),
         Transition("reject", "驳回", "Reject", target="rejected"),
         Transition(

@@ -7,10 +7,21 @@ from datetime import timedelta
 from services.registers.cases.desk_policy import own_desks
 from services.registers.context import Context
 from services.registers.domain import desk_errors as errors
-from services.registers.domain.desks import Desk, DeskTree, NoDesk, excluded_ids
+from services.registers.domain.desks import Desk, DeskTree, NoDesk, Person, excluded_ids
 from services.registers.views.confidential_types import REGISTERED
 from shared.auth import Identity
-from shared.cases import ATTACH, NOTE, Access, CaseChange, CaseField, Sensitivity, Transition
+from shared.cases import (
+    ATTACH,
+    NOTE,
+    SYSTEM,
+    Access,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    Sensitivity,
+    Transition,
+)
 from shared.cases.context import Record
 from shared.cases.fields import MAX_MEMBERS, Options
 from shared.cases.refusals import FieldMissing
@@ -135,9 +146,10 @@ def route_case(change: CaseChange) -> Desk:
         raise errors.ExclusionPermanent
     for row in record.get("excluded_organisations") or ():
         store.copies.known_organisation(row["organisation_id"], "excluded_organisations")
-    if text := _comparable(record.get("keep_from") or ""):
-        members = (member for desk in tree.staffed for member in desk.members if member.name)
-        _exclude_people(change, (row.id for row in members if _comparable(row.name) in text))
+    if record.get("keep_from"):
+        record["has_keep_from"] = True
+        members = (member for desk in tree.staffed for member in desk.members)
+        _exclude_people(change, (row.id for row in members if _must_not_know(row, record)))
     desk = tree.handling(record)
     if desk is None:
         raise NoDesk
@@ -160,6 +172,23 @@ def _notify(change: CaseChange, contract: type[CaseAlert], person_ids: Iterable[
         change.publish(
             contract, volunteer_id=person_id, number=change.record["number"], case_url=url
         )
+
+
+def exclude_where_named(appointment: CaseChange, case_type: CaseType) -> None:
+    """Exclude a new desk member from the earlier cases that name them in ``keep_from``."""
+    listing = replace(case_type, list_fields=("keep_from",))
+    cases = CaseRepository.joining(appointment, listing)
+    member = appointment.context.store.desks.person(appointment.record["volunteer_id"])
+    for case in cases.iterate({"has_keep_from": True}, by=SYSTEM):
+        if _must_not_know(member, case):
+            cases.update(
+                case["_id"], lambda change: _exclude_people(change, [member.id]), by=SYSTEM
+            )
+
+
+def _must_not_know(person: Person, case: Record) -> bool:
+    name = _comparable(person.name)
+    return bool(name) and name in _comparable(case.get("keep_from") or "")
 
 
 def _comparable(text: str) -> str:
@@ -203,7 +232,8 @@ def _invite(change: CaseChange) -> None:
     if not change.today.isoformat() <= until <= (change.today + MAX_INVITATION).isoformat():
         raise errors.InvitationPeriod(field="until")
     is_self = adviser.id == change.by.volunteer_id  # would outlast the member's seat
-    if is_self or not adviser.is_active or adviser.is_excluded(change.record):
+    is_excluded = adviser.is_excluded(change.record) or _must_not_know(adviser, change.record)
+    if is_self or is_excluded or not adviser.is_active:
         raise errors.AdviserNotEligible(field="adviser_id")
     change.record["advisers"] = [*_other_advisers(change), {"id": adviser.id, "until": until}]
     _notify(change, AdviserInvited, [adviser.id])

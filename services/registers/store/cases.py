@@ -46,7 +46,11 @@ OUTBOXES = (
 DESK_POLICY_FIELDS = ("organisation_id", "offered_to", "advisers.id", "alerts.desk_id")
 EXCLUSION_INDEXES = [
     IndexModel(field, name=field, sparse=True)
-    for field in ("excluded_people.person_id", "excluded_organisations.organisation_id")
+    for field in (
+        "excluded_people.person_id",
+        "excluded_organisations.organisation_id",
+        "has_keep_from",
+    )
 ]
 INDEXES: Indexes = {name: indexes_by("organisation_id", outbox=True) for name in OUTBOXES}
 INDEXES = {
