@@ -1,4 +1,4 @@
-"""The public page /help. It has one URL, ignores any sign-in and sets no cookie."""
+"""The public page /help. It has one URL, ignores any sign-in and leaves no cookie."""
 
 import secrets
 from dataclasses import replace
@@ -16,7 +16,7 @@ from shared.cases import CaseRepository
 from shared.cases.schemas import input_schema
 from shared.ids import command_id
 from shared.logs import logger
-from shared.pages import Form, Pages, fragment, t
+from shared.pages import Form, Pages, cookies, fragment, t
 from shared.pages.error_pages import status_of
 from shared.pages.routes import FormNotOurs
 from shared.refusal import Refusal
@@ -66,6 +66,18 @@ def pages(context: Context) -> Pages:
         if (form.sent or addition.sent) and _is_replay(context):
             return _render("error", max(form.status, addition.status, lookup.status))
         return _show_forms(form, lookup, addition, targets)
+
+    @routes.get("/help/empty.css")
+    @allow("public")
+    def prevent_restoring() -> Response:
+        """Set and delete a cookie while the page loads.
+
+        Unless a cookie has changed, Chrome restores even a no-store page on Back, with its text.
+        """
+        response = Response("", mimetype="text/css")
+        cookies.put(response, "t", "1", seconds=1, path="/help")
+        cookies.drop(response, "t", path="/help")
+        return response
 
     return routes
 
