@@ -26,3 +26,5 @@ def set_up_desk(scene):
     request = scene.post("help-requests", values, coordinator)["help_request_id"]
     scene.post(f"help-requests/{request}/accept", {}, coordinator)
     scene.known |= {"desk_member_id": seat, "help_request_id": request}
+    incident = scene.post("incidents", {"what": "A rumour online"}, scene.people["volunteer"])
+    scene.known["incident_id"] = incident["incident_id"]
