@@ -39,6 +39,9 @@ _RECORDS = {
     "picture_id": "activities.pictures",
     **{one: f"registers.{one}" for one in ("tasks", "projects", "places", "reported", "expenses")},
     **{one: f"registers.{one}" for one in ("calls", "applications")},
+    **{name: f"registers.{name}" for name in ("families", "pairings", "visits", "gifts")},
+    "screenings": "registers.screenings",
+    "visit-pauses": "registers.visit_pauses",
     "items": "registers.tasks",
     **dict.fromkeys(("requests", "help-requests"), "registers.help_requests"),
     **dict.fromkeys(("members", "desk-members"), "registers.desk_members"),
@@ -149,7 +152,9 @@ class Walk:
         wanted: Plain = {"kind": {"$ne": "page"}}
         if "/successions/" in path:
             wanted["kind"] = "succession"
-        if names[0] == "job_id" and (kind := re.search("|".join(["hours", *IMPORTS]), path)):
+        if names[0] == "job_id" and (
+            kind := re.search("|".join(["hours", "families", *IMPORTS]), path)
+        ):
             wanted["name"] = kind[0]
         if path.endswith("/proof"):
             wanted["proof"] = {"$ne": None}

@@ -21,6 +21,7 @@ _DAYS = "first=2026-01-01&last=2026-12-31"
 _CASES = tuple(f"/api/v1/{path}" for path in KINDS)
 """Who may do what with them is tried in test_cases.py."""
 ROUTES = {
+    "POST /api/v1/registers/<string:name>/export": "/api/v1/registers/families/export",
     "GET /api/v1/figures": f"/api/v1/figures?what=session&{_DAYS}",
     "GET /api/v1/figures/cases": "/api/v1/figures/cases?type=unknown",
     "GET /api/v1/reports/<string:year>": "/api/v1/reports/2026",
@@ -50,6 +51,7 @@ def test_the_matrix_names_every_route(app: Flask) -> None:
         for rule in app.url_map.iter_rules()
         if rule.rule.startswith("/api/v1/")
         and not rule.rule.startswith(MOVING_ROUTES)
+        and not rule.rule.startswith("/api/v1/imports/families")  # test_family_import.py
         and not rule.rule.startswith(_CASES)
         and not rule.rule.startswith("/api/v1/desk-members")  # see test_help_requests.py
         and not rule.rule.startswith(tuple(entry.api for entry in REGISTERED.values()))
@@ -69,7 +71,14 @@ def test_who_may(
     body = {} if method == "POST" else None
     for one in ROLES:
         who = bearer("0" * 24, [] if one == "volunteer" else [(one, ABOVE)])
-        allowed = one in ROLES[1 if path.startswith(FOR_ORGANISERS) and method != "PATCH" else 2 :]
+        allowed = (
+            one
+            in ROLES[
+                1
+                if path.startswith(FOR_ORGANISERS) and method != "PATCH" and "export" not in path
+                else 2 :
+            ]
+        )
         answer = client.open(path, method=method, headers=who, json=body)
         assert (answer.status_code != 403) is allowed, (one, answer.json)
     assert client.open(path, method=method).status_code == 401

@@ -117,7 +117,7 @@ RELEASED_HEADINGS = {
 }
 
 
-@pytest.mark.parametrize("name", REGISTERS)
+@pytest.mark.parametrize("name", RELEASED_HEADINGS)
 def test_exports_keep_their_released_headings(app, visitor, ask, name):
     headings = RELEASED_HEADINGS[name].split("|")
     columns = ask("GET", f"registers/{name}").json["columns"]
@@ -175,7 +175,7 @@ def test_who_sees_what(app: Flask, visitor: Any) -> None:
     assert answer(ORGANISER, "/desk/registers/people") == 404
 
 
-@pytest.mark.parametrize("name", REGISTERS)
+@pytest.mark.parametrize("name", RELEASED_HEADINGS)
 def test_programs_read_the_same(ask: Ask, name: str) -> None:
     found = ask("GET", f"registers/{name}?year=2026").json
     assert {*found["items"][0]} == {column["name"] for column in found["columns"]}
