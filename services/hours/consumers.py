@@ -8,6 +8,7 @@ voided attendance arrives as a later revision, which reverses the old credit and
 from collections.abc import Callable
 from functools import partial
 
+from services.hours.cases.awards import handle_award_events
 from services.hours.context import Context
 from services.hours.operations.apply_voiding import apply_voiding
 from services.hours.operations.certificates.supersede_certificates import (
@@ -77,6 +78,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "hours.credit_attendance": Handler(credit),
         "hours.post_earlier_hours": Handler(
             lambda batch: post_earlier_hours(batch.events, context=context)
+        ),
+        "hours.serve_awards": Handler(
+            lambda batch: handle_award_events(batch.events, context=context)
         ),
         "hours.keep_training": store_handler(keep_training),
         "hours.supersede_certificates": store_handler(supersede_certificates),

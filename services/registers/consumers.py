@@ -11,6 +11,7 @@ statistics. A correction arrives as a later revision and updates its row.
 from collections.abc import Callable
 from functools import partial
 
+from services.registers.cases.awards.service_records import update_nominations
 from services.registers.cases.care.families import follow_closed_accounts
 from services.registers.cases.desk_upkeep import report_account_changes
 from services.registers.context import Context
@@ -83,5 +84,8 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "registers.count_activity": counting(count_activity),
         "registers.count_attendance": personal(count_attendance),
         "registers.count_hours": personal(count_hours),
+        "registers.update_nominations": Handler(
+            lambda batch: update_nominations(batch.events, context=context)
+        ),
         "registers.count_honour": personal(count_honour),
     }

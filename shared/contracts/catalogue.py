@@ -9,6 +9,7 @@ from shared.contracts import (
     activities_courses,
     activities_invitations,
     activities_sign_ups,
+    awards,
     hours,
     hours_imports,
     hours_mergers,
@@ -92,6 +93,7 @@ _REWARD_EVENTS: tuple[type[Contract], ...] = (
     hours_rewards.HonourAwarded,
     hours_rewards.HonourRevoked,
     hours_rewards.StarDeclined,
+    awards.VolunteerNominated,
 )
 _OFFICE_EVENTS: tuple[type[Contract], ...] = (
     registers.DangerReported,
@@ -145,6 +147,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "hours.keep_team": (volunteers.TeamChanged,),
     "hours.keep_activity": _ACTIVITY_EVENTS,
     "hours.credit_attendance": (activities.AttendanceRecorded,),
+    "hours.serve_awards": (awards.ServiceSummaryRequested, awards.HonourDecided),
     "hours.keep_training": (activities_courses.CoursePassed,),
     "hours.post_earlier_hours": (volunteers_imports.EarlierHoursDecided,),
     "hours.supersede_certificates": (hours.HoursCorrected, hours_imports.EarlierHoursReversed),
@@ -187,6 +190,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         hours.HoursCredited,
         hours.HoursCorrected,
     ),
+    "registers.update_nominations": (awards.ServiceSummarised, hours_rewards.HonourRevoked),
     "registers.count_honour": (hours_rewards.HonourAwarded, hours_rewards.HonourRevoked),
 }
 

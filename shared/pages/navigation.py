@@ -48,6 +48,7 @@ MENU = (
             MenuEntry("/office/organisations", "组织机构", "Organisations"),
             MenuEntry("/office/grants", "权限管理", "Roles and permissions"),
             MenuEntry("/office/records", "荣誉与培训", "Honours and training", "organiser"),
+            MenuEntry("/desk/awards", "评选表彰", "Awards", "organiser"),
             MenuEntry("/office/transfers", "转入申请", "Transfers"),
             MenuEntry("/office/transfers/successions", "机构合并承接", "Mergers"),
         ),

@@ -102,7 +102,7 @@ def get_subject(change: CaseChange) -> Document:
     Raises AboutOneself (the caller is the subject), NoSuchVolunteer.
     """
     volunteer_id = change.values["volunteer_id"]
-    if volunteer_id == change.by.volunteer_id:
+    if change.principal != SYSTEM and volunteer_id == change.by.volunteer_id:
         raise AboutOneself(field="volunteer_id")
     person: Document | None = change.context.store.copies.person(volunteer_id)
     if person is None:
@@ -136,8 +136,9 @@ def _award(change: CaseChange) -> None:
     Raises OutOfScope, DateImpossible, AboutOneself, NoSuchVolunteer.
     """
     person, values = get_subject(change), change.values
-    change.by.must_reach("coordinator", person["organisation_path"])
-    validate_record_date(date.fromisoformat(values["date"]), change.today)
+    if change.principal != SYSTEM:  # the system records the results of award rounds
+        change.by.must_reach("coordinator", person["organisation_path"])
+        validate_record_date(date.fromisoformat(values["date"]), change.today)
     organisation = change.context.store.copies.organisation(person["organisation_id"]) or {}
     change.record |= {
         "organisation_id": person["organisation_id"],

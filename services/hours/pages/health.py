@@ -16,6 +16,7 @@ _HANDLER_LABELS = {
     "hours.keep_team": Both("更新服务队资料", "Updating teams"),
     "hours.keep_activity": Both("更新活动资料", "Updating activities"),
     "hours.credit_attendance": Both("计入服务时长", "Crediting hours"),
+    "hours.serve_awards": Both("提供评选材料和登记结果", "Supplying and recording awards"),
     "hours.keep_training": Both("登记培训", "Recording training"),
     "hours.supersede_certificates": Both("更正后作废旧证明", "Superseding outdated certificates"),
     "hours.handle_data_request": Both("导出或删除个人信息", "Exporting or erasing personal data"),

@@ -45,6 +45,7 @@ from shared.settings import Keys as MasterKeys
 from shared.storage.format import migrate
 from shared.storage.kernel import DATA_REPLIES
 from shared.storage.mongo import Db, transaction
+from shared.storage.outbox import OutboxEntry
 
 Result = TypeVar("Result")
 
@@ -114,6 +115,11 @@ class Store:
         self.services = ServiceQueries(database)
         self.memberships = Memberships(database)
         self.people = People(database)
+
+    def reply_once(self, request_id: str, reply: OutboxEntry) -> None:
+        """Publish the reply to another service's request, unless it already has one."""
+        change = {"$setOnInsert": {"outbox": [reply]}}
+        self.database[DATA_REPLIES].update_one({"_id": request_id}, change, upsert=True)
 
     def prepare(self) -> None:
         """Migrate the database to this release's format. Safe to rerun."""

@@ -35,6 +35,17 @@ REWARD_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "your wallet.{because}",
         ),
     },
+    "volunteer_nominated": {
+        "zh": MessageTemplate(
+            "您被推荐参评：{title}",
+            "您被推荐参评「{title}」。经您同意后才会公示，您也可以撤回推荐。",
+        ),
+        "en": MessageTemplate(
+            "You have been nominated: {title}",
+            "You have been nominated for “{title}”. Nothing is published without your consent, "
+            "and you can withdraw the nomination.",
+        ),
+    },
     "honour_awarded": {
         "zh": MessageTemplate(
             "恭喜您获得荣誉：{title}", "{unit}于{date}授予您「{title}」。感谢您的付出！"

@@ -28,6 +28,7 @@ _TRANSFERS = ("/my/transfers", Both("查看我的转移申请", "View my transfe
 _SHOP = ("/shop", Both("查看兑换", "View rewards"))
 _STARS = ("/stars", Both("查看我的星级", "View my star rating"))
 _HONOURS = ("/honours", Both("查看荣誉", "View honours"))
+_NOMINATIONS = ("/desk/nominations", Both("查看推荐", "View nominations"))
 _COURSES = ("/my/courses", Both("查看我的课程", "View my courses"))
 _ME = ("/me", Both("查看我的资料", "View my profile"))
 _CERTIFICATES = ("/my/certificates", Both("查看我的证明", "View my certificates"))
@@ -103,6 +104,7 @@ CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
             "star_reached": _kind("达到星级", "Star rating earned", _STARS),
             "star_declined": _kind("星级申请未通过", "Star application rejected", _STARS),
             "honour_awarded": _kind("获得荣誉", "Honour awarded", _HONOURS),
+            "volunteer_nominated": _kind("被推荐参评", "Nominated for an award", _NOMINATIONS),
             "honour_revoked": _kind("荣誉撤销", "Honour revoked", _HONOURS),
             "certificate_superseded": _kind(
                 "证明失效", "Certificate no longer valid", _CERTIFICATES

@@ -5,6 +5,7 @@ its ``CaseType`` declares the fields and transitions.
 """
 
 from services.registers.cases.applications import APPLICATIONS
+from services.registers.cases.awards.objections import OBJECTIONS
 from services.registers.cases.calls import CALLS
 from services.registers.cases.care.catalogue import CARE_TYPES
 from services.registers.cases.expenses import EXPENSES
@@ -27,6 +28,7 @@ KINDS = {
 }
 """Each kind is served under /api/v1/<key> and /desk/<key>."""
 
+register(OBJECTIONS, url="/desk/award-objections", api="/api/v1/award-objections")
 register(HELP_REQUESTS, url="/desk/requests", api="/api/v1/help-requests", statistics=True)
 register(INCIDENTS, url="/desk/incidents", api="/api/v1/incidents", statistics=True)
 for _path, _case_type in CARE_TYPES.items():

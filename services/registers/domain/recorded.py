@@ -5,6 +5,10 @@ from services.registers.domain.lines.care import PARCEL
 from services.registers.domain.reported import INDICATORS
 
 RECORDED = {
+    **{
+        f"posts_{level}": Figure("rows", {"what": "award", "kind": "workplace", "level": level})
+        for level in ("county", "city", "province")
+    },
     "consoled": Figure("rows", {"what": "gift"}),
     "consolation_money": Figure("sum:fen", {"what": "gift"}),
     "parcels": Figure(f"sum:goods.{PARCEL}", {"what": "goods", f"goods.{PARCEL}": {"$gt": 0}}),

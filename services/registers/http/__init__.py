@@ -5,6 +5,7 @@ from flask_smorest import Blueprint
 from services.registers.cases import KINDS
 from services.registers.context import Context
 from services.registers.http import (
+    awards,
     care,
     case_statistics,
     figures,
@@ -29,6 +30,7 @@ def blueprints(context: Context) -> list[Blueprint]:
         case_statistics.blueprint(context),
         plan.annual_plan_blueprint(context),
         *care.blueprints(context),
+        *awards.blueprints(context),
         *moving.blueprints(context),
         *help_requests.blueprints(context),
         incidents.blueprint(context),

@@ -1,4 +1,4 @@
-"""Rebuild the fact rows of reported figures, venues and expenses from their cases.
+"""Rebuild the fact rows of reported figures, venues, expenses and awards from their cases.
 
 A fact row (``Line``) is one countable record behind the statistics, such as a session held or an
 attendance. A case is an office record with a form and a status workflow, such as a plan item,
@@ -8,11 +8,18 @@ project or venue; its ``CaseType`` declares the fields and transitions.
 from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
+from services.registers.domain.lines.awards import award_rows
 from services.registers.domain.lines.cases import Lines, expense_rows, place_rows, reported_rows
+from services.registers.store.awards import NOMINATIONS
 from services.registers.store.cases import EXPENSES, PLACES, REPORTED
 
 _BATCH = 200
-_ROW_BUILDERS = {REPORTED: reported_rows, PLACES: place_rows, EXPENSES: expense_rows}
+_ROW_BUILDERS = {
+    REPORTED: reported_rows,
+    PLACES: place_rows,
+    EXPENSES: expense_rows,
+    NOMINATIONS: award_rows,
+}
 
 
 def count_cases(*, context: Context) -> None:

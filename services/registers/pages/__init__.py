@@ -3,6 +3,7 @@
 from services.registers.cases import KINDS
 from services.registers.context import Context
 from services.registers.pages import (
+    awards,
     care,
     case_statistics,
     closing,
@@ -52,6 +53,7 @@ def blueprints(context: Context) -> list[Pages]:
         places.sign_pages(context),
         *care.blueprints(context),
         desk_home.pages(context),
+        *awards.blueprints(context),
         *moving.blueprints(context),
         *desks.blueprints(context),
         help_requests.HelpRequestPages(context).blueprint(),

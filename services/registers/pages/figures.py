@@ -25,6 +25,7 @@ ROW_TYPE_LABELS = {
     "presence": Both("志愿服务", "Attendances"),
     "learner": Both("参训", "Learners"),
     "honour": Both("荣誉", "Honours"),
+    "award": Both("评选结果", "Award winners"),
     "team": Both("服务队", "Teams"),
     "organisation": Both("组织", "Organisations"),
     "reported": Both("填报", "Reported figures"),
@@ -45,6 +46,7 @@ _DEFINITIONS = {
 }
 _RECORD_URLS = {
     "honour": "/office/records/honours/{id}",
+    "award": "/desk/nominations/{id}",
     "reported": "/desk/reported/{id}",
     "place": "/desk/places/{id}",
     "spent": "/desk/expenses/{id}",

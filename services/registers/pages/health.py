@@ -7,6 +7,7 @@ from shared.watch.pages import pages as health_pages
 _HANDLER_LABELS = {
     "registers.count_activity": Both("统计活动场次", "Counting activities"),
     "registers.count_attendance": Both("统计到场人次", "Counting attendances"),
+    "registers.update_nominations": Both("更新评选推荐", "Updating nominations"),
     "registers.count_honour": Both("统计荣誉", "Counting honours"),
     "registers.count_hours": Both("统计服务时长", "Counting hours"),
     "registers.end_access": Both("撤销已失效的登录", "Revoking access"),

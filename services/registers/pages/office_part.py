@@ -2,6 +2,7 @@
 
 from flask import Response
 
+from services.registers.cases.awards.to_do import count_award_work
 from services.registers.cases.calls import count_awaiting_review
 from services.registers.context import Context
 from services.registers.domain.report.due import due_on
@@ -26,9 +27,12 @@ def pages(context: Context) -> Pages:
         if due and context.store.reports.get(home, due.year, due.half)["sent"]:
             due = None
         to_judge = count_awaiting_review(by, context)
-        if not (due or to_judge):
+        awards = count_award_work(by, context)
+        if not (due or to_judge or any(awards)):
             return empty_fragment()
         href = due and report_url(home["_id"], due.year, due.half)
-        return fragment("registers/parts/office.html", due=due, href=href, to_judge=to_judge)
+        return fragment(
+            "registers/parts/office.html", due=due, href=href, to_judge=to_judge, awards=awards
+        )
 
     return routes

@@ -11,6 +11,7 @@ from pymongo.client_session import ClientSession
 
 from services.registers.store import cases
 from services.registers.store.activities import Activities
+from services.registers.store.awards import Awards
 from services.registers.store.cases import Cases
 from services.registers.store.desks import Desks
 from services.registers.store.format import FORMAT
@@ -48,6 +49,7 @@ class Store:
         self.calendar = Calendar(database)
         self.copies = Replicas(database)
         self.merges = Merges(database, INVENTORY)
+        self.awards = Awards(database)
         self.cases = Cases(database)
         self.desks = Desks(database, self.copies)
         self.honours = Honours(database)

@@ -25,6 +25,7 @@ from pymongo.client_session import ClientSession
 
 from services.registers.domain.figures import Period
 from services.registers.domain.reported import CONFIDENTIAL
+from services.registers.store import awards
 from shared.auth import Identity
 from shared.cases import case_indexes
 from shared.cases.indexes import deadline_index
@@ -41,6 +42,7 @@ EXPENSES, CALLS, APPLICATIONS = "expenses", "calls", "applications"
 DESK_MEMBERS, HELP_REQUESTS, INCIDENTS = "desk_members", "help_requests", "incidents"
 OUTBOXES = (
     *(TASKS, PROJECTS, PLACES, REPORTED, EXPENSES, CALLS, APPLICATIONS),
+    *(awards.ROUNDS, awards.NOMINATIONS, awards.OBJECTIONS),
     *(DESK_MEMBERS, HELP_REQUESTS, INCIDENTS),
 )
 DESK_POLICY_FIELDS = ("organisation_id", "offered_to", "advisers.id", "alerts.desk_id")
@@ -55,6 +57,7 @@ EXCLUSION_INDEXES = [
 INDEXES: Indexes = {name: indexes_by("organisation_id", outbox=True) for name in OUTBOXES}
 INDEXES = {
     **INDEXES,
+    **awards.INDEXES,
     TASKS: [*INDEXES[TASKS], IndexModel([("above", ASCENDING)], name="above")],
     EXPENSES: [*INDEXES[EXPENSES], *indexes_by("project_id")],
     APPLICATIONS: [*INDEXES[APPLICATIONS], *indexes_by("call_id")],

@@ -1,5 +1,6 @@
 """The collections of the registers service, by the personal data they hold."""
 
+from services.registers.store import awards
 from shared.storage.inventory import Inventory, Personal, derived
 
 _ABOUT_THE_FAMILY = (
@@ -9,6 +10,13 @@ _ABOUT_THE_FAMILY = (
 INVENTORY = Inventory(
     personal=(
         Personal("lines", "统计明细", "Statistics entries", "pseudonymous", owner=("who",)),
+        Personal(
+            awards.NOMINATIONS,
+            "评选推荐",
+            "Award nominations",
+            "pseudonymous",
+            hidden=(*awards.OFFICE_NOTES, "by", "open_objections", "_files"),
+        ),
         derived("people", "_id"),
         derived("halves", "who"),
         Personal(
@@ -40,9 +48,11 @@ INVENTORY = Inventory(
         derived("places", "keeper_id"),
         derived("teams", "leader_ids"),
     ),
+    erasure_steps=(awards.erase_nominee,),
     office=(
         "activities",
         "applications",
+        "awards",
         "calls",
         "case_history",
         "expenses",
@@ -52,6 +62,7 @@ INVENTORY = Inventory(
         "reports",
     ),
     exempt=(
+        "award_objections",  # encrypted, and linked to no account
         *("case_accesses", "case_counters", "case_releases"),
         *("case_files.chunks", "case_files.files", "case_files.pending"),
         *("families", "gifts"),  # encrypted, and linked to no account

@@ -20,6 +20,7 @@ _PHOTO = f"/api/v1/reports/2026/photos/{TOWN}"
 _DAYS = "first=2026-01-01&last=2026-12-31"
 _CASES = tuple(f"/api/v1/{path}" for path in KINDS)
 """Who may do what with them is tried in test_cases.py."""
+_AWARDS = ("/api/v1/award", "/api/v1/nominations")  # see test_awards.py
 ROUTES = {
     "POST /api/v1/registers/<string:name>/export": "/api/v1/registers/families/export",
     "GET /api/v1/figures": f"/api/v1/figures?what=session&{_DAYS}",
@@ -55,6 +56,7 @@ def test_the_matrix_names_every_route(app: Flask) -> None:
         and not rule.rule.startswith(_CASES)
         and not rule.rule.startswith("/api/v1/desk-members")  # see test_help_requests.py
         and not rule.rule.startswith(tuple(entry.api for entry in REGISTERED.values()))
+        and not rule.rule.startswith(_AWARDS)
         for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}
     }
     assert found == set(ROUTES)

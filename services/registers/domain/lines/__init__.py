@@ -34,6 +34,7 @@ ROW_TYPES = (
     "place",
     "reported",
     "spent",
+    "award",
     "visit",
     "gift",
     "goods",

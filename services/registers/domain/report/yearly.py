@@ -167,8 +167,26 @@ POSTS = Sentence(
             "个",
             _reported_count("posts_province"),
         ),
+        Clause(
+            "nation",
+            "国家级{}个",
+            "{} at national level",
+            "个",
+            _figure("award", kind="workplace", level="nation"),
+        ),
     ),
     ("表彰巾帼文明岗", "Women's model workplace awards: "),
+)
+AWARDS = Sentence(
+    "awards",
+    (
+        Clause(
+            "people", "先进个人{}人次", "{} to individuals", "人次", _figure("award", kind="person")
+        ),
+        Clause("families", "先进家庭{}户", "{} to families", "个", _figure("award", kind="family")),
+        Clause("groups", "先进集体{}个", "{} to groups", "个", _figure("award", kind="group")),
+    ),
+    ("选树", "Awards made: "),
 )
 HONOURS = Sentence(
     "honours",
@@ -245,6 +263,7 @@ AFTER_THE_PLAN = (
     CHILDREN,
     PLACES,
     POSTS,
+    AWARDS,
     HONOURS,
     TEAMS,
     UNITS,

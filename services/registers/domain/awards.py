@@ -1,0 +1,306 @@
+"""The rules of award rounds (评选表彰): eligibility, places and their errors.
+
+Rules only admit or exclude a nominee. Nothing here scores or ranks.
+"""
+
+import re
+import unicodedata
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from shared.refusal import Conflict, Forbidden, Invalid, NotFound, Refusal
+
+Record = Mapping[str, Any]
+LEVELS = {
+    "village": ("村级", "Village"),
+    "town": ("乡镇级", "Town"),
+    "county": ("县级", "County"),
+    "city": ("市级", "City"),
+    "province": ("省级", "Province"),
+    "nation": ("国家级", "National"),
+}
+NOMINEE_TYPES = {
+    "person": ("个人", "People"),
+    "family": ("家庭", "Families"),
+    "group": ("集体", "Groups"),
+    "workplace": ("巾帼文明岗", "Women's model workplaces"),
+}
+PENDING = ("nominated", "reviewed", "vetted", "on_notice")
+"""The states of a nomination that has not been decided."""
+ACTIVE = (*PENDING, "awarded")
+MAX_NOMINATIONS, MAX_PER_VOLUNTEER, MAX_OPEN_OBJECTIONS = 500, 5, 100
+FAMILY_SUFFIX = "家庭"
+"""A family is named after one of its members, as in 王小梅家庭."""
+_EDITION = re.compile(r"\d{4}(年度?)?|第\w{1,3}届|(荣誉)?称号$")
+
+
+class HeldHonour(NamedTuple):
+    title: str
+    level: str | None
+    awarded_by: str = ""
+
+
+class AwardRangeReversed(Invalid):
+    """Raised when a round's dates or ages end before they start."""
+
+    zh = "结束日期或年龄上限不能小于起始值。"
+    en = "This cannot be before the start date or below the minimum age."
+
+
+class ApprovalMissing(Invalid):
+    """Raised when a round calls itself a commendation without an approval number."""
+
+    zh = "表彰项目（含巾帼文明岗）须填写批准文号；未经批准的只能开展寻找、揭晓活动。"
+    en = "An official commendation, such as a model workplace award, needs an approval number."
+
+
+class WorkplaceTypeNeeded(Invalid):
+    """Raised when a model workplace round has a type that the work report would miss."""
+
+    zh = "评选对象请选择“巾帼文明岗”，结果才能计入工作总结。"
+    en = "Choose women's model workplaces, so that the work report counts the results."
+
+
+class WrongNomineeType(Invalid):
+    """Raised when a field for people is used for a family or group, or the reverse."""
+
+    zh = "此项不适用于本次评选的对象类型，请留空。"
+    en = "This does not apply to this round's type of nominee. Leave it blank."
+
+
+class RoundInUse(Conflict):
+    """Raised when an edit would contradict a round's nominations or results."""
+
+    zh = "此项修改与已有的推荐或评选结果不符，不能保存。"
+    en = "This change conflicts with nominations or awards already made in this round."
+
+
+class NominationsClosed(Conflict):
+    """Raised when nominating outside a round's nomination period."""
+
+    zh = "该评选现在不接受推荐（推荐时间：{first}至{last}）。"
+    en = "This round is not accepting nominations. Its period is {first} to {last}."
+
+
+class OutsideRound(Invalid):
+    """Raised when the nominee's organisation is not within the one that holds the round."""
+
+    zh = "该组织不在本次评选的范围内。"
+    en = "This round does not cover this organisation."
+
+
+class TooManyNominations(Conflict):
+    """Raised when a round, or a nominator without an office role, has reached the limit."""
+
+    zh = "推荐数量已达上限（{limit}份）。"
+    en = "The limit of {limit} nominations has been reached."
+
+
+class NomineeNameDiffers(Invalid):
+    """Raised when the entered name is not that of the chosen volunteer."""
+
+    zh = "姓名与所选志愿者不一致。请核对，或将姓名留空。"
+    en = "This is not the chosen volunteer's name. Check it, or leave it blank."
+
+
+class AlreadyNominated(Conflict):
+    """Raised when the round already has a nomination of this nominee."""
+
+    zh = "该对象已被推荐（{number}）。如为同名，请填写出生日期，或在家庭、集体名称中加以区分。"
+    en = (
+        "This nominee has already been nominated ({number}). For a namesake, enter the dates of "
+        "birth, or make the name of the family or group distinct."
+    )
+
+
+class InterestedParty(Forbidden):
+    """Raised when the nominee, a member or the nominator tries to decide."""
+
+    zh = "被推荐人和推荐人须回避，请由另一位管理员办理。"
+    en = "Neither the nominee nor the nominator can decide. Ask another coordinator."
+
+
+class ConfirmationMissing(Invalid):
+    """Raised when a required confirmation is not ticked."""
+
+    zh = "请核实后勾选此项。"
+    en = "Tick this box to confirm."
+
+
+class PublicationNotConsented(Conflict):
+    """Raised when publishing without the nominee's separate consent."""
+
+    zh = "被推荐对象尚未单独同意公开，不能公示。"
+    en = "The nominee has not consented to publication."
+
+
+class TitleAlreadyHeld(Conflict):
+    """Raised when the nominee already holds this title at this level."""
+
+    zh = "该对象已获得同一级别的此项荣誉，不重复授予。"
+    en = "The nominee already holds this title at this level."
+
+
+class PrerequisiteMissing(Conflict):
+    """Raised when the nominee lacks the honour that the round requires."""
+
+    zh = "须曾获规定级别的“{title}”。"
+    en = "The nominee must already hold “{title}” at the required level."
+
+
+class NomineeAgeUnknown(Conflict):
+    """Raised when the round has an age limit and the date of birth is unknown."""
+
+    zh = "本次评选有年龄要求，请补填出生日期。"
+    en = "This round has an age limit. Add the nominee's date of birth."
+
+
+class NomineeAgeOutside(Conflict):
+    """Raised when the nominee's age is outside the round's limits."""
+
+    zh = "推荐截止日的年龄为{age}周岁，不符合本次评选的要求。"
+    en = "The nominee is {age} on the closing date, which is outside this round's age limits."
+
+
+class NomineeBirthDateImpossible(Invalid):
+    """Raised when a date of birth is in the future or before 1900."""
+
+    zh = "出生日期不能晚于今天或早于1900年。"
+    en = "The date of birth cannot be in the future or before 1900."
+
+
+class NomineeHoursTooLow(Conflict):
+    """Raised when the nominee has fewer recorded hours than the round requires."""
+
+    zh = "已记录的服务时长不足{hours}小时。"
+    en = "Too few hours are on record. This round requires {hours}."
+
+
+class ServiceSummaryPending(Conflict):
+    """Raised while the hours service has not yet supplied the nominee's record."""
+
+    zh = "正在调取服务记录，请稍后刷新。"
+    en = "The service record is being fetched. Refresh the page in a moment."
+
+
+class AwardNoticeRunning(Conflict):
+    """Raised when awarding before the notice has ended."""
+
+    zh = "公示至{last}（含当天），期满后才能授予。"
+    en = "The public notice runs until the end of {last}. You can make the award after that."
+
+
+class AwardNoticeNotFound(NotFound):
+    """Raised when a nomination is not, or is no longer, on public notice."""
+
+    zh = "该公示不存在或已结束。如有情况反映，请联系主办单位。"
+    en = "This notice does not exist or has ended. Contact the office to raise a concern."
+
+
+class AwardObjectionOpen(Conflict):
+    """Raised when awarding while an objection is undecided."""
+
+    zh = "尚有异议未处理，不能授予。"
+    en = "An objection is still open. It must be decided before the award."
+
+
+class TooManyAwardObjections(Conflict):
+    """Raised when a nomination has reached its limit of open objections."""
+
+    zh = "对该对象的待处理异议已达{limit}条，请直接联系主办单位。"
+    en = "There are already {limit} open objections to this nomination. Contact the office."
+
+
+class NoAwardPlaceLeft(Conflict):
+    """Raised when all of a round's places have been awarded."""
+
+    zh = "名额（{places}个）已满，未授予。"
+    en = "No award was made: all places ({places}) have been taken."
+
+
+class OfficialsShareExceeded(Conflict):
+    """Raised when another official would exceed the round's share of officials."""
+
+    zh = "领导干部最多占名额的{share}%，未授予。"
+    en = "No award was made: officials can take at most {share}% of the places."
+
+
+def comparable(text: str) -> str:
+    """Reduce a name or title to its letters and digits."""
+    return "".join(filter(str.isalnum, unicodedata.normalize("NFKC", text).casefold()))
+
+
+def validate_round(award: Record) -> None:
+    """Raise if a round's fields contradict each other."""
+    for low, high in (("starts", "nominate_by"), ("nominate_by", "until"), ("min_age", "max_age")):
+        if None not in (award[low], award[high]) and award[high] < award[low]:
+            raise AwardRangeReversed(field=high)
+    nominee_type = award["nominee_type"]
+    for name in (
+        ("until",) if nominee_type == "person" else ("min_age", "max_age", "official_share")
+    ):
+        if award[name] is not None:
+            raise WrongNomineeType(field=name)
+    if nominee_type == "group" and "巾帼文明岗" in award["title"]:
+        raise WorkplaceTypeNeeded(field="nominee_type")
+    if not award["approval"].strip() and (nominee_type == "workplace" or "表彰" in award["title"]):
+        raise ApprovalMissing(field="approval")
+
+
+def accepts_nominations(award: Record, today: str) -> bool:
+    return bool(award["status"] == "open" and award["starts"] <= today <= award["nominate_by"])
+
+
+def unmet_rules(award: Record, nomination: Record, held: Sequence[HeldHonour]) -> Iterator[Refusal]:
+    """Yield every reason why a nomination cannot be published or awarded."""
+    if not nomination["has_consent"]:
+        yield PublicationNotConsented()
+    if not award["allows_repeats"] and any(_is_same_honour(honour, award) for honour in held):
+        yield TitleAlreadyHeld()
+    if award["prerequisite"] and not any(_is_prerequisite(honour, award) for honour in held):
+        yield PrerequisiteMissing(title=award["prerequisite"])
+    if nomination["service_ids"] and not nomination["service_as_of"]:
+        yield ServiceSummaryPending()
+        return
+    if (nomination["minutes"] or 0) < (award["min_hours"] or 0) * 60:
+        yield NomineeHoursTooLow(hours=award["min_hours"])
+    if award["min_age"] or award["max_age"]:
+        born, day = nomination["birth_date"], award["nominate_by"]
+        if not born:
+            yield NomineeAgeUnknown()
+            return
+        age = int(day[:4]) - int(born[:4]) - (day[5:] < born[5:])
+        if not (award["min_age"] or 0) <= age <= (award["max_age"] or age):
+            yield NomineeAgeOutside(age=age)
+
+
+def max_officials(award: Record) -> int:
+    share = award["official_share"]
+    return int(award["places"] * (100 if share is None else share) // 100)
+
+
+def check_places(award: Record, winners: Sequence[Record]) -> None:
+    """Raise if the round has no room for all of these winners."""
+    if len(winners) > award["places"]:
+        raise NoAwardPlaceLeft(places=award["places"])
+    if sum(winner["is_official"] for winner in winners) > max_officials(award):
+        raise OfficialsShareExceeded(share=award["official_share"])
+
+
+def _has_title(honour: HeldHonour, title: str) -> bool:
+    """Match a title in any year and with any prefix, as in "2024年度县三八红旗手"."""
+    held, wanted = (_EDITION.sub("", comparable(text)) for text in (honour.title, title))
+    return held.endswith(wanted)
+
+
+def _is_same_honour(honour: HeldHonour, award: Record) -> bool:
+    """Compare title and level or, for an honour recorded without a level, the awarding body."""
+    same_body = comparable(honour.awarded_by) == comparable(award["awarded_by"])
+    same_level = honour.level == award["level"] if honour.level else same_body
+    return same_level and _has_title(honour, award["title"])
+
+
+def _is_prerequisite(honour: HeldHonour, award: Record) -> bool:
+    ranks = [None, *LEVELS]
+    is_high_enough = ranks.index(honour.level) >= ranks.index(award["prerequisite_level"])
+    return is_high_enough and _has_title(honour, award["prerequisite"])

@@ -1,0 +1,158 @@
+"""Pages for award rounds, nominations and objections, with their papers."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from flask import Response, request
+
+from services.registers.cases.awards import papers
+from services.registers.cases.awards.nomination_fields import GROUP_ONLY, PERSON_ONLY
+from services.registers.cases.awards.nominations import NOMINATIONS, held_honours, last_notice_day
+from services.registers.cases.awards.objections import OBJECTIONS
+from services.registers.cases.awards.rounds import MIN_NOTICE_DAYS, ROUNDS
+from services.registers.context import Context
+from services.registers.domain.awards import PENDING, accepts_nominations, unmet_rules
+from services.registers.pages.sheets import BackLink, table_response
+from services.registers.views.papers.downloads import download
+from services.registers.views.papers.labels import format_full_date
+from shared.cases import SYSTEM, CaseField, CasePage, CaseRepository, CaseView, DetailRow
+from shared.cases.display import Names, list_row
+from shared.cases.pages import CasePages
+from shared.pages import Form, Pages, done, show, t
+from shared.pages.words import on_day
+from shared.web import allow, current
+from shared.web.problems import language
+
+_TABS = {
+    "/desk/awards": ROUNDS,
+    "/desk/nominations": NOMINATIONS,
+    "/desk/award-objections": OBJECTIONS,
+}
+
+
+class _AwardPages(CasePages):
+    context: Context
+
+    def list_context(self, page: CasePage) -> dict[str, Any]:
+        tabs = [
+            (url, t(*tab.title))
+            for url, tab in _TABS.items()
+            if current().has(tab.policy.read_role)
+        ]
+        return {"related": [*tabs, ("/awards", t("评选公示", "Award notices"))]}
+
+
+class RoundPages(_AwardPages):
+    detail_template = "registers/awards/round.html"
+
+    def blueprint(self) -> Pages:
+        routes = super().blueprint()
+
+        @routes.get("/<string:key>/summary")
+        @allow("coordinator")
+        def show_summary(key: str) -> Response:
+            table = papers.summary_table(key, current(), self.context)
+            return table_response(table, "nominations", BackLink(*self._back_link(key)))
+
+        return routes
+
+    def initial_values(self) -> dict[str, Any]:
+        defaults = {"starts": self.context.today.isoformat(), "notice_days": MIN_NOTICE_DAYS}
+        return super().initial_values() | defaults
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        nominations, where = CaseRepository(NOMINATIONS, self.context), {"award_id": case["_id"]}
+        page = nominations.page(by=current(), where=where, cursor=request.args.get("after") or None)
+        names = Names(NOMINATIONS, page["items"], self.context)
+        return {
+            "rows": [
+                list_row(NOMINATIONS, row, names, "/desk/nominations") for row in page["items"]
+            ],
+            "after": page["next_cursor"],
+            "awarded": nominations.count({**where, "status": "awarded"}, by=SYSTEM),
+            "is_accepting": accepts_nominations(case, self.context.today.isoformat()),
+        }
+
+
+class NominationPages(_AwardPages):
+    detail_template = "registers/awards/nomination.html"
+
+    def blueprint(self) -> Pages:
+        routes = super().blueprint()
+
+        @routes.get("/<string:key>/form")
+        @allow("coordinator")
+        def show_nomination_form(key: str) -> Response:
+            form = papers.nomination_form(key, current(), self.context)
+            if request.args.get("format") == "docx":
+                return download(papers.form_as_docx(form), "nomination", "docx")
+            back = BackLink(*self._back_link(key))
+            return table_response(form, "nomination", back, "registers/awards/form.html")
+
+        @routes.get("/<string:key>/certificate")
+        @allow("volunteer")
+        def show_certificate(key: str) -> Response:
+            certificate = papers.get_certificate(key, current(), self.context)
+            if request.args.get("format") == "docx":
+                return download(papers.certificate_as_docx(certificate), "certificate", "docx")
+            return show(
+                "registers/awards/certificate.html",
+                title=certificate.title,
+                back=self._back_link(key),
+                certificate=certificate,
+                issued=format_full_date(certificate.day, language()),
+            )
+
+        return routes
+
+    def initial_values(self) -> dict[str, Any]:
+        own = {"volunteer_id": current().number} if request.args.get("self") else {}
+        return super().initial_values() | own
+
+    def show_form(
+        self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
+    ) -> Response:
+        """Leave out the fields that do not apply to this nominee or nominator."""
+        case_type, case_id = (NOMINATIONS, key) if key else (ROUNDS, form.value("award_id"))
+        if case := CaseRepository(case_type, self.context).find_one({"_id": case_id}, by=SYSTEM):
+            unused = {*(GROUP_ONLY if case["nominee_type"] == "person" else PERSON_ONLY)}
+            if request.args.get("self"):
+                unused |= {"name", "organisation_id", "sex", "birth_date"}
+            elif not current().has("organiser") and not form.value("volunteer_id"):
+                unused.add("volunteer_id")  # only staff can look up other people
+            fields = [field for field in fields if field.name not in unused - {*form.errors}]
+        return super().show_form(form, title, fields, key, **variables)
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        context, rows = self.context, []
+        award = context.store.awards.get_round(case["award_id"])
+        if case["notice_from"]:
+            last = last_notice_day(case, award, context)
+            rows.append(DetailRow(t("公示截止日期", "Last day of notice"), on_day(last)))
+        if not case.has_content:
+            return {"extra_rows": rows}
+        if honours := papers.describe_honours(case, context):
+            rows.append(DetailRow(t("曾获荣誉", "Honours held"), honours))
+        if case["status"] == "nominated":
+            level = context.store.copies.known_organisation(case["pending_levels"][0])
+            rows.append(DetailRow(t("当前审核单位", "Next review by"), level["name"]))
+        unmet = (
+            unmet_rules(award, case, held_honours(case, context))
+            if case["status"] in PENDING
+            else ()
+        )
+        where = {"nomination_id": case["_id"], "status": "open"}
+        return {
+            "back": (f"/desk/awards/{award['_id']}", award["title"]),
+            "extra_rows": rows,
+            "unmet": [refusal.text(language()) for refusal in unmet],
+            "objections": CaseRepository(OBJECTIONS, context).count(where, by=current()),
+        }
+
+
+class ObjectionPages(_AwardPages):
+    def new_page(self) -> Response:
+        """Send staff to the notices, where an objection by phone or letter is entered too."""
+        return done(
+            "/awards", "请打开相应的公示，代为提交异议。", "Open the notice to enter the objection."
+        )

@@ -1,0 +1,51 @@
+"""Events of award rounds, between the registers service and the hours service."""
+
+from marshmallow import fields, validate
+
+from shared.contracts.envelope import Contract, integer, text
+from shared.contracts.hours_rewards import LEVELS
+
+
+class VolunteerNominated(Contract):
+    """Someone else nominated a volunteer for an award, and publication needs their consent."""
+
+    type = "registers.volunteer_nominated"
+    nomination_id = text()
+    volunteer_id = text()
+    title = text()
+
+
+class ServiceSummaryRequested(Contract):
+    """A nomination needs the current service record of its nominee, or of a group's members."""
+
+    type = "registers.service_summary_requested"
+    nomination_id = text()
+    volunteer_ids = fields.List(fields.String(), required=True)
+    request = integer(metadata={"description": "Counts the nomination's requests, from 1."})
+
+
+class ServiceSummarised(Contract):
+    """The totals that a nomination requested. Personal details are null for several people."""
+
+    type = "hours.service_summarised"
+    nomination_id = text()
+    request = integer()
+    minutes = integer()
+    training_minutes = integer()
+    trainings = fields.List(fields.String(), required=True)
+    star = fields.Integer(strict=True, required=True, allow_none=True)
+    sex = fields.String(required=True, allow_none=True)
+    birth_date = fields.String(required=True, allow_none=True)
+
+
+class HonourDecided(Contract):
+    """A volunteer won an award or, with a ``revocation_reason``, lost it. Revocation is final."""
+
+    type = "registers.honour_decided"
+    honour_id = text(metadata={"description": "Also the id of the nomination."})
+    volunteer_id = text()
+    title = text()
+    unit = text(metadata={"description": "The awarding body."})
+    level = fields.String(required=True, validate=validate.OneOf(LEVELS))
+    date = text()
+    revocation_reason = fields.String(required=True, allow_none=True)

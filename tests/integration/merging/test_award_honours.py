@@ -1,0 +1,114 @@
+"""A nomination reads the hours service's records, and its result becomes an honour there."""
+
+import bson
+import pytest
+
+from services.registers.cases.awards.nominations import NOMINATIONS
+from services.registers.cases.awards.rounds import ROUNDS
+from services.registers.domain.awards import AlreadyNominated
+from services.registers.store import OUTBOXES
+from services.registers.store.inventory import INVENTORY
+from shared.auth import Grant, Identity
+from shared.cases import SYSTEM, CaseRepository, File, schemas
+from shared.privacy.download import collect
+from shared.privacy.erasure import ServiceData, erase
+from shared.privacy.redaction import Redactor
+from tests.standing import find_everywhere
+
+DEEDS, EVIDENCE = "照顾独居老人十二年", "派出所复函"
+
+
+class Round:
+    """A round of the town with a nominator and a coordinator who decides."""
+
+    def __init__(self, system, **rules):
+        self.system, context = system, system.contexts["registers"]
+        self.nominator, self.chair = (
+            Identity(key, "", (Grant("coordinator", "/"),)) for key in system.register(2)
+        )
+        self.cases = CaseRepository(NOMINATIONS, context)
+        values = {"title": "三八红旗手", "level": "town", "nominee_type": "person", "places": 3}
+        values |= {
+            "organisation_id": system.town,
+            "starts": "2026-01-01",
+            "nominate_by": "2030-01-01",
+        }
+        values = schemas.create_schema(ROUNDS).load(values | rules)
+        self.id = CaseRepository(ROUNDS, context).create(values, by=self.chair)["_id"]
+
+    def nominate(self, **values):
+        values = schemas.create_schema(NOMINATIONS).load(
+            {"award_id": self.id, "deeds": DEEDS, **values}
+        )
+        key = self.cases.create(values, by=self.nominator)["_id"]
+        self.system.deliver()
+        return self.cases.get(key, by=SYSTEM)
+
+    def award(self, nomination):
+        key, paper = nomination["_id"], {"confirmed": True, "evidence": EVIDENCE}
+        if nomination["pending_levels"]:
+            self.cases.apply(key, "review", {"opinion": "同意"}, by=self.chair)
+        self.cases.apply(key, "vet", paper | {"file": File("a.txt", b"scan")}, by=self.chair)
+        self.cases.apply(key, "record_consent", paper, by=self.chair)
+        self.cases.apply(key, "publish", by=self.chair)
+        self.system.clock.advance(days=14)
+        self.cases.apply(key, "award", by=self.chair)
+        return key
+
+
+def test_an_award_follows_a_merge_a_revocation_and_an_erasure(system):
+    old, new = system.register(2)
+    system.serve((old, 0, 1), (new, 1, 3))
+    training = {"title": "急救", "content": "包扎", "minutes": 90, "date": "2026-01-05"}
+    system.call(
+        "hours", "POST /trainings", organisation_id=system.town, volunteer_ids=[old], **training
+    )
+    members = [{"member_id": key} for key in (old, new)]
+    group = Round(system, nominee_type="group").nominate(
+        name="服务队", deeds="助老", organisation_id=system.town, nominee_members=members
+    )
+    assert (group["minutes"], group["birth_date"]) == (180, None)
+
+    award = Round(system, min_hours=3, min_age=18)
+    nomination = award.nominate(volunteer_id=old)
+    assert [nomination[name] for name in ("minutes", "star", "trainings")] == [60, 0, ["急救"]]
+    assert system.db.notifications.messages.find_one(
+        {"volunteer_id": old, "kind": "volunteer_nominated"}
+    )
+    system.merge(old, new)
+    system.deliver()
+    with pytest.raises(AlreadyNominated):
+        award.nominate(volunteer_id=new)
+    award.cases.apply(nomination["_id"], "refresh", by=award.chair)
+    system.deliver()
+    key = award.award(nomination)
+    system.deliver()
+    [honour] = system.call("hours", "GET /honours/me", new)["items"]
+    assert (honour["title"], honour["level"], honour["status"]) == ("三八红旗手", "town", "stands")
+    assert award.cases.get(key, by=Identity(new, ""))["status"] == "awarded"
+
+    system.call("hours", f"POST /honours/{key}/revoke", reason="材料不实")
+    system.deliver()
+    assert award.cases.get(key, by=SYSTEM)["status"] == "revoked"
+
+    database = system.db.registers
+    download = str(collect("registers", database, INVENTORY, [new, old]))
+    assert DEEDS in download
+    assert EVIDENCE not in download
+    erase(ServiceData("registers", database, INVENTORY, OUTBOXES, ""), Redactor([new, old], []))
+    stored = b"".join(bson.encode(row) for row in find_everywhere(database) if key in str(row))
+    assert not any(text.encode() in stored for text in (DEEDS, EVIDENCE, nomination["name"]))
+
+
+def test_a_revocation_that_overtakes_its_award_stays_in_force(system):
+    [person] = system.register(1)
+    award = Round(system)
+    key = award.award(award.nominate(volunteer_id=person))
+    late, system.queue = system.publish(), []
+    award.cases.apply(key, "revoke", {"reason": "材料不实"}, by=award.chair)
+    system.deliver()
+    system.queue += late * 2
+    system.deliver()
+    [honour] = system.call("hours", "GET /honours/me", person)["items"]
+    assert honour["revoked"]["reason"] == "材料不实"
+    assert not system.db.registers.lines.find_one({"_id": {"$regex": key}, "what": {"$ne": None}})
