@@ -19,7 +19,7 @@ _PERSON_FIELDS = (
     *("birth_date", "team_ids"),
 )
 INDEXES = {
-    **copies.INDEXES,
+    "organisations": [*copies.INDEXES["organisations"], IndexModel("successor_id", name="merged")],
     "people": [IndexModel([(field, ASCENDING)], name=field) for field in ("number", "name")],
 }
 

@@ -1,0 +1,97 @@
+"""Time the list of families to visit, as a whole page, and count the documents examined.
+
+python -m tests.benchmarks.families [--families 20000]
+
+Half of the families belong to one organisation, and the rest to 300 villages below it.
+"""
+
+import argparse
+from datetime import timedelta
+from functools import partial
+
+from deploy.local.embedded import temporary_mongo
+from deploy.local.keys import token_pair
+from services.registers import wsgi
+from services.registers.cases.care.due import families_to_visit
+from services.registers.cases.care.families import FAMILIES, find_duplicate
+from services.registers.cases.care.schedule import update_last_seen
+from services.registers.settings import RegistersSettings
+from services.registers.store import Store
+from shared.auth import Grant, Identity
+from shared.cases import CaseRepository
+from shared.cases.storage import CaseStorage
+from shared.ids import id_from, new_id
+from shared.settings import Settings
+from shared.storage.mongo import connect
+from shared.tokens import sign
+from tests.benchmarks.cases import measure
+from tests.contexts import context_of
+from tests.pages import open_browser
+
+KEYS, BATCH = {1: b"k" * 32}, 500
+COUNTY, *VILLAGES = (id_from("office", str(index)) for index in range(301))
+PATHS = {COUNTY: f"/{COUNTY}/", **{key: f"/{COUNTY}/{key}/" for key in VILLAGES}}
+
+
+def add_families(context, indexes, session):
+    storage = CaseStorage(FAMILIES, context, session)
+    for index in indexes:
+        office = COUNTY if index % 2 else VILLAGES[index // 2 % len(VILLAGES)]
+        seen = context.clock() - timedelta(days=index * 7 % 90)
+        record = {
+            "_id": new_id(),
+            "at": context.clock() - timedelta(minutes=index),
+            "number": f"家2000-{index:04}",
+            "status": "open",
+            "organisation_id": office,
+            "organisation_path": PATHS[office],
+            "name": f"李梅{index}",
+            "types": ["illness"],
+            "needs": "困难" * 100,
+            "phone": f"+86138{index:08}",
+            "last_visit": seen.date().isoformat(),
+            "next_due": seen + timedelta(days=30),
+        }
+        update_last_seen(record)
+        storage.insert(record, [])
+
+
+def run(uri, count):
+    private_key, public_key = token_pair()
+    settings = Settings("registers", uri, "families", "", public_key, "http://kindhours.test")
+    database = connect(settings)
+    context = context_of(Store(database, KEYS))
+    context.store.prepare()
+    database.organisations.insert_many(
+        {"_id": key, "path": path, "name": key, "status": "active"} for key, path in PATHS.items()
+    )
+    for start in range(0, count, BATCH):
+        batch = range(count)[start : start + BATCH]
+        context.store.transaction(partial(add_families, context, batch))
+    app = wsgi.create(settings, own=RegistersSettings(case_keys=KEYS))
+    for level, office in (("village", VILLAGES[0]), ("county", COUNTY)):
+        user = Identity(new_id(), "", (Grant("coordinator", PATHS[office]),))
+        person = {"_id": user.volunteer_id, "status": "active", "organisation_id": office}
+        database.people.insert_one(person)
+        browser = open_browser(app, sign(user, private_key, at=context.clock(), minutes=60))
+        cursor = families_to_visit(user, context, limit=1)["next_cursor"] or ""
+        pages = {
+            "due list": "/desk/visits/due",
+            "later page": f"/desk/visits/due?cursor={cursor}",
+            "start page": "/desk",
+            "all families": "/desk/families",
+        }
+        for name, url in pages.items():
+            browser.get(url).mustcontain("李梅")
+            measure(database, f"{level}: {name}", partial(browser.get, url))
+        family = {"organisation_id": office, "name": "王兰"}
+        check = partial(find_duplicate, CaseRepository(FAMILIES, context), family)
+        measure(database, f"{level}: duplicates", check)
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--families", type=int, default=20_000)
+    arguments = parser.parse_args()
+    with temporary_mongo(durable=False) as mongo_uri:
+        run(mongo_uri, arguments.families)
