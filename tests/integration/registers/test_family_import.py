@@ -3,9 +3,11 @@
 import io
 
 import pytest
+from webtest import Upload
 
 from services.registers.cases.care.family_import import FamilyImporter
 from services.registers.cases.imports import run_imports
+from shared.imports import sheets
 from tests.integration.registers.care import identity_number, village
 from tests.integration.registers.desks import VILLAGE
 
@@ -93,3 +95,34 @@ def test_only_coordinators_of_the_area_use_the_import(village):
         method = "GET" if "GET" in rule.methods else "POST"
         for outsider in (volunteer, village.neighbour) if rule.arguments else (volunteer,):
             assert village.call(method, path, outsider, json={}).status_code == 403, path
+
+
+def test_a_county_imports_its_childrens_register_for_a_village(village):
+    table = (
+        "2026年留守儿童花名册,,,,,\n序号,姓名,性别,出生日期,现居住地,委托监护人及关系\n"
+        "1,林小雨,女,2018.5.2,桥头3号,奶奶\n"
+    )
+    page = village.browser(village.county).get("/desk/families/import")
+    form = next(form for form in page.forms.values() if "file" in form.fields)
+    form["organisation_id"], form["file"] = VILLAGE, Upload("a.csv", table.encode("gbk"))
+    page = form.submit().follow()
+    form = next(form for form in page.forms.values() if "all_types" in form.fields)
+    form["all_types"], form["all_consent"] = "留守儿童", "guardian"
+    preview = form.submit()
+    run_imports(context=village.context)
+    next(form for form in preview.follow().forms.values() if "decide" in form.action).submit()
+    run_imports(context=village.context)
+    [child] = village.post("registers/children/export", reason="核对")["items"]
+    assert (child["name"], child["birth_date"], child["guardian"]) == (
+        "林小雨",
+        "2018-05-02",
+        "奶奶",
+    )
+    assert "林" not in str(village.get("families", village.county))
+
+
+@pytest.mark.parametrize("language", ["zh", "en"])
+def test_the_template_has_every_column(village, language):
+    table = sheets.template(FamilyImporter.columns, language, "csv").decode("utf-8-sig")
+    job = finish(village, upload(village, table.splitlines()[0] + "\nLi,Disability,Legal duty"))
+    assert (job["problems"], job["ignored"], job["accepted"]) == ([], [], 1)

@@ -1,0 +1,72 @@
+"""A director's week: import families, visit, pass on a concern, give a gift, print the sheet."""
+
+import re
+
+from playwright.sync_api import expect
+
+from tests.browser import looking
+from tests.browser.office import downloaded, enter, sheet
+from tests.browser.visits import until
+
+
+def test_the_directors_week(visits, way):
+    first, second = f"Gao {way}", f"Tang {way}"
+    rows = "".join(f"{name},单亲,本人同意,Bridge Road,2020-01-01\n" for name in (first, second))
+    table = f"姓名,困难类型,建档依据,住址,最近走访\n{rows}".encode()
+    with visits.by(way, "coordinator") as page:
+        main = page.locator("main")
+
+        def tap(zh, en, role="link"):
+            assert looking.layout(page) == []
+            main.get_by_role(role, name=way.say(zh, en), exact=True).click()
+
+        enter(page, "/desk/families")
+        tap("导入家庭", "Import families")
+        page.set_input_files("#f-file", {"name": "a.csv", "mimeType": "text/csv", "buffer": table})
+        main.locator("form [type=submit]").click()
+        page.wait_for_url(re.compile("/import/"))
+        until(page, page.url, way.say("导入这 2 行", "Import 2 rows"))
+        tap("导入这 2 行", "Import 2 rows", "button")
+        until(page, "/desk", second)
+
+        tap("走访", "Visit")
+        tap(f"记走访 {first}", f"Record visit {first}")
+        tap("见到了", "Seen", "button")
+        expect(page.get_by_role("status")).to_contain_text(way.say("已记录", "Visit recorded"))
+        page.goto("/desk")
+        expect(main).not_to_contain_text(first)
+
+        tap(f"记走访 {second}", f"Record visit {second}")
+        main.locator("summary").click()
+        page.fill("#f-note", "Her wages are unpaid.")
+        page.select_option("#f-concern", "help")
+        tap("见到了", "Seen", "button")
+        expect(page.get_by_role("status")).to_contain_text(way.say("权益岗", "passed on"))
+        page.goto("/desk/requests")
+        main.locator(".rows a").first.click()
+        expect(main).to_contain_text("Her wages are unpaid.")
+
+        page.goto("/desk/families")
+        main.locator("li", has_text=second).get_by_role("link").click()
+        tap("新增慰问", "Add gift")
+        page.check("[name=kind][value=gift]")
+        page.fill("#f-cash", "500元")
+        page.check("[name=planned]")
+        tap("保存", "Save", "button")
+        expect(page.get_by_role("status")).to_be_visible()
+        page.goto("/desk/gifts")
+        tap("发放表", "Distribution sheet")
+        expect(main).not_to_contain_text(second)
+        page.fill("#f-reason", "Signatures")
+        tap("显示完整台账", "Show in full", "button")
+        cells = sheet(downloaded(page, main.get_by_role("button", name="Excel")))
+        assert f"{second}\tBridge Road" in cells
+
+        for label in (
+            ("记活动", "Log an activity"),
+            ("有人求助", "Help request"),
+            ("出事了", "Incident"),
+        ):
+            page.goto("/desk")
+            tap(*label)
+            expect(main.locator("form[method=post]").first).to_be_visible()
