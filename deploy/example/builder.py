@@ -19,6 +19,7 @@ from deploy.example.manifest_file import ExampleManifest
 from deploy.example.office_work import create_office_work
 from deploy.example.planning import create_plan, finish_last_year
 from deploy.example.population import add_former_volunteer, populate_county
+from deploy.example.rights_desk import create_rights_desk
 from deploy.example.season import simulate_history
 from deploy.example.today import publish_upcoming, start_current_shift
 from deploy.example.user_records import list_record_ids
@@ -67,6 +68,7 @@ class ExampleBuilder:
             )
             self.clock.move_to(cast.at(-1, _EVENING))
             create_office_work(cast, shift, absent)
+            create_rights_desk(cast)
             publish_upcoming(cast, turns)
             current_shift = start_current_shift(cast, turns, self.now)
             finish_last_year(cast)

@@ -122,7 +122,7 @@ OFFERS = (
     {"title": "妇女之家瑜伽课五次", "place": "柯桥区妇女之家", "minutes": 1_200, "stock": 12},
 )
 
-REPORTED = {"visits": 38, "calls": 61, "legal_aid": 7, "handled": 99, "screened": 1286}
+REPORTED = {"screened": 1286}
 """Indicators that the coordinator enters by hand."""
 
 TRY_FIRST = {

@@ -1,0 +1,68 @@
+"""Put the example's coordinator on the county's rights desk, with a few made-up requests."""
+
+from deploy.example import county
+from deploy.example.api_client import ExampleClient
+from deploy.example.population import wait_for_replicas
+from shared.json_types import JsonDict
+
+_COLLEAGUE = county.IN_CHARGE[county.STONE]
+
+
+def create_rights_desk(cast: ExampleClient) -> None:
+    _appoint_coordinator(cast)
+    for days_ago, category in ((12, "family"), (8, "labour"), (3, "divorce")):
+        _record(cast, days_ago, {"channel": "phone", "category": category}, answer_now={})
+    _record(
+        cast,
+        20,
+        {"channel": "visit", "category": "labour", "story": "（虚构）休完产假后被调岗降薪。"},
+        accept={},
+        answer={"outcome": "legal_aid", "text": "已联系法律援助中心，协助申请劳动仲裁。"},
+    )
+    _record(
+        cast,
+        10,
+        {
+            "channel": "letter",
+            "category": "property",
+            "story": "（虚构）出嫁后未分到征地补偿款。",
+            "petition": True,
+        },
+        accept={},
+        refer={"body": "区农业农村局", "basis": "consent", "text": "请核实集体经济组织成员身份。"},
+    )
+    _record(
+        cast,
+        1,
+        {
+            "channel": "phone",
+            "category": "divorce",
+            "story": "（虚构）离婚后对方半年未付抚养费。",
+            "name": "林某某",
+            "phone": "13805750199",
+            "safe_contact": "call",
+        },
+    )
+
+
+def _appoint_coordinator(cast: ExampleClient) -> None:
+    """Add a further coordinator, because two other people must choose a desk's first member."""
+    scope, colleague = {"organisation_id": cast.units[county.COUNTY]}, cast.people[_COLLEAGUE]
+    cast.send(
+        "grants",
+        {**scope, "volunteer_id": colleague.volunteer_id, "role": "coordinator"},
+        "administrator",
+    )
+    colleague.expire_token()
+    wait_for_replicas(cast)
+    member = {**scope, "volunteer_id": cast.people["coordinator"].volunteer_id}
+    seat = "desk-members/" + cast.send("desk-members", member, _COLLEAGUE)["desk_member_id"]
+    cast.send(f"{seat}/confirm", None, "administrator")
+    cast.send(f"{seat}/set_contact", {"hours": "工作日 8:30-17:00"}, "coordinator")
+
+
+def _record(cast: ExampleClient, days_ago: int, values: JsonDict, **steps: JsonDict) -> None:
+    body = {**values, "received_on": cast.at(-days_ago, 0).date().isoformat()}
+    key = cast.send("help-requests", body, "coordinator")["help_request_id"]
+    for step, inputs in steps.items():
+        cast.send(f"help-requests/{key}/{step}", inputs, "coordinator")
