@@ -54,6 +54,16 @@ def test_replicas_gain_the_fields_that_matching_compares(old: Installation) -> N
     wait_for(lambda: not people.find_one({"sex": {"$exists": False}}), "every volunteer's sex")
 
 
+def test_a_desk_can_be_set_up_with_the_earlier_roles_and_a_new_key(old):
+    holders = old.databases.volunteers["people"].distinct("_id", {"grants.role": "coordinator"})
+    replicas = old.databases.of("registers")["people"]
+    assert holders
+    assert replicas.distinct("_id", {"roles.role": "coordinator"}) == holders
+    page = old.get("/desk/members", "coordinator")
+    assert page.ok
+    assert "CASE_KEYS" not in page.text
+
+
 def test_its_people_sign_in(old: Installation) -> None:
     for role in ROLES[:-1]:
         me = old.get("/api/v1/volunteers/me", role).json()

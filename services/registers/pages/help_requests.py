@@ -1,6 +1,6 @@
 """The desk's pages for help requests."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -47,7 +47,10 @@ class HelpRequestPages(CasePages):
 
     def blueprint(self) -> Pages:
         blueprint, guard = super().blueprint(), allow("coordinator", secret=True)
-        exporters = {"/register": self.register_page, "/<string:key>/record": self.record_page}
+        exporters: dict[str, Callable[..., Response]] = {
+            "/register": self.register_page,
+            "/<string:key>/record": self.record_page,
+        }
         for rule, view in exporters.items():
             blueprint.add_url_rule(rule, view.__name__, guard(view), methods=("GET", "POST"))
         return blueprint

@@ -96,9 +96,9 @@ class Desks:
         for key, row in rows.items():
             ties[key] |= {holder["organisation_id"] for holder in (row, *row.get("roles", ()))}
         organisations = self._replicas.organisations(set().union(*ties.values()))
-        paths = {key: row["path"] for key, row in organisations.items()}
+        paths: dict[str, str] = {key: row["path"] for key, row in organisations.items()}
         return {
-            key: _person(key, rows.get(key, {}), (paths.get(tie, tie) for tie in ties[key]))
+            key: _person(key, rows.get(key, {}), (paths.get(tie) or tie for tie in ties[key]))
             for key in ids
         }
 

@@ -308,7 +308,8 @@ def test_without_a_desk_a_request_is_refused_and_its_text_kept(office):
     form["story"] = STORY
     office.database.desk_members.delete_many({})
     form.submit(status=409).mustcontain(STORY, "Not saved", "12338")
-    browser.get("/desk/requests/new").mustcontain("12338", no="<textarea")
+    for path in ("/desk/requests/new", "/help"):
+        browser.get(path).mustcontain("12338", no="<textarea")
     assert not office.database.help_requests.count_documents({})
 
 
