@@ -41,7 +41,7 @@ text is encrypted with a key per case, and reads are logged. A complete example 
 tests/integration/registers/consultations.py.
 
 declaring    case_type, fields, transitions, deadlines, policy, changes, custom_fields, indexes
-using        repository, principals, views, refusals
+using        repository, principals, views, refusals, facts, retention
 internals    authoriser, writer, storage, encryption, attachments, events
 web          routes, schemas, pages, forms, display
 compat       Kind, Step, Field, Case and the other names of earlier releases
