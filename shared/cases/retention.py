@@ -84,6 +84,7 @@ class RetentionState(TypedDict, total=False):
     closed_on: str | None
     expires: bool
     needs_approval: bool
+    involved_child: bool
     held_by: str | None
     proposed_by: str | None
     approved_by: str | None
@@ -148,7 +149,9 @@ def track_closure(rules: Retention, change: CaseChange, *, is_closed: bool) -> N
     # An approval must be of the case as it was when its destruction was proposed.
     if state["stage"] == "proposed" and change.transition:
         state.update({"stage": "kept", "proposed_by": None})
-    is_protected = state.get("needs_approval") or rules.involves_child(record)
+    if rules.involves_child(record):  # the history still has a child whom an edit removes
+        state["involved_child"] = True
+    is_protected = state.get("needs_approval") or state.get("involved_child")
     state["expires"] = is_closed and not is_protected and bool(rules.expires(record))
     record[RETENTION] = state
 
@@ -236,7 +239,7 @@ def _closed_before(years: int, context: CaseContext, *, expires: bool) -> Filter
 def _check_child(rules: Retention, change: CaseChange) -> None:
     if born_on := change.values.get(CHILD_BORN_ON.name):
         latest_birth = date.fromisoformat(born_on)
-    elif rules.involves_child(change.record):
+    elif _state(change.record).get("involved_child") or rules.involves_child(change.record):
         latest_birth = change.record["at"].astimezone(change.context.zone).date()
     else:
         return

@@ -19,13 +19,11 @@ from shared.cases import (
     Sensitivity,
     Transition,
     calendar_days,
-    case_indexes,
     minutes,
 )
 from shared.cases.custom_fields import FormSettings
 from shared.cases.refusals import ActionNotAllowed
 
-INDEXES = case_indexes("organisation_id", "offered_to", "advisers.id", "receipt")
 TEAMS = "consultation_teams"
 
 

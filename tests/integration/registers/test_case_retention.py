@@ -119,7 +119,9 @@ def test_only_advice_without_a_child_or_a_hold_expires(cases, clock):
 
 
 def test_a_record_is_kept_until_the_child_turns_21(cases, clock):
-    case_id = close(cases, dangers=["minor"])
+    case_id = cases.create(VALUES | {"dangers": ["minor"]}, by=MEMBER)["_id"]
+    cases.edit(case_id, {"dangers": []}, by=MEMBER)
+    cases.apply(case_id, "answer", TEXT, by=MEMBER)
     advance(clock, years=11)
     for born_on in (None, "2016-09-28", "9999-12-31"):
         with pytest.raises(ChildTooYoung):
