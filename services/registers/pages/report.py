@@ -206,6 +206,7 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
         **_filter_options(report, context),
         sent=sent,
         own=report.is_own,
+        has_desks=bool(context.store.desks.tree().by_id),
         longest=MAX_SENTENCE_LENGTH,
         format_number=format_number,
         year=report.year,

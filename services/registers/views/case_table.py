@@ -15,11 +15,12 @@ SCOPES: dict[str, Words] = {
     "area": ("全县或全市（定期汇总）", "Whole county or city (frozen)"),
 }
 _RECEIVED = ("visits", "calls", "incidents")
+_BESIDE_THE_RATE = ("handled", "late", "satisfied", "spam")
 _LABELS: dict[str, Words] = {
     "total": ("合计", "Total"),
     "visits": ("来信来访（含网络、转来）", "By letter, online, referred or in person"),
     "calls": ("来电", "By phone"),
-    "handled": ("已处理", "Handled"),
+    "handled": ("已处理（占比即处理率）", "Handled"),
     "late": ("逾期办理", "Handled late"),
     "satisfied": ("回访满意", "Satisfied at follow-up"),
     "legal_aid": ("法律援助", "Legal aid"),
@@ -78,6 +79,8 @@ def _count(statistics: CaseStatistics, scope: str) -> _Counts:
         if row.category:
             categories[row.category] += row.value
     totals["total"] = sum(totals[name] for name in _RECEIVED)
+    if totals["visits"] or totals["calls"]:
+        totals.update(dict.fromkeys(_BESIDE_THE_RATE, 0))
     return _Counts(totals, categories if scope == "desk" else statistics.released_categories())
 
 
@@ -94,7 +97,7 @@ def _rows(
             "change": _percent(now[name] - before[name], before[name]),
         }
         for name, label in labels.items()
-        if now[name] or before[name] or name == "total"
+        if name in now or name in before
     ]
 
 

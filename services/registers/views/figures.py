@@ -205,8 +205,13 @@ class FigureScope:
         """Check whether a figure adds manually reported numbers to those counted from cases."""
         return bool(self.from_records(figure) and self._count_rows(figure))
 
+    @property
+    def handles_cases(self) -> bool:
+        """Check whether the caller sits on the organisation's desk."""
+        return any(statistics.is_handler for statistics in self._case_statistics)
+
     @cached_property
-    def case_statistics(self) -> list[CaseStatistics]:
+    def _case_statistics(self) -> list[CaseStatistics]:
         return [
             CaseStatistics(entry, self.organisation, self.period, self.by, self.context)
             for entry in counted_types().values()
@@ -214,7 +219,7 @@ class FigureScope:
 
     @cached_property
     def _case_totals(self) -> Counter[str]:
-        return sum((statistics.totals for statistics in self.case_statistics), Counter())
+        return sum((statistics.totals for statistics in self._case_statistics), Counter())
 
     def _count(self, figure: Figure) -> int:
         return self._count_rows(figure) + self.from_records(figure)

@@ -323,12 +323,16 @@ class Report:
                     "unit": unit_of(fact.number.unit, language),
                     "source": fact.source,
                     "lines": fact.lines,
+                    "from_cases": self._counts_cases(piece["figure"]),
                     "linked_automatically": is_edited and "explicit" not in piece,
                 }
                 for piece in pieces
                 if not isinstance(piece, str) and (fact := self.facts.get(piece["figure"]))
             ],
         }
+
+    def _counts_cases(self, name: str) -> bool:
+        return name in self.figures and bool(self.scope.from_cases(self.figures[name][0]))
 
     def _source(self, name: str) -> str:
         """Return a figure's source. An indicator is "reported" if any part of it was typed in."""
@@ -343,5 +347,7 @@ class Report:
         return figure_api_url(figure, self._until_today(self.scope) if scheduled else self.scope)
 
     def _with_current_value(self, figure: JsonDict) -> JsonDict:
+        if figure.get("from_cases") and not self.scope.handles_cases:
+            return {**figure, "now": figure["value"]}  # only the desk knows the current value
         now = self._values.get(figure["name"])
         return {**figure, "now": now.value if now else None}

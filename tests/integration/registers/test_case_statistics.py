@@ -122,6 +122,18 @@ def test_a_desk_counts_live_without_the_cases_that_exclude_the_caller(office, st
     assert ["Handled", 3, 75, 0, ""] in rows
 
 
+def test_a_submitted_report_shares_the_desks_total_and_no_later_case(office):
+    office.receive(office.town, 2)
+    typed = {"organisation_id": TOWN, "fact": "calls", "number": 10, "day": "2026-03-31"}
+    office.call(office.town, "/api/v1/reported", typed | {"paper": "登记本"})
+    assert "nothing counts twice" in office.browser(office.town).get("/desk/report/2026")
+    office.call(office.town, f"{REPORT}/send", {})
+    office.receive(office.town)
+    for reader, now in ((office.town, 13), (office.outsider, 12)):
+        figure = office.sentence(reader, organisation_id=TOWN)["figures"][0]
+        assert (figure["value"], figure["now"]) == (12, now)
+
+
 def test_county_totals_are_frozen_when_the_half_year_ends(office, clock):
     office.receive(office.town, 2)
     office.receive(office.county)
