@@ -99,6 +99,7 @@ def active_during(organisation_ids: Iterable[str], period: Period) -> Document:
         "organisation_id": {"$in": [*organisation_ids]},
         "status": {"$ne": "void"},
         "starts": {"$not": {"$gt": period.last}},
+        "since": {"$not": {"$gt": period.last}},
         "ends": {"$not": {"$lt": period.first}},
         "left_on": {"$not": {"$lt": period.first}},
     }

@@ -234,3 +234,7 @@ def test_an_earlier_year_lists_a_village_that_has_moved_away(ask, deliver, clock
     ):
         register = ask("GET", f"registers/{name}?year={year}", None, [("coordinator", path)])
         assert len(register.json["items"]) == rows
+
+
+def test_an_earlier_year_omits_venues_opened_since(ask):
+    assert ask("GET", "registers/places?year=2025").json["items"] == []
