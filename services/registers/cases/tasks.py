@@ -27,6 +27,7 @@ def _on_save(change: CaseChange) -> None:
 def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
     """Return detail rows for the item's progress and related links."""
     by, key = current(), record["_id"]
+    results = progress_of(dict(record), by=by, context=context)
     details = [
         DetailRow(
             t(target.zh, target.en[:1].upper() + target.en[1:]),
@@ -35,7 +36,20 @@ def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
             if by.reaches("coordinator", record["organisation_path"])
             else "",
         )
-        for progress in progress_of(dict(record), by=by, context=context)
+        for progress in results
+        for target in [TARGETS[progress.name]]
+    ]
+    details += [
+        DetailRow(
+            t(f"{target.zh}完成率", f"Completion: {target.en}"),
+            f"{progress.percent:g}%"
+            + (
+                t(f"，尚差{progress.remaining}{target.unit}", f", {progress.remaining:,} to go")
+                if progress.remaining
+                else ""
+            ),
+        )
+        for progress in results
         for target in [TARGETS[progress.name]]
     ]
     plan = f"/desk/plan/{record['year']}?organisation_id={record['organisation_id']}"

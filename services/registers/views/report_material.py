@@ -108,6 +108,10 @@ class MaterialLoader:
         after = date.fromisoformat(self.scope.period.last) + timedelta(days=1)
         return min(self.scope.context.today, after)
 
+    def _is_due(self, item: Document) -> bool:
+        """Check whether an item's result is final. It may have been completed after June."""
+        return last_day(item) < self._cut_off or (item["status"] == "done" and self.half != 1)
+
     def _progress(self) -> dict[tuple[str, str], Progress]:
         """Measure each target from January, because targets are annual."""
         scope = replace(self.scope, period=Period(f"{self.year}-01-01", self.scope.period.last))
@@ -121,7 +125,9 @@ class MaterialLoader:
         progress = {}
         for (key, name), value in scope.compute_many(figures).items():
             goal, reached = items[key][name], int(value or 0)
-            behind = max(pro_rata_goal(items[key], goal, self._cut_off) - reached, 0)
+            item = items[key]
+            due = goal if self._is_due(item) else pro_rata_goal(item, goal, self._cut_off)
+            behind = max(due - reached, 0)
             url = figure_api_url(figures[key, name], scope)
             progress[key, name] = Progress(name, goal, reached, reached, behind, url)
         return progress
@@ -137,7 +143,7 @@ class MaterialLoader:
                 last_month=item["last_month"],
                 responsible=item.get("unit") or "",
                 is_done=item["status"] == "done",
-                is_due=last_day(item) < self._cut_off,
+                is_due=self._is_due(item),
                 targets=[
                     progress.get((item["_id"], name)) or Progress(name, item[name], 0, 0)
                     for name in TARGETS

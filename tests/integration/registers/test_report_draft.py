@@ -117,6 +117,20 @@ def test_half_years_measure_targets_from_january(call):
     assert "尚差1场" in second["missed"]["text"]
 
 
+def test_a_running_item_is_behind_and_a_completed_one_has_missed(call, clock, item, app, visitor):
+    clock.now = MARCH.replace(month=4)
+    assert not {"missed", "behind"} & paragraphs(call()).keys()
+    body = {"title": "宣讲", "organisation_id": VILLAGE, "year": 2026, "sessions": 12}
+    call("/api/v1/tasks", body | {"first_month": 1, "last_month": 12}, status=201)
+    call(f"/api/v1/tasks/{item}/finish", {})
+    rows = paragraphs(call())
+    assert "尚差12场" in rows["behind"]["text"]
+    assert "尚差1场" in rows["missed"]["text"]
+    assert "2场（去年全年1场）" in rows["held"]["text"]
+    page = visitor(app, "0" * 24, [("coordinator", PATH)]).get(f"/desk/tasks/{item}")
+    assert "66.6%，尚差1场" in page.text
+
+
 def test_imported_hours_are_stated(call, store):
     entry = {"journal_id": "j", "minutes": 600, "date": "2026", "organisation_path": PATH}
     row = apply_imported_entry(None, {"data": entry | {"volunteer_id": "li"}})

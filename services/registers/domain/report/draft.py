@@ -257,7 +257,7 @@ class Draft:
         teams = {team["id"]: team for activity in activities for team in activity.teams}
         named = [*teams.values()][:_MAX_TEAMS]
         if names := self._names(team["title"] for team in named):
-            names += self._t("等", " and others") if len(teams) > len(named) else ""
+            names += self._t("等团队", " and others") if len(teams) > len(named) else ""
             text.append(self._t(_rotate(_TEAMS, turn), "Members of {} took part. ").format(names))
         records = [Citation(kind="activity", id=row.id, title=row.title) for row in activities]
         return text, records + named

@@ -42,7 +42,7 @@ class Register(NamedTuple):
 
     def is_truncated(self, rows: list[Row]) -> bool:
         """Check whether the limit was reached. An activity's row merges that day's sessions."""
-        return sum(row.get("merged", 1) for row in rows) >= MAX_ROWS
+        return sum(int(row.get("merged", 1)) for row in rows) >= MAX_ROWS
 
     def export_row(self, row: Row) -> Row:
         """Return the row with its choices and states worded for downloads and the API."""
