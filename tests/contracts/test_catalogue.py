@@ -10,6 +10,7 @@ from shared.contracts import (
     activities_courses,
     activities_invitations,
     activities_sign_ups,
+    awards,
     catalogue,
     hours,
     hours_imports,
@@ -30,6 +31,7 @@ PAST = ("ed", "withdrawn", "moved_up", "sent", "held", "frozen", "due")
 
 
 FILES = (
+    awards,
     hours_imports,
     volunteers_imports,
     volunteers_privacy,

@@ -138,7 +138,10 @@ def test_no_award_through_12_october_or_while_an_objection_is_open(office, clock
     assert office.problem(f"{path}/award") == "award-notice-running"
     for _ in range(2):
         office.send("POST", objections_of(path), {"text": MARKER}, None, **{"Idempotency-Key": "a"})
+    public, url = office.app.test_client(), path.replace("nominations", "/awards/notices")
+    assert NOMINEE["deeds"] in public.get(url).text
     clock.advance(seconds=1)
+    assert public.get(url).status_code == 404
     assert office.last_days() == []
     assert office.problem(objections_of(path), {"text": "迟到"}, None) == "award-notice-not-found"
     assert office.problem(f"{path}/award") == "award-objection-open"

@@ -101,7 +101,7 @@ def _notice_page(nomination_id: str, context: Context) -> Response:
         title=notice["honour"] + t("公示", ": public notice"),
         status=form.status,
         back=_back(),
-        notice=notice,
+        nominee=notice,
         form=form,
         controls=CaseForms(OBJECTIONS, context, ANONYMOUS).controls(OBJECTIONS.input_fields),
     )
