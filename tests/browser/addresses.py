@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from shared.contracts.catalogue import SERVICES
+from tests.browser import award_scene
 from tests.browser.scene import Scene
 
 _PART = re.compile(r"<(?:[^<>]*:)?(\w+)>")
@@ -26,6 +27,7 @@ _WHO = (
 
 # What the part of an address is, by the page; after these the names of the scene hold.
 _PARTS = {
+    **award_scene.PARTS,
     "/organise/<string:activity_id>/archive": {"activity_id": "over_id"},
     "/organise/<string:activity_id>/close": {"activity_id": "over_id"},
     "/organise/<string:activity_id>": {"activity_id": "chosen_id"},
@@ -132,6 +134,8 @@ def pages_of(scene: Scene, service: str) -> Iterator[Address]:
         if _FILES.search(rule) or _SENT_ON.search(rule) or rule in _NOT_HERE:
             continue
         if rule.startswith(tuple(_CASES)) and rule not in _PARTS:
+            continue
+        if award_scene.is_similar_page(rule):
             continue
         who = next((role for start, role in _WHO if rule.startswith(start)), one["role"])
         who = one["role"] if one["role"] == "administrator" else who

@@ -7,6 +7,7 @@ from datetime import timedelta
 import segno
 
 from deploy.demo.waiting import wait_for
+from tests.browser.award_scene import play_awards
 from tests.browser.scene import Plain, Scene
 from tests.browser.scene_desk import set_up_desk
 
@@ -33,6 +34,7 @@ def play(scene: Scene) -> None:
     _import(scene)
     _import_hours(scene)
     _plan(scene)
+    play_awards(scene)
     _news(scene)
     _ahead(scene)
     _running(scene)
