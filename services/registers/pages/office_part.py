@@ -4,6 +4,7 @@ from flask import Response
 
 from services.registers.cases.awards.to_do import count_award_work
 from services.registers.cases.calls import count_awaiting_review
+from services.registers.cases.care.due import count_overdue_families
 from services.registers.context import Context
 from services.registers.domain.report.due import due_on
 from services.registers.pages.report import report_url
@@ -28,11 +29,17 @@ def pages(context: Context) -> Pages:
             due = None
         to_judge = count_awaiting_review(by, context)
         awards = count_award_work(by, context)
-        if not (due or to_judge or any(awards)):
+        to_visit = count_overdue_families(by, context)
+        if not (due or to_judge or to_visit or any(awards)):
             return empty_fragment()
         href = due and report_url(home["_id"], due.year, due.half)
         return fragment(
-            "registers/parts/office.html", due=due, href=href, to_judge=to_judge, awards=awards
+            "registers/parts/office.html",
+            due=due,
+            href=href,
+            to_judge=to_judge,
+            awards=awards,
+            to_visit=to_visit,
         )
 
     return routes

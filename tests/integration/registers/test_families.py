@@ -75,6 +75,7 @@ def test_only_a_meeting_restarts_the_interval(village):
     family_id = village.add_family("甲", seen_before="2026-06-01", every_days=180)
     village.add_family("丙")
     village.post("visits", family_id=family_id, outcome="phoned")
+    assert "1户家庭" in village.browser().get("/registers/parts/office").html.text
     assert due_names(village) == ["丙", "甲", "乙"]
     visit = village.post("visits", family_id=family_id, outcome="seen")
     village.post("visits", family_id=family_id, outcome="seen", day="2026-07-01")
