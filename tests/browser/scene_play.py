@@ -8,6 +8,7 @@ import segno
 
 from deploy.demo.waiting import wait_for
 from tests.browser.award_scene import play_awards
+from tests.browser.care_scene import add_care_records
 from tests.browser.scene import Plain, Scene
 from tests.browser.scene_desk import set_up_desk
 
@@ -39,6 +40,7 @@ def play(scene: Scene) -> None:
     _ahead(scene)
     _running(scene)
     set_up_desk(scene)
+    add_care_records(scene)
     for role, person in scene.people.items():
         scene.known[f"{role}_id"] = person.volunteer_id
     scene.known["volunteer_id"] = helper.volunteer_id

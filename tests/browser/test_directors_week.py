@@ -27,14 +27,14 @@ def test_the_directors_week(visits, way):
         page.wait_for_url(re.compile("/import/"))
         until(page, page.url, way.say("导入这 2 行", "Import 2 rows"))
         tap("导入这 2 行", "Import 2 rows", "button")
-        until(page, "/desk", second)
+        until(page, "/desk/visits/due", second)
 
+        page.goto("/desk")
         tap("走访", "Visit")
         tap(f"记走访 {first}", f"Record visit {first}")
         tap("见到了", "Seen", "button")
         expect(page.get_by_role("status")).to_contain_text(way.say("已记录", "Visit recorded"))
-        page.goto("/desk")
-        expect(main).not_to_contain_text(first)
+        assert main.inner_text().index(second) < main.inner_text().index(first)
 
         tap(f"记走访 {second}", f"Record visit {second}")
         main.locator("summary").click()
@@ -42,7 +42,7 @@ def test_the_directors_week(visits, way):
         page.select_option("#f-concern", "help")
         tap("见到了", "Seen", "button")
         expect(page.get_by_role("status")).to_contain_text(way.say("权益岗", "passed on"))
-        page.goto("/desk/requests")
+        page.goto("/desk/requests?state=all")
         main.locator(".rows a").first.click()
         expect(main).to_contain_text("Her wages are unpaid.")
 
