@@ -4,6 +4,7 @@ The receipt is stored only as a keyed hash, which is the case's id.
 """
 
 import re
+import threading
 import unicodedata
 from datetime import timedelta
 from typing import NamedTuple
@@ -24,6 +25,8 @@ from shared.text import clean_text
 _DIGITS, _HOUR = 16, timedelta(hours=1)
 _MAX_WRONG_RECEIPTS, _LOCKOUT = 10, timedelta(minutes=10)
 _MAX_REPLIES = 1000
+# Concurrent requests conflict on the case counter. Taking turns is faster than retrying, and fair.
+_SUBMITTING = threading.Lock()
 
 
 class ReceiptUnreadable(Invalid):
@@ -105,25 +108,9 @@ class Receipts:
         )
         receipt = f"{int(digest, 16) % 10**_DIGITS:0{_DIGITS}}"
         holder = self._holder(receipt)
-        if self._cases.count(by=holder):
-            return receipt
-        contact = values.get("safe_contact") or "none"
-        if contact != "none" and not (
-            values.get("phone") or (contact == "any" and values.get("address"))
-        ):
-            raise ContactMissing(field="phone")
-        values = {**values, "channel": "web", "organisation_id": self._desk_for(values).id}
-        key = self._cases.keyed_hash("submissions", self._network)
-        if (
-            self._throttles.hit(key, self._context.clock(), _HOUR).hits
-            > self._context.settings.help_hourly_limit
-        ):
-            values["flood"] = True
-        try:
-            self._cases.create(values, by=holder, case_id=holder.credential)
-        except (Invalid, NoDesk):
-            self._throttles.refund(key)
-            raise
+        with _SUBMITTING:
+            if not self._cases.count(by=holder):
+                self._create(values, holder)
         return receipt
 
     def progress(self, receipt: str) -> Progress:
@@ -144,6 +131,25 @@ class Receipts:
             self._cases.apply(case["_id"], "add", values, by=holder)
         except StepTaken:
             raise RequestFinished from None
+
+    def _create(self, values: Record, holder: Anonymous) -> None:
+        contact = values.get("safe_contact") or "none"
+        if contact != "none" and not (
+            values.get("phone") or (contact == "any" and values.get("address"))
+        ):
+            raise ContactMissing(field="phone")
+        values = {**values, "channel": "web", "organisation_id": self._desk_for(values).id}
+        key = self._cases.keyed_hash("submissions", self._network)
+        if (
+            self._throttles.hit(key, self._context.clock(), _HOUR).hits
+            > self._context.settings.help_hourly_limit
+        ):
+            values["flood"] = True
+        try:
+            self._cases.create(values, by=holder, case_id=holder.credential)
+        except (Invalid, NoDesk):
+            self._throttles.refund(key)
+            raise
 
     def _desk_for(self, values: Record) -> Desk:
         desks, desk = destinations(self._context)
