@@ -145,7 +145,7 @@ def _recipient_address(
             send_context.context.store.phones.get_number(delivery.volunteer_id) if allowed else None
         )
     allowed = can_mail(person) and (
-        delivery.code or wants_email(delivery.kind, person, preferences)
+        delivery.ignores_preferences or wants_email(delivery.kind, person, preferences)
     )
     return person.email if allowed else None
 

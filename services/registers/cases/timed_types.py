@@ -1,10 +1,6 @@
 """The case types whose deadlines the worker watches."""
 
-from services.registers.cases.help_requests import HELP_REQUESTS
-from services.registers.cases.incidents import INCIDENTS
-from shared.cases import CaseType
+from services.registers.cases import KINDS
+from services.registers.views.confidential_types import REGISTERED
 
-TIMED_TYPES: tuple[CaseType, ...] = (
-    INCIDENTS,
-    HELP_REQUESTS,
-)
+TIMED_TYPES = (*KINDS.values(), *(entry.case_type for entry in REGISTERED.values()))
