@@ -10,6 +10,7 @@ _COLLEAGUE = county.IN_CHARGE[county.STONE]
 
 def create_rights_desk(cast: ExampleClient) -> None:
     _appoint_coordinator(cast)
+    _report_incident(cast)
     for days_ago, category in ((12, "family"), (8, "labour"), (3, "divorce")):
         _record(cast, days_ago, {"channel": "phone", "category": category}, answer_now={})
     _record(
@@ -59,6 +60,19 @@ def _appoint_coordinator(cast: ExampleClient) -> None:
     seat = "desk-members/" + cast.send("desk-members", member, _COLLEAGUE)["desk_member_id"]
     cast.send(f"{seat}/confirm", None, "administrator")
     cast.send(f"{seat}/set_contact", {"hours": "工作日 8:30-17:00"}, "coordinator")
+
+
+def _report_incident(cast: ExampleClient) -> None:
+    """Report an incident without danger, so that the example sends no alerts."""
+    report = {"what": "（虚构）一家工厂辞退了三名怀孕女工，此事已在网上传开。", "source": "online"}
+    key = cast.send("incidents", report, "organiser")["incident_id"]
+    steps = {
+        "acknowledge": None,
+        "state_position": {"text": "已向厂方表明：不得因怀孕辞退女职工。"},
+        "act": {"text": "已走访三名女工，并请劳动监察部门调查。"},
+    }
+    for step, inputs in steps.items():
+        cast.send(f"incidents/{key}/{step}", inputs, "coordinator")
 
 
 def _record(cast: ExampleClient, days_ago: int, values: JsonDict, **steps: JsonDict) -> None:
