@@ -1,0 +1,105 @@
+"""A woman asks for help online, and a village director reports an incident."""
+
+from playwright.sync_api import expect
+
+from deploy.demo.waiting import wait_for
+from tests.browser import looking
+from tests.browser.effort import Effort
+from tests.chromium import how
+
+STORY = "He locks me in at night"
+
+
+def test_woman_exits_then_asks_and_reads_the_reply(visits, scene, way):
+    with visits.context(*way) as browser:
+        browser.route(
+            lambda url: not url.startswith(scene.url),
+            lambda route: route.fulfill(content_type="text/html", body="<h1>Weather</h1>"),
+        )
+        page = browser.new_page()
+        page.goto("/")
+        page.locator("main a[href='/help']").click()
+        expect(page.locator("main a").first).to_have_attribute("href", "tel:110")
+        page.locator("[name=story]").fill(STORY)
+        page.locator("#quick-exit").click()
+        expect(page.locator("h1")).to_have_text("Weather")
+        page.go_back()
+        if way.script:
+            expect(page).to_have_url(f"{scene.url}/")
+            page.goto("/help")
+        expect(page.locator("[name=story]")).to_have_value("")
+
+        page.locator("[name=story]").fill(STORY)
+        page.locator("[name=phone]").fill("138")
+        page.locator("#request button").click()
+        expect(page.locator("#trouble")).to_be_visible()
+        expect(page.locator("[name=story]")).to_have_value(STORY)
+        page.locator("[name=phone]").fill("")
+        page.locator("#request button").click()
+        receipt = page.locator("#receipt").inner_text()
+        assert looking.layout(page) == []
+
+        key = scene.get("help-requests", scene.coordinator)["items"][0]["help_request_id"]
+        scene.post(f"help-requests/{key}/reply", {"text": "Come on Monday"}, scene.coordinator)
+        page.goto("/help")
+        page.locator("[name=receipt]").fill(receipt)
+        page.locator("#lookup button").click()
+        expect(page.locator("main")).to_contain_text("Come on Monday")
+        page.locator("[name=text]").fill(STORY)
+        page.locator("#addition button").click()
+        expect(page.locator(".alert-success")).to_be_visible()
+        assert STORY not in page.content()
+        assert page.url == f"{scene.url}/help"
+        assert looking.layout(page) == []
+
+
+def test_back_forward_cache_does_not_restore_the_text_without_javascript(visits, scene):
+    """Real browsers have this cache. Playwright turns it off, and cannot follow a restored page."""
+    options = how() | {"ignore_default_args": ["--disable-back-forward-cache"]}
+    options["args"].append("--enable-bfcache")
+    with visits.browser.browser_type.launch(**options) as browser:
+        page = browser.new_page(java_script_enabled=False)
+        page.goto(f"{scene.url}/help")
+        page.locator("[name=story]").fill(STORY)
+        assert page.context.cookies() == []
+        page.goto(f"{scene.url}/assets/now/icon.svg")  # which changes no cookie
+        devtools = page.context.new_cdp_session(page)
+        previous = devtools.send("Page.getNavigationHistory")["entries"][-2]
+        devtools.send("Page.navigateToHistoryEntry", {"entryId": previous["id"]})
+
+        def story():
+            query = {"expression": "document.querySelector('textarea')?.value"}
+            return devtools.send("Runtime.evaluate", query)["result"].get("value")
+
+        wait_for(lambda: story() is not None, "the form")
+        assert story() == ""
+
+
+def test_director_reports_in_four_taps_and_sees_the_acknowledgement(visits, way):
+    with visits.by(way, "organiser") as page, visits.by(way, "coordinator") as desk:
+        page.goto("/")
+        effort = Effort(page)
+        effort.press("main a[href='/desk/incidents/new']")
+        effort.press("[name=dangers][value=minor]")
+        effort.type("[name=what]", "A child was beaten")
+        effort.press(page.get_by_role("button", name=way.say("报告", "Send report"), exact=True))
+        expect(page.locator("main")).to_contain_text(way.say("尚未开通短信", "SMS is not set up"))
+        expect(page.locator("main dd").first).to_contain_text(way.say("尚未确认", "Not yet"))
+        assert "beaten" not in page.content()
+        assert sum(effort.sum) == 4
+        assert looking.layout(page) == []
+
+        desk.goto("/office")
+        desk.locator("nav a[href='/desk/incidents']").click()
+        desk.locator(".alert-danger a").first.click()
+        expect(desk.locator("main")).to_contain_text("A child was beaten")
+        assert looking.layout(desk) == []
+        desk.get_by_role("button", name=way.say("已知悉", "Acknowledge"), exact=True).click()
+        desk.locator("main a[href$='/report']").click()
+        desk.locator("[name=reason]").fill("For the city")
+        with desk.expect_download() as download:
+            desk.get_by_role("button", name="Word").click()
+        assert download.value.suggested_filename == "report.docx"
+
+        page.reload()
+        expect(page.locator("main dd").first).to_contain_text(way.say("已知悉", "Acknowledged"))
