@@ -11,6 +11,7 @@ import segno
 from deploy.example import county
 from deploy.example.activity_steps import times_of
 from deploy.example.api_client import ExampleClient
+from deploy.example.awards import complete_awards
 from deploy.example.language import translate
 from shared.json_types import JsonDict
 
@@ -21,6 +22,7 @@ def create_office_work(cast: ExampleClient, shift: JsonDict, absent: JsonDict) -
     _submit_back_entry(cast, shift, absent)
     _request_corrections(cast, shift)
     _add_office_records(cast)
+    complete_awards(cast)
     _enter_figures(cast)
 
 

@@ -6,6 +6,7 @@ The example is the fictional sample data that a trial installation starts with.
 from deploy.demo.waiting import wait_for
 from deploy.example import county
 from deploy.example.api_client import ExampleClient
+from deploy.example.awards import publish_first_notice
 from deploy.example.plan_items import plan_items
 from deploy.example.report_records import log_talks, plan_talks
 
@@ -79,6 +80,7 @@ def create_plan(cast: ExampleClient) -> None:
         **dict.fromkeys(("sign", "room", "equipped", "posted", "regular"), True),
     }
     cast.places[_PLACE] = cast.send("places", place, "organiser")["place_id"]
+    publish_first_notice(cast)
     replicas, expected = cast.databases.activities["cases"], len(cast.plan_items) + 3
     wait_for(lambda: replicas.count_documents({}) >= expected, "the replicas of the plan")
     log_talks(cast)
