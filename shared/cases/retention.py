@@ -15,6 +15,7 @@ from shared.cases.fields import CaseField
 from shared.cases.principals import actor_id
 from shared.cases.refusals import CaseLocked, OwnCase, StepTaken
 from shared.fields import Words
+from shared.paging import CursorPage
 from shared.refusal import Conflict, Invalid, Refusal
 
 RETENTION = "_retention"
@@ -106,9 +107,7 @@ class RetentionStatus(TypedDict):
     actions: list[str]
 
 
-class RetentionPage(TypedDict):
-    items: list[RetentionStatus]
-    next_cursor: str | None
+RetentionPage = CursorPage[RetentionStatus]
 
 
 class Decision(NamedTuple):
