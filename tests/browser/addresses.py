@@ -75,7 +75,16 @@ _CASES = {
     "/desk/members/<string:key>": ("desk_member_id", ("", "/set_contact", "/end")),
     "/desk/requests/<string:key>": (
         "help_request_id",
-        ("", "/change", "/accesses", "/record", "/police_report", "/safety_plan", "/hand_over"),
+        (
+            "",
+            "/change",
+            "/accesses",
+            "/record",
+            "/retention",
+            "/police_report",
+            "/safety_plan",
+            "/hand_over",
+        ),
     ),
 }
 _PARTS |= {case + page: {"key": key} for case, (key, pages) in _CASES.items() for page in pages}
