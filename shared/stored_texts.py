@@ -8,10 +8,16 @@ OVERLAP_REASON = (
     "与另一次服务重叠的时间重新计算 / time shared with another service was counted anew"
 )
 CORRECTED_REASON = "考勤已更正 / the attendance was corrected"
+VISIT_TITLE = "关爱服务（走访）"
+VISIT_WITHDRAWN = "走访已作废或时长被驳回 / the visit was voided or its hours were rejected"
 
 TRANSLATIONS = {
+    VISIT_TITLE: ["关爱服务", "Care service"],
     ERASED_NAME: [ERASED_NAME, "Deleted volunteer"],
-    **{text: text.split(" / ") for text in (MERGED, UNMERGED, OVERLAP_REASON, CORRECTED_REASON)},
+    **{
+        text: text.split(" / ")
+        for text in (MERGED, UNMERGED, OVERLAP_REASON, CORRECTED_REASON, VISIT_WITHDRAWN)
+    },
 }
 
 

@@ -1,4 +1,4 @@
-"""Check that credited hours match attendances and back-entries (invariants I1 and I3).
+"""Check that credited hours match attendances, visits and back-entries (invariants I1 and I3).
 
 A journal is one ledger transaction: a credit of hours or its reversal. A chain is the journals of
 one attendance, in order. A back-entry records hours afterwards, without a check-in.
@@ -19,6 +19,7 @@ from deploy.verify.readers import (
     merge_join,
     unidentified_attendances,
 )
+from deploy.verify.visits import visit_intervals
 
 
 @check("I1")
@@ -33,7 +34,7 @@ def check_attendances_credited(
     """
     missing, held = set(acknowledged), unidentified_attendances(databases)
     for _, intervals, chains in merge_join(
-        attendances(databases), journals(databases, by_origin=True)
+        _intervals(databases), journals(databases, by_origin=True)
     ):
         for attendance_id, interval in (intervals or {}).items():
             missing.discard(attendance_id)
@@ -48,6 +49,12 @@ def check_attendances_credited(
             yield f"approved back-entry {key} has no journal"
     for attendance_id in sorted(missing):
         yield f"check-out {attendance_id} was acknowledged but is not in the database"
+
+
+def _intervals(databases: Databases) -> Iterator[tuple[str, dict[str, Document]]]:
+    """Yield each volunteer's attendances and confirmed visits."""
+    for key, shifts, visits in merge_join(attendances(databases), visit_intervals(databases)):
+        yield key, (shifts or {}) | (visits or {})
 
 
 def _find_credit_fault(
@@ -83,7 +90,7 @@ def _credit_sources(
 ) -> Iterator[tuple[str, tuple[dict[str, Document] | None, Entries | None]]]:
     """Yield each volunteer's attendances and back-entries."""
     for volunteer_id, intervals, entries in merge_join(
-        attendances(databases), back_entries(databases)
+        _intervals(databases), back_entries(databases)
     ):
         yield volunteer_id, (intervals, entries)
 

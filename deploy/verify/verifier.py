@@ -17,6 +17,7 @@ from deploy.verify import (
     merges,
     messages,
     registers,
+    visits,
 )
 from deploy.verify.findings import Finding
 from deploy.verify.readers import Databases
@@ -82,6 +83,7 @@ def verify(databases: Databases, amqp_uri: str, evidence: Evidence = Evidence())
         "I3": [
             lambda: imported.check_imports_approved(databases),
             lambda: attendance.check_credits_supported(databases),
+            lambda: visits.check_visits_confirmed(databases),
             lambda: merges.check_moves_supported(databases),
             lambda: currency.check_earnings(databases),
         ],

@@ -46,6 +46,8 @@ class Transition:
     guard: Callable[[Record, Identity, Any], None] | None = None
     """A further check of a signed-in caller, which raises to refuse."""
     inputs: tuple[CaseField, ...] = ()
+    logs_inputs: bool = True
+    """False keeps the inputs out of the history, for text that a hook may move to another case."""
     on_apply: Hook | None = None
     route: str = ""
     """The API path segment. If transitions share one, the request's ``verdict`` selects."""

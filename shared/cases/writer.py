@@ -139,7 +139,8 @@ class CaseWriter:
         if transition.on_apply:
             transition.on_apply(change)
         self._complete(change, self._type.on_save)
-        self._append(change, "transition", command, transition=transition.name, values=inputs)
+        logged = inputs if transition.logs_inputs else {}
+        self._append(change, "transition", command, transition=transition.name, values=logged)
         return self._save(document, change)
 
     def correct(self, case_id: str, sequence: int, text: str) -> Document:

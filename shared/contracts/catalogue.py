@@ -18,6 +18,7 @@ from shared.contracts import (
     notifications,
     privacy,
     registers,
+    registers_visits,
     volunteers,
     volunteers_imports,
 )
@@ -146,7 +147,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "hours.keep_site": (volunteers.SiteChanged,),
     "hours.keep_team": (volunteers.TeamChanged,),
     "hours.keep_activity": _ACTIVITY_EVENTS,
-    "hours.credit_attendance": (activities.AttendanceRecorded,),
+    "hours.credit_attendance": (activities.AttendanceRecorded, registers_visits.VisitHoursDecided),
     "hours.serve_awards": (awards.ServiceSummaryRequested, awards.HonourDecided),
     "hours.keep_training": (activities_courses.CoursePassed,),
     "hours.post_earlier_hours": (volunteers_imports.EarlierHoursDecided,),

@@ -76,6 +76,7 @@ MENU = (
             MenuEntry("/desk/families", "家庭档案", "Families"),
             MenuEntry("/desk/pairings", "结对", "Pairings"),
             MenuEntry("/desk/visits", "走访记录", "Visits"),
+            MenuEntry("/desk/visits/pending", "确认走访时长", "Confirm visit hours"),
             MenuEntry("/desk/gifts", "慰问与救助", "Gifts and grants"),
             MenuEntry("/desk/screenings", "违法犯罪记录查询", "Record checks"),
             MenuEntry("/desk/visit-pauses", "暂停走访", "Paused volunteers"),

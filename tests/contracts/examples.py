@@ -334,6 +334,17 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "number": "V0000002",
         "case_url": "/desk/members/c1",
     },
+    "registers.visit_hours_decided": {
+        "visit_id": "c1",
+        "volunteer_id": "v1",
+        "organisation_id": "o1",
+        "organisation_path": "/o1/",
+        "started_at": "2026-11-21T01:00:00.000Z",
+        "ended_at": "2026-11-21T01:50:00.000Z",
+        "confirmed_by": "v2",
+        "void": False,
+        "revision": 1,
+    },
     "registers.desk_account_changed": {"volunteer_id": "v1", "number": "V0000002"},
     "registers.desk_work_due": {
         "volunteer_id": "v1",

@@ -19,6 +19,7 @@ from shared.contracts import (
     hours_rewards,
     notifications,
     registers,
+    registers_visits,
     volunteers,
     volunteers_imports,
     volunteers_privacy,
@@ -46,6 +47,7 @@ FILES = (
     hours_rewards,
     notifications,
     registers,
+    registers_visits,
 )
 
 

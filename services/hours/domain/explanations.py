@@ -12,6 +12,7 @@ from typing import NamedTuple
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import minutes_of
 from services.hours.domain.times import to_epoch_minute, to_local_time
+from services.hours.domain.visits import is_visit
 from shared.stored_texts import localise
 
 LANGUAGES = ("zh", "en")
@@ -124,7 +125,13 @@ def _collect_parts(credit: Journal, zone: tzinfo) -> ExplanationParts:
 
 def _render(parts: ExplanationParts, language: str) -> str:
     check_in, check_out, starts, ends, first, last = _format_times(parts, language)
-    if language == "zh":
+    if is_visit(parts.journal):
+        sentence = (
+            f"{check_in}–{check_out} 走访，计 {parts.minutes} 分钟"
+            if language == "zh"
+            else f"Visited {check_in}–{check_out}, {_format_minutes(parts.minutes)} credited"
+        )
+    elif language == "zh":
         back = "evidence" in parts.journal
         times = f"补录 {check_in}–{check_out}" if back else f"{check_in} 签到、{check_out} 签退"
         sentence = f"{starts}–{ends} 的场次，{times}，计 {parts.minutes} 分钟"

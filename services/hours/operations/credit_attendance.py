@@ -1,4 +1,4 @@
-"""Credit hours from ``attendance_recorded`` events.
+"""Credit hours from ``attendance_recorded`` and ``visit_hours_decided`` events.
 
 Idempotent: journals store each attendance's revision, so duplicates and older revisions are
 ignored.
@@ -25,10 +25,12 @@ from services.hours.domain.findings.credit_rows import extract_device_trace
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import unreversed_claims
 from services.hours.domain.merges import with_current_holders
+from services.hours.domain.visits import visit_attendance
 from services.hours.operations.allocate_all import allocate_all
 from services.hours.operations.post_journals import Entry, post_journals
 from services.hours.store import Store
 from shared.contracts.envelope import Event
+from shared.contracts.registers_visits import VisitHoursDecided
 from shared.messaging.outcomes import Done, Outcome, Poison
 from shared.storage.mongo import Document
 
@@ -48,16 +50,19 @@ def credit_attendance(events: Sequence[Event], *, context: Context) -> list[Outc
     requests: dict[str, str] = {}
     traces: list[Document] = []
     for event in events:
-        if event["data"].get("gives", "service") != "service":
+        data = event["data"]
+        if event["type"] == VisitHoursDecided.type:
+            data = visit_attendance(data)
+        if data.get("gives", "service") != "service":
             outcomes.append(_DONE)
             continue
         try:
-            claim = build_claim(event["data"], days.source, days.zone)
+            claim = build_claim(data, days.source, days.zone)
         except Impossible as error:
             outcomes.append(Poison(str(error)))
             continue
         outcomes.append(_DONE)
-        if trace := extract_device_trace(event["data"]):
+        if trace := extract_device_trace(data):
             traces.append(trace)
         previous = newest.get(claim.attendance_id)
         if previous is None or claim.revision > previous.revision:

@@ -19,6 +19,7 @@ METHOD_LABELS = {
     "offline": Both("离线记录，后上传", "offline, uploaded later"),
     "correction": Both("更正", "correction"),
     "back_entry": Both("事后补录", "back-entry"),
+    "visit": Both("走访，经管理员确认", "visit, confirmed by a coordinator"),
     "system": Both("系统自动签退", "automatic"),
 }
 

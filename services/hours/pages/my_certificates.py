@@ -20,6 +20,7 @@ from services.hours.views.certificates.rendering import render_certificate
 from shared.english import agree
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.words import minutes
+from shared.stored_texts import localise
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -134,5 +135,5 @@ def _activity_label(line: dict[str, Any]) -> str:
     if line["day"] is None:
         label = t("导入的历史时长", "Imported hours")
         return f"{label} · {line['title']} · {minutes(line['minutes'])}"
-    text = f"{line['title']} · {line['day']} · {minutes(line['minutes'])}"
+    text = f"{localise(line['title'], language())} · {line['day']} · {minutes(line['minutes'])}"
     return text + (t("（补录）", " (back-entry)") if line["back_entry"] else "")

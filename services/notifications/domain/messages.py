@@ -26,6 +26,7 @@ from services.notifications.domain.sign_up_placeholders import (
 )
 from services.notifications.domain.words import TEMPLATES
 from shared.contracts.event import Event
+from shared.stored_texts import localise
 
 _VERBATIM_FIELDS = (
     "title",
@@ -106,7 +107,7 @@ def build_message(event: Event, zone: tzinfo) -> Message:
 def _placeholders(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[str, object]:
     """Return the placeholder values that the event data provides."""
     values: dict[str, object] = {
-        "activity": data.get("activity_title"),
+        "activity": localise(data.get("activity_title", ""), language) or None,
         "role": data.get("role"),
         "address": data.get("address"),
         "position": data.get("position"),
@@ -151,7 +152,7 @@ def _reason_sentence(reason: str | None, language: str) -> str:
     """Format the reason as a sentence, or return "" if there is none."""
     if not reason:
         return ""
-    text = reason.rstrip("。.！! ")
+    text = localise(reason, language).rstrip("。.！! ")
     return f"原因：{text}。" if language == "zh" else f" Reason: {text}."
 
 

@@ -5,7 +5,9 @@ from flask_smorest import Blueprint
 from services.registers.cases.care.catalogue import CARE_TYPES
 from services.registers.cases.care.due import families_to_visit
 from services.registers.cases.care.families import FAMILIES
+from services.registers.cases.care.visits import VISITS
 from services.registers.context import Context
+from services.registers.http.visits import visit_routes
 from shared.cases import CasePage, schemas
 from shared.cases.repository import PAGE_SIZE
 from shared.cases.routes import CaseRoutes, routes
@@ -14,8 +16,12 @@ from shared.web import allow, current
 
 
 def blueprints(context: Context) -> list[Blueprint]:
-    others = {path: kind for path, kind in CARE_TYPES.items() if kind is not FAMILIES}
-    return [_families(context), *(routes(kind, context, path) for path, kind in others.items())]
+    others = {path: kind for path, kind in CARE_TYPES.items() if kind not in (FAMILIES, VISITS)}
+    return [
+        _families(context),
+        visit_routes(context),
+        *(routes(kind, context, path) for path, kind in others.items()),
+    ]
 
 
 def _families(context: Context) -> Blueprint:

@@ -1,13 +1,15 @@
 """The village director's start page (/desk): what is due, then four large buttons."""
 
-from datetime import datetime, timedelta
+from datetime import datetime, time, timedelta
 from typing import NamedTuple
 
 from flask import Response
 
+from services.registers.cases.care.confirmation import count_overdue
 from services.registers.cases.care.families import FAMILIES
 from services.registers.cases.care.schedule import NEXT_VISIT
 from services.registers.context import Context
+from services.registers.pages.care.visit_hours import PENDING
 from services.registers.views.confidential_types import REGISTERED
 from shared.auth import Identity
 from shared.cases import CaseRepository
@@ -67,4 +69,8 @@ def _due_items(by: Identity, context: Context) -> list[DueItem]:
                 href = f"/desk/visits/new?family_id={case['_id']}"
                 row = case["name"], href, t("记走访", "Record visit")
             items.append(DueItem(is_visit, case["next_due"], *row))
+    if count_overdue(by, context):
+        month_start = datetime.combine(context.today.replace(day=1), time(), context.zone)
+        row = t("确认走访时长", "Confirm visit hours"), PENDING, t("办理", "Open")
+        items.append(DueItem(True, month_start, *row))
     return sorted(items)

@@ -37,7 +37,7 @@ from shared.storage.mongo import Db, transaction
 
 Result = TypeVar("Result")
 
-OUTBOXES = (*cases.OUTBOXES, DATA_REPLIES)
+OUTBOXES = (*cases.OUTBOXES, "visits", DATA_REPLIES)
 
 
 class Store:

@@ -26,6 +26,7 @@ from typing import Any, NamedTuple
 
 from services.hours.domain.certificates.imported_lines import ImportedLine
 from services.hours.domain.certificates.service_lines import ServiceLine
+from shared.stored_texts import localise
 
 Certificate = dict[str, Any]
 
@@ -82,7 +83,7 @@ def draft_certificate(
             "handler": issuer.handler,
             "contact": issuer.contact,
         },
-        "services": list(lines),
+        "services": [_localise_line(line, request.language) for line in lines],
         "minutes": sum(line["minutes"] for line in lines),
         "back_minutes": sum(line["minutes"] for line in lines if line["back_entry"]),
         "left_out": left_out,
@@ -95,6 +96,10 @@ def draft_certificate(
         certificate["minutes"] += minutes
     journal_ids = certified_journal_ids(certificate)
     return certificate | {"attendances": [key.rpartition("-")[0] for key in journal_ids]}
+
+
+def _localise_line(line: ServiceLine, language: str) -> ServiceLine:
+    return line | {name: localise(line[name], language) for name in ("title", "role")}
 
 
 def certified_journal_ids(certificate: Mapping[str, Any]) -> list[str]:

@@ -5,7 +5,7 @@ A stored line:
     journals     ids of its credits, at most one per attendance
     turnout      key of the shift and day; checked-in and back-entered time are separate lines
     date         local date of the shift, "2026-05-03"
-    spans        [[start, end], …] the credited time intervals
+    spans        [[start, end], …] the credited time intervals; none for a visit to a family
     title, role  the activity and the volunteer's role (order 67, article 7: name and content)
     place, in_charge     address and name of the person in charge; None if unknown
     organisation_id, unit   id and name of the organisation that recorded it
@@ -24,6 +24,7 @@ from services.hours.domain.certificates.period import DateRange
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import minutes_of
 from services.hours.domain.times import to_local_time
+from services.hours.domain.visits import is_visit
 
 ServiceLine = dict[str, Any]
 BACK_ENTRY = "back_entry"
@@ -77,7 +78,8 @@ def build_service_lines(
         if line is None:
             line = lines[key] = _new_line(journal, is_back_entry, places, units, zone)
         line["journals"].append(journal["_id"])
-        line["spans"].append([journal["window"]["start"], journal["window"]["end"]])
+        if not is_visit(journal):
+            line["spans"].append([journal["window"]["start"], journal["window"]["end"]])
         line["minutes"] += minutes_of(journal)
     return list(lines.values())
 

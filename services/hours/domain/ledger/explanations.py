@@ -89,7 +89,8 @@ def explain(
     known = _IMPORT_TEXTS if "source" in details else _TEXTS
     texts = known.get((journal["kind"], minutes > 0)) or _FALLBACK_TEXTS[minutes > 0]
     sentence = texts[language].format_map(
-        {"title": "—", "day": "—", "other": "—", "month": journal["refers"], **details}
+        {"day": "—", "other": "—", "month": journal["refers"], **details}
+        | {"title": localise(details.get("title", "—"), language)}
         | {"minutes": _format_minutes(abs(minutes), language)}
     )
     if journal["reason"]:

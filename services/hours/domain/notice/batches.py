@@ -13,11 +13,13 @@ from typing import Any, TypedDict
 
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.rules import Source
+from services.hours.domain.visits import is_visit
 from shared.working_days import WorkingDays
 
 Batch = dict[str, Any]
 """{_id, organisation_id, organisation_path, at, lines: [{journal_id, volunteer_id, held}]} and the
-fields of ``Deadline``; ``held`` is the number of open objections to the line.
+fields of ``Deadline``; ``held`` is the number of open objections to the line. Visits go in
+``unlisted`` batches, which nobody sees and which are due at once: a coordinator has confirmed them.
 """
 
 
@@ -37,7 +39,9 @@ def build_batches(
     zone: tzinfo,
 ) -> list[Batch]:
     """Return one batch per organisation for a block's credits, skipping zero-minute credits."""
-    lines_by_organisation: defaultdict[tuple[str, str], list[dict[str, Any]]] = defaultdict(list)
+    lines_by_organisation: defaultdict[tuple[str, str, bool], list[dict[str, Any]]] = defaultdict(
+        list
+    )
     for journal in journals:
         if journal["kind"] == "credit" and journal["lines"][0]["minutes"] > 0:
             line = {
@@ -45,18 +49,18 @@ def build_batches(
                 "volunteer_id": journal["volunteer_id"],
                 "held": 0,
             }
-            lines_by_organisation[journal["organisation_id"], journal["organisation_path"]].append(
-                line
-            )
+            key = journal["organisation_id"], journal["organisation_path"], is_visit(journal)
+            lines_by_organisation[key].append(line)
     batches = [
         {
-            "_id": f"{block['_id']}:{organisation_id}",
+            "_id": f"{block['_id']}:{organisation_id}" + (":visits" if unlisted else ""),
             "organisation_id": organisation_id,
             "organisation_path": path,
             "at": block["at"],
             "lines": lines,
+            **({"unlisted": True, "notice_days": 0} if unlisted else {}),
         }
-        for (organisation_id, path), lines in lines_by_organisation.items()
+        for (organisation_id, path, unlisted), lines in lines_by_organisation.items()
     ]
     return [{**batch, **compute_deadline(batch, rules, days, zone)} for batch in batches]
 

@@ -26,6 +26,7 @@ from services.hours.domain.amendments.refusals import CorrectionWaits, NoSuchShi
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import entry_number, unreversed_claims
 from services.hours.domain.refusals import NoSuchJournal
+from services.hours.domain.visits import CorrectTheVisit, is_visit
 from services.hours.operations.amendments.file_back_entry import rules_for_shift
 from services.hours.store import Store
 from shared.auth import Identity
@@ -95,6 +96,8 @@ def _record_for_entry(
     journal = context.store.journals.find(correction.journal_id or "", session)
     if journal is None or journal["volunteer_id"] != by.volunteer_id:
         raise NoSuchJournal(field="journal_id")
+    if is_visit(journal):
+        raise CorrectTheVisit
     last = last_journal(journal["attendance_id"], context.store, session)
     record = corrected_fields(last, correction.check_in_at, correction.check_out_at)
     must_be_recent(record, now)

@@ -13,6 +13,7 @@ from services.hours.domain.merges import next_reversal_id
 from services.hours.domain.times import to_epoch_minute, volume_of
 from services.hours.store.journals import journal_collection
 from services.hours.store.notice.batches import COLLECTION as NOTICES
+from services.hours.store.notice.batches import LISTED
 from shared.storage.mongo import Db
 
 _PROJECTION = dict.fromkeys(
@@ -69,7 +70,9 @@ class Credits:
     def in_notice(self, journals: Iterable[str]) -> dict[str, int]:
         """Return the number of open objections for each of these credits on public notice."""
         journal_ids = set(journals)
-        batches = self._notices.find({"lines.journal_id": {"$in": list(journal_ids)}}, {"lines": 1})
+        batches = self._notices.find(
+            {"lines.journal_id": {"$in": list(journal_ids)}, **LISTED}, {"lines": 1}
+        )
         lines = [line for batch in batches for line in batch["lines"]]
         return {
             line["journal_id"]: line["held"] for line in lines if line["journal_id"] in journal_ids

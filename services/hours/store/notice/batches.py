@@ -22,6 +22,8 @@ from services.hours.store.journals import journal_collection
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "notices"
+LISTED: Document = {"unlisted": None}
+"""A filter for the batches that members can see and object to."""
 INDEXES = [
     IndexModel([("waiting", ASCENDING), ("due", ASCENDING)], name="due"),
     IndexModel([("calendar", ASCENDING)], name="calendar"),
@@ -35,6 +37,7 @@ _PROJECTION = dict.fromkeys(
         "organisation_id",
         "organisation_path",
         "activity_kind",
+        "checked_in_by",
         "shift_start",
         "lines",
         "reverses",
@@ -116,11 +119,11 @@ class Notices:
         query: Document = {"organisation_path": {"$gte": path, "$lt": path[:-1] + "0"}}
         if first:
             query["_id"] = {"$lte": first}
-        return list(self._rows.find(query, limit=limit).sort("_id", DESCENDING))
+        return list(self._rows.find(query | LISTED, limit=limit).sort("_id", DESCENDING))
 
     def batches_containing(self, journal_ids: Sequence[str]) -> list[Batch]:
         """Return the batches that contain these journals."""
-        return list(self._rows.find({"lines.journal_id": {"$in": list(journal_ids)}}))
+        return list(self._rows.find({"lines.journal_id": {"$in": list(journal_ids)}, **LISTED}))
 
     def journals_for_display(self, keys: Sequence[str]) -> list[Journal]:
         """Return the journals with the fields displayed in a notice."""
@@ -142,5 +145,5 @@ class Notices:
         change: Document = {"$inc": {"lines.$.held": by}}
         if by < 0:
             change["$unset"] = {"waiting": ""}
-        query = {"lines.journal_id": journal_id}
+        query = {"lines.journal_id": journal_id, **LISTED}
         return self._rows.find_one_and_update(query, change, session=session)

@@ -12,6 +12,7 @@ from services.hours.context import Context
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.merges import noticed_id
 from services.hours.domain.notice.batches import weighted_minutes
+from services.hours.domain.visits import is_visit
 
 NOTICE, HELD, FINAL = "notice", "held", "final"
 
@@ -26,13 +27,15 @@ class NoticeState(NamedTuple):
 def get_notice_states(journals: Sequence[Journal], *, context: Context) -> dict[str, NoticeState]:
     """Return the notice state of each credit by journal id; two round trips.
 
-    Journals that earn no time credits are omitted, because they are final at once.
+    Visits and journals that earn no time credits are omitted, because they are final at once.
     """
     book = context.store.rules.book()
     credit_ids = [
         noticed_id(journal)
         for journal in journals
-        if journal["kind"] == "credit" and weighted_minutes(journal, book, context.zone) > 0
+        if journal["kind"] == "credit"
+        and not is_visit(journal)
+        and weighted_minutes(journal, book, context.zone) > 0
     ]
     if not credit_ids:
         return {}

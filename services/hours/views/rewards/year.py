@@ -8,6 +8,7 @@ from typing import Any
 
 from services.hours.context import Context
 from services.hours.domain.periods import Period
+from services.hours.domain.visits import VISIT_ACTIVITY_ID
 from services.hours.store import Store
 from services.hours.views.rewards.access import get_authorised_organisation
 from services.hours.views.totals import totals_by_month
@@ -59,7 +60,8 @@ def _ledger_totals(
     for row in store.services.year_totals(year, ids):
         key = row["_id"]
         people[key["volunteer"]] += row["credits"]
-        activities[key["kind"], key["activity"]] += row["minutes"]
+        if key["activity"] != VISIT_ACTIVITY_ID:
+            activities[key["kind"], key["activity"]] += row["minutes"]
         line = kinds.setdefault(
             key["kind"], {"kind": key["kind"], "activities": 0, "minutes": 0, "back_minutes": 0}
         )

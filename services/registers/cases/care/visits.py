@@ -20,16 +20,29 @@ from services.registers.cases.care.families import (
 from services.registers.cases.care.policy import (
     CHILD_RETENTION,
     DAY,
-    VOID,
     LocalPolicy,
     local_organisations,
     open_case,
 )
 from services.registers.cases.care.schedule import update_last_seen
+from services.registers.cases.care.visit_hours import (
+    CONFIRM,
+    CORRECT,
+    END,
+    MINUTES,
+    OUTCOME,
+    REJECT,
+    TIMES,
+    VISIT_NOTE,
+    VOID_VISIT,
+)
 from services.registers.cases.care.visitors import Visitor
 from services.registers.cases.counting import replace_fact_rows
+from services.registers.context import Context
 from services.registers.domain.families import check_past
 from services.registers.domain.lines.care import visit_rows
+from services.registers.domain.visit_times import MAX_LENGTH, whole_minute
+from shared.auth import Identity
 from shared.cases import (
     SYSTEM,
     AccessRules,
@@ -39,29 +52,28 @@ from shared.cases import (
     CaseLink,
     CaseRepository,
     CaseType,
+    CaseView,
     Record,
 )
 from shared.cases.refusals import FieldMissing, UnknownLinkedCase
-from shared.refusal import Conflict
+from shared.refusal import Conflict, Forbidden
 
-OUTCOME = CaseField(
-    name="outcome",
-    zh="走访结果",
-    en="outcome",
-    kind="choice",
-    radios=True,
-    choices={
-        "seen": ("见到了", "Seen"),
-        "phoned": ("电话联系", "Phoned"),
-        "not_reached": ("未联系上", "Not reached"),
-    },
-)
-VISIT_NOTE = CaseField(name="note", zh="走访情况", en="notes", needed=False, most=1500)
+_SAME_MEETING = ("family_id", "pairing_id", "volunteer_id", "day")
 
 
 class VisitAlreadyRecorded(Conflict):
     zh = "您当天的这次走访已有记录（{number}）。如需更改，请先作废原记录。"
     en = "You have already recorded this visit for that day ({number}). To change it, void it."
+
+
+class VisitInProgress(Conflict):
+    zh = "您有一次走访尚未结束（{number}），请先结束。"
+    en = "You have a visit in progress ({number}). End it first."
+
+
+class NotYourPairing(Forbidden):
+    zh = "只有可以走访的结对志愿者本人才能开始计时。"
+    en = "Only a paired volunteer who is cleared to visit can start a timed visit."
 
 
 class VisitPolicy(LocalPolicy):
@@ -82,7 +94,9 @@ class VisitPolicy(LocalPolicy):
             self.check_edit(caller, record)
 
     def check_transition(self, caller: Caller, record: Record, name: str, role: str) -> None:
-        if role != "volunteer":
+        """Higher levels decide on hours too, as a village may have only one coordinator."""
+        path = caller.context.store.copies.path_of(record)
+        if role != "volunteer" and not path.startswith(tuple(caller.paths(role))):
             self.check_edit(caller, record)
 
 
@@ -113,6 +127,36 @@ def _create_visit(change: CaseChange) -> None:
         raise FieldMissing(field="family_id")
     record["has_children"] = visited["has_children"]
     change.move_to(visited["organisation_id"])
+    if "outcome" not in change.values:
+        _start_timer(change)
+
+
+def start_visit(pairing_id: str, *, by: Identity, context: Context) -> CaseView:
+    """Start a timed visit. It gets its outcome when it ends."""
+    return CaseRepository(VISITS, context).create({"pairing_id": pairing_id}, by=by)
+
+
+def _start_timer(change: CaseChange) -> None:
+    own = visitable_pairings(change.by.volunteer_id, change.context)
+    if change.record["pairing_id"] not in (pairing["_id"] for pairing in own):
+        raise NotYourPairing
+    _check_none_running(change, {})
+    untimed = {**_other_meetings(change.record, *_SAME_MEETING), "started_at": None}
+    if other := CaseRepository.joining(change, VISITS).find_one(untimed, by=SYSTEM):
+        raise VisitAlreadyRecorded(number=other["number"])
+    change.record |= {"status": "running", "started_at": whole_minute(change.at)}
+
+
+def _check_none_running(change: CaseChange, where: Record) -> None:
+    """Concurrent creations cannot both pass, because they conflict on the next record number."""
+    running = {
+        "volunteer_id": {"$in": Visitor(change.by.volunteer_id, change.context).ids},
+        "status": "running",
+        "at": {"$gte": change.at - MAX_LENGTH},
+        **where,
+    }
+    if other := CaseRepository.joining(change, VISITS).find_one(running, by=change.by):
+        raise VisitInProgress(number=other["number"])
 
 
 def _save_visit(change: CaseChange) -> None:
@@ -120,11 +164,16 @@ def _save_visit(change: CaseChange) -> None:
     if not change.before:
         _record_once(change)
     replace_fact_rows(change, visit_rows(record))
+    day = _day_seen(record)
     for case_type, field in ((FAMILIES, "family_id"), (PAIRINGS, "pairing_id")):
-        if record[field] and record.get("outcome") == "seen":
-            day = _last_visit(change, field, "" if record["status"] == "void" else record["day"])
+        if record[field] and day != _day_seen(change.before):
+            latest = _last_visit(change, field, day)
             cases = CaseRepository.joining(change, case_type)
-            cases.update(record[field], partial(_set_last_visit, day), by=SYSTEM)
+            cases.update(record[field], partial(_set_last_visit, latest), by=SYSTEM)
+
+
+def _day_seen(visit: Record) -> str:
+    return visit["day"] if visit.get("outcome") == "seen" and visit["status"] != "void" else ""
 
 
 def _other_meetings(record: Record, *same: str) -> Record:
@@ -135,7 +184,9 @@ def _other_meetings(record: Record, *same: str) -> Record:
 def _record_once(change: CaseChange) -> None:
     """Refuse a second record of a meeting, unless it raises a concern: then it is only void."""
     record, visits = change.record, CaseRepository.joining(change, VISITS)
-    where = _other_meetings(record, "family_id", "pairing_id", "volunteer_id", "day")
+    where = _other_meetings(record, *_SAME_MEETING)
+    if record.get("outcome") == "seen" and not concern_of(record):
+        _check_none_running(change, {"pairing_id": record["pairing_id"]})
     if record.get("outcome") == "seen" and (other := visits.find_one(where, by=SYSTEM)):
         if not concern_of(record):
             raise VisitAlreadyRecorded(number=other["number"])
@@ -163,12 +214,13 @@ VISITS = CaseType(
     confidential=True,
     number_prefix="访",
     policy=VisitPolicy(),
-    retention=replace(CHILD_RETENTION, closed_in=("recorded",)),
+    retention=replace(CHILD_RETENTION, closed_in=("recorded", "confirmed", "rejected")),
     fields=(
         replace(FAMILY, needed=False),
         CaseField(name="pairing_id", zh="结对", en="pairing", kind="case", needed=False),
         CaseField(name="volunteer_id", zh="走访人", en="visitor", kind="person", computed=True),
         DAY,
+        *(replace(field, computed=True) for field in (*TIMES, MINUTES)),
         OUTCOME,
         WORRIES,
         VISIT_NOTE,
@@ -177,8 +229,15 @@ VISITS = CaseType(
     ),
     links={**FAMILY_LINK, "pairing_id": CaseLink(PAIRINGS, "/desk/pairings")},
     list_fields=("day", "outcome", "volunteer_id", "worries"),
-    states={"recorded": ("已记录", "Recorded"), "void": ("已作废", "Void")},
-    transitions=(replace(VOID, role="volunteer"),),
+    states={
+        "recorded": ("已记录", "Recorded"),
+        "running": ("未结束", "Not ended"),
+        "ended": ("时长待确认", "Awaiting confirmation"),
+        "confirmed": ("时长已确认", "Hours confirmed"),
+        "rejected": ("时长已驳回", "Hours rejected"),
+        "void": ("已作废", "Void"),
+    },
+    transitions=(END, CONFIRM, CORRECT, REJECT, VOID_VISIT),
     on_create=_create_visit,
     on_save=_save_visit,
 )

@@ -3,6 +3,7 @@
 from services.registers.cases.care.catalogue import CARE_TYPES
 from services.registers.context import Context
 from services.registers.pages.care.records import CarePages, FamilyPages, PairingPages
+from services.registers.pages.care.visit_hours import visit_hours_pages
 from services.registers.pages.care.visits import VisitPages
 from shared.pages import Pages
 
@@ -10,7 +11,8 @@ _CLASSES = {"families": FamilyPages, "pairings": PairingPages, "visits": VisitPa
 
 
 def blueprints(context: Context) -> list[Pages]:
-    return [
+    records = [
         _CLASSES.get(path, CarePages)(case_type, context, f"/desk/{path}").blueprint()
         for path, case_type in CARE_TYPES.items()
     ]
+    return [*records, visit_hours_pages(context)]

@@ -1,14 +1,21 @@
 """The coordinator's list of families to visit, and the form that records a visit in one tap."""
 
-from flask import Response, request
+from collections.abc import Sequence
+from typing import Any
+
+from flask import Response, make_response, redirect, request
 
 from services.registers.cases.care.concerns import concern_of
 from services.registers.cases.care.due import families_to_visit
+from services.registers.cases.care.visit_hours import CONFIRM, CORRECT, END
 from services.registers.domain.families import FAMILY_TYPES
+from services.registers.domain.visit_times import VisitNeverEnded, is_never_ended
 from services.registers.pages.care.records import CarePages
-from shared.cases import CaseView
-from shared.pages import Pages, done, show, t
+from services.registers.pages.care.visit_hours import MY_PAIRINGS, PENDING
+from shared.cases import CaseField, CaseView, Transition
+from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
+from shared.web.problems import language
 
 
 class VisitPages(CarePages):
@@ -31,11 +38,46 @@ class VisitPages(CarePages):
             current_time=self.context.clock(),
         )
 
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        variables = super().detail_context(case)
+        if is_never_ended(case, self.context.clock()):
+            variables["obstacle"] = VisitNeverEnded().text(language())
+        return variables
+
+    def transition_page(self, key: str, transition: Transition) -> Response:
+        """Send a coordinator to the monthly list, where the times need no typing."""
+        response = super().transition_page(key, transition)
+        if transition is CONFIRM and request.method == "GET":
+            return make_response(redirect(PENDING))
+        return response
+
+    def show_form(
+        self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
+    ) -> Response:
+        if fields is CORRECT.inputs and not form.sent:
+            form = Form(self.forms.initial_values(fields, self.cases.get(key, by=current())))
+        variables["one_tap"] = [] if fields is CORRECT.inputs else ["outcome"]
+        return super().show_form(form, title, fields, key, **variables)
+
     def after_write(self, case: CaseView) -> Response:
         """Return a coordinator to the list, for the next family."""
-        if "key" in (request.view_args or {}):
+        has_ended = request.path.endswith(f"/{END.name}")
+        if "key" in (request.view_args or {}) and not has_ended:
             return super().after_write(case)
         url = f"{self.url}/due" if current().has("coordinator") else self.case_url(case)
+        url = MY_PAIRINGS if has_ended else url
         if concern_of({**request.form.to_dict(), "worries": request.form.getlist("worries")}):
             return done(url, "已记录并转权益岗。", "Recorded and passed on to the desk.")
+        if has_ended and case.get("minutes"):
+            return done(
+                url,
+                "走访已结束，管理员确认后计入时长。",
+                "Visit ended. Its hours count once a coordinator confirms them.",
+            )
+        if has_ended:
+            return done(
+                url,
+                "走访已记录。不足1分钟，不计时长。",
+                "Visit recorded. It lasted under a minute, so it earns no hours.",
+            )
         return done(url, "走访已记录。", "Visit recorded.")

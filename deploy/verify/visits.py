@@ -1,0 +1,52 @@
+"""Read confirmed visits as attendances, and check that a second person confirmed each."""
+
+from collections.abc import Iterator
+from datetime import datetime
+from itertools import groupby
+
+from deploy.verify.findings import check
+from deploy.verify.readers import Databases, Document
+
+
+def visit_intervals(databases: Databases) -> Iterator[tuple[str, dict[str, Document]]]:
+    """Yield (volunteer_id, intervals by visit id), ordered by the original volunteer."""
+    for volunteer_id, group in groupby(_decided_visits(databases), lambda row: row["volunteer_id"]):
+        yield volunteer_id, {visit["_id"]: _interval(visit) for visit in group if "credit" in visit}
+
+
+@check("I3")
+def check_visits_confirmed(databases: Databases) -> Iterator[str]:
+    """Check that what was sent to the ledger agrees with each visit's state and times."""
+    for visit in _decided_visits(databases):
+        credit, status = visit.get("credit", {}), visit["status"]
+        counts = credit.get("void") is False
+        if counts and credit["confirmed_by"] == visit["volunteer_id"]:
+            yield f"visit {visit['_id']} was confirmed by its own volunteer"
+        if status != "ended" and counts != (status == "confirmed"):
+            yield f"visit {visit['_id']} is {status}, which its hours contradict"
+        elif status == "confirmed" and any(
+            datetime.fromisoformat(credit[name]) != visit[name]
+            for name in ("started_at", "ended_at")
+        ):
+            yield f"visit {visit['_id']} has other times than were confirmed"
+
+
+def _decided_visits(databases: Databases) -> Iterator[Document]:
+    return databases.registers["visits"].find(
+        {"$or": [{"credit": {"$exists": True}}, {"status": "confirmed"}]},
+        ["volunteer_id", "status", "credit", "started_at", "ended_at"],
+        sort=[("volunteer_id", 1)],
+        allow_disk_use=True,
+        session=databases.session,
+    )
+
+
+def _interval(visit: Document) -> Document:
+    credit = visit["credit"]
+    return {
+        **credit,
+        "attendance_id": visit["_id"],
+        "shift_id": visit["_id"],
+        "check_in_at": datetime.fromisoformat(credit["started_at"]),
+        "check_out_at": datetime.fromisoformat(credit["ended_at"]),
+    }

@@ -1,0 +1,70 @@
+"""A volunteer's 50-minute visit, from their phone to the certificate, through all services."""
+
+import re
+from datetime import datetime, timedelta
+from io import BytesIO
+
+from playwright.sync_api import expect
+from pypdf import PdfReader
+
+from tests.browser import looking
+from tests.browser.visits import until
+
+
+def test_a_visit_earns_hours_and_reveals_no_family(visits, scene, way):
+    volunteer, coordinator = scene.newcomer(), scene.coordinator
+    family, title = f"Shen {way}", way.say("关爱服务", "Care service")
+    record = {"name": family, "types": ["elderly"], "consent": "self"}
+    record["organisation_id"] = coordinator.organisation_id
+    link = {"family_id": scene.post("families", record, coordinator)["family_id"]}
+    scene.post("pairings", link | {"volunteer_id": volunteer.volunteer_id}, coordinator)
+
+    def tap(page, zh, en, role="button"):
+        assert looking.layout(page) == []
+        page.locator("main").get_by_role(role, name=way.say(zh, en)).first.click()
+
+    with visits.by(way, volunteer) as phone, visits.by(way, "coordinator") as office:
+        phone.goto("/my/shifts")
+        tap(phone, "我的结对", "My pairings", "link")
+        expect(phone.locator("main")).to_contain_text(family)
+        tap(phone, "开始走访", "Start visit")
+        tap(phone, "结束走访", "End visit", "link")
+        tap(phone, "见到了", "Seen")
+
+        # Other journeys share the clock, so the start is corrected instead of waiting.
+        tap(phone, "查看", "View", "link")
+        tap(phone, "更正时间", "Correct times", "link")
+        start = datetime.fromisoformat(phone.input_value("#f-ended_at")) - timedelta(minutes=50)
+        phone.fill("#f-started_at", f"{start:%Y-%m-%dT%H:%M}")
+        phone.fill("#f-reason", "No signal on arrival")
+        tap(phone, "更正时间", "Correct times")
+        expect(phone.locator("main")).to_contain_text(way.say("待确认", "Awaiting confirmation"))
+
+        office.goto("/desk/visits/pending")
+        tap(office, "确认所选走访", "Confirm selected visits")
+        expect(office.get_by_role("status")).to_contain_text(way.say("已确认", "confirmed"))
+        until(phone, "/hours", way.say("走访，计 50 分钟", "50 minutes credited"))
+        tap(phone, title, title, "link")
+        expect(phone.locator("main a[href='/pairings']")).to_be_visible()
+        until(phone, "/messages", title)
+        for path in ("/", "/activities", "/calendar", "/notice", "/public"):
+            assert phone.goto(path).ok
+            assert not re.search(f"{family}|{title}", phone.content())
+
+    signatories = {"responsible": "周敏", "handler": "何静", "contact": "0575-82012338"}
+    issuer = f"/api/v1/certificates/issuers/{coordinator.organisation_id}"
+    scene.client.send_ok("PUT", issuer, signatories, token=coordinator.token)
+    period = {"from": str(start.date()), "to": str(start.date()), "language": way.language}
+    [certificate] = scene.post("certificates", period, volunteer)["items"]
+    assert certificate["minutes"] == 50
+    with visits.by(way) as page:
+        page.goto(f"/certificates/{certificate['number']}?c={certificate['code']}")
+        line = page.locator("main ol.stack li")
+        expect(line).to_contain_text(title)
+        assert not re.search(r"\d:\d\d", line.inner_text())
+        assert family not in page.content()
+    with visits.by(way, volunteer) as page:
+        pdf = page.request.get(f"/my/certificates/{certificate['number']}.pdf")
+        text = "".join(sheet.extract_text() for sheet in PdfReader(BytesIO(pdf.body())).pages)
+        assert title in text
+        assert f"{start:%H:%M}" not in text
