@@ -72,6 +72,12 @@ _PARTS = {
 # Cases with a page per transition: the scene's case, and the pages that its state offers.
 # The other transitions have the same generated form.
 _CASES = {
+    "/desk/families/<string:key>": ("family_id", ("", "/change")),
+    "/desk/pairings/<string:key>": ("pairing_id", ("", "/change")),
+    "/desk/visits/<string:key>": ("visit_id", ("",)),
+    "/desk/gifts/<string:key>": ("gift_id", ("",)),
+    "/desk/screenings/<string:key>": ("screening_id", ()),
+    "/desk/visit-pauses/<string:key>": ("pause_id", ()),
     "/desk/members/<string:key>": ("desk_member_id", ("", "/set_contact", "/end")),
     "/desk/requests/<string:key>": (
         "help_request_id",
@@ -90,6 +96,7 @@ _CASES = {
 _PARTS |= {case + page: {"key": key} for case, (key, pages) in _CASES.items() for page in pages}
 
 _QUERIES = {
+    "/desk/visits/new": "?family_id={family_id}",
     "/certificates/<string:number>": "?c={certificate_code}",
     "/my/corrections/new": "?journal_id={journal_id}",
     "/office/rosters": "?show=1",
@@ -110,6 +117,7 @@ _NOT_HERE = {
     "/office/people/import-qualifications/<string:job_id>": "as an import of volunteers",
     "/office/records/import-honours/<string:job_id>": "as an import of volunteers",
     "/office/records/import-trainings/<string:job_id>": "as an import of volunteers",
+    "/desk/families/import/<string:job_id>": "as an import of volunteers",
     "/desk/places/import/<string:job_id>": "as an import of volunteers",
     "/office/hours/stars/<string:key>": "an application for a star: after 100 hours",
     "/office/shop/reservations/<string:key>": "something reserved: after the public notice",
