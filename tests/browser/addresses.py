@@ -72,6 +72,7 @@ _PARTS = {
 # Cases with a page per transition: the scene's case, and the pages that its state offers.
 # The other transitions have the same generated form.
 _CASES = {
+    "/desk/incidents/<string:key>": ("incident_id", ("", "/change", "/report")),
     "/desk/families/<string:key>": ("family_id", ("", "/change")),
     "/desk/pairings/<string:key>": ("pairing_id", ("", "/change")),
     "/desk/visits/<string:key>": ("visit_id", ("",)),
@@ -105,7 +106,7 @@ _QUERIES = {
 
 # What has an address and is no page: files, and what our own scripts and pages ask for.
 _FILES = re.compile(
-    r"/parts/|\.(pdf|ics|svg|jpg|js|csv|xlsx|zip|docx)$|<string:kind>$|/proof$|/photos/|/now$|/fresh$"
+    r"/parts/|\.(pdf|ics|svg|jpg|js|css|csv|xlsx|zip|docx)$|<string:kind>$|/proof$|/photos/|/now$|/fresh$"
     r"|/template|/session/renew$"
 )
 # Where a browser lands that loads a form's address again: it is sent on, to a page listed here.
