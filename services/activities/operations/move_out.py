@@ -22,7 +22,7 @@ def build_exporter(context: Context) -> Exporter:
         "activities",
         lambda scope: [ExportTable("activities", columns, _rows(scope, context), "external_id")],
         store.copies.organisation,
-        store.copies.person,
+        store.people.get,
         store.database,
         context.clock,
     )
