@@ -17,6 +17,7 @@ from services.activities.operations.sign_ups.remind import remind
 from services.activities.operations.sign_ups.waitlist import sweep_waitlists
 from services.activities.store import OUTBOXES, Store
 from services.activities.store.format import FORMAT
+from shared.archives.process import archive_job
 from shared.jobs import Job
 from shared.settings import Settings
 from shared.storage.mongo import connect
@@ -43,6 +44,7 @@ def build(general: Settings) -> WorkerConfig:
             Job("recheck_everyone", 3600, lambda: recheck_everyone(context=context)),
             Job("delete_expired_contacts", 3600, lambda: delete_expired_contacts(context=context)),
             Job("close_old", 600, lambda: close_old(context=context)),
+            archive_job("activities", context.store.database, context.clock),
         ),
     )
 

@@ -17,6 +17,7 @@ from services.registers.operations.count_cases import count_cases
 from services.registers.operations.follow_moves import follow_moves
 from services.registers.store import OUTBOXES, Store
 from services.registers.store.format import FORMAT
+from shared.archives.process import archive_job
 from shared.cases.deadline_job import DeadlineJob
 from shared.jobs import Job
 from shared.settings import Settings
@@ -42,6 +43,7 @@ def build(general: Settings) -> WorkerConfig:
             Job("import_places", 2, lambda: run_imports(context=context), rest=60),
             Job("enforce_retention", 60, lambda: enforce_retention(context=context), rest=600),
             Job("count_cases", 3600, lambda: count_cases(context=context)),
+            archive_job("registers", context.store.database, context.clock),
         ),
     )
 

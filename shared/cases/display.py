@@ -155,6 +155,11 @@ def list_row(case_type: CaseType, case: CaseView, names: Names, url: str) -> Lis
     )
 
 
+def entry_label(case_type: CaseType, entry: HistoryEntry) -> str:
+    labels = {item.name: (item.zh, item.en) for item in case_type.transitions}
+    return t(*labels.get(entry.transition or "", _ACTIONS[entry.action]))
+
+
 def entry_fields(case_type: CaseType, entry: HistoryEntry) -> Sequence[CaseField]:
     """Return the fields that describe a history entry's values."""
     for transition in case_type.transitions:
@@ -242,11 +247,10 @@ class CaseDisplay:
         return rows
 
     def timeline(self) -> list[TimelineItem]:
-        labels = {item.name: (item.zh, item.en) for item in self._type.transitions}
         return [
             TimelineItem(
                 entry,
-                label=t(*labels.get(entry.transition or "", _ACTIONS[entry.action])),
+                label=entry_label(self._type, entry),
                 actor=self.names.person(entry.by) if entry.by else "",
                 rows=self._entry_rows(entry),
                 corrected_by=[

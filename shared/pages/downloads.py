@@ -64,20 +64,20 @@ def serve_link() -> Response | None:
     )
     if kernel.revocations.is_revoked(owner):
         raise DownloadExpired(minutes=downloads.LINK_MINUTES)
-    if _is_wechat() and cookies.get(cookies.SESSION) and "direct" not in request.args:
+    if is_wechat() and cookies.get(cookies.SESSION) and "direct" not in request.args:
         title = t("文件已准备好", "Your file is ready")
         return show("download.html", title=title, lifetime=downloads.LINK_MINUTES)
     return Response(downloads.read(kernel.database, token), headers=download.headers)
 
 
-def _is_wechat() -> bool:
+def is_wechat() -> bool:
     return "micromessenger" in request.user_agent.string.lower()
 
 
 def _needs_link(response: Response) -> bool:
     if "Content-Disposition" not in response.headers or response.status_code != 200:
         return False
-    if not _is_wechat() or not g.get("identity") or _TOKEN in request.args:
+    if not is_wechat() or not g.get("identity") or _TOKEN in request.args:
         return False
     is_embedded = request.headers.get("Accept", "").startswith("image/")  # a proof in an <img>
     return not (is_embedded or request.method == "HEAD")

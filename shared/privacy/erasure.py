@@ -18,6 +18,7 @@ from shared.messaging.connection import connection_to
 from shared.privacy.redaction import Redactor, without_keys
 from shared.refusal import NotYet
 from shared.storage import downloads, kernel, outbox
+from shared.storage.archives import ArchiveStore
 from shared.storage.inventory import Inventory, Personal
 from shared.storage.mongo import Db, Document, transaction
 from shared.watch.store import ASIDE
@@ -51,6 +52,7 @@ def erase(data: ServiceData, redactor: Redactor) -> int:
         for key in _scan(database, collection, redactor.has_contact):
             _rewrite(database, collection, key, redactor.redact)
     _erase_temporary_data(database, redactor)
+    ArchiveStore(database).erase()
     _require_published(data, redactor)
     _redact_history(database, redactor)
     _redact_dead_letters(data, redactor)

@@ -61,10 +61,12 @@ def derived(
     return Personal(collection, "", "", erasure, owner=paths, prefix=prefix, exported=False)
 
 
-# Collections of the shared machinery. Erasure has its own steps for the first group; the second
-# holds at most ids, or files that are encrypted and expire within minutes.
+# Collections of the shared machinery. Erasure has its own steps for the first two groups; the
+# rest hold at most ids, or files that are encrypted and expire within minutes.
 INFRASTRUCTURE = (
     *("outbox_history", "idempotency", "letters_aside", "imports", "imports_staged"),
+    *("archives", "archive_parts", "archive_files.chunks", "archive_files.files"),
+    *("archive_files.pending", "archive_numbers"),
     *("bus_seen", "bus_wishes", "downloads", "endings", "format", "leases", "worker_beats"),
     *("data_keys", "data_replies", "move_outs", "organisations", "site"),
     "inbox",  # event ids, left by the first release

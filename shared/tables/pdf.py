@@ -23,8 +23,8 @@ _MISSING = "〓"  # the conventional placeholder for a missing glyph
 class PdfDocument(FPDF):
     """An A4 PDF document. Coordinates are millimetres from the top left corner."""
 
-    def __init__(self) -> None:
-        super().__init__(orientation="portrait", unit="mm", format="A4")
+    def __init__(self, *, archival: bool = False) -> None:
+        super().__init__(format="A4", enforce_compliance="PDF/A-2B" if archival else None)
         self.fonts[FONT] = face = typeface()
         self._known = face.cmap
         self.set_margins(MARGIN, MARGIN, MARGIN)

@@ -41,6 +41,7 @@ _RECORDS = {
     **{one: f"registers.{one}" for one in ("calls", "applications")},
     **{name: f"registers.{name}" for name in ("families", "pairings", "visits", "gifts")},
     "screenings": "registers.screenings",
+    "incidents": "registers.incidents",
     "visit-pauses": "registers.visit_pauses",
     **dict.fromkeys(("awards", "award_id"), "registers.awards"),
     **dict.fromkeys(("nominations", "nomination_id"), "registers.nominations"),
@@ -143,6 +144,8 @@ class Walk:
         """One of the volunteer's own, and the newest."""
         if names[0] == "job_id":
             known = [f"{self._service}.imports"]
+        elif names[0] == "archive_id":
+            known = [f"{self._service}.archives"]
         elif "/stars/applications/" in path:
             known = [_RECORDS["stars"]]
         else:

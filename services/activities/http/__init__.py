@@ -23,6 +23,8 @@ from services.activities.http import (
     voiding,
 )
 from services.activities.operations.move_out import build_exporter
+from shared.archives import routes as archives
+from shared.archives.service import Archives
 from shared.exports import routes as exports
 
 
@@ -31,6 +33,7 @@ def blueprints(context: Context) -> list[Blueprint]:
     return [
         imports.blueprint(context),
         exports.blueprint(build_exporter(context)),
+        archives.blueprint(Archives("activities", context), "/api/v1/archives/activities"),
         past_activities.blueprint(context),
         activities.blueprint(context),
         voiding.blueprint(context),

@@ -5,6 +5,7 @@ from services.activities.operations.move_out import build_exporter
 from services.activities.pages import (
     activity_page,
     add_people_page,
+    annual_archives,
     applicants,
     archive_page,
     attendance_correction,
@@ -79,6 +80,7 @@ def blueprints(context: Context) -> list[Pages]:
         closing.pages(context),
         attendance_correction.pages(context),
         archive_page.pages(context),
+        annual_archives.pages(context),
         voiding.pages(context),
         import_lists.pages(context),
         exports.pages(build_exporter(context)),

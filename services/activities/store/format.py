@@ -24,7 +24,7 @@ from services.activities.store import (
 from services.activities.store import replicas as own_copies
 from shared import copies
 from shared.imports import jobs
-from shared.storage import attachments, kernel, saved_views
+from shared.storage import archives, attachments, kernel, saved_views
 from shared.storage.format import Format, Migration, Progress, rewrite
 from shared.storage.indexes import merge_indexes
 from shared.storage.mongo import Db
@@ -44,6 +44,7 @@ _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages, phot
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,
+        archives.INDEXES,
         store.INDEXES,
         jobs.INDEXES,
         copies.INDEXES,

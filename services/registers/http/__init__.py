@@ -18,6 +18,8 @@ from services.registers.http import (
     registers,
     reports,
 )
+from shared.archives import routes as archives
+from shared.archives.service import Archives
 from shared.cases.routes import routes
 
 
@@ -34,6 +36,7 @@ def blueprints(context: Context) -> list[Blueprint]:
         *moving.blueprints(context),
         *help_requests.blueprints(context),
         incidents.blueprint(context),
+        archives.blueprint(Archives("office", context), "/api/v1/archives"),
         reports.blueprint(context),
         *case_routes,
     ]

@@ -3,6 +3,7 @@
 from services.registers.cases import KINDS
 from services.registers.context import Context
 from services.registers.pages import (
+    archives,
     awards,
     care,
     case_statistics,
@@ -46,6 +47,7 @@ def blueprints(context: Context) -> list[Pages]:
         figures.pages(context),
         case_statistics.pages(context),
         retention.pages(context),
+        *archives.blueprints(context),
         plan.pages(context),
         closing.pages(context),
         registers.pages(context),

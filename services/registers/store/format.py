@@ -17,7 +17,7 @@ from services.registers.store import (
 from services.registers.store.recount import recount_rows
 from shared.cases.indexes import SHARED_INDEXES
 from shared.imports import jobs
-from shared.storage import data_keys, kernel
+from shared.storage import archives, data_keys, kernel
 from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
 from shared.watch import store
@@ -26,6 +26,7 @@ STEPS: tuple[Migration, ...] = (Migration(2, "figures agree with the ledger", re
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,
+        archives.INDEXES,
         jobs.INDEXES,
         data_keys.INDEXES,
         store.INDEXES,

@@ -24,7 +24,7 @@ from tests.integration.activities.samples import (
     activity_fields,
     ids,
 )
-from tests.moving import MOVING_ROUTES
+from tests.moving import SHARED_ROUTES
 
 # public, the volunteer it is about, another volunteer, an organiser elsewhere,
 # an organiser, a coordinator and an administrator over the activity's unit
@@ -264,7 +264,7 @@ def test_no_route_is_left_out_of_the_table(office: Office) -> None:
     routes = {
         shape(method, rule.rule)
         for rule in office.client.application.url_map.iter_rules()
-        if rule.rule.startswith("/api/v1") and not rule.rule.startswith(MOVING_ROUTES)
+        if rule.rule.startswith("/api/v1") and not rule.rule.startswith(SHARED_ROUTES)
         for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}
     }
     assert {shape(*line.split(" ")) for line in TABLE} == routes

@@ -11,7 +11,7 @@ from services.registers.views.confidential_types import REGISTERED
 from tests.conftest import SettableClock
 from tests.integration.registers.conftest import Deliver
 from tests.integration.shared.walk import strays
-from tests.moving import MOVING_ROUTES
+from tests.moving import SHARED_ROUTES
 from tests.unit.registers import heard
 from tests.unit.registers.heard import ABOVE, TOWN, event
 
@@ -51,7 +51,7 @@ def test_the_matrix_names_every_route(app: Flask) -> None:
         f"{method} {rule.rule}"
         for rule in app.url_map.iter_rules()
         if rule.rule.startswith("/api/v1/")
-        and not rule.rule.startswith(MOVING_ROUTES)
+        and not rule.rule.startswith(SHARED_ROUTES)
         and not rule.rule.startswith("/api/v1/imports/families")  # test_family_import.py
         and not rule.rule.startswith(_CASES)
         and not rule.rule.startswith("/api/v1/desk-members")  # see test_help_requests.py

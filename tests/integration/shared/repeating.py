@@ -9,7 +9,7 @@ from flask import Flask
 from shared.storage.kernel import RESPONSES
 from shared.storage.mongo import Db, Document
 from tests.conftest import SettableClock
-from tests.moving import MOVING_ROUTES
+from tests.moving import SHARED_ROUTES
 
 KEY = {"Idempotency-Key": "7d3c5a90-52a1-4a1c-9a53-0d6a3f1d2b10"}
 Send = Callable[[dict[str, str]], Any]
@@ -69,7 +69,7 @@ def commands_of(app: Flask) -> set[str]:
     return {
         f"{method} {rule.rule.removeprefix('/api/v1').replace('string:', '')}"
         for rule in app.url_map.iter_rules()
-        if rule.rule.startswith("/api/v1") and not rule.rule.startswith(MOVING_ROUTES)
+        if rule.rule.startswith("/api/v1") and not rule.rule.startswith(SHARED_ROUTES)
         for method in (rule.methods or set()) - {"GET", "HEAD", "OPTIONS"}
     }
 

@@ -17,6 +17,7 @@ from services.registers.http.registers.people import HONOURS, TEAMS
 from services.registers.http.registers.register import NUMBER, Register, Row
 from services.registers.views.figures import FigureScope
 from services.registers.views.organisations import resolve_organisation
+from shared.auth import Identity
 from shared.cases.refusals import NoSuchCase
 from shared.json_types import JsonDict
 from shared.pages import t
@@ -131,11 +132,12 @@ def register_rows(
     half: int | None,
     context: Context,
     reason: str = "",
+    by: Identity | None = None,
 ) -> list[Row]:
     """Return a register's rows up to today; the year defaults to the current one."""
     today = context.today
     period = period_of(year or today.year, half).until(today.isoformat())
-    scope = FigureScope(organisation, period, current(), context)
+    scope = FigureScope(organisation, period, by or current(), context)
     if reason and register.unmasked_rows:
         return register.unmasked_rows(scope, reason)
     return register.rows(scope)

@@ -1,0 +1,64 @@
+"""The Annual archives page (/desk/archives), which starts and lists both services' packages."""
+
+from typing import cast
+
+from flask import Response, make_response, redirect, request
+
+from services.registers.context import Context
+from services.registers.views.organisations import resolve_organisation
+from shared import paging
+from shared.archives.items import RETENTION_CLASSES, SERIES
+from shared.archives.pages import URL, package_pages
+from shared.archives.routes import NewArchive
+from shared.archives.service import ArchiveRequest, Archives
+from shared.pages import Form, Pages, show, t
+from shared.web import allow, current
+
+_LAST_FILING_MONTH = 6  # a year is filed in the first half of the next
+
+
+def blueprints(context: Context) -> list[Pages]:
+    routes, archives = Pages("archives", __name__, url_prefix=URL), Archives("office", context)
+
+    @routes.route("", methods=["GET", "POST"])
+    @allow("coordinator")
+    def show_archives() -> Response:
+        by, today = current(), context.today
+        chosen = request.values.get("organisation_id") or None
+        organisation = resolve_organisation(chosen, by, context=context)
+        fonds, retention = archives.last_settings(organisation["_id"])
+        form = Form(
+            {
+                "organisation_id": organisation["_id"],
+                "year": today.year - 1 if today.month <= _LAST_FILING_MONTH else today.year,
+                "fonds": fonds,
+                "retention": retention,
+            }
+        )
+        if form.sent and form.attempt(
+            lambda: archives.create(cast(ArchiveRequest, form.load(NewArchive())), by)
+        ):
+            # The browser repeats the POST, so one button starts both packages.
+            return make_response(redirect("/activities/archives/start", 307))
+        watch = "watch" in request.args and not form.sent
+        return show(
+            "registers/archives.html",
+            title=t("年度归档", "Annual archives"),
+            form=form,
+            status=form.status,
+            organisation=organisation,
+            organisations=context.store.copies.choices(by.paths("coordinator")),
+            has_fonds=bool(fonds),
+            series=SERIES,
+            classes=[(code, t(*label)) for code, label in RETENTION_CLASSES.items()],
+            watch=watch,
+            lists={service: _list_url(service, watch) for service in ("activities", "registers")},
+        )
+
+    return [routes, package_pages(archives, "registers", context.store.copies.person)]
+
+
+def _list_url(service: str, watch: bool) -> str:
+    after = paging.decode_time_cursor(request.args.get(service) or None)
+    cursor = paging.encode([*after]) if after else ""
+    return f"/{service}/parts/archives?watch={watch:d}&cursor={cursor}"

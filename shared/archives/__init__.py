@@ -1,0 +1,5 @@
+"""Annual archives: a year's records as BagIt packages of PDF/A-2b and JSON.
+
+A service lists its records as ``Entry`` objects (items.py). Web processes queue and stream packages
+(service.py), and a short-lived child of the worker builds them (process.py, builder.py).
+"""

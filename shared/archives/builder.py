@@ -1,0 +1,193 @@
+"""Build queued packages one item at a time. After an interruption, stored items are not redone."""
+
+import gc
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from dataclasses import asdict
+from pathlib import PurePath
+
+from cryptography.exceptions import InvalidTag
+from gridfs.errors import GridFSError
+from pymongo.errors import PyMongoError
+
+from shared.archives.bag import TAG_MANIFEST, tag_files
+from shared.archives.items import RETENTION_CLASSES, Content, Enclosure, Entry, Scope, Source, facts
+from shared.archives.numbers import assign_numbers, format_number
+from shared.archives.papers import CatalogueRow, catalogue_files, to_json, transfer_form
+from shared.archives.pdf import ArchivePdf
+from shared.auth import Grant, Identity
+from shared.clock import Clock
+from shared.logs import logger
+from shared.storage.archives import (
+    KEEP_FOR,
+    ArchiveStore,
+    BagFile,
+    BuildCancelled,
+    Notice,
+    Package,
+    Part,
+)
+
+MAX_ATTEMPTS = 5
+_NOTICES_SHOWN = 50
+
+
+def build_packages(store: ArchiveStore, source: Source, clock: Clock) -> None:
+    """Build every queued package, and delete the files that are no longer needed."""
+    store.clean_up(clock())
+    while package := store.start_next():
+        if package["attempts"] >= MAX_ATTEMPTS:
+            store.withdraw(package["_id"], "failed")
+        else:
+            with suppress(BuildCancelled):
+                _Build(package, store, clock).run(source)
+        store.clean_up(clock())
+
+
+class _Build:
+    def __init__(self, package: Package, store: ArchiveStore, clock: Clock) -> None:
+        self._package, self._store, self._clock = package, store, clock
+
+    def run(self, source: Source) -> None:
+        package, store = self._package, self._store
+        by = Identity(package["by"], "", tuple(Grant(**grant) for grant in package["grants"]))
+        listed = [*source(Scope(package["organisation_id"], package["year"], by))]
+        entries = {entry.key: entry for entry in listed if isinstance(entry, Entry)}
+        notices = [notice for notice in listed if not isinstance(notice, Entry)]
+        numbers = {
+            format_number(package["fonds"], number): number
+            for number in assign_numbers(package, entries.values(), store)
+            if number["key"] in entries or not number["restricted"]
+        }
+        store.update(package, {"total": len(numbers)})
+        parts, rows = {part["name"]: part for part in store.parts(package)}, []
+        if any(name not in numbers or numbers[name]["key"] not in entries for name in parts):
+            # A stored item was voided during the interruption.
+            store.update(package, {"run": package["run"] + 1, "done": 0})
+            return
+        for done, (name, number) in enumerate(numbers.items(), 1):
+            entry = entries.get(number["key"])
+            row = _catalogue_row(name, number["retention"], entry)
+            if entry and entry.load:
+                if name not in parts:
+                    parts[name] = self._write_item(row, entry.load)
+                    store.add_part(package, parts[name], {"done": done})
+                    gc.collect()  # a finished PDF holds its photos in reference cycles
+                row = _with_files(row, parts[name])
+                notices += [_about(row, notice) for notice in parts[name]["notices"]]
+            rows.append(row)
+        self._finish(rows, [file for part in parts.values() for file in part["files"]], notices)
+
+    def _write_item(self, row: CatalogueRow, load: Callable[[], Content]) -> Part:
+        """Store an item's files. One unreadable record must not cost the rest of the year."""
+        try:
+            return self._write_files(row, load())
+        except PyMongoError:
+            raise
+        except Exception as error:
+            logger().error("archive item failed", number=row.number, reason=error)
+            notice = Notice(
+                zh="记录无法读取，未能归档，请联系系统管理员。",
+                en="The record could not be read and was left out. Contact an administrator.",
+            )
+            return Part(name=row.number, files=[], pages=0, notices=[notice])
+
+    def _write_files(self, row: CatalogueRow, content: Content) -> Part:
+        stem = f"data/{RETENTION_CLASSES[row.retention][0]}/{row.number}"
+        attached, names, notices = [], {}, []
+        for index, attachment in enumerate(content.attachments, 1):
+            if data := _read(attachment):
+                suffix = PurePath(attachment.label).suffix.lower()
+                attached.append(self._save(f"{stem}-附件{index}{suffix}", data))
+                names[f"附件{index}"] = attachment.label
+            else:
+                notices.append(_damaged(f"附件{index}", f"Attachment {index}"))
+        sections = [
+            section
+            for section in (*content.sections, facts("附件", names))
+            if section.text or section.rows
+        ]
+        pdf, photos = ArchivePdf(row.title, row.number, sections), []
+        for index, photo in enumerate(content.photos, 1):
+            is_intact = pdf.photo(_read(photo), f"照片{index} {photo.label}")
+            photos.append({"caption": photo.label, "damaged": not is_intact})
+            if not is_intact:
+                notices.append(_damaged(f"照片{index}", f"Photo {index}"))
+        if notices:
+            pdf.heading("备考")
+            pdf.paragraph("\n".join(notice["zh"] for notice in notices))
+        record = {
+            **{key: getattr(row, key) for key in ("number", "retention", "title", "author", "day")},
+            "sections": [*map(asdict, sections)],
+            "photos": photos,
+            "data": content.data,
+        }
+        files = [
+            self._save(f"{stem}.pdf", pdf.bytes()),
+            self._save(f"{stem}.json", to_json(record)),
+        ]
+        return Part(name=row.number, files=files + attached, pages=pdf.page, notices=notices)
+
+    def _finish(
+        self, rows: Sequence[CatalogueRow], items: list[BagFile], notices: list[Notice]
+    ) -> None:
+        package = self._package
+        files = [self._save(*file) for file in catalogue_files(package, rows, notices).items()]
+        files += [self._save(*file) for file in tag_files(package, items + files).items()]
+        [digest] = [file["sha256"] for file in files if file["path"] == TAG_MANIFEST]
+        size = sum(file["size"] for file in items + files)
+        if more := len(notices[_NOTICES_SHOWN:]):
+            rest = Notice(
+                zh=f"另有{more}条，见归档文件目录。", en=f"The catalogue lists {more} more."
+            )
+            notices = [*notices[:_NOTICES_SHOWN], rest]
+        form = transfer_form({**package, "digest": digest, "size": size, "notices": notices}, rows)
+        values = {
+            "state": "ready",
+            "done": len(rows),
+            "digest": digest,
+            "size": size,
+            "notices": notices,
+            "transfer_form": form,
+            "expires_at": self._clock() + KEEP_FOR,
+        }
+        self._store.add_part(package, Part(name="", files=files, pages=0, notices=[]), values)
+
+    def _save(self, path: str, content: bytes) -> BagFile:
+        return self._store.save_file(path, content, self._clock())
+
+
+def _read(enclosure: Enclosure) -> bytes:
+    try:
+        return enclosure.read()
+    except (GridFSError, InvalidTag):
+        return b""
+
+
+def _catalogue_row(number: str, retention: str, entry: Entry | None) -> CatalogueRow:
+    if entry is None:
+        return CatalogueRow(number, retention, remark="记录已作废、重新办理或转出，档号保留")
+    row = CatalogueRow(number, retention, entry.reference, title=entry.title)
+    if entry.load is None:
+        return row._replace(remark="内容由承办岗位另行保管")
+    return row._replace(author=entry.author, day=entry.day)
+
+
+def _with_files(row: CatalogueRow, part: Part) -> CatalogueRow:
+    return row._replace(
+        pages=part["pages"],
+        files=[file["path"].removeprefix("data/") for file in part["files"]],
+        remark="有缺漏，见备考" if part["notices"] else "",
+    )
+
+
+def _damaged(zh: str, en: str) -> Notice:
+    return Notice(
+        zh=f"{zh}已损坏或丢失，未能收入，其余内容已归档。",
+        en=f"{en} is damaged or missing and was left out. The rest of the item is archived.",
+    )
+
+
+def _about(row: CatalogueRow, notice: Notice) -> Notice:
+    item = f"{row.number} {row.title}"
+    return Notice(zh=f"{item}：{notice['zh']}", en=f"{item}: {notice['en']}")

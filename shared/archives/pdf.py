@@ -1,0 +1,132 @@
+"""Lay out text, tables and photos as PDF/A-2b. The same input always gives the same bytes."""
+
+from collections.abc import Sequence
+from html import escape
+from io import BytesIO
+
+from PIL import Image
+
+from shared.archives.items import Section
+from shared.tables.pdf import GREY, INK, MARGIN, PdfDocument
+from shared.tables.typeface import FONT
+
+_TEXT_SIZE, _TABLE_SIZE = 10.5, 8.5  # points
+_LINE, _PADDING, _PHOTO_HEIGHT, _NARROW_COLUMN = 4.6, 1.2, 112.0, 12.0  # millimetres
+_PORTRAIT_COLUMNS = 8
+# In place of fpdf2's metadata, which holds the current time.
+_XMP = """<x:xmpmeta xmlns:x="adobe:ns:meta/">
+<rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
+<rdf:Description rdf:about="" xmlns:dc="http://purl.org/dc/elements/1.1/"
+ xmlns:pdfaid="http://www.aiim.org/pdfa/ns/id/" pdfaid:part="2" pdfaid:conformance="B">
+<dc:title><rdf:Alt><rdf:li xml:lang="x-default">{title}</rdf:li></rdf:Alt></dc:title>
+</rdf:Description></rdf:RDF></x:xmpmeta>"""
+
+
+class ArchivePdf(PdfDocument):
+    """A document with ``number`` and the page number on each page. Wide tables turn the paper."""
+
+    def __init__(self, title: str, number: str, sections: Sequence[Section]) -> None:
+        super().__init__(archival=True)
+        self._number, self._top = number, 0.0
+        self._is_wide = any(len(section.columns) > _PORTRAIT_COLUMNS for section in sections)
+        self.set_xmp_metadata(_XMP.format(title=escape(self.clean(title))))
+        self.set_lang("zh-CN")
+        self.alias_nb_pages("")  # or a typed {nb} would become the page count
+        self.creation_date = None  # type: ignore[assignment]
+        self._new_page()
+        self.paragraph(title, 17, "C")
+        for section in sections:
+            self.heading(section.heading)
+            self.paragraph(section.text)
+            if section.rows:
+                self._table(section)
+
+    def heading(self, text: str) -> None:
+        """Draw a heading, on a new page if little would fit below it."""
+        self._top += 3
+        self._make_room(30)
+        self.paragraph(text, 13)
+
+    def paragraph(self, text: str, size: float = _TEXT_SIZE, align: str = "L") -> None:
+        for line in self._lines(text, size, self.epw):
+            self._make_room(size * 0.6)
+            self.write_at(MARGIN, self._top, line, size, width=self.epw, align=align)
+            self._top += size * 0.6
+
+    def photo(self, content: bytes, caption: str) -> bool:
+        """Embed a JPEG without recompressing it. Return False if it cannot be decoded."""
+        try:
+            with Image.open(BytesIO(content), formats=["JPEG"]) as image:
+                image.load()
+                source = BytesIO(content) if image.mode == "RGB" else image.convert("RGB")
+        except (OSError, ValueError, Image.DecompressionBombError):
+            return False
+        height = min(_PHOTO_HEIGHT, self.epw * image.height / image.width)
+        self._make_room(height + 12)
+        self.image(source, MARGIN, self._top + 4, self.epw, height, keep_aspect_ratio=True)
+        self._top += height + 5
+        self.paragraph(caption, align="C")
+        return True
+
+    def _table(self, section: Section) -> None:
+        rows = [["" if cell is None else str(cell) for cell in row] for row in section.rows]
+        widths = self._widths([section.columns, *rows]) if section.columns else [42, self.epw - 42]
+        if section.columns:
+            self._row(section.columns, widths)
+        for row in rows:
+            self._row(row, widths, section.columns)
+
+    def _widths(self, rows: Sequence[Sequence[str]]) -> list[float]:
+        """Give narrow columns the width that they need, and share the rest among the others."""
+        self.set_font(FONT, size=_TABLE_SIZE)
+        needed = []
+        for column in zip(*rows, strict=True):
+            longest = self.clean(max(column, key=lambda text: len(text.encode("gb18030"))))
+            needed.append(max(_NARROW_COLUMN, self.get_string_width(longest) + 3 * _PADDING))
+        widths, left = [*needed], self.epw
+        for placed, index in enumerate(sorted(range(len(needed)), key=needed.__getitem__)):
+            widths[index] = min(needed[index], left / (len(needed) - placed))
+            left -= widths[index]
+        return [width + left / len(widths) for width in widths]
+
+    def _row(
+        self, texts: Sequence[str], widths: Sequence[float], header: Sequence[str] = ()
+    ) -> None:
+        """Draw a row. A tall one continues on the next page, below the repeated ``header``."""
+        cells = [
+            self._lines(text, _TABLE_SIZE, max(4, width - 2 * _PADDING)) or [""]
+            for text, width in zip(texts, widths, strict=True)
+        ]
+        while remaining := max(map(len, cells)):
+            if self._make_room(min(remaining, 6) * _LINE + 2 * _PADDING) and header:
+                self._row(header, widths)
+            count = max(1, min(remaining, int((self._room() - 2 * _PADDING) / _LINE)))
+            left, height = MARGIN, count * _LINE + 2 * _PADDING
+            self.set_font(FONT, size=_TABLE_SIZE)
+            self.set_text_color(*INK)
+            for lines, width in zip(cells, widths, strict=True):
+                self.rect(left, self._top, width, height)
+                for index, line in enumerate(lines[:count], 1):
+                    self.text(left + _PADDING, self._top + index * _LINE, line)
+                left += width
+            self._top += height
+            cells = [lines[count:] for lines in cells]
+
+    def _lines(self, text: str, size: float, width: float) -> list[str]:
+        return [line for part in text.splitlines() for line in self.wrap(part, size, width)]
+
+    def _room(self) -> float:
+        return self.h - MARGIN - self._top
+
+    def _make_room(self, height: float) -> bool:
+        """Start a new page if ``height`` does not fit, and return whether it did so."""
+        if is_full := height > self._room():
+            self._new_page()
+        return is_full
+
+    def _new_page(self) -> None:
+        self.add_page(orientation="L" if self._is_wide else "P")
+        self.set_draw_color(*GREY)
+        self.write_at(MARGIN, 9, self._number, 9, colour=GREY, width=self.epw, align="R")
+        self.write_at(MARGIN, self.h - 13, f"— {self.page} —", 9, width=self.epw, align="C")
+        self._top = MARGIN + 2

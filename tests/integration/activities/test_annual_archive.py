@@ -1,0 +1,232 @@
+"""The activities package, and with it the shared writer."""
+
+import hashlib
+import io
+import json
+from concurrent.futures import ThreadPoolExecutor
+from datetime import UTC, datetime
+from unittest.mock import patch
+
+import bagit
+import pytest
+from PIL import Image
+from pypdf import PdfReader
+
+from services.activities.archiver import build
+from services.activities.store.inventory import INVENTORY
+from shared.archives.builder import MAX_ATTEMPTS
+from shared.ids import id_from, new_id
+from shared.privacy.erasure import ServiceData, erase
+from shared.privacy.redaction import Redactor
+from shared.storage.archives import ArchiveStore
+from tests.archives import catalogue, check_access_and_retries, item_text, pdf_text, unpack
+from tests.integration.activities.samples import COUNTY, OTHER, PATHS, problem
+
+URL = "/api/v1/archives/activities"
+REQUEST = {"organisation_id": COUNTY, "year": 2026, "fonds": "J001"}
+
+
+class Archivist:
+    def __init__(self, office):
+        self.office, self.database = office, office.store.database
+
+    def headers(self, organisation_id=COUNTY):
+        return self.office.bearer(id_from("archivist"), [("coordinator", PATHS[organisation_id])])
+
+    def get(self, path):
+        return self.office.client.get(path, headers=self.headers())
+
+    def request(self, **changes):
+        client = self.office.client.application.test_client()
+        return client.post(URL, json=REQUEST | changes, headers=self.headers())
+
+    def export(self, **changes):
+        self.office.clock.advance(seconds=1)
+        self.path = f"{URL}/{self.request(**changes).json['archive_id']}"
+        build(self.office.context)
+        return self.get(f"{self.path}/package.zip").data
+
+    def activity(self, title, day="2026-12-20", **stored):
+        times = {"start": f"{day}T01:00+08:00", "end": f"{day}T03:00+08:00"}
+        body = {"title": title, "kind": "宣讲", "organisation_id": COUNTY, **times}
+        body["results"] = {"guests": 60, "goods": {"宣传册": 60}, "fen": 12050}
+        response = self.office.ask("POST", "/activities/held", body, by=self.office.organiser())
+        self.change(response.json["activity_id"], **stored)
+        return response.json["activity_id"]
+
+    def change(self, activity_id, **stored):
+        self.database.activities.update_one({"_id": activity_id}, {"$set": stored})
+
+    def photos(self, activity_id, *images):
+        for place, data in enumerate(images):
+            photo = {"_id": new_id(), "activity_id": activity_id, "place": place, "digest": place}
+            photo |= {"about": "合影", "data": data, "added_at": self.office.clock()}
+            self.office.store.photos.insert(photo)
+
+    def stored_files(self):
+        return self.database["archive_files.files"].count_documents({})
+
+
+@pytest.fixture
+def archivist(office):
+    office.clock.now = datetime(2027, 1, 10, tzinfo=UTC)
+    return Archivist(office)
+
+
+def jpeg(mode="RGB"):
+    out = io.BytesIO()
+    Image.radial_gradient("L").convert(mode).save(out, "JPEG")
+    return out.getvalue()
+
+
+def before_second_item(action):
+    add_part = ArchiveStore.add_part
+
+    def interrupted(store, package, part, values):
+        if part["name"].endswith("0002") and package["run"] == 0:
+            action()
+        add_part(store, package, part, values)
+
+    return patch.object(ArchiveStore, "add_part", interrupted)
+
+
+def crash():
+    raise SystemExit
+
+
+def test_a_year_exported_twice_is_identical_and_a_changed_byte_fails(archivist, office, tmp_path):
+    title = "=<b>𠮷家村&讲座😀"
+    activity = archivist.activity(
+        title, summary="反响很好。", description="普法宣讲。" * 700 + "完"
+    )
+    archivist.photos(activity, jpeg(), jpeg("CMYK"))
+    archivist.activity("元旦慰问", "2027-01-01")
+    first, first_path = archivist.export(), archivist.path
+    office.clock.advance(days=3)
+    assert archivist.export(fonds=" ｊ００１ ") == first
+    assert archivist.get(first_path).json["state"] == "replaced"
+
+    root = unpack(first, tmp_path)
+    [item] = catalogue(root)
+    assert (item["number"], item["day"]) == ("J001-WS·2026-D30-ZYF-0001", "20261220")
+    pdf, record = (root / "data" / path for path in item["files"])
+    assert all(text in item_text(root, item) for text in ("反响很好", "120.50", "。完"))
+    assert item["pages"] == len(PdfReader(pdf).pages)
+    assert jpeg() in pdf.read_bytes()
+    assert b"Date" not in pdf.read_bytes()
+    assert json.loads(record.read_bytes())["title"] == title
+    assert "<b>" not in (root / "data/index.html").read_text()
+    assert ",=" not in (root / "data/归档文件目录.csv").read_text()
+    digest = hashlib.sha256((root / "tagmanifest-sha256.txt").read_bytes()).hexdigest()
+    assert digest in pdf_text(archivist.get(f"{first_path}/transfer-form.pdf").data)
+
+    pdf.write_bytes(b"!" + pdf.read_bytes()[1:])
+    with pytest.raises(bagit.BagValidationError):
+        bagit.Bag(str(root)).validate()
+
+
+def test_numbers_are_never_changed_or_reused(archivist, tmp_path):
+    voided, moved = archivist.activity("甲"), archivist.activity("乙", "2026-12-21")
+    late = archivist.activity("丙", "2026-12-01", status="ended")
+    archivist.export()
+    assert "not closed yet: 1" in archivist.get(archivist.path).json["notices"][0]["en"]
+    archivist.change(voided, voided={"status": "closed"})
+    archivist.change(moved, ends_at=datetime(2027, 1, 2, tzinfo=UTC))
+    archivist.change(late, status="closed")
+    archivist.export()
+    archivist.activity("丁")
+    items = catalogue(unpack(archivist.export(retention={"activities": "Y"}), tmp_path))
+    assert [(item["number"][13:], item["title"]) for item in items] == [
+        ("D30-ZYF-0001", ""),
+        ("D30-ZYF-0002", "乙"),
+        ("D30-ZYF-0003", "丙"),
+        ("Y-ZYF-0001", "丁"),
+    ]
+    assert catalogue(unpack(archivist.export(year=2027), tmp_path)) == []
+
+
+def test_damage_is_reported_and_nothing_else_is_lost(archivist, tmp_path):
+    archivist.photos(archivist.activity("讲座"), b"lost", jpeg()[:-900], b"no image", jpeg())
+    archivist.database["photo_files.chunks"].delete_one({"data": b"lost"})
+    archivist.activity("坏记录", "2026-12-21", shifts=None)
+    root = unpack(archivist.export(), tmp_path)
+    *photos, record = archivist.get(archivist.path).json["notices"]
+    assert [notice["en"].partition(" is damaged")[0] for notice in photos] == [
+        f"J001-WS·2026-D30-ZYF-0001 讲座: Photo {index}" for index in (1, 2, 3)
+    ]
+    assert "坏记录: The record could not be read" in record["en"]
+    assert "照片4合影备考照片1已损坏" in item_text(root, catalogue(root)[0])
+
+
+def test_a_build_resumes_and_its_files_expire(archivist, office, tmp_path):
+    archivist.activity("甲"), archivist.activity("乙")
+    with before_second_item(crash), pytest.raises(SystemExit):
+        archivist.export()
+    package, stored = (
+        archivist.get(archivist.path).json,
+        archivist.database.archive_parts.find_one(),
+    )
+    assert (package["state"], package["done"], package["total"]) == ("building", 1, 2)
+    assert problem(archivist.get(f"{archivist.path}/package.zip")) == "archive-unavailable"
+    resumed = archivist.export()
+    assert archivist.database.archive_parts.find_one(stored["_id"]) == stored
+    assert archivist.stored_files() == len([*unpack(resumed, tmp_path).rglob("*.*")])
+    assert archivist.export() == resumed
+
+    store = ArchiveStore(archivist.database)
+    assert not store.has_work(office.clock())
+    office.clock.advance(days=14)
+    assert store.has_work(office.clock())
+    build(office.context)
+    assert (archivist.get(archivist.path).json["state"], archivist.stored_files()) == ("expired", 0)
+
+
+def test_a_build_that_keeps_crashing_fails(archivist, office):
+    for _ in range(MAX_ATTEMPTS):
+        with patch.object(ArchiveStore, "numbers", side_effect=OSError), pytest.raises(OSError):
+            archivist.export()
+    build(office.context)
+    assert archivist.get(archivist.path).json["state"] == "failed"
+
+
+def test_erasure_deletes_packages_and_restarts_builds(archivist, office):
+    def erase_person():
+        data = ServiceData("activities", archivist.database, INVENTORY, (), "")
+        erase(data, Redactor([new_id()], ["+8613800138000"]))
+
+    archivist.activity("甲", summary="联系13800138000"), archivist.activity("乙", "2026-12-21")
+    assert b"13800138000" in archivist.export()
+    with before_second_item(erase_person):
+        assert "联系***".encode() in archivist.export()
+    erase_person()
+    assert (archivist.get(archivist.path).json["state"], archivist.stored_files()) == ("erased", 0)
+
+
+def test_simultaneous_and_invalid_requests(archivist):
+    with ThreadPoolExecutor(4) as pool:
+        assert len({*pool.map(lambda _: archivist.request().json["archive_id"], range(4))}) == 1
+    for changes, expected in (
+        ({"year": 2028}, "archive-year-not-begun"),
+        ({"fonds": "J/001"}, "fonds-unreadable"),
+        ({"fonds": "J002"}, "fonds-differs"),
+        ({"retention": {"activities": "Y"}}, "archive-in-progress"),
+    ):
+        assert problem(archivist.request(**changes)) == expected
+    assert archivist.request(year=2025, fonds="J002", correct_fonds=True).status_code == 202
+    first = archivist.get(f"{URL}?limit=1").json
+    second = archivist.get(f"{URL}?limit=1&cursor={first['next_cursor']}").json
+    assert {first["items"][0]["year"], second["items"][0]["year"]} == {2025, 2026}
+    assert second["next_cursor"] is None
+
+
+def test_access_and_retries(archivist, office):
+    callers = archivist.headers(), office.organiser(), archivist.headers(OTHER)
+    check_access_and_retries(office.client, URL, REQUEST, archivist.database, *callers)
+
+
+def test_both_export_logs_name_the_coordinator(archivist, office, visitor):
+    user = office.volunteer(id_from("archivist"), name="档案员")
+    archivist.request(), archivist.get(f"/api/v1/exports/activities?organisation_id={COUNTY}")
+    browser = visitor(office.client.application, user, [("coordinator", PATHS[COUNTY])])
+    for name in ("archives", "move-outs"):
+        assert "档案员" in browser.get(f"/activities/parts/{name}").text
