@@ -2,6 +2,8 @@
 
 import io
 import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from zipfile import ZipFile
 
@@ -30,23 +32,30 @@ def command(
 
     `kindhours import` reads the files back. Requires a coordinator's account, and is logged.
     """
+    with new_folder(folder) as partial:
+        client = Client(language=language, **sign_in)
+        client.sign_in()
+        scope = {"organisation_id": organisation or client.organisation()}
+        people = scope | {"identity_numbers": str(identity_numbers).lower(), "reason": reason}
+        for service in _SERVICES:
+            click.echo(f"exporting {service}", err=True)
+            data = client.download(
+                f"exports/{service}", people if service == "volunteers" else scope
+            )
+            with ZipFile(io.BytesIO(data)) as archive:
+                archive.extractall(partial)
+
+
+@contextmanager
+def new_folder(folder: Path) -> Iterator[Path]:
+    """Yield a private folder that becomes ``folder`` once it is complete, then list its files."""
     if folder.exists() and any(folder.iterdir()):
         raise click.ClickException(f"{folder} is not empty: choose a new folder")
-    client = Client(language=language, **sign_in)
-    client.sign_in()
-    scope = {"organisation_id": organisation or client.organisation()}
-    people = scope | {"identity_numbers": str(identity_numbers).lower(), "reason": reason}
     try:
         with tempfile.TemporaryDirectory(prefix=".export-", dir=folder.parent) as temporary:
-            partial = Path(temporary) / "files"  # FOLDER appears only when it is complete
+            partial = Path(temporary) / "files"
             partial.mkdir(mode=0o700)
-            for service in _SERVICES:
-                click.echo(f"exporting {service}", err=True)
-                data = client.download(
-                    f"exports/{service}", people if service == "volunteers" else scope
-                )
-                with ZipFile(io.BytesIO(data)) as archive:
-                    archive.extractall(partial)
+            yield partial
             partial.replace(folder)
     except OSError as error:
         raise click.ClickException(f"cannot write {folder}: {error.strerror}") from None

@@ -302,6 +302,17 @@ class Client:
     def download(self, path: str, query: dict[str, str]) -> bytes:
         return self._request("GET", path, params=query, timeout=_DOWNLOAD_TIMEOUT_SECONDS).content
 
+    def json(self, method: str, path: str, body: object = None) -> dict[str, Any]:
+        return dict(self._request(method, path, json=body).json())
+
+    def stream(self, path: str, file: Path) -> None:
+        """Save a download of any size."""
+        try:
+            with self._request("GET", path, stream=True) as response, file.open("wb") as out:
+                out.writelines(response.iter_content(2**20))
+        except requests.RequestException:
+            raise click.ClickException(f"the download of {file.name} broke off") from None
+
     def _request(
         self, method: str, path: str, timeout: int = _TIMEOUT_SECONDS, **more: Any
     ) -> requests.Response:

@@ -107,6 +107,7 @@ MENU = (
             MenuEntry("/desk/report", "工作总结", "Work report"),
             MenuEntry("/office/reports", "年度数据", "Annual statistics", "organiser"),
             MenuEntry("/office/reports/export", "导出五类记录", "Export records"),
+            MenuEntry("/desk/archives", "年度归档", "Annual archives"),
         ),
     ),
     MenuSection(
