@@ -60,7 +60,7 @@ def test_plans_reports_registers_projects_and_awards(office, context, clock, tmp
     for title, expected in (
         ("工作计划", "计划40，完成0"),
         ("上半年工作总结", "2026-10-13"),
-        ("未报送稿", "春蕾课堂"),
+        ("未报送稿", "选树先进个人1人次"),
         ("项目台账", "春蕾课堂"),
         ("项目：春蕾课堂", "场地布置300"),
         ("评选项目：三八红旗手", "周秀英"),
