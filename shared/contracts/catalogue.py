@@ -9,7 +9,6 @@ from shared.contracts import (
     activities_courses,
     activities_invitations,
     activities_sign_ups,
-    awards,
     hours,
     hours_imports,
     hours_mergers,
@@ -18,6 +17,7 @@ from shared.contracts import (
     notifications,
     privacy,
     registers,
+    registers_awards,
     registers_visits,
     volunteers,
     volunteers_imports,
@@ -94,7 +94,7 @@ _REWARD_EVENTS: tuple[type[Contract], ...] = (
     hours_rewards.HonourAwarded,
     hours_rewards.HonourRevoked,
     hours_rewards.StarDeclined,
-    awards.VolunteerNominated,
+    registers_awards.VolunteerNominated,
 )
 _OFFICE_EVENTS: tuple[type[Contract], ...] = (
     registers.DangerReported,
@@ -148,7 +148,10 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "hours.keep_team": (volunteers.TeamChanged,),
     "hours.keep_activity": _ACTIVITY_EVENTS,
     "hours.credit_attendance": (activities.AttendanceRecorded, registers_visits.VisitHoursDecided),
-    "hours.serve_awards": (awards.ServiceSummaryRequested, awards.HonourDecided),
+    "hours.serve_awards": (
+        registers_awards.ServiceSummaryRequested,
+        registers_awards.HonourDecided,
+    ),
     "hours.keep_training": (activities_courses.CoursePassed,),
     "hours.post_earlier_hours": (volunteers_imports.EarlierHoursDecided,),
     "hours.supersede_certificates": (hours.HoursCorrected, hours_imports.EarlierHoursReversed),
@@ -191,7 +194,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         hours.HoursCredited,
         hours.HoursCorrected,
     ),
-    "registers.update_nominations": (awards.ServiceSummarised, hours_rewards.HonourRevoked),
+    "registers.update_nominations": (hours_rewards.ServiceSummarised, hours_rewards.HonourRevoked),
     "registers.count_honour": (hours_rewards.HonourAwarded, hours_rewards.HonourRevoked),
 }
 

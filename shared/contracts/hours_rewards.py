@@ -104,3 +104,17 @@ class StarDeclined(Contract):
     volunteer_id = text()
     star = integer()
     reason = text()
+
+
+class ServiceSummarised(Contract):
+    """The totals that a nomination requested. Personal details are null for several people."""
+
+    type = "hours.service_summarised"
+    nomination_id = text()
+    request = integer()
+    minutes = integer()
+    training_minutes = integer()
+    trainings = fields.List(fields.String(), required=True)
+    star = fields.Integer(strict=True, required=True, allow_none=True)
+    sex = fields.String(required=True, allow_none=True)
+    birth_date = fields.String(required=True, allow_none=True)

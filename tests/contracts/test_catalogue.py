@@ -10,7 +10,6 @@ from shared.contracts import (
     activities_courses,
     activities_invitations,
     activities_sign_ups,
-    awards,
     catalogue,
     hours,
     hours_imports,
@@ -19,6 +18,7 @@ from shared.contracts import (
     hours_rewards,
     notifications,
     registers,
+    registers_awards,
     registers_visits,
     volunteers,
     volunteers_imports,
@@ -32,7 +32,7 @@ PAST = ("ed", "withdrawn", "moved_up", "sent", "held", "frozen", "due")
 
 
 FILES = (
-    awards,
+    registers_awards,
     hours_imports,
     volunteers_imports,
     volunteers_privacy,

@@ -9,8 +9,9 @@ from services.hours.domain.rewards.records import AlreadyRevoked
 from services.hours.operations.merges.follow_merges import follow_merges
 from services.hours.views.balance import get_balance
 from shared.cases import SYSTEM, CaseRepository
-from shared.contracts.awards import HonourDecided, ServiceSummarised
 from shared.contracts.envelope import Event
+from shared.contracts.hours_rewards import ServiceSummarised
+from shared.contracts.registers_awards import HonourDecided
 from shared.merges import Merge
 from shared.messaging.outcomes import Hold
 from shared.storage.mongo import Document

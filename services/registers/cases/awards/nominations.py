@@ -31,7 +31,11 @@ from shared.cases import (
 )
 from shared.cases.refusals import FieldMissing, UnknownPerson
 from shared.cases.schemas import REASON
-from shared.contracts.awards import HonourDecided, ServiceSummaryRequested, VolunteerNominated
+from shared.contracts.registers_awards import (
+    HonourDecided,
+    ServiceSummaryRequested,
+    VolunteerNominated,
+)
 
 _SUMMARY_FIELDS = ("minutes", "star", "training_minutes", "trainings", "service_as_of")
 

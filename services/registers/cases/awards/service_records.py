@@ -10,8 +10,8 @@ from services.registers.context import Context
 from services.registers.domain.awards import PENDING
 from shared.cases import SYSTEM, CaseChange, CaseRepository
 from shared.cases.refusals import NoSuchCase, StepTaken
-from shared.contracts.awards import ServiceSummarised
 from shared.contracts.envelope import Event
+from shared.contracts.hours_rewards import ServiceSummarised
 
 
 def update_nominations(events: Sequence[Event], *, context: Context) -> None:

@@ -1,4 +1,4 @@
-"""Events of award rounds, between the registers service and the hours service."""
+"""Events of award rounds, from the registers service."""
 
 from marshmallow import fields, validate
 
@@ -22,20 +22,6 @@ class ServiceSummaryRequested(Contract):
     nomination_id = text()
     volunteer_ids = fields.List(fields.String(), required=True)
     request = integer(metadata={"description": "Counts the nomination's requests, from 1."})
-
-
-class ServiceSummarised(Contract):
-    """The totals that a nomination requested. Personal details are null for several people."""
-
-    type = "hours.service_summarised"
-    nomination_id = text()
-    request = integer()
-    minutes = integer()
-    training_minutes = integer()
-    trainings = fields.List(fields.String(), required=True)
-    star = fields.Integer(strict=True, required=True, allow_none=True)
-    sex = fields.String(required=True, allow_none=True)
-    birth_date = fields.String(required=True, allow_none=True)
 
 
 class HonourDecided(Contract):
