@@ -2,7 +2,7 @@
 
 import base64
 
-TEXT, PHONE = "zq7机密标记", "13957570421"
+TEXT, PHONE = "zq7märkér", "13957570421"
 
 
 def api_body(fields, now, ids):
