@@ -26,6 +26,11 @@ installation, while a volunteer checks in or out every 2.5 seconds. The time run
 upload until balances, messages, the directory and the statistics are complete. Memory is the peak
 growth of the services' processes (PSS, sampled each second), without MongoDB and RabbitMQ. A run
 counts only if `verify` then finds no faults.""",
+    "archives": """### Annual archives
+
+A whole local installation archives 1,500 activities, each with 20 volunteers and three photos of
+2,000 pixels. The worker is killed halfway. Memory is measured as for imports, during the build and
+the download. A run counts only if `bagit` validates the package and no item is missing.""",
     "directory": """### Directory
 
 A county's coordinator requests 50 rows and the exact total. Seven in ten people have served, about

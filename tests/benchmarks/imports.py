@@ -18,6 +18,7 @@ import requests
 from rich.console import Console
 
 from deploy.demo.temporary_stack import open_demo_stack
+from deploy.local.stack import Stack
 from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES
@@ -62,7 +63,7 @@ class Move:
     def __init__(self, scene: Scene, *, kill: bool) -> None:
         self.scene, self._kill, self._stack = scene, kill, scene.theatre.stack
         self.finished = threading.Event()
-        self.idle_memory = self.peak_memory = self._memory()
+        self.idle_memory = self.peak_memory = service_memory(self._stack)
         self._started = time.monotonic()
 
     def run(self, people: bytes, hours: bytes, size: int) -> float:
@@ -129,7 +130,7 @@ class Move:
 
     def watch_memory(self) -> None:
         while not self.finished.wait(1):
-            self.peak_memory = max(self.peak_memory, self._memory())
+            self.peak_memory = max(self.peak_memory, service_memory(self._stack))
 
     def _upload(self, kind: str, file: bytes, **form: str) -> str:
         by = self.scene.coordinator
@@ -166,13 +167,14 @@ class Move:
         grown = (self.peak_memory - self.idle_memory) / 1e6
         click.echo(f"{time.monotonic() - self._started:6.1f} s  +{grown:3.0f} MB  {text}")
 
-    def _memory(self) -> int:
-        total = 0
-        for name in (f"{service}.{part}" for service in SERVICES for part in ("web", "worker")):
-            with suppress(psutil.Error):  # killed
-                process = psutil.Process(self._stack.process(name).pid)
-                total += sum(part.memory_full_info().pss for part in (process, *process.children()))
-        return total
+
+def service_memory(stack: Stack) -> int:
+    total = 0
+    for name in (f"{service}.{part}" for service in SERVICES for part in ("web", "worker")):
+        with suppress(psutil.Error):  # killed
+            process = psutil.Process(stack.process(name).pid)
+            total += sum(part.memory_full_info().pss for part in (process, *process.children()))
+    return total
 
 
 @click.command()
