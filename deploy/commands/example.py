@@ -26,8 +26,9 @@ def command() -> None:
 def remove() -> None:
     """Remove the example data.
 
-    Keeps the organisations, people, teams and settings you added. Deletes all activities, sign-ups
-    and messages. Fails if people you added have hours.
+    Keeps the organisations, people, teams and settings you added. Deletes all activities, sign-ups,
+    messages and office records, including help requests and families. Fails if people you added
+    have hours.
     """
     manifest = manifest_file.read(STATE)
     if manifest is None or not manifest.made:
