@@ -46,7 +46,7 @@ def builder_process(service: str) -> Iterator[tuple[settings.Settings, Db]]:
         os.read(sys.stdin.fileno(), 1)
         os._exit(1)
 
-    os.nice(5)
+    os.nice(max(0, 5 - os.nice(0)))  # the worker may have lowered it already
     logs.configure(service)
     general = settings.read(service)
     database = connect(general)
