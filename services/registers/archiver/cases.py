@@ -1,4 +1,7 @@
-"""Closed cases as archive items, as far as their policies let the package's creator read them."""
+"""List closed cases, such as projects and awards, for the annual archive export.
+
+Only the cases that the person who started the export may read are included.
+"""
 
 from collections.abc import Iterator, Sequence
 from functools import partial
@@ -53,14 +56,14 @@ def list_cases(scope: Scope, context: Context) -> Iterator[Entry]:
                     reference=case["number"] if case_type.number_prefix else "",
                     author=names[case["organisation_id"]],
                     day=f"{case[case['status']]['at'].astimezone(context.zone):%Y%m%d}",
-                    load=partial(_content, case_type, case["_id"], scope.by, context),
+                    load=partial(_load_content, case_type, case["_id"], scope.by, context),
                     restricted=case_type is NOMINATIONS,
                 )
     for registered in REGISTERED.values() if context.store.data_keys.available else ():
-        yield from _confidential(registered.case_type, [*names], scope, context)
+        yield from _confidential_entries(registered.case_type, [*names], scope, context)
 
 
-def _confidential(
+def _confidential_entries(
     case_type: CaseType, organisation_ids: list[str], scope: Scope, context: Context
 ) -> Iterator[Entry]:
     """List closed cases by kind and number, except those locked for destruction."""
@@ -83,7 +86,7 @@ def _confidential(
             )
 
 
-def _content(case_type: CaseType, case_id: str, by: Identity, context: Context) -> Content:
+def _load_content(case_type: CaseType, case_id: str, by: Identity, context: Context) -> Content:
     cases = CaseRepository(case_type, context)
     case, history = cases.get(case_id, by=by), full_history(cases, case_id, by)
     records = [case, *(entry.values for entry in history)]
@@ -105,7 +108,7 @@ def _content(case_type: CaseType, case_id: str, by: Identity, context: Context) 
                 local_time(entry.at, context),
                 entry_label(case_type, entry),
                 names.person(entry.by) if entry.by else "",
-                "\n".join(_lines(fields, entry.values, names, context)),
+                "\n".join(_labelled_values(fields, entry.values, names, context)),
             )
         )
     files = {
@@ -120,7 +123,7 @@ def _content(case_type: CaseType, case_id: str, by: Identity, context: Context) 
     return Content(
         [
             Section("基本情况", rows=[*details, ("状态", format_state(case_type, case))]),
-            *_related(case_type, case, by, context),
+            *_related_sections(case_type, case, by, context),
             Section("办理过程", columns=("时间", "事项", "经办人", "内容"), rows=steps),
         ],
         data={"type": case_type.name, "id": case_id, "status": case["status"], "at": case["at"]},
@@ -128,7 +131,7 @@ def _content(case_type: CaseType, case_id: str, by: Identity, context: Context) 
     )
 
 
-def _related(
+def _related_sections(
     case_type: CaseType, case: Record, by: Identity, context: Context
 ) -> Iterator[Section]:
     """Yield a round's nominations or a project's results and expenses."""
@@ -149,7 +152,7 @@ def _related(
         yield Section("项目支出", columns=[field.zh for field in fields], rows=rows)
 
 
-def _lines(
+def _labelled_values(
     fields: Sequence[CaseField], values: Record, names: Names, context: Context
 ) -> list[str]:
     texts = (
@@ -161,6 +164,6 @@ def _lines(
 def _text(field: CaseField, value: Any, names: Names, context: Context) -> str:
     """Format a value, leaving out links and phone numbers."""
     if field.kind == "members":
-        rows = (_lines(field.members, row, names, context) for row in value or ())
+        rows = (_labelled_values(field.members, row, names, context) for row in value or ())
         return "\n".join(map("；".join, rows))
     return "" if field.kind in ("case", "phone") else paper_value(field, value, names, context)

@@ -1,7 +1,10 @@
-"""Alerts for help requests and incidents: notify desks, and climb until one acknowledges.
+"""Alerts for help requests and incidents: notify desks, and escalate until one acknowledges.
 
 A case stores its ``alerts`` and, while danger is unacknowledged, ``alerted_at``: the time of the
 last round of messages. Both are written with the events, so a restart repeats and loses nothing.
+
+A desk is the group of staff who handle an organisation's confidential cases. To escalate is to
+alert the desk of the next higher organisation.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -57,7 +60,7 @@ class Alerts:
     """The alerts of the case type at ``url``.
 
     ``recipients`` picks the desks to alert at once, from the chain that starts at the handling
-    desk. Danger climbs until the highest of them, or a desk above it, has acknowledged.
+    desk. Danger escalates until the highest of them, or a desk above it, has acknowledged.
     """
 
     url: str
@@ -68,13 +71,13 @@ class Alerts:
 
         Any action by a member acknowledges the case for that member's desk.
         """
-        record, chain = change.record, _chain(change.record, change.context)
+        record, chain = change.record, _escalation_chain(change.record, change.context)
         recipients, alerts = self.recipients(chain), _valid_alerts(change)
-        is_climbing = change.transition == "escalate"
+        is_escalating = change.transition == "escalate"
         due = [desk for desk in recipients if desk.id not in alerts]
         if _has_new_danger(change) and not record.get("alerted_at"):
             due = [desk for desk in chain if desk in recipients or desk.id in alerts]
-        elif is_climbing:
+        elif is_escalating:
             due = due or [desk for desk in chain if desk.id not in alerts][:1]
         for desk in due:
             alerts[desk.id] = Alert(
@@ -85,7 +88,7 @@ class Alerts:
             _acknowledge(change)
         waiting = waiting_desk_ids(record)
         for desk in chain:
-            is_waiting = desk.id in waiting and (desk in due or is_climbing)
+            is_waiting = desk.id in waiting and (desk in due or is_escalating)
             if is_waiting or (desk in due and not change.before):
                 self._notify(change, desk, alerts[desk.id])
         answered = alerts.keys() - waiting
@@ -93,13 +96,14 @@ class Alerts:
             desk.id in answered for desk in chain[len(recipients) - 1 :]
         ):
             record["alerted_at"] = None
-        elif due or is_climbing or not record.get("alerted_at"):
+        elif due or is_escalating or not record.get("alerted_at"):
             record["alerted_at"] = change.at
         update_deadlines(change.deadlines, record, None, change.at, change.context)
 
     def publish(
         self, change: CaseChange, contract: type[CaseAlert], person_id: str, page: str = ""
     ) -> None:
+        """Publish a notification for one person, with only the case's number and a link."""
         url = f"{self.url}/{page or change.record['_id']}"
         change.publish(
             contract, volunteer_id=person_id, number=change.record["number"], case_url=url
@@ -116,7 +120,7 @@ class Alerts:
                 self.publish(change, contract, member_id)
 
 
-def stop_climbing(change: CaseChange) -> None:
+def stop_escalation(change: CaseChange) -> None:
     change.record["alerted_at"] = None
     if change.record["deadlines"].pop(ALERT_DEADLINE.name, None) and change.record["next_due"]:
         update_deadlines(change.deadlines, change.record, None, change.at, change.context)
@@ -155,7 +159,8 @@ def alert_rows(case: Record, context: Context) -> list[DetailRow]:
     return rows
 
 
-def _chain(record: Record, context: Context) -> list[Desk]:
+def _escalation_chain(record: Record, context: Context) -> list[Desk]:
+    """Return the desk that handles a case, followed by the desks above it."""
     tree: DeskTree = context.store.desks.tree()
     desk = tree.handling(record)
     return tree.chain(desk.path, record) if desk else []
@@ -194,7 +199,7 @@ def _acknowledge(change: CaseChange) -> None:
 def _superior_desk(record: Record, user: Identity, context: Context) -> Desk:
     """Return the user's alerted desk above the handling one. Raises ActionNotAllowed."""
     own = {desk.id for desk in own_desks(user, context)} & alerts_of(record).keys()
-    for desk in _chain(record, context)[1:]:
+    for desk in _escalation_chain(record, context)[1:]:
         if desk.id in own:
             return desk
     raise ActionNotAllowed
@@ -206,6 +211,7 @@ def _check_superior(record: Record, user: Identity, context: Context) -> None:
 
 
 def _take_charge(change: CaseChange) -> None:
+    """Move the case up to the acting user's desk."""
     change.move_to(_superior_desk(change.record, change.by, change.context).id)
     change.record["offered_to"] = None
 

@@ -1,4 +1,7 @@
-"""Appointments to a desk: one coordinator proposes a member and a sitting member confirms."""
+"""Appointments to a desk: one coordinator proposes a member and a sitting member confirms.
+
+A desk is the group of staff who handle an organisation's confidential cases.
+"""
 
 from services.registers.cases.desk_upkeep import desk_types
 from services.registers.cases.desk_work import EXCLUSION_FIELDS, exclude_where_named

@@ -1,7 +1,12 @@
-"""Background work for desks: inherited cases, the daily digest and notices of account changes."""
+"""Background work for desks: inherited cases, the daily digest and notices of account changes.
+
+A desk is the group of staff who handle an organisation's confidential cases. It inherits the
+cases that no member of the desk below may read. The digest is a message with the counts of a
+member's pending work.
+"""
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from contextlib import suppress
 from datetime import timedelta
 
@@ -16,7 +21,7 @@ from services.registers.context import Context
 from services.registers.domain.desks import DeskTree, NoDesk
 from services.registers.views.confidential_types import REGISTERED
 from shared.auth import Grant, Identity
-from shared.cases import SYSTEM, CaseRepository, CaseType, CaseView
+from shared.cases import SYSTEM, CaseRepository, CaseType
 from shared.cases.context import Filter
 from shared.contracts.envelope import Event
 from shared.contracts.registers import DeskAccountChanged, DeskWorkDue
@@ -61,7 +66,7 @@ def report_account_changes(events: Iterable[Event], *, context: Context) -> None
             recipients.update(witness.eligible_ids())
         for case_type in desk_types():
             cases = CaseRepository(case_type, context)
-            for case in _matching(cases, invitation_filter(person_id, context)):
+            for case in cases.iterate(invitation_filter(person_id, context), by=SYSTEM):
                 if case.has_content and (handler := tree.handling(case)):
                     recipients.update(handler.eligible_ids(case))
         for recipient_id in recipients - {person_id}:
@@ -72,24 +77,18 @@ def report_account_changes(events: Iterable[Event], *, context: Context) -> None
 
 
 def desk_types() -> list[CaseType]:
+    """Return the case types that desks handle."""
     types = (entry.case_type for entry in REGISTERED.values())
     return [case_type for case_type in types if isinstance(case_type.policy, DeskPolicy)]
 
 
-def _matching(cases: CaseRepository, where: Filter) -> Iterator[CaseView]:
-    page = cases.page(by=SYSTEM, where=where)
-    yield from page["items"]
-    while page["next_cursor"]:
-        page = cases.page(by=SYSTEM, where=where, cursor=page["next_cursor"])
-        yield from page["items"]
-
-
 def _move_unattended(cases: CaseRepository, tree: DeskTree) -> None:
+    """Pass cases to the desk above if their own desk has no member who may read them."""
     for desk in filter(tree.above, tree.by_id.values()):
         conditions: list[Filter] = [{"$or": exclusion_filters(member)} for member in desk.members]
         where = {"$and": [{"organisation_id": desk.id}, *conditions]}
         # Counting first lets the exclusion indexes answer, which a sorted query might not use.
-        for case in _matching(cases, where) if cases.count(where, by=SYSTEM) else ():
+        for case in cases.iterate(where, by=SYSTEM) if cases.count(where, by=SYSTEM) else ():
             with suppress(NoDesk):  # it waits for the next appointment
                 if case.has_content:
                     cases.apply(case["_id"], "inherit", by=SYSTEM)

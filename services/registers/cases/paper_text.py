@@ -1,4 +1,4 @@
-"""Format confidential cases for printed and exported papers."""
+"""Read and format cases for printed and exported documents."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -6,11 +6,25 @@ from typing import Any
 
 from services.registers.context import Context
 from shared.auth import Identity
-from shared.cases import CaseField, CaseRepository, CaseType
+from shared.cases import CaseField, CaseRepository, CaseType, CaseView
 from shared.cases.context import Record
 from shared.cases.display import Names, format_value
+from shared.cases.refusals import ActionNotAllowed
 from shared.cases.views import HistoryEntry
 from shared.pages import t
+
+
+def check_can_export(cases: CaseRepository, case_id: str, user: Identity) -> None:
+    if not cases.permissions(case_id, by=user).can_export:
+        raise ActionNotAllowed
+
+
+def export_case(cases: CaseRepository, case_id: str, reason: str, user: Identity) -> CaseView:
+    """Return a case unmasked, and log the reason. Raises NoSuchCase, ActionNotAllowed."""
+    check_can_export(cases, case_id, user)
+    for case in cases.export({"_id": case_id}, reason, by=user):
+        return case
+    raise ActionNotAllowed  # access ended after the check
 
 
 def full_history(cases: CaseRepository, case_id: str, user: Identity) -> list[HistoryEntry]:

@@ -1,4 +1,7 @@
-"""The desks that a case was announced to, and whether they have acknowledged it."""
+"""The desks that a case was announced to, and whether they have acknowledged it.
+
+A desk is the group of staff who handle an organisation's confidential cases.
+"""
 
 from collections.abc import Sequence
 from datetime import datetime

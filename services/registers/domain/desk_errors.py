@@ -1,4 +1,7 @@
-"""Domain errors of desks and help requests."""
+"""Domain errors of desks and help requests.
+
+A desk is the group of staff who handle an organisation's confidential cases.
+"""
 
 from shared.refusal import Conflict, Forbidden, Invalid
 

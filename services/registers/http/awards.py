@@ -17,17 +17,10 @@ from services.registers.views.papers.downloads import download
 from services.registers.views.papers.sheets import sheet_as_docx, sheet_as_xlsx
 from shared.cases import CaseView, schemas
 from shared.cases.routes import CaseRoutes, routes
-from shared.web import allow, current
+from shared.web import allow, current, sends
 from shared.web.schemas import Input
 
-_BINARY = {"type": "string", "format": "binary"}
 _WORD, _EXCEL = (FILE_FORMATS[kind].mime for kind in ("docx", "xlsx"))
-_WORD_OR_EXCEL = {
-    "200": {
-        "description": "The file.",
-        "content": {mime: {"schema": _BINARY} for mime in (_WORD, _EXCEL)},
-    }
-}
 
 
 class AwardPaperArgs(Input):
@@ -87,7 +80,7 @@ def _add_paper_routes(rounds: Blueprint, nominations: Blueprint, context: Contex
     @rounds.get("/<string:key>/summary")
     @allow("coordinator")
     @rounds.arguments(AwardPaperArgs(), location="query")
-    @rounds.doc(responses=_WORD_OR_EXCEL)
+    @sends(rounds, _WORD, _EXCEL)
     def get_award_summary(args: dict[str, str], key: str) -> Response:
         """Download the summary (汇总表) of the nominations that you may read."""
         write = sheet_as_docx if args["format"] == "docx" else sheet_as_xlsx
@@ -98,7 +91,7 @@ def _add_paper_routes(rounds: Blueprint, nominations: Blueprint, context: Contex
     @nominations.get("/<string:key>/form")
     @allow("coordinator")
     @nominations.arguments(AwardPaperArgs(), location="query")
-    @nominations.doc(responses=_WORD_OR_EXCEL)
+    @sends(nominations, _WORD, _EXCEL)
     def get_nomination_form(args: dict[str, str], key: str) -> Response:
         """Download the nomination form (推荐表)."""
         write = papers.form_as_docx if args["format"] == "docx" else sheet_as_xlsx
@@ -108,7 +101,7 @@ def _add_paper_routes(rounds: Blueprint, nominations: Blueprint, context: Contex
 
     @nominations.get("/<string:key>/certificate")
     @allow("volunteer")
-    @nominations.response(200, _BINARY, content_type=_WORD)
+    @sends(nominations, _WORD)
     def get_award_certificate(key: str) -> Response:
         """Download the certificate of a valid award."""
         certificate = papers.get_certificate(key, current(), context)

@@ -1,4 +1,7 @@
-"""The API of help requests and of the desks that handle them."""
+"""The API of help requests and of the desks that handle them.
+
+A desk is the group of staff who handle an organisation's confidential cases.
+"""
 
 from flask import Response
 from flask_smorest import Blueprint

@@ -1,4 +1,7 @@
-"""The API for incidents."""
+"""The API for incidents.
+
+A desk is the group of staff who handle an organisation's confidential cases.
+"""
 
 from flask import Response
 from flask_smorest import Blueprint
@@ -15,7 +18,7 @@ from shared.cases.repository import PAGE_SIZE
 from shared.cases.routes import routes
 from shared.json_types import JsonDict
 from shared.paging import CursorPage
-from shared.web import allow, current
+from shared.web import allow, current, sends
 from shared.web.schemas import Instant
 
 REPORT_REQUEST = schemas.input_schema("incident_report_request", [schemas.REASON])
@@ -69,7 +72,7 @@ def blueprint(context: Context) -> Blueprint:
     @api.post("/<string:key>/report")
     @allow("coordinator", secret=True)
     @api.arguments(REPORT_REQUEST)
-    @api.response(200, {"type": "string", "format": "binary"}, content_type=_WORD)
+    @sends(api, _WORD)
     def post_report(body: JsonDict, key: str) -> Response:
         """Download the written report as Word. The reason enters the access log."""
         return report_response(key, body["reason"], context)

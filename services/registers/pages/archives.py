@@ -1,4 +1,8 @@
-"""The Annual archives page (/desk/archives), which starts and lists both services' packages."""
+"""The page on which a coordinator exports a year's records for archiving (/desk/archives).
+
+An export consists of two ZIP files, called packages. This service builds the one with the
+office's records, and the activities service builds the one with the activities.
+"""
 
 from typing import cast
 
@@ -18,11 +22,13 @@ _LAST_FILING_MONTH = 6  # a year is filed in the first half of the next
 
 
 def blueprints(context: Context) -> list[Pages]:
+    """Return the routes of the page and of this service's packages."""
     routes, archives = Pages("archives", __name__, url_prefix=URL), Archives("office", context)
 
     @routes.route("", methods=["GET", "POST"])
     @allow("coordinator")
     def show_archives() -> Response:
+        """Show the form and earlier exports. On POST, start building both ZIP files."""
         by, today = current(), context.today
         chosen = request.values.get("organisation_id") or None
         organisation = resolve_organisation(chosen, by, context=context)
@@ -52,13 +58,20 @@ def blueprints(context: Context) -> list[Pages]:
             series=SERIES,
             classes=[(code, t(*label)) for code, label in RETENTION_CLASSES.items()],
             watch=watch,
-            lists={service: _list_url(service, watch) for service in ("activities", "registers")},
+            lists={
+                service: _package_list_url(service, watch)
+                for service in ("activities", "registers")
+            },
         )
 
     return [routes, package_pages(archives, "registers", context.store.copies.person)]
 
 
-def _list_url(service: str, watch: bool) -> str:
+def _package_list_url(service: str, watch: bool) -> str:
+    """Return the URL of the HTML fragment that lists a service's packages.
+
+    ``watch`` is set while the user follows the progress of an export.
+    """
     after = paging.decode_time_cursor(request.args.get(service) or None)
     cursor = paging.encode([*after]) if after else ""
     return f"/{service}/parts/archives?watch={watch:d}&cursor={cursor}"

@@ -1,4 +1,7 @@
-"""The pages for appointing desk members, and the menu entries and reminders that only they see."""
+"""The pages for appointing desk members, and the menu entries and reminders that only they see.
+
+A desk is the group of staff who handle an organisation's confidential cases.
+"""
 
 from typing import Any
 

@@ -1,4 +1,8 @@
-"""The desk's pages for help requests."""
+"""The desk's pages for help requests.
+
+A help request is a confidential case about a person who asks the federation for help. A desk is
+the group of staff who handle an organisation's confidential cases.
+"""
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
@@ -11,6 +15,7 @@ from services.registers.cases.alerts import awaiting_user
 from services.registers.cases.desk_policy import own_desks
 from services.registers.cases.desk_work import EXCLUSION_LISTS
 from services.registers.cases.help_requests import HELP_REQUESTS, URL, exports
+from services.registers.cases.paper_text import check_can_export
 from services.registers.context import Context
 from services.registers.domain.desk_errors import OnlyDeskMembers
 from services.registers.domain.help_requests import (
@@ -140,7 +145,7 @@ class HelpRequestPages(CasePages):
 
     def record_page(self, key: str) -> Response:
         form, context = Form(), self.context
-        exports.check_can_export(key, current(), context)
+        check_can_export(self.cases, key, current())
 
         def export() -> exports.DatedRecord:
             return exports.export_record(key, form.load(_RECORD_FORM)["reason"], current(), context)

@@ -8,13 +8,13 @@ from services.registers.cases.alerts import awaiting_user
 from services.registers.cases.desk_policy import own_desks
 from services.registers.cases.incidents import INCIDENTS, URL
 from services.registers.cases.incidents.progress import reported_by
+from services.registers.cases.paper_text import check_can_export
 from services.registers.context import Context
 from services.registers.domain.alerts import up_to_county, waiting_desk_ids
 from services.registers.domain.help_requests import needs_police_report
 from services.registers.http.incidents import REPORT_REQUEST, report_response
 from shared.cases import CaseView, schemas
 from shared.cases.pages import CasePages
-from shared.cases.refusals import ActionNotAllowed
 from shared.cases.views import CasePage
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
@@ -81,8 +81,7 @@ def pages(context: Context) -> Pages:
     @routes.route("/<string:key>/report", methods=["GET", "POST"])
     @allow("coordinator", secret=True)
     def report_page(key: str) -> Response:
-        if not incidents.cases.permissions(key, by=current()).can_export:
-            raise ActionNotAllowed
+        check_can_export(incidents.cases, key, current())
         form = Form()
         if form.sent and form.attempt(lambda: form.load(REPORT_REQUEST)):
             return report_response(key, form.result["reason"], context)

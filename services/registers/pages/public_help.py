@@ -1,4 +1,8 @@
-"""The public page /help. It has one URL, ignores any sign-in and leaves no cookie."""
+"""The public page /help, on which anyone can ask the federation for help in confidence.
+
+An abuser may share the visitor's device, so the page has one URL, ignores any sign-in and
+leaves no cookie. A desk is the group of staff who handle an organisation's confidential cases.
+"""
 
 import secrets
 from dataclasses import replace
@@ -96,6 +100,7 @@ def link_fragment(context: Context) -> Pages:
 
 
 def _forms() -> tuple[Form, Form, Form]:
+    """Return the forms to send a request, to look one up and to add a message to it."""
     form, lookup, addition = (
         Form({"safe_contact": "none"}),
         Form(name="lookup"),
@@ -106,7 +111,10 @@ def _forms() -> tuple[Form, Form, Form]:
 
 
 def _is_replay(context: Context) -> bool:
-    """Recognise a refused form that Back and Reload send again, perhaps for another reader."""
+    """Detect a refused form that is resent later from the browser's history.
+
+    Its text must not be shown again, because someone else may now be using the device.
+    """
     key, now = (
         CaseRepository(HELP_REQUESTS, context).keyed_hash("refused", command_id()),
         context.clock(),

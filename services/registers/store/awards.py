@@ -9,6 +9,9 @@ nominee_ids      those, and volunteers who may be a nominee entered only by name
 summary_request  the number of the latest request for that summary
 pending_levels   the organisations that have yet to review it, lowest first
 open_objections  their number
+
+An award round is one selection of winners for an honour; its host is the organisation that runs
+it.
 """
 
 from collections.abc import Sequence

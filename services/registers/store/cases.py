@@ -1,7 +1,9 @@
-"""The case collections (kinds are defined in services/registers/cases).
+"""MongoDB collection names, indexes, filters and queries for the office's cases.
 
 A case is an office record with a form and a status workflow, such as a plan item, project or venue;
-its ``CaseType`` declares the fields and transitions.
+its ``CaseType`` declares the fields and transitions. A plan item is a task in an annual work plan.
+Assigning it to a lower organisation creates a linked item there, called an assignment. A call is a
+call for project proposals: applicants compete in it for grants.
 
 tasks         plan items; ``above``: the items it was assigned from, nearest first;
               ``reminded``: its deadline, once the owner has been reminded
@@ -80,9 +82,10 @@ ACTIVE_PROJECTS = {"status": {"$in": ["open", "midway"]}}
 
 
 def reported_read_filter(by: Identity) -> Document:
-    """Limit help-seeker figures to their author and that organisation's own coordinators.
+    """Return the filter for the manually reported statistics that a user may read.
 
-    A village's count could identify the people concerned.
+    Counts of people who sought help could identify them in a village, so only their author and
+    that organisation's own coordinators read those.
     """
     return {
         "$or": [
@@ -106,22 +109,27 @@ def active_during(organisation_ids: Iterable[str], period: Period) -> Document:
 
 
 def unreminded_tasks(year: int, month: int) -> Document:
+    """Match the open plan items due in a month whose owners have had no reminder."""
     return {"status": "open", "year": year, "last_month": month, "reminded": None}
 
 
 def with_milestone(status: str, field: str, first: str, last: str) -> Document:
+    """Match the cases in ``status`` whose date ``field`` is from ``first`` to ``last``."""
     return {"status": status, field: {"$gte": first, "$lte": last}}
 
 
 def calls_with_deadlines(today: str) -> Document:
+    """Match the open calls for proposals whose last deadline, for signing, has not passed."""
     return {"status": "open", "sign_by": {"$gte": today}}
 
 
 def valid_calls(organisation_ids: Iterable[str]) -> Document:
+    """Match these organisations' calls for proposals, except voided ones."""
     return {"organisation_id": {"$in": [*organisation_ids]}, "status": {"$ne": "void"}}
 
 
 def awaiting_review(call_ids: Iterable[str], reviewer_id: str) -> Document:
+    """Match the unreviewed applications to these calls, except the reviewer's own."""
     return {"call_id": {"$in": [*call_ids]}, "status": "applied", "by": {"$ne": reviewer_id}}
 
 
@@ -131,12 +139,12 @@ def copy_id(item_id: str) -> str:
 
 
 def position_of(item: Mapping[str, Any]) -> str:
-    """Return a plan item's sort key among those of the same months. A copy inherits it."""
+    """Return the key that orders plan items which are scheduled for the same months."""
     return str(item.get("position", item["_id"]))
 
 
 class Cases:
-    """Links and sums between ordinary office records. Never query a confidential type."""
+    """Queries on plan items, calls for proposals and expenses, none of which is confidential."""
 
     def __init__(self, database: Db) -> None:
         self._database, self._tasks = database, database[TASKS]
@@ -163,7 +171,7 @@ class Cases:
         )
 
     def links_within(self, above: Sequence[str], path: str) -> list[str]:
-        """Filter an item's ``above`` to the items of organisations that are still on its path."""
+        """Return those plan item ids in ``above`` whose organisation is at or above ``path``."""
         query = {"_id": {"$in": [*above]}, "organisation_id": {"$in": path.split("/")}}
         on_path = self._tasks.distinct("_id", query) if above else []
         return [key for key in above if key in on_path]
@@ -172,7 +180,7 @@ class Cases:
         return self._tasks.find_one({"_id": key, "status": "void"}, session=session) is not None
 
     def link_assignment(self, key: str, above: Sequence[str], session: ClientSession) -> None:
-        """Make an unassigned item, and those assigned from it, count towards ``above``."""
+        """Link the plan item ``key`` and its assignments to the higher-level items ``above``."""
         query = {"$or": [{"_id": key}, {"above": key}]}
         change = {"$addToSet": {"above": {"$each": [*above]}}}
         if commands := push_command_id():
@@ -186,7 +194,7 @@ class Cases:
         raise NoSuchCase
 
     def set_granted(self, call_id: str, yuan: int, session: ClientSession) -> None:
-        """Store the total of a call's signed grants."""
+        """Store the total amount granted under a call for proposals."""
         self._database[CALLS].update_one(
             {"_id": call_id}, {"$set": {"granted": yuan}}, session=session
         )

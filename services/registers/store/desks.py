@@ -4,6 +4,8 @@ desk_members  a case per appointment: volunteer_id, organisation_id, status; ``a
               confirmation; ``make_head``: when the member was last made head; ``set_contact``: the
               desk's public phone and hours as this member entered them (the latest count);
               ``notices``: the keys of the latest notices, on a person's first appointment
+
+A desk is the group of staff who handle an organisation's confidential cases.
 """
 
 from collections import defaultdict

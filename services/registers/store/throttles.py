@@ -29,6 +29,7 @@ class Throttles:
     def hit(
         self, key: str, now: datetime, window: timedelta, session: ClientSession | None = None
     ) -> Usage:
+        """Count one attempt, and return the attempts in the current time window."""
         is_open = {"$gt": ["$since", now - window]}
         change = {
             "count": {"$cond": [is_open, {"$add": ["$count", 1]}, 1]},
@@ -45,4 +46,5 @@ class Throttles:
         return Usage(row["count"], row["since"]) if row else Usage(1, now)
 
     def refund(self, key: str) -> None:
+        """Take back one attempt that should not count towards the limit."""
         self._rows.update_one({"_id": key, "count": {"$gt": 0}}, {"$inc": {"count": -1}})

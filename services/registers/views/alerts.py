@@ -1,4 +1,7 @@
-"""The progress of a case's alerts, for its readers and for the person who reported it."""
+"""The progress of a case's alerts, for its readers and for the person who reported it.
+
+A desk is the group of staff who handle an organisation's confidential cases.
+"""
 
 from datetime import datetime
 from typing import TypedDict

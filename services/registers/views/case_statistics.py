@@ -3,6 +3,9 @@
 The people who handle an organisation's cases count those live. Everyone else gets the frozen totals
 of whole counties for finished half-years, so no two answers differ by a day, a town or a new case.
 Which parts an answer has depends on the caller and the question, never on the cases.
+
+A fact is one case's contribution to an indicator, such as calls received. A released, or
+frozen, total is computed once after its half-year ends and never updated.
 """
 
 from collections import Counter, defaultdict
@@ -33,11 +36,15 @@ def released_totals(context: Context) -> list[ReleasedTotal]:
         return totals
     period = Period(first, (date.fromisoformat(until) - timedelta(days=1)).isoformat())
     types = counted_types().values()
-    releases.add(first, until, [row for entry in types for row in _sum(entry, period, context)])
+    releases.add(
+        first, until, [row for entry in types for row in _totals_by_area(entry, period, context)]
+    )
     return releases.load()[1]
 
 
-def _sum(entry: ConfidentialType, period: Period, context: Context) -> list[ReleasedTotal]:
+def _totals_by_area(
+    entry: ConfidentialType, period: Period, context: Context
+) -> list[ReleasedTotal]:
     facts = CaseRepository(entry.case_type, context).sum_facts(*period, by=SYSTEM)
     handlers = context.store.copies.organisations({fact.organisation_id for fact in facts})
     lineages = {key: row["path"].strip("/").split("/") for key, row in handlers.items()}
@@ -63,6 +70,7 @@ class CaseStatistics:
 
     @cached_property
     def is_handler(self) -> bool:
+        """Check whether the caller handles this organisation's cases."""
         return self.organisation["_id"] in self._cases.handled_organisations(by=self.by)
 
     @property
@@ -83,12 +91,14 @@ class CaseStatistics:
 
     @cached_property
     def live(self) -> list[FactTotal]:
+        """Return the current totals of the cases that the caller handles here."""
         if not self.is_handler:
             return []
         return self._cases.sum_facts(*self.period, [self.organisation["_id"]], by=self.by)
 
     @cached_property
     def released(self) -> list[ReleasedTotal]:
+        """Return the frozen totals within the organisation and period."""
         if not self._has_releases:
             return []
         return [

@@ -1,4 +1,7 @@
-"""The table of a confidential case type's totals and categories (分类统计表)."""
+"""The table of a confidential case type's totals and categories (分类统计表).
+
+A desk is the group of staff who handle an organisation's confidential cases.
+"""
 
 from collections import Counter
 from dataclasses import replace

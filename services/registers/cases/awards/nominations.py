@@ -1,4 +1,8 @@
-"""Nominations (推荐): review by level, vetting, public notice, award and revocation."""
+"""Nominations (推荐): review by level, vetting, public notice, award and revocation.
+
+An award round is one selection of winners for an honour; its host is the organisation that runs
+it.
+"""
 
 from dataclasses import replace
 from datetime import date
@@ -16,6 +20,7 @@ from services.registers.cases.counting import replace_fact_rows
 from services.registers.context import Context
 from services.registers.domain import awards
 from services.registers.domain.awards import ACTIVE, MAX_NOMINATIONS, PENDING, HeldHonour
+from services.registers.domain.desks import ids_on_path
 from services.registers.domain.lines.awards import award_rows
 from shared.cases import (
     ATTACH,
@@ -186,7 +191,7 @@ def _refuse_duplicate(change: CaseChange, *states: str) -> None:
 def _start_review(change: CaseChange) -> None:
     """Queue the levels below the host. An organisation does not review its own nomination."""
     record, path = change.record, change.record["organisation_path"]
-    upwards = path.strip("/").split("/")[::-1]
+    upwards = ids_on_path(path)
     if record["host_id"] not in upwards:
         raise awards.OutsideRound(
             field="volunteer_id" if record["volunteer_id"] else "organisation_id"

@@ -12,6 +12,7 @@ from services.registers.cases.awards.nominations import NOMINATIONS, held_honour
 from services.registers.cases.awards.rounds import ROUNDS
 from services.registers.context import Context
 from services.registers.domain.awards import ACTIVE, LEVELS
+from services.registers.domain.desks import ids_on_path
 from services.registers.views.organisations import resolve_organisation
 from services.registers.views.papers.tables import Cell, Table
 from services.registers.views.papers.word import OfficialDocument
@@ -73,7 +74,7 @@ def nomination_form(nomination_id: str, by: Identity, context: Context) -> Table
 
 
 def _progress_rows(nomination: Record, context: Context) -> Iterator[list[Cell]]:
-    upwards = nomination["organisation_path"].strip("/").split("/")[::-1]
+    upwards = ids_on_path(nomination["organisation_path"])
     organisations = context.store.copies.organisations(upwards)
     reviews = {row["level_id"]: f"{row['opinion']}  {row['day']}" for row in nomination["reviews"]}
     for level_id in upwards:

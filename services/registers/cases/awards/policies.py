@@ -1,4 +1,8 @@
-"""Access to award rounds, nominations and objections."""
+"""Access to award rounds, nominations and objections.
+
+An award round is one selection of winners for an honour; its host is the organisation that runs
+it.
+"""
 
 from collections.abc import Iterable
 

@@ -2,6 +2,8 @@
 
 The concern and the notes move to the new case. The visit keeps no trace of it, because everyone
 who reads the family's record can read its visits.
+
+A desk is the group of staff who handle an organisation's confidential cases.
 """
 
 from services.registers.cases.care.families import FAMILIES

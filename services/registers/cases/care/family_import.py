@@ -1,4 +1,8 @@
-"""Import families from a spreadsheet with one row per person. Nothing is stored in clear."""
+"""Import the records of families in need from a spreadsheet with one row per person.
+
+Rows with the same household number form one family. An import job first validates the whole
+file, then creates the families in batches. Between the two steps its data is stored encrypted.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -53,33 +57,39 @@ _TYPE_SYNONYMS = {
     "unsupported": ("事实无人抚养",),
     "elderly": ("独居老人",),
 }
-_ONE_TYPE = Column(
+_HARDSHIP_TYPE = Column(
     *("types", "", "", "", ""),
     choices={key: (*label, *_TYPE_SYNONYMS.get(key, ())) for key, label in FAMILY_TYPES.items()},
 )
 
 
 class HouseholdRowsDiffer(Invalid):
+    """Raised when two rows of a household disagree on a shared value, such as the address."""
+
     zh = "同一户的第{row}行此列内容不同。请改为一致，或只填第一行；不同的户请用不同的户编号。"
     en = "Row {row} has the same household number but another value here. Make them agree."
 
 
 class HouseholdTooLarge(Invalid):
+    """Raised when a household has more people than a family record can hold."""
+
     zh, en = "一户最多{most}人。", "A household can have at most {most} people."
 
 
-def _parse_types(text: str, formats: Sequence[str]) -> list[str]:
-    return [_ONE_TYPE.value(item, formats) for item in parse_list(text)]
+def _parse_hardship_types(text: str, formats: Sequence[str]) -> list[str]:
+    return [_HARDSHIP_TYPE.value(item, formats) for item in parse_list(text)]
 
 
-def _parse_interval(text: str, _formats: Sequence[str]) -> int:
+def _parse_visit_interval(text: str, _formats: Sequence[str]) -> int:
+    """Parse the number of days between home visits."""
     field, days = BY_NAME["every_days"], parse_count(text.removesuffix("天"))
     if not field.least <= days <= field.most:
         raise CellUnreadable(zh=f"{field.least}至{field.most}", en=f"{field.least} to {field.most}")
     return days
 
 
-def _column(name: str, *also: str, **options: Any) -> Column:
+def _column_for_field(name: str, *also: str, **options: Any) -> Column:
+    """Build the column for a family field. ``also`` lists other headings to accept."""
     field = BY_NAME[name]
     parse = parse_date if field.kind == "date" else text_up_to(field.most)
     column = Column(name, *field.words, *field.hint, parse, field.needed, choices=field.choices)
@@ -87,10 +97,10 @@ def _column(name: str, *also: str, **options: Any) -> Column:
 
 
 COLUMNS = (
-    _column("name", "户主姓名", "儿童姓名", "关爱对象", "帮扶对象", example="李秀兰"),
-    _column(
+    _column_for_field("name", "户主姓名", "儿童姓名", "关爱对象", "帮扶对象", example="李秀兰"),
+    _column_for_field(
         *("types", "类型", "类别", "家庭类型", "困难类别", "对象类别"),
-        parse=_parse_types,
+        parse=_parse_hardship_types,
         choices={},
         same_for_all=True,
         unless=("household",),
@@ -98,20 +108,20 @@ COLUMNS = (
         zh_help="可填多项：" + "、".join(zh for zh, _ in FAMILY_TYPES.values()),
         en_help="One or more of: " + "; ".join(en for _, en in FAMILY_TYPES.values()),
     ),
-    _column("consent", same_for_all=True, unless=("household",), example="本人同意"),
+    _column_for_field("consent", same_for_all=True, unless=("household",), example="本人同意"),
     replace(ORGANISATION, also=(*ORGANISATION.also, "村社区", "村", "所在村")),
-    _column(
+    _column_for_field(
         *("identity_number", "身份证号码", "身份证", "证件号码"),
         parse=lambda text, _: parse_identity_number(parse_code(text), "identity_number"),
     ),
-    _column(
+    _column_for_field(
         *("phone", "电话", "手机", "手机号", "联系方式"),
         parse=lambda text, _: parse_phone(parse_code(text), "CN", field="phone"),
     ),
-    _column("address", "住址", "家庭住址", "地址", "现住址"),
-    _column("needs", "困难情况", "困难原因", "家庭情况", "需求"),
-    _column("every_days", "走访间隔", parse=_parse_interval, same_for_all=True),
-    _column("seen_before", "最近走访日期", "最近走访", "上次走访"),
+    _column_for_field("address", "住址", "家庭住址", "地址", "现住址"),
+    _column_for_field("needs", "困难情况", "困难原因", "家庭情况", "需求"),
+    _column_for_field("every_days", "走访间隔", parse=_parse_visit_interval, same_for_all=True),
+    _column_for_field("seen_before", "最近走访日期", "最近走访", "上次走访"),
     Column(
         *("household", "户编号", "Household number"),
         "同一户的各行填相同编号，第一行为主要关爱对象；空白为单独一户。",
@@ -119,67 +129,77 @@ COLUMNS = (
         parse=parse_code,
         also=("户号", "家庭编号"),
     ),
-    _column("relation", "家庭关系", "关系"),
-    _column("sex"),
-    _column("birth_date", "出生年月日", "生日"),
-    _column("ethnicity"),
-    _column("health", "健康状况", "身体状况"),
-    _column("schooling", "就读学校", "就读情况"),
-    _column("registered_address", "户籍地址"),
-    _column("parents", "父母务工地点"),
-    _column("guardian", "委托监护人", "监护人"),
-    _column("assessment"),
-    _column("aid", "帮扶情况"),
+    _column_for_field("relation", "家庭关系", "关系"),
+    _column_for_field("sex"),
+    _column_for_field("birth_date", "出生年月日", "生日"),
+    _column_for_field("ethnicity"),
+    _column_for_field("health", "健康状况", "身体状况"),
+    _column_for_field("schooling", "就读学校", "就读情况"),
+    _column_for_field("registered_address", "户籍地址"),
+    _column_for_field("parents", "父母务工地点"),
+    _column_for_field("guardian", "委托监护人", "监护人"),
+    _column_for_field("assessment"),
+    _column_for_field("aid", "帮扶情况"),
 )
 
 
 class FamilyImporter(BaseImporter):
-    """The importer for one job. It never changes an existing family."""
+    """Validates and creates the families of one uploaded file. It never edits an existing one."""
 
     name = "families"
     columns = COLUMNS
     group_by = "household"
     confidential = True
     batch_size = 25
-    """Each batch holds the case number, for which people who add a family must wait."""
+    """Small, because a batch locks the record-number counter and so blocks other new families."""
 
     def __init__(self, context: Context) -> None:
         super().__init__(keys=None)
         self._context, self._families = context, CaseRepository(FAMILIES, context)
-        self._names: OrganisationNames[Document] | None = None
-        self._earlier: dict[tuple[str, str], list[tuple[int, Document]]] = {}
-        self._stored: set[str] = set()
+        self._organisations: OrganisationNames[Document] | None = None
+        self._earlier_families: dict[tuple[str, str], list[tuple[int, Document]]] = {}
+        self._already_imported: set[str] = set()
 
     def seal(self, data: bytes, job_id: str) -> bytes:
-        return keyring.encrypt(self._key(), data, job_id)
+        """Encrypt data that the import job stores between its steps."""
+        return keyring.encrypt(self._encryption_key(), data, job_id)
 
     def unseal(self, data: bytes, job_id: str) -> bytes:
-        return keyring.decrypt(self._key(), data, job_id)
+        """Decrypt the result of ``seal``."""
+        return keyring.decrypt(self._encryption_key(), data, job_id)
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
-        """Check all that the form would. The uploader's own unchanged families are skipped."""
-        family, today = _family_of(rows), self._context.today
-        self._names = self._names or OrganisationNames(
+        """Validate one household's rows and return the family, encrypted, for ``write``.
+
+        Raises DuplicateFamily if it exists, unless the uploader created it with the same
+        values.
+        """
+        family, today = _merge_household_rows(rows), self._context.today
+        self._organisations = self._organisations or OrganisationNames(
             self._context.store.copies.within([job["organisation_path"]]), job["organisation_id"]
         )
-        family["organisation_id"] = self._names.find(family.pop("organisation", None))["_id"]
+        family["organisation_id"] = self._organisations.find(family.pop("organisation", None))[
+            "_id"
+        ]
         complete_people(family, today)
         check_past(family["seen_before"], today, "seen_before")
-        self._check_earlier_rows(family, rows[0].number)
+        self._refuse_duplicate_in_file(family, rows[0].number)
         key = id_from(job["_id"], rows[0].sheet, str(rows[0].number))
         if other := find_duplicate(self._families, family):
             # Comparing someone else's record would let a higher level test guesses about it.
             differs = any(value and value != other.get(name) for name, value in family.items())
             if differs or other["by"] != job["by"]:
                 raise DuplicateFamily(field="name", number=other["number"])
-            self._stored.add(key)
+            self._already_imported.add(key)
         values = self.seal(bson.encode(family), job["_id"])
         return Entry([key], {"id": key, "row": rows[0].number, "values": values}, len(rows))
 
     def known(self, keys: Sequence[str]) -> set[str]:
-        return self._stored.intersection(keys)
+        """Return the keys of the entries to skip because their families already exist."""
+        return self._already_imported.intersection(keys)
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
+        """Create a batch of validated families, and report those that someone added meanwhile."""
         families = CaseRepository(FAMILIES, self._context, session)
         for record in records:
             family = bson.decode(self.unseal(record["values"], job["_id"]))
@@ -189,29 +209,29 @@ class FamilyImporter(BaseImporter):
                 subject = f"#{record['row']}"
                 record_outdated(self._context.store.database, job["_id"], subject, session)
 
-    def _check_earlier_rows(self, family: Document, row: int) -> None:
-        keys = [(family["organisation_id"], text) for text in _identifiers(family)]
+    def _refuse_duplicate_in_file(self, family: Document, row: int) -> None:
+        keys = [(family["organisation_id"], text) for text in _names_and_id_numbers(family)]
         for key in keys:
-            for earlier_row, earlier in self._earlier.get(key, ()):
+            for earlier_row, earlier in self._earlier_families.get(key, ()):
                 if is_duplicate(family, earlier):
                     raise SameAgain(row=earlier_row)
         for key in keys:
-            self._earlier.setdefault(key, []).append((row, family))
+            self._earlier_families.setdefault(key, []).append((row, family))
 
-    def _key(self) -> bytes:
+    def _encryption_key(self) -> bytes:
         data_keys = self._context.store.data_keys
         if not data_keys.available:
             raise EncryptionNotConfigured
         return data_keys.get_many([_KEY_NAME]).get(_KEY_NAME) or data_keys.get_or_create(_KEY_NAME)
 
 
-def _identifiers(family: Mapping[str, Any]) -> Iterator[str]:
+def _names_and_id_numbers(family: Mapping[str, Any]) -> Iterator[str]:
     for _, person in people_of(family):
         yield from filter(None, (name_key(person["name"]), person["identity_number"]))
 
 
-def _family_of(rows: Sequence[ParsedRow]) -> Document:
-    """Join a household's rows. The family's own columns may be filled in on any of them."""
+def _merge_household_rows(rows: Sequence[ParsedRow]) -> Document:
+    """Combine a household's rows into a family. Any row may give the shared values."""
     if len(rows) > MEMBERS.most + 1:
         raise HouseholdTooLarge(field="household", most=MEMBERS.most + 1)
     common: Document = {}

@@ -1,4 +1,8 @@
-"""The policy, fields and checks that all care records share."""
+"""The policy, fields and checks that all care records share.
+
+Care records are the confidential records of families in need and of their visits, gifts and
+pairings. A pairing assigns a volunteer or a team to visit a family or a village regularly.
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace

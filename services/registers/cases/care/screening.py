@@ -1,4 +1,8 @@
-"""Safeguards for visits: a volunteer's yearly record check, and a pause after an allegation."""
+"""Safeguards for visits: a volunteer's yearly record check, and a pause after an allegation.
+
+A record check, or screening, is a criminal record check. A pause bars a volunteer from all home
+visits, and is ordered by a desk: the staff who handle an organisation's confidential cases.
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace

@@ -1,4 +1,7 @@
-"""Decide whether a volunteer may visit under a pairing. Nothing is cached between requests."""
+"""Decide whether a volunteer may visit under a pairing. Nothing is cached between requests.
+
+A pairing assigns a volunteer or a team to visit a family or a village regularly.
+"""
 
 from functools import cached_property
 

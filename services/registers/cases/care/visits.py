@@ -1,4 +1,7 @@
-"""Visits (走访) to a family, or to a village under a pairing."""
+"""Visits (走访) to a family, or to a village under a pairing.
+
+A pairing assigns a volunteer or a team to visit a family or a village regularly.
+"""
 
 from dataclasses import replace
 from functools import partial

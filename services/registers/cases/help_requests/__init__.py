@@ -1,4 +1,8 @@
-"""Help requests (12338 calls, visits, letters and petitions), which only a desk can read."""
+"""The case type for requests for help: calls to the 12338 hotline, visits, letters, petitions.
+
+A desk is the group of staff who handle an organisation's confidential cases. Other staff cannot
+read a request.
+"""
 
 from dataclasses import replace
 
@@ -8,14 +12,14 @@ from services.registers.cases.alerts import (
     Alerts,
     acknowledgement,
     alert_rows,
-    stop_climbing,
+    stop_escalation,
 )
 from services.registers.cases.desk_work import notify_of_access, route_case, route_new_case
 from services.registers.cases.help_requests.fields import FIELDS
 from services.registers.cases.help_requests.online import (
     ADD,
     ADDITION_DEADLINE,
-    INCOMING,
+    INBOX_TRANSITIONS,
     REVOKE_RECEIPT,
     HelpRequestPolicy,
 )
@@ -68,10 +72,11 @@ def _on_save(change: CaseChange) -> None:
     if HELP_REQUESTS.is_final(record["status"]):
         record["offered_to"] = None
     _update_alerts(change)
-    change.set_facts(_facts(record))
+    change.set_facts(_statistics_facts(record))
 
 
 def _on_addition(change: CaseChange) -> None:
+    """Add the dangers that the sender reports in a further online message."""
     dangers = [*(change.record.get("dangers") or ()), *(change.values.get("dangers") or ())]
     change.record["dangers"] = [*dict.fromkeys(dangers)]
     assess_danger(change)
@@ -83,13 +88,16 @@ def _update_alerts(change: CaseChange) -> None:
     is_urgent = record.get("dangers") and not HELP_REQUESTS.is_final(record["status"])
     if not is_urgent or record["organisation_id"] != change.before.get("organisation_id"):
         record["alerts"] = []
-        stop_climbing(change)
+        stop_escalation(change)
     if is_urgent:
         _ALERTS.update(change)
 
 
-def _facts(record: Record) -> list[Fact]:
-    """Date everything by the day of receipt, so that the handled rate cannot exceed 100%."""
+def _statistics_facts(record: Record) -> list[Fact]:
+    """Return what a request adds to the statistics.
+
+    Everything counts on the day the request arrived, so the share handled cannot exceed 100%.
+    """
     day = record["received_on"]
     if record["status"] in ("spam", "void"):
         return [Fact("spam", day)] if record["status"] == "spam" else []
@@ -106,7 +114,10 @@ def _facts(record: Record) -> list[Fact]:
 
 
 def assess_danger(change: CaseChange) -> None:
-    """Record the duties that follow from danger. Unticking a box does not lift them."""
+    """Flag danger, a child's involvement and the duty to report to the police.
+
+    The flags stay set if an edit later removes the danger.
+    """
     record = change.record
     record["was_dangerous"] = record.get("was_dangerous") or is_dangerous(record)
     record["reportable"] = must_report_by_law(record)
@@ -132,7 +143,7 @@ HELP_REQUESTS = CaseType(
     states=STATES,
     transitions=(
         acknowledgement(STATES),
-        *INCOMING,
+        *INBOX_TRANSITIONS,
         *TRANSITIONS,
         *ESCALATION,
         replace(ADD, on_apply=_on_addition),

@@ -1,6 +1,9 @@
 """The register of visitors (来访登记表) and the dated record of one request.
 
 Both are unmasked, so each needs a reason, is logged per case and names its exporter in the footer.
+
+A help request is a confidential case about a person who asks the federation for help. A desk is
+the group of staff who handle an organisation's confidential cases.
 """
 
 from collections.abc import Iterator, Sequence
@@ -9,6 +12,7 @@ from typing import NamedTuple
 from services.registers.cases.desk_policy import own_desks
 from services.registers.cases.help_requests import HELP_REQUESTS
 from services.registers.cases.paper_text import (
+    export_case,
     export_footer,
     field_lines,
     full_history,
@@ -25,7 +29,6 @@ from shared.auth import Identity
 from shared.cases import CaseField, CaseRepository, CaseView
 from shared.cases.context import Record
 from shared.cases.display import Names, entry_fields, format_state
-from shared.cases.refusals import ActionNotAllowed
 from shared.cases.views import HistoryEntry
 from shared.pages import t
 from shared.web.problems import language
@@ -129,10 +132,7 @@ def export_register(values: Record, user: Identity, context: Context) -> bytes:
 def export_record(case_id: str, reason: str, user: Identity, context: Context) -> DatedRecord:
     """Compile a request's dated record. Raises NoSuchCase, ActionNotAllowed."""
     cases = CaseRepository(HELP_REQUESTS, context)
-    check_can_export(case_id, user, context)
-    case = next(cases.export({"_id": case_id}, reason, by=user), None)
-    if case is None:
-        raise ActionNotAllowed
+    case = export_case(cases, case_id, reason, user)
     names = Names(HELP_REQUESTS, [case], context)
     fields = [field for field in HELP_REQUESTS.fields if field.name in _RECORD_FIELDS]
     intake = Section(
@@ -145,11 +145,6 @@ def export_record(case_id: str, reason: str, user: Identity, context: Context) -
         issuer=names.organisation(case["organisation_id"]),
         footer=export_footer(HELP_REQUESTS, user, context),
     )
-
-
-def check_can_export(case_id: str, user: Identity, context: Context) -> None:
-    if not CaseRepository(HELP_REQUESTS, context).permissions(case_id, by=user).can_export:
-        raise ActionNotAllowed
 
 
 def record_as_docx(record: DatedRecord, context: Context) -> bytes:

@@ -1,4 +1,9 @@
-"""The policy and transitions for help requests that arrive through the public page."""
+"""Access rules and workflow steps for requests for help sent through the public web form.
+
+A receipt is the secret 16-digit code with which the sender, who has no account, returns to the
+request. An addition is a further message from that sender. A desk is the group of staff who
+handle an organisation's confidential cases.
+"""
 
 from collections.abc import Collection
 from dataclasses import replace
@@ -22,9 +27,14 @@ from shared.cases.policy import Caller
 
 
 class HelpRequestPolicy(AlertPolicy):
-    """A receipt shows the status and replies. An alerted desk can open the case with a reason."""
+    """Extends the staff's access to help requests to senders and to desks alerted to danger."""
 
     def rules(self, caller: Caller) -> AccessRules:
+        """Return the filters for the requests that the caller may see.
+
+        A sender sees the status of the request that matches their receipt. A desk that was
+        alerted to another desk's request may read it after giving a reason.
+        """
         if isinstance(caller.principal, Anonymous):
             valid = {"by": "public", "revoke_receipt": None, "locked_at": None}
             return AccessRules(metadata=[{"_id": caller.principal.credential, **valid}])
@@ -32,10 +42,12 @@ class HelpRequestPolicy(AlertPolicy):
         return replace(rules, on_request=[*rules.on_request, *alerted])
 
     def shared_transitions(self, caller: Caller) -> Collection[str]:
+        """Name the history entries shown without full access: a sender sees the staff's replies."""
         return () if caller.identity else ("reply",)
 
 
 def _has_unread_addition(record: Record) -> bool:
+    """Return whether the sender has added a message that no staff member has dealt with."""
     state = record.get("deadlines", {}).get("addition")
     return bool(state) and not state["met_at"]
 
@@ -58,7 +70,7 @@ ADD = Transition(
         ),
     ),
 )
-INCOMING = (
+INBOX_TRANSITIONS = (
     Transition(
         "admit",
         "转入待受理",

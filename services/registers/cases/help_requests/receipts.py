@@ -1,6 +1,8 @@
-"""Submit a help request without signing in, and follow it with a 16-digit receipt.
+"""Submit a request for help without signing in, and check its progress later.
 
-The receipt is stored only as a keyed hash, which is the case's id.
+A receipt is the secret 16-digit code with which the sender, who has no account, returns to the
+request. It is stored only as a keyed hash, which is the case's id. A desk is the group of staff
+who handle an organisation's confidential cases.
 """
 
 import re
@@ -92,7 +94,7 @@ def destinations(context: Context) -> Destinations:
 
 
 class Receipts:
-    """The operations of a visitor from the IP address or IPv6 network ``network``."""
+    """Submits and looks up requests for one visitor, rate-limited by their IP ``network``."""
 
     def __init__(self, context: Context, network: str) -> None:
         self._context, self._network = context, network
@@ -107,7 +109,7 @@ class Receipts:
             "receipt digits", id_from(command_id(), repr(sorted(values.items())))
         )
         receipt = f"{int(digest, 16) % 10**_DIGITS:0{_DIGITS}}"
-        holder = self._holder(receipt)
+        holder = self._principal_for(receipt)
         with _SUBMITTING:
             if not self._cases.count(by=holder):
                 self._create(values, holder)
@@ -115,7 +117,7 @@ class Receipts:
 
     def progress(self, receipt: str) -> Progress:
         """Return the replies and a status too coarse to reveal a referral or a spam marking."""
-        holder, case = self._open(receipt)
+        holder, case = self._find_by_receipt(receipt)
         is_open = not HELP_REQUESTS.is_final(case["status"])
         status = ("办理中", "In progress") if is_open else ("已结束", "Closed")
         if case["status"] in ("open", "triage"):
@@ -124,9 +126,10 @@ class Receipts:
         return Progress(status, is_open, replies["items"])
 
     def add(self, receipt: str, values: Record) -> None:
-        holder, case = self._open(receipt)
+        """Add a further message to the request. Raises RequestFinished if it is closed."""
+        holder, case = self._find_by_receipt(receipt)
         key = self._cases.keyed_hash("additions", case["_id"])
-        self._limit(key, self._context.settings.help_hourly_limit, _HOUR)
+        self._enforce_rate_limit(key, self._context.settings.help_hourly_limit, _HOUR)
         try:
             self._cases.apply(case["_id"], "add", values, by=holder)
         except StepTaken:
@@ -161,22 +164,22 @@ class Receipts:
             raise DestinationMissing(field="organisation_id")
         return desk
 
-    def _holder(self, receipt: str) -> Anonymous:
+    def _principal_for(self, receipt: str) -> Anonymous:
         return Anonymous(self._cases.keyed_hash("receipt", receipt)[:24])
 
-    def _open(self, text: str) -> tuple[Anonymous, CaseView]:
+    def _find_by_receipt(self, text: str) -> tuple[Anonymous, CaseView]:
         receipt = re.sub(r"[\s‐-—-]", "", unicodedata.normalize("NFKC", clean_text(text)))
         if not re.fullmatch(f"[0-9]{{{_DIGITS}}}", receipt):
             raise ReceiptUnreadable(field="receipt")
-        key, holder = self._cases.keyed_hash("lookups", self._network), self._holder(receipt)
-        self._limit(key, _MAX_WRONG_RECEIPTS, _LOCKOUT)
+        key, holder = self._cases.keyed_hash("lookups", self._network), self._principal_for(receipt)
+        self._enforce_rate_limit(key, _MAX_WRONG_RECEIPTS, _LOCKOUT)
         case = self._cases.find_one({}, by=holder)
         if case is None:
             raise ReceiptUnknown(field="receipt")
         self._throttles.refund(key)
         return holder, case
 
-    def _limit(self, key: str, limit: int, window: timedelta) -> None:
+    def _enforce_rate_limit(self, key: str, limit: int, window: timedelta) -> None:
         now = self._context.clock()
         usage = self._throttles.hit(key, now, window)
         if usage.hits > limit:

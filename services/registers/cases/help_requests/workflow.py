@@ -1,6 +1,10 @@
 """The states, transitions and deadlines of a help request.
 
 The periods for petitions are those of 信访工作条例, articles 23 and 34 to 36.
+
+A help request is a confidential case about a person who asks the federation for help. A
+petition is a request that needs a formal written decision. A desk is the group of staff who
+handle an organisation's confidential cases.
 """
 
 from dataclasses import replace
@@ -69,7 +73,7 @@ def _accept(change: CaseChange) -> None:
     record["accepted_on"] = checked_day(change, "day", record["received_on"])
 
 
-def _check_simple(record: Record, user: Identity, context: Context) -> None:
+def _check_can_answer_now(record: Record, user: Identity, context: Context) -> None:
     if record.get("was_dangerous") or record.get("police_required") or record.get("petition"):
         raise errors.NotForQuickClosing
     if not record.get("category"):
@@ -88,6 +92,7 @@ def _record_help(change: CaseChange) -> None:
 
 
 def _refer(change: CaseChange) -> None:
+    """Record a referral to an outside agency, which needs consent, danger or a legal duty."""
     record = change.record
     is_justified = {
         "consent": True,
@@ -121,13 +126,14 @@ def _check_report_time(change: CaseChange) -> None:
         raise errors.DateOutOfOrder(field="reported_at", first=EARLIEST_DAY, last=now)
 
 
-def _check_head(record: Record, user: Identity, context: Context) -> None:
+def _require_head_of_desk(record: Record, user: Identity, context: Context) -> None:
     desk = context.store.desks.tree().handling(record)
     if desk is None or desk.eligible_ids(record)[0] != user.volunteer_id:
         raise errors.OnlyTheHead
 
 
 def _extend(change: CaseChange) -> None:
+    """Extend the deadline for deciding a petition."""
     checked_day(change, "notified_on", change.record["accepted_on"])
     change.extend_deadline("decision", change.values["days"])
 
@@ -177,7 +183,7 @@ def _is_accepted_petition(record: Record) -> bool:
     return bool(record.get("petition") and record.get("accepted_on"))
 
 
-def _text(zh: str, en: str) -> CaseField:
+def _text_input(zh: str, en: str) -> CaseField:
     return CaseField(name="text", zh=zh, en=en, least=1, most=5000)
 
 
@@ -231,7 +237,7 @@ _SAFETY = (
                     "undecided": ("尚未决定或未回复", "Has not decided or replied"),
                 },
             ),
-            _text("安全的回访时间和方式", "when and how to follow up safely"),
+            _text_input("安全的回访时间和方式", "when and how to follow up safely"),
         ),
     ),
 )
@@ -254,7 +260,7 @@ _HANDLING = (
         "Answered on the spot",
         target="closed",
         stored_as="answer_now",
-        guard=_check_simple,
+        guard=_check_can_answer_now,
         on_apply=_answer_now,
     ),
     Transition(
@@ -264,7 +270,7 @@ _HANDLING = (
         when=lambda record: record["by"] == "public",
         inputs=(
             replace(
-                _text("回复内容", "reply"),
+                _text_input("回复内容", "reply"),
                 hint=(
                     "任何持有查询码的人都能看到。请勿写姓名、求助内容或庇护地点。",
                     "Anyone with the receipt can read this. Omit names, the story and shelters.",
@@ -277,7 +283,7 @@ _HANDLING = (
         "登记办理情况",
         "Record action",
         sources=_IN_PROGRESS,
-        inputs=(_OUTCOME, _text("办理情况", "action taken")),
+        inputs=(_OUTCOME, _text_input("办理情况", "action taken")),
         on_apply=_record_help,
     ),
     Transition(
@@ -286,7 +292,7 @@ _HANDLING = (
         "Refer to an agency",
         target="referred",
         sources=_IN_PROGRESS,
-        inputs=(_BODY, BASIS, _text("转办事项", "matter referred")),
+        inputs=(_BODY, BASIS, _text_input("转办事项", "matter referred")),
         on_apply=_refer,
     ),
     Transition(
@@ -296,7 +302,7 @@ _HANDLING = (
         target="accepted",
         sources=("referred",),
         stored_as="referral_reply",
-        inputs=(_BODY, _text("回复内容", "reply")),
+        inputs=(_BODY, _text_input("回复内容", "reply")),
         on_apply=_record_referral_reply,
     ),
     Transition(
@@ -306,7 +312,7 @@ _HANDLING = (
         target="answered",
         sources=_IN_PROGRESS,
         stored_as="answer",
-        inputs=(_OUTCOME, _text("处理意见", "answer"), _ANSWER_DAY),
+        inputs=(_OUTCOME, _text_input("处理意见", "answer"), _ANSWER_DAY),
         on_apply=_answer,
     ),
     Transition(
@@ -342,7 +348,7 @@ _PETITIONS = (
         "Approve extension",
         sources=_IN_PROGRESS,
         when=_is_accepted_petition,
-        guard=_check_head,
+        guard=_require_head_of_desk,
         inputs=(
             CaseField(
                 name="days", zh="延长天数", en="extra days", kind="number", least=1, unit="天"
@@ -396,7 +402,7 @@ _PETITIONS = (
         target="answered",
         sources=("review",),
         stored_as="decide_review",
-        inputs=(_text("复查（复核）意见", "decision"), _ANSWER_DAY),
+        inputs=(_text_input("复查（复核）意见", "decision"), _ANSWER_DAY),
         on_apply=_decide_review,
     ),
 )

@@ -1,4 +1,8 @@
-"""Incidents under the rule 三个及时: report upward, take a position and act, each in time."""
+"""The case type for incidents in which a woman or child is harmed.
+
+The federation must promptly report each one to higher levels, state its position and act
+(三个及时). A desk is the group of staff who handle an organisation's confidential cases.
+"""
 
 from dataclasses import replace
 from functools import partial
@@ -10,7 +14,7 @@ from services.registers.cases.alerts import (
     Alerts,
     acknowledgement,
     alert_rows,
-    stop_climbing,
+    stop_escalation,
 )
 from services.registers.cases.desk_policy import desk_filters
 from services.registers.cases.desk_work import (
@@ -100,6 +104,7 @@ def _on_edit(change: CaseChange) -> None:
 
 
 def _assess(change: CaseChange) -> None:
+    """Refuse a time in the future, then flag the duties that follow from danger."""
     if (change.record.get("occurred_at") or change.at) > change.at:
         raise IncidentInFuture(field="occurred_at")
     assess_danger(change)
@@ -110,7 +115,7 @@ def _on_save(change: CaseChange) -> None:
     if record["status"] in _UNFINISHED:
         _ALERTS.update(change, actor_acknowledges=bool(change.before))
     else:
-        stop_climbing(change)
+        stop_escalation(change)
     if change.transition == "escalate" and not change.before.get("escalate"):
         reporter = change.context.store.desks.person(record["by"])
         if reporter.is_active and not reporter.is_excluded(record):
@@ -120,12 +125,12 @@ def _on_save(change: CaseChange) -> None:
 
 
 def _set_progress(change: CaseChange) -> None:
-    """Show the furthest step, as action need not wait for a statement."""
+    """Set the status to the furthest step taken. Acting may precede stating a position."""
     record = change.record
     record["status"] = next((state for state in ("acting", "stated") if record.get(state)), "open")
 
 
-def _text(zh: str, en: str) -> tuple[CaseField]:
+def _text_input(zh: str, en: str) -> tuple[CaseField]:
     return (CaseField(name="text", zh=zh, en=en, least=1, most=5000),)
 
 
@@ -217,7 +222,7 @@ INCIDENTS = CaseType(
             "State position",
             target="stated",
             sources=_UNFINISHED,
-            inputs=_text("态度及表达方式", "position, and how it was made known"),
+            inputs=_text_input("态度及表达方式", "position, and how it was made known"),
             on_apply=_set_progress,
         ),
         Transition(
@@ -226,7 +231,7 @@ INCIDENTS = CaseType(
             "Record action",
             target="acting",
             sources=_UNFINISHED,
-            inputs=_text("采取的行动", "action taken"),
+            inputs=_text_input("采取的行动", "action taken"),
         ),
         Transition(
             "close",
@@ -234,7 +239,7 @@ INCIDENTS = CaseType(
             "Close incident",
             target="closed",
             sources=("acting",),
-            inputs=_text("处理结果", "outcome"),
+            inputs=_text_input("处理结果", "outcome"),
             on_apply=lambda change: check_can_close(change.record),
         ),
         *ESCALATION,

@@ -1,4 +1,7 @@
-"""The reporter's view of an incident: whether each desk has acknowledged it, and nothing else."""
+"""The reporter's view of an incident: whether each desk has acknowledged it, and nothing else.
+
+A desk is the group of staff who handle an organisation's confidential cases.
+"""
 
 from datetime import datetime
 from typing import TypedDict

@@ -1,10 +1,14 @@
-"""The written report (书面报告) on an incident, as a Word document."""
+"""The written report (书面报告) on an incident, as a Word document.
+
+A desk is the group of staff who handle an organisation's confidential cases.
+"""
 
 from collections.abc import Iterable, Iterator
 
 from services.registers.cases.desk_policy import own_desks
 from services.registers.cases.incidents import INCIDENTS
 from services.registers.cases.paper_text import (
+    export_case,
     export_footer,
     field_lines,
     full_history,
@@ -18,7 +22,6 @@ from shared.auth import Identity
 from shared.cases import CaseRepository
 from shared.cases.context import Record
 from shared.cases.display import Names, entry_fields
-from shared.cases.refusals import ActionNotAllowed
 from shared.cases.views import HistoryEntry
 from shared.pages import t
 from shared.web.problems import language
@@ -35,9 +38,7 @@ _CHAPTERS = {
 def write_report(case_id: str, reason: str, *, by: Identity, context: Context) -> bytes:
     """Write the report from the caller's desk to the organisation above it, and log the export."""
     cases, copies = CaseRepository(INCIDENTS, context), context.store.copies
-    if not cases.permissions(case_id, by=by).can_export:
-        raise ActionNotAllowed
-    [case] = cases.export({"_id": case_id}, reason, by=by)
+    case = export_case(cases, case_id, reason, by)
     history, names = full_history(cases, case_id, by), Names(INCIDENTS, [case], context)
     desks = own_desks(by, context)
     issuer = next((desk for desk in desks if desk.id in alerts_of(case)), desks[0])
@@ -54,9 +55,9 @@ def write_report(case_id: str, reason: str, *, by: Identity, context: Context) -
         ("一、基本情况", "1. The incident"): field_lines(
             [field for field in INCIDENTS.fields if field.name in _FACTS], case, names, context
         ),
-        ("二、上报情况", "2. Reporting"): _reporting(case, context),
+        ("二、上报情况", "2. Reporting"): _alert_paragraphs(case, context),
         **{
-            heading: _entries(history, steps, names, context)
+            heading: _history_paragraphs(history, steps, names, context)
             for heading, steps in _CHAPTERS.items()
         },
     }
@@ -67,7 +68,7 @@ def write_report(case_id: str, reason: str, *, by: Identity, context: Context) -
     return document.to_bytes()
 
 
-def _reporting(case: Record, context: Context) -> Iterator[str]:
+def _alert_paragraphs(case: Record, context: Context) -> Iterator[str]:
     yield t("%s接到报告。", "The report was received on %s.") % local_time(case["at"], context)
     for status in alert_statuses(case, context.store.desks.tree()):
         desk, sent, moment = (
@@ -83,7 +84,7 @@ def _reporting(case: Record, context: Context) -> Iterator[str]:
         yield t(f"{sent}报{desk}，{result}", f"Sent to {desk} on {sent}; {result}")
 
 
-def _entries(
+def _history_paragraphs(
     history: list[HistoryEntry], transitions: tuple[str, ...], names: Names, context: Context
 ) -> Iterator[str]:
     for entry in history:
