@@ -3,7 +3,11 @@
 CONTRIBUTING.md explains how to add a migration.
 """
 
+from typing import cast
+
 from services.activities.domain.case_links import TASK, with_year
+from services.activities.domain.payloads import activity_data
+from services.activities.domain.records import Activity
 from services.activities.store import (
     access_log,
     activities,
@@ -23,11 +27,14 @@ from services.activities.store import (
 )
 from services.activities.store import replicas as own_copies
 from shared import copies
+from shared.clock import system_clock
+from shared.contracts.activities import ActivityClosed
 from shared.imports import jobs
 from shared.storage import archives, attachments, kernel, saved_views
 from shared.storage.format import Format, Migration, Progress, rewrite
 from shared.storage.indexes import merge_indexes
 from shared.storage.mongo import Db
+from shared.storage.outbox import outbox_entry
 from shared.watch import store
 
 
@@ -36,9 +43,25 @@ def _add_plan_item_years(database: Db, progress: Progress) -> None:
     rewrite(database["cases"], old, lambda case: {"$set": with_year(case)}, progress)
 
 
+def _republish_closed(database: Db, progress: Progress) -> None:
+    """Publish closed activities again: earlier events lack the summary that the report quotes.
+
+    The revision stays, so an event repeated after an interruption changes nothing.
+    """
+    rows, closed = database[activities.COLLECTION], {"status": "closed"}
+    total = rows.count_documents(closed)
+    for done, row in enumerate(rows.find(closed), 1):
+        data = activity_data(cast(Activity, row))
+        event = outbox_entry(ActivityClosed, row["_id"], data, at=system_clock())
+        rows.update_one({"_id": row["_id"]}, {"$push": {"outbox": event}})
+        if done % 1_000 == 0 or done == total:
+            progress(done, total)
+
+
 STEPS = (
     Migration(2, "items of the plan have a year", _add_plan_item_years),
     Migration(3, "photos are attachments", photos.move_images_to_attachments),
+    Migration(4, "closed activities publish their summaries", _republish_closed),
 )
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages, photos)
 FORMAT = Format(
