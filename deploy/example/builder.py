@@ -14,6 +14,7 @@ from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.demo.waiting import wait_for
 from deploy.example.activity_steps import Rota
 from deploy.example.api_client import THREADS, ExampleClient
+from deploy.example.families import create_families
 from deploy.example.language import Language
 from deploy.example.manifest_file import ExampleManifest
 from deploy.example.office_work import create_office_work
@@ -69,6 +70,7 @@ class ExampleBuilder:
             self.clock.move_to(cast.at(-1, _EVENING))
             create_office_work(cast, shift, absent)
             create_rights_desk(cast)
+            create_families(cast)
             publish_upcoming(cast, turns)
             current_shift = start_current_shift(cast, turns, self.now)
             finish_last_year(cast)
