@@ -23,7 +23,7 @@ _VISIT_NOTICE = timedelta(days=7)
 
 
 class DueItem(NamedTuple):
-    """A row of the page. Legal deadlines sort before visits."""
+    """A row of the page. This week's legal deadlines come first, then visits, then the rest."""
 
     is_visit: bool
     due: datetime
@@ -73,4 +73,5 @@ def _due_items(by: Identity, context: Context) -> list[DueItem]:
         month_start = datetime.combine(context.today.replace(day=1), time(), context.zone)
         row = t("确认走访时长", "Confirm visit hours"), PENDING, t("办理", "Open")
         items.append(DueItem(True, month_start, *row))
-    return sorted(items)
+    soon = context.clock() + _VISIT_NOTICE
+    return sorted(items, key=lambda item: (item.due > soon, item))

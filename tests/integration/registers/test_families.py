@@ -85,6 +85,17 @@ def test_only_a_meeting_restarts_the_interval(village):
     assert (family["last_seen"], family["next_due"][:10]) == ("2026-07-01", "2026-12-28")
 
 
+def test_the_start_page_lists_five_things_with_urgent_cases_first(village):
+    by = village.county
+    village.post("help-requests", by, channel="visit", story="不急")
+    village.post("incidents", by, what="出事了")
+    for day in range(5, 0, -1):
+        village.add_family(f"户{day}", by=by, organisation_id=COUNTY, seen_before=f"2026-01-0{day}")
+    village.add_family("村里的", seen_before="2020-01-01")
+    rows = village.browser(by).get("/desk").html.select("main .rows div > strong")
+    assert [row.text for row in rows] == ["事件 事2026-0001", "户1", "户2", "户3", "户4"]
+
+
 def test_a_retried_visit_is_recorded_once(village):
     body = {"family_id": village.add_family(), "outcome": "seen", "concern": "help"}
     headers = {"Idempotency-Key": "one-visit-sent-twice"}
