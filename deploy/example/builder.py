@@ -14,6 +14,7 @@ from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.demo.waiting import wait_for
 from deploy.example.activity_steps import Rota
 from deploy.example.api_client import THREADS, ExampleClient
+from deploy.example.archives import request_archives
 from deploy.example.families import create_families
 from deploy.example.language import Language
 from deploy.example.manifest_file import ExampleManifest
@@ -80,6 +81,7 @@ class ExampleBuilder:
                 "activities", "deploy.example.front_page", EXAMPLE_LANGUAGE=self.language
             )
             wait_for(lambda: is_idle(databases, stack.run.amqp_uri), "the example's hours")
+            request_archives(cast)
             ids = {
                 name: sorted({*after} - {*before[name]})
                 for name, after in list_record_ids(databases).items()
