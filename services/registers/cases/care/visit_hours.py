@@ -93,7 +93,7 @@ def _set_times(change: CaseChange, start: datetime, end: datetime) -> None:
 
 
 def _check_not_own(visit: Record, by: Identity, context: Context) -> None:
-    if by.volunteer_id in Visitor(visit["volunteer_id"], context).ids:
+    if by.volunteer_id in Visitor(visit["by"], context).ids:
         raise OwnVisit
 
 
