@@ -25,6 +25,7 @@ from deploy.example.rights_desk import create_rights_desk
 from deploy.example.season import simulate_history
 from deploy.example.today import publish_upcoming, start_current_shift
 from deploy.example.user_records import list_record_ids
+from deploy.example.visits import create_timed_visits
 from deploy.local.banner import SignIn
 from deploy.local.stack import Stack
 from deploy.verify.idle import is_idle
@@ -72,6 +73,7 @@ class ExampleBuilder:
             create_office_work(cast, shift, absent)
             create_rights_desk(cast)
             create_families(cast)
+            create_timed_visits(cast)
             publish_upcoming(cast, turns)
             current_shift = start_current_shift(cast, turns, self.now)
             finish_last_year(cast)
