@@ -10,6 +10,7 @@ import segno
 
 from deploy.example import county
 from deploy.example.activity_steps import times_of
+from deploy.example.annual_events import log_annual_events
 from deploy.example.api_client import ExampleClient
 from deploy.example.awards import complete_awards
 from deploy.example.language import translate
@@ -24,6 +25,7 @@ def create_office_work(cast: ExampleClient, shift: JsonDict, absent: JsonDict) -
     _add_office_records(cast)
     complete_awards(cast)
     _enter_figures(cast)
+    log_annual_events(cast)
 
 
 def _enter_figures(cast: ExampleClient) -> None:

@@ -68,24 +68,26 @@ def plan_talks(cast: ExampleClient) -> None:
         cast.plan_items[year, _KIND] = cast.send("tasks", body, "coordinator")["task_id"]
 
 
+def log_talk(cast: ExampleClient, talk: Talk, kind: str, summary: str) -> None:
+    """Log a talk, under the plan item for its kind if there is one."""
+    start = cast.at(talk.day, 14)
+    task_id = cast.plan_items.get((start.year, kind))
+    body = {
+        "title": talk.title,
+        "kind": kind,
+        "organisation_id": cast.units[talk.unit],
+        "address": talk.address,
+        "belongs_to": [task_id] if task_id else [],
+        "start": start.isoformat(),
+        "end": (start + timedelta(hours=2)).isoformat(),
+        "results": {"guests": talk.guests},
+        "summary": summary,
+    }
+    cast.send("activities/held", body, "coordinator")
+
+
 def log_talks(cast: ExampleClient) -> None:
     """Log the talks, and finish this year's item so that it is not listed as overdue."""
-
-    def log(talk: Talk) -> None:
-        start = cast.at(talk.day, 14)
-        body = {
-            "title": talk.title,
-            "kind": _KIND,
-            "organisation_id": cast.units[talk.unit],
-            "address": talk.address,
-            "belongs_to": [cast.plan_items[start.year, _KIND]],
-            "start": start.isoformat(),
-            "end": (start + timedelta(hours=2)).isoformat(),
-            "results": {"guests": talk.guests},
-            "summary": SUMMARIES.get(talk.title, ""),
-        }
-        cast.send("activities/held", body, "coordinator")
-
-    cast.all(log, TALKS)
+    cast.all(lambda talk: log_talk(cast, talk, _KIND, SUMMARIES.get(talk.title, "")), TALKS)
     if task_id := cast.plan_items.get((cast.today.year, _KIND)):
         cast.send(f"tasks/{task_id}/finish", {}, "coordinator")

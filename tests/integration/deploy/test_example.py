@@ -9,10 +9,11 @@ import sys
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from datetime import date
+from datetime import date, datetime
 from pathlib import Path
 from random import Random
 from typing import Any
+from zoneinfo import ZoneInfo
 
 import psutil
 import pytest
@@ -21,6 +22,7 @@ from pymongo import MongoClient
 from deploy.demo.client import Client
 from deploy.demo.people import identity_number
 from deploy.example import county, manifest_file, programme
+from deploy.example.annual_events import occurrences
 from deploy.example.lifecycle import ExampleLifecycle
 from deploy.example.report_records import TALKS
 from deploy.example.user_records import people_with_hours
@@ -129,7 +131,8 @@ def test_it_is_made_once_and_exact_though_workers_die(folder: Path) -> None:
                     one.kill()
             reached(run, "Start the tour")
             activities = [one["title"] for one in client.kindhours_activities.activities.find()]
-            assert len(activities) == len(programme.PAST) + len(programme.UPCOMING) + len(TALKS) + 6
+            logged = len(TALKS) + len(occurrences(datetime.now(ZoneInfo("Asia/Shanghai")).date()))
+            assert len(activities) == len(programme.PAST) + len(programme.UPCOMING) + logged + 6
             for activity in client.kindhours_activities.activities.find():
                 texts = [activity[name] for name in ("title", "kind", "description", "address")]
                 assert not re.search("[一-鿿]", str(texts))

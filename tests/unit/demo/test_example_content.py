@@ -10,9 +10,12 @@ import click
 import pytest
 
 from deploy.example import county, programme
+from deploy.example.annual_events import occurrences
 from deploy.example.language import choose_language, translate
 from deploy.example.plan_items import plan_items
+from services.activities.domain.summaries import summary_excerpt
 from services.registers.domain.plan import pro_rata_goal
+from services.registers.pages.report import default_period
 
 
 @pytest.mark.parametrize(
@@ -74,3 +77,13 @@ def test_the_plan_is_roughly_on_schedule_on_every_day_of_a_year():
             for target in item.targets.values():
                 assert pro_rata_goal(asdict(item), target.wanted, today) - target.reached <= 2
                 assert target.reached <= target.wanted * 1.2
+
+
+def test_the_default_report_has_twelve_annual_events_to_quote_on_every_day():
+    for today in (date(2027, 1, 1) + timedelta(days=days) for days in range(731)):
+        year, _ = default_period(today)
+        held = {today + timedelta(days=row.talk.day): row.summary for row in occurrences(today)}
+        assert max(held) < today
+        quoted = [text for day, text in held.items() if day.year == year and day.month <= 6]
+        assert len(quoted) == 12
+        assert [*map(summary_excerpt, quoted)] == quoted

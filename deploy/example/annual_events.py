@@ -1,0 +1,167 @@
+"""Events that the example office holds every January and February, without volunteers.
+
+The simulated three months can lie mostly outside the work report that opens by default. That report
+always covers a January and February that have passed, so these events always appear in it.
+"""
+
+from datetime import date
+from typing import NamedTuple
+
+from deploy.example.api_client import ExampleClient
+from deploy.example.county import COUNTY, STONE, TOWN, WILLOW
+from deploy.example.report_records import Talk, log_talk
+
+
+class AnnualEvent(NamedTuple):
+    title: str
+    unit: str
+    address: str
+    month_and_day: tuple[int, int]
+    guests: int
+    summary: str
+
+
+_EVENTS_BY_KIND = {
+    "困难家庭帮扶": (
+        AnnualEvent(
+            "迎新春走访慰问",
+            COUNTY,
+            "溪南村妇女之家",
+            (1, 8),
+            64,
+            "妇联干部分组走访单亲母亲、患病妇女和低保家庭，送去米油和棉被。"
+            "走访中逐户登记就医、就学方面的困难，会同民政部门核实后分类办理。",
+        ),
+        AnnualEvent(
+            "暖冬围巾编织",
+            WILLOW,
+            "南湖村儿童之家",
+            (1, 15),
+            48,
+            "村里的编织能手现场教学，带领妇女为留守儿童赶织围巾和手套。"
+            "成品附上手写的祝福卡片，由各村妇联执委在寒假前送到孩子家中。",
+        ),
+        AnnualEvent(
+            "救助政策咨询会",
+            STONE,
+            "石桥村居家养老站",
+            (1, 22),
+            73,
+            "工作人员讲解低收入妇女“两癌”救助的申请条件和办理流程，现场帮助填写申请表。"
+            "对材料不全的家庭，列出补办清单并约定上门时间。",
+        ),
+    ),
+    "妇女创业就业": (
+        AnnualEvent(
+            "春风行动女性专场招聘会",
+            COUNTY,
+            "柯桥区市民广场",
+            (2, 26),
+            320,
+            "纺织、家政和养老服务企业到场招聘，并为需要接送孩子的妇女提供弹性工时岗位。"
+            "现场设有咨询台，解答劳动合同和生育保险方面的问题。",
+        ),
+        AnnualEvent(
+            "农产品直播带货课堂",
+            STONE,
+            "古井村文化礼堂",
+            (1, 12),
+            56,
+            "返乡创业的女店主从选品、拍摄讲到包装发货，学员用自家的笋干和茶叶上机试播。"
+            "课后建立了交流群，由讲师继续解答开店中遇到的问题。",
+        ),
+        AnnualEvent(
+            "创业贷款对接会",
+            TOWN,
+            "青禾镇便民服务中心",
+            (2, 24),
+            42,
+            "银行客户经理介绍创业担保贷款的额度、贴息和申请材料，与民宿、家庭农场的女负责人逐一面谈。"
+            "有意向的经营户当场预约了实地评估。",
+        ),
+    ),
+    "妇女健康": (
+        AnnualEvent(
+            "“两癌”防治知识讲座",
+            TOWN,
+            "青禾镇文化长廊",
+            (2, 25),
+            128,
+            "妇幼保健院医生讲解宫颈癌、乳腺癌的早期症状，用模型示范自查方法。"
+            "各村妇联同步登记适龄妇女的筛查意向，告知检查时间和注意事项。",
+        ),
+        AnnualEvent(
+            "女职工心理减压沙龙",
+            COUNTY,
+            "柯桥区妇女之家",
+            (1, 18),
+            45,
+            "心理咨询师通过绘画和呼吸练习，引导女职工认识压力、表达情绪。"
+            "大家交流了兼顾工作与照料家人的办法，有需要的另行预约个别咨询。",
+        ),
+        AnnualEvent(
+            "孕产妇保健课堂",
+            WILLOW,
+            "柳岸镇便民服务中心",
+            (1, 10),
+            38,
+            "助产士讲解孕期营养、产后恢复和新生儿护理，指导准爸爸练习抱婴和换尿布。"
+            "卫生院为到场的孕妇核对了产检安排，并留下随访联系方式。",
+        ),
+    ),
+    "基层妇联建设": (
+        AnnualEvent(
+            "村妇联执委述职交流会",
+            STONE,
+            "白石镇文化礼堂",
+            (1, 6),
+            52,
+            "各村妇联执委汇报联系妇女群众和领办实事的情况，接受妇女代表评议。"
+            "会上梳理了走访中反映较多的托育、就业问题，明确了跟进人员。",
+        ),
+        AnnualEvent(
+            "妇女议事会",
+            WILLOW,
+            "长塘村儿童之家",
+            (1, 20),
+            36,
+            "妇女代表围绕村道照明、校门口接送秩序和红白事简办展开讨论。"
+            "议定的建议书面提交村委会，办理结果在村务公开栏向村民反馈。",
+        ),
+        AnnualEvent(
+            "妇女之家开放日",
+            TOWN,
+            "溪南村妇女之家",
+            (2, 27),
+            90,
+            "村民参观图书角、调解室和手工坊，了解妇女之家的开放时间和服务内容。"
+            "工作人员现场征集活动需求，据此排出了春季的课程和值班表。",
+        ),
+    ),
+}
+_YEARLY_GROWTH = 7  # in people reached per event
+
+
+class Occurrence(NamedTuple):
+    talk: Talk
+    kind: str
+    summary: str
+
+
+def occurrences(today: date) -> list[Occurrence]:
+    """Return last year's events, and this year's that have taken place."""
+    held = []
+    for kind, events in _EVENTS_BY_KIND.items():
+        for event in events:
+            for years_ago in (1, 0):
+                day = (date(today.year - years_ago, *event.month_and_day) - today).days
+                guests = event.guests - years_ago * _YEARLY_GROWTH
+                if day < 0:
+                    talk = Talk(event.title, event.unit, event.address, day, guests)
+                    held.append(Occurrence(talk, kind, event.summary))
+    return held
+
+
+def log_annual_events(cast: ExampleClient) -> None:
+    """Log the events. The clock must have reached yesterday evening."""
+    cast.all(lambda held: log_talk(cast, *held), occurrences(cast.today.date()))
