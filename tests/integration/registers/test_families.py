@@ -248,6 +248,11 @@ def test_a_concern_reaches_the_desk_and_leaves_no_trace_on_the_family(village):
     assert village.refusal("visits", **visit, concern="help", keep_from="县权益部") == "no-desk"
 
 
+def test_danger_to_an_adult_raises_an_alert(village):
+    village.post("visits", family_id=village.add_family(), outcome="seen", concern="danger")
+    assert village.database.incidents.find_one()["alerted_at"]
+
+
 def test_a_once_only_grant_is_refused_after_a_move_without_details(village):
     first = village.add_family(identity_number=MOTHER)
     grant = {"kind": "cancer", "cash": 10000}

@@ -76,7 +76,8 @@ def pass_on_concern(change: CaseChange) -> None:
     else:
         case_type = INCIDENTS
         values = {"source": "visit", "what": story, "place_id": place_id}
-        values["dangers"] = ["minor"] if record["has_children"] else []
+        # Only an incident with a danger alerts by SMS and escalates. The desk can refine it.
+        values["dangers"] = ["minor" if record["has_children"] else "violence"]
         values["persons"] = " ".join(contact.values())
     values["keep_from"] = record.get("keep_from") or ""
     CaseRepository.joining(change, case_type).create(values, by=change.by)
