@@ -216,21 +216,26 @@ def _with_completion(table: Table, lines: list[PlanRow]) -> Table:
     total = ["", t("合计", "Total"), _format_targets(totals, "wanted"), "", ""]
     total.append(_format_targets(totals, "reached"))
     total += [""] * (len(table.heads) - len(total))
+    rates, _ = _completion_cells(totals)
+    # One item's surplus does not make up for another's shortfall.
+    _, remaining = _completion_cells(_total_progress(lines, only_unmet=True))
     return table._replace(
         heads=[*table.heads, t("完成率", "Completion"), t("尚差", "Remaining")],
         rows=[
             [*row, *_completion_cells(line.progress)]
             for row, line in zip(table.rows, lines, strict=True)
         ],
-        total=[*total, *_completion_cells(totals)] if lines else (),
+        total=[*total, rates, remaining] if lines else (),
     )
 
 
-def _total_progress(lines: list[PlanRow]) -> list[Progress]:
+def _total_progress(lines: list[PlanRow], *, only_unmet: bool = False) -> list[Progress]:
     """Add up each type of target, except volunteers, who may serve on several items."""
     totals = []
     for name in TARGETS:
         same = [target for line in lines for target in line.progress if target.name == name]
+        if only_unmet:
+            same = [target for target in same if target.remaining]
         if same and name != "volunteers":
             reached = sum(target.reached for target in same)
             totals.append(Progress(name, sum(target.wanted for target in same), reached, reached))

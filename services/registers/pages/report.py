@@ -61,6 +61,10 @@ _SOURCES = {
     "reported": ("来自填报数据：", "From reported figures: "),
     "recorded": ("来自系统记录：", "From system records: "),
 }
+_CONFIRMATIONS = {
+    "send": ("报送成功。", "Report submitted."),
+    "take_back": ("已撤回，可以继续修改。", "Report withdrawn. You can edit it again."),
+}
 _RECORD_URLS = {
     "task": "/desk/tasks/",
     "project": "/desk/projects/",
@@ -115,7 +119,7 @@ def pages(context: Context) -> Pages:
                 url += f"#{form.name}-{quote(form.value('name'))}"
             elif form.name in ("photo", "remove_photo"):
                 url += "#photos"
-            return done(url, "已保存。", "Changes saved.")
+            return done(url, *_CONFIRMATIONS.get(form.name, ("已保存。", "Changes saved.")))
         return render_report_page(work_report, form, context)
 
     @routes.get("/<string:year>/photos/<string:report_photo_id>")

@@ -131,6 +131,14 @@ def test_a_running_item_is_behind_and_a_completed_one_has_missed(call, clock, it
     assert "66.6%，尚差1场" in page.text
 
 
+def test_a_surplus_does_not_hide_a_shortfall_in_the_plan_total(call, deliver, app, visitor):
+    body = {"title": "宣讲", "organisation_id": VILLAGE, "year": 2026, "sessions": 1}
+    key = call("/api/v1/tasks", body | {"first_month": 1, "last_month": 12}, status=201)["task_id"]
+    deliver([talk(name, 10, belongs_to=[key]) for name in ("座谈会", "普法")])
+    page = visitor(app, "0" * 24, [("coordinator", PATH)]).get("/desk/plan/2026/table")
+    assert "1场" in page.text.rpartition("100%")[2]
+
+
 def test_imported_hours_are_stated(call, store):
     entry = {"journal_id": "j", "minutes": 600, "date": "2026", "organisation_path": PATH}
     row = apply_imported_entry(None, {"data": entry | {"volunteer_id": "li"}})

@@ -284,7 +284,7 @@ class Draft:
             when=when,
             host=self._t("我会" if is_own else activity.host, activity.host),
             where=self._t("在", " at ") + activity.location if activity.location else "",
-            verb="举办" if activity.title.endswith(_VERBS["举办"]) else "开展",
+            verb="举办" if activity.title.endswith((*_VERBS["举办"], "会")) else "开展",
             title=title,
         )
         sessions = f"{activity.id}.sessions"
