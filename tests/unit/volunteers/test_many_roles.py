@@ -5,8 +5,8 @@ from datetime import UTC, datetime
 
 import pytest
 
+from services.volunteers.domain.guardians import MAX_CHILDREN
 from services.volunteers.domain.roles import TooManyRoles, with_role
-from services.volunteers.store.people import _MAX_CHILDREN
 from shared.auth import Grant, Identity
 from shared.ids import id_from
 from shared.tokens import compress_token, sign
@@ -36,7 +36,7 @@ def test_all_roles_fit_a_header_and_a_cookie(
     ids = (id_from("her"), id_from("session"))
     name = "".join(chr(0x20000 + 797 * index) for index in range(50))
     her = Identity(ids[0], "KH12345678", grants, provisional=True, session_id=ids[1], name=name)
-    children = tuple(id_from("child", str(number)) for number in range(_MAX_CHILDREN))
+    children = tuple(id_from("child", str(number)) for number in range(MAX_CHILDREN))
     token = sign(
         replace(her, child_ids=children),
         token_keys[0],
