@@ -1,12 +1,8 @@
 """Time the desk's pages and API for help requests, and count the documents that MongoDB examines.
 
 python -m tests.benchmarks.cases [--cases 100000]
-
-A county desk and 20 town desks share ten years of cases. Requests go to the application in this
-process, without nginx. The goal for a list and for one case is 100 ms.
 """
 
-import argparse
 import statistics
 import sys
 import time
@@ -14,6 +10,7 @@ from datetime import timedelta
 from functools import partial
 
 import bson
+import click
 
 from deploy.local.embedded import temporary_mongo
 from deploy.local.keys import token_pair
@@ -30,10 +27,13 @@ from shared.pages import cookies
 from shared.settings import Settings
 from shared.storage.mongo import connect
 from shared.tokens import sign
+from tests.benchmarks.features import is_missed, row
+from tests.benchmarks.publish import check_publishable, publish_option, report_feature
 from tests.contexts import context_of
 from tests.integration.registers import desks
 
 API, BATCH, SPAN = "/api/v1/help-requests", 5000, timedelta(days=3650)
+FULL_SIZE = 100_000
 VALUES = {"channel": "phone", "category": "divorce", "story": "经过" * 200, "name": "李梅"}
 
 
@@ -108,6 +108,7 @@ def measure(database, name, read):
         f"{name:24} median {statistics.median(times):6.1f} ms, max {max(times):6.1f} ms, "
         f"{examined() - before} documents examined\n"
     )
+    return statistics.median(times)
 
 
 def request(client, token, url, body=None):
@@ -142,14 +143,26 @@ def run(uri, count):
             "statistics": ["/desk/statistics"],
             "retention": ["/desk/retention"],
         }
-        for name, arguments in reads.items():
-            measure(database, f"{level}: {name}", partial(send, *arguments))
+        times = {
+            name: measure(database, f"{level}: {name}", partial(send, *arguments))
+            for name, arguments in reads.items()
+        }
+        lists = ("list", "second page", "in progress", "by deadline")
+        yield row(f"A {level} desk's slowest list", max(map(times.get, lists)), "ms", 100)
+        yield row(f"One case at a {level} desk", times["one case"], "ms", 100)
     measure(database, "job: retention", partial(enforce_retention, context=context))
 
 
-if __name__ == "__main__":
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--cases", type=int, default=100_000)
-    arguments = parser.parse_args()
+@click.command()
+@click.option("--cases", "count", default=FULL_SIZE)
+@publish_option
+def main(count, publish):
+    check_publishable(publish, full_size=count == FULL_SIZE)
     with temporary_mongo(durable=False) as uri:
-        run(uri, arguments.cases)
+        rows = list(run(uri, count))
+    report_feature("cases", rows, publish=publish)
+    raise SystemExit(any(map(is_missed, rows)))
+
+
+if __name__ == "__main__":
+    main()

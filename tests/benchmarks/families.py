@@ -1,13 +1,12 @@
 """Time the list of families to visit, as a whole page, and count the documents examined.
 
 python -m tests.benchmarks.families [--families 20000]
-
-Half of the families belong to one organisation, and the rest to 300 villages below it.
 """
 
-import argparse
 from datetime import timedelta
 from functools import partial
+
+import click
 
 from deploy.local.embedded import temporary_mongo
 from deploy.local.keys import token_pair
@@ -25,10 +24,13 @@ from shared.settings import Settings
 from shared.storage.mongo import connect
 from shared.tokens import sign
 from tests.benchmarks.cases import measure
+from tests.benchmarks.features import is_missed, row
+from tests.benchmarks.publish import check_publishable, publish_option, report_feature
 from tests.contexts import context_of
 from tests.pages import open_browser
 
 KEYS, BATCH = {1: b"k" * 32}, 500
+FULL_SIZE = 20_000
 COUNTY, *VILLAGES = (id_from("office", str(index)) for index in range(301))
 PATHS = {COUNTY: f"/{COUNTY}/", **{key: f"/{COUNTY}/{key}/" for key in VILLAGES}}
 
@@ -83,15 +85,24 @@ def run(uri, count):
         }
         for name, url in pages.items():
             browser.get(url).mustcontain("李梅")
-            measure(database, f"{level}: {name}", partial(browser.get, url))
+            elapsed = measure(database, f"{level}: {name}", partial(browser.get, url))
+            if name == "due list":
+                yield row(f"A {level}'s due list", elapsed, "ms", 100)
         family = {"organisation_id": office, "name": "王兰"}
         check = partial(find_duplicate, CaseRepository(FAMILIES, context), family)
         measure(database, f"{level}: duplicates", check)
 
 
+@click.command()
+@click.option("--families", "count", default=FULL_SIZE)
+@publish_option
+def main(count, publish):
+    check_publishable(publish, full_size=count == FULL_SIZE)
+    with temporary_mongo(durable=False) as uri:
+        rows = list(run(uri, count))
+    report_feature("families", rows, publish=publish)
+    raise SystemExit(any(map(is_missed, rows)))
+
+
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--families", type=int, default=20_000)
-    arguments = parser.parse_args()
-    with temporary_mongo(durable=False) as mongo_uri:
-        run(mongo_uri, arguments.families)
+    main()

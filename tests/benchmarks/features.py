@@ -26,6 +26,15 @@ installation, while a volunteer checks in or out every 2.5 seconds. The time run
 upload until balances, messages, the directory and the statistics are complete. Memory is the peak
 growth of the services' processes (PSS, sampled each second), without MongoDB and RabbitMQ. A run
 counts only if `verify` then finds no faults.""",
+    "cases": """### Help requests
+
+A county desk and 20 town desks share 100,000 encrypted cases from ten years. Each time is the
+median of 20 requests for the whole page, sent to the application in the same process, without
+nginx. MongoDB's files are in memory.""",
+    "families": """### Families to visit
+
+Of 20,000 encrypted families, half belong to the county and the rest to 300 villages. Times are
+measured as for help requests.""",
     "archives": """### Annual archives
 
 A whole local installation archives 1,500 activities, each with 20 volunteers and three photos of
