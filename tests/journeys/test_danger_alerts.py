@@ -7,11 +7,11 @@ from datetime import datetime
 import pytest
 import requests
 from rich.console import Console
-from tests.browser.scene_desk import set_up_desk
 
 from deploy.demo.temporary_stack import open_demo_stack
 from deploy.demo.waiting import wait_for
 from tests.browser.scene import ZONE, Scene
+from tests.browser.scene_desk import set_up_desk
 from tests.integration.notifications.vendors import vendors
 
 MARKER = "he-broke-the-door"

@@ -10,6 +10,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import date, datetime
+from functools import partial
 from pathlib import Path
 from random import Random
 from typing import Any
@@ -147,6 +148,10 @@ def test_it_is_made_once_and_exact_though_workers_die(folder: Path) -> None:
         databases = open_databases(found["mongo_uri"])
         with databases.hours.client:
             verdict, _ = verify_when_idle(databases, found["amqp_uri"], Evidence())
+            for database in (databases.activities, databases.registers):
+                until(partial(database.archives.find_one, {"digest": {"$ne": None}}))
+                assert database.archive_numbers.find_one()
+                assert not database.archive_parts.find_one({"files": []})
         assert verdict.exact, verdict
         add_ours(folder)
         assert "stop it first" in said(folder, "example", "remove")
