@@ -50,9 +50,13 @@ class DataRequests:
 
     def add(self, request: DataRequest, session: ClientSession) -> None:
         """Store a request in place of the person's earlier download."""
-        earlier = {"record_ids": {"$in": request["record_ids"]}, "kind": "download"}
-        self._rows.delete_many(earlier, session=session)
+        self.delete_downloads(request["record_ids"], session)
         self._rows.insert_one(request, session=session)
+
+    def delete_downloads(self, volunteer_ids: list[str], session: ClientSession) -> None:
+        """Delete every download, finished or not, that includes one of these profiles."""
+        query = {"record_ids": {"$in": volunteer_ids}, "kind": "download"}
+        self._rows.delete_many(query, session=session)
 
     def add_reply(self, request_id: str, service: str, reply: Reply) -> DataRequest | None:
         """Store a reply and return its request, or None if that is complete or gone."""

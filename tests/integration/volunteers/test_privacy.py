@@ -71,6 +71,23 @@ def leftovers(house):
     return [text for text in (PHONE, PHONE[::-1], EMAIL, "兰心", "古琴") if text in stored]
 
 
+def test_undoing_a_merge_discards_the_download_that_holds_both_people(house, person):
+    other = typed(house.org("东一镇"), name="欧阳兰欣", phone="13755504321")
+    url = "/volunteers/" + house.call("POST", "/volunteers", json=other).json["volunteer_id"]
+    merge = {"into": person["_id"], "reason": "重复", "documents_checked": True}
+    assert house.call("POST", f"{url}/merge", "coordinator", json=merge).status_code == 200
+    visitor = browser(house, house.sign_in(PHONE))
+    forms = visitor.get("/me/data").forms.values()
+    next(form for form in forms if form.action == "/me/data").submit()
+    key = house.events(_id=person["_id"])[-1]["data"]["public_key"]
+    reply(house, person, "download", content=download.encrypt([], key))
+    assert other["phone"] in visitor.get("/me/data?format=json")
+
+    house.call("POST", f"{url}/unmerge", "coordinator", json={"reason": "不是同一人"})
+
+    visitor.get("/me/data?format=json", status=404)
+
+
 def test_download_and_delete_on_the_pages(house, person, registration):
     headers = house.sign_in(PHONE)
     visitor = browser(house, headers)

@@ -100,6 +100,8 @@ def undo_merge(duplicate_id: str, *, reason: str, actor: Identity, context: Cont
         for person in (store.people.get(key, session) for key in absorbed):
             chain = merges.chain_changes(person, person["merge_chain"][:-1])
             store.people.change(person, chain, told="details", at=at, session=session)
+        # A copy made while merged would show the survivor another person's data.
+        store.data_requests.delete_downloads([duplicate_id], session)
         staying = [key for key in survivor["merged_ids"] if key not in (duplicate_id, *absorbed)]
         others = [store.people.get(key, session) for key in staying]
         step = MergeStep(
