@@ -177,6 +177,12 @@ def remap(
     return replacement
 
 
+def submitters(job: Document) -> list[str]:
+    """List everyone who uploaded the file, matched its columns or confirmed it, uploader first."""
+    people = (*job.get("earlier_by", ()), job["by"], job.get("decided_by", job["by"]))
+    return list(dict.fromkeys(people))
+
+
 def record_outdated(database: Db, job_id: str, subject: str, session: ClientSession) -> None:
     """Report a valid row that cannot be written because its records changed after the check."""
     note = {

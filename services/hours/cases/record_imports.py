@@ -18,6 +18,7 @@ from shared.ids import id_from
 from shared.imports.base import BaseImporter, run_pending, uploader_of
 from shared.imports.columns import Column
 from shared.imports.importer import Entry, ParsedRow
+from shared.imports.jobs import submitters
 from shared.imports.people import PERSON_COLUMNS, find_person
 from shared.keyring import KeyRing
 from shared.people.directory import Directory
@@ -49,7 +50,7 @@ class _RecordImporter(BaseImporter):
             values,
             Directory(people, [job["organisation_path"]], context.today, include_former=True),
         )
-        if person["_id"] in (job["by"], job.get("decided_by")):
+        if person["_id"] in submitters(job):
             raise AboutOneself(field="name")
         validate_record_date(values["date"], context.today)
         record = {

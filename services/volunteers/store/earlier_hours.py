@@ -84,6 +84,20 @@ class EarlierHours:
         rows = self._credits.aggregate([{"$match": query}, {"$group": group}])
         return {row["_id"]: row["days"] for row in rows}
 
+    def known_ledger_entries(self, journal_ids: Sequence[str]) -> dict[str, str]:
+        """Map those ids that name entries of this installation's ledger to their volunteers.
+
+        Reversed imports are left out, because a corrected file may bring those hours again.
+        """
+        entry_ids = {key: key.rpartition("-")[0] for key in journal_ids}
+        query = {
+            "_id": {"$in": list(entry_ids.values())},
+            "$nor": [{"imported": True, "minutes": 0}],
+        }
+        rows = self._credits.find(query, ["volunteer_id"]) if entry_ids else ()
+        owners = {row["_id"]: row["volunteer_id"] for row in rows}
+        return {key: owners[entry] for key, entry in entry_ids.items() if entry in owners}
+
     def approved_periods(
         self, records: Mapping[str, Sequence[str]], session: ClientSession | None = None
     ) -> dict[str, dict[str, str]]:

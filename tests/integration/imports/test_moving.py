@@ -6,9 +6,12 @@ from zipfile import ZipFile
 
 import pytest
 
+from services.hours.cases.record_imports import HonourImporter
 from services.volunteers.operations.organisations.import_teams import TeamImporter
+from services.volunteers.operations.people.import_qualifications import QualificationImporter
 from shared.clock import system_clock
 from shared.exports.archive import ExportTable, write_archive
+from shared.imports import jobs
 from shared.imports.columns import Column
 from shared.tables import read_sheets
 from tests.conftest import SettableClock
@@ -151,6 +154,8 @@ def test_an_export_gives_an_empty_installation_the_same_balances(office, bearer,
         (7230 + 7 + 600 + 120, 1),
     )
     assert (card(2) in str(rows_of(files["volunteers"]))) == bool(options)
+    assert counts(office.load("hours", files["hours"])) == ("done", 0, 6, 0)
+    assert balances(office) == before
 
     office.reset(bearer)
     for kind, data in files.items():
@@ -213,6 +218,35 @@ def test_a_row_cannot_reach_beyond_the_uploaders_authority(office):
     )
     job = office.finish("organisations", office.upload("organisations", "名称,层级\n南镇,镇\n"))
     assert "系统管理员" in job["problems"][0]["zh"]
+
+
+def test_handing_a_preview_to_a_colleague_gives_nobody_more_authority(office):
+    colleague_id, now = people(office)[0]["_id"], office.clock()
+
+    def preview(kind, table):
+        job_id = office.upload(kind, table, preview="true")
+        database = office.database(IMPORTS[kind])
+        office.work()
+        return jobs.get(database, kind, job_id), database
+
+    results = {}
+    for importer, table in (
+        (HonourImporter, "姓名,奖项,日期,颁发单位\n周雅静,标兵,2019-03-08,市妇联\n"),
+        (QualificationImporter, "姓名,证书,有效期\n周雅静,急救员,长期\n"),
+    ):
+        kind = importer.name
+        job, database = preview(kind, table)
+        instance = importer(office.contexts[IMPORTS[kind]])
+        job = jobs.remap(instance, job, None, colleague_id, database=database, now=now)
+        results[kind] = office.finish(kind, job["_id"])
+    kind = "organisations"
+    job, database = preview(kind, "名称,层级\n南镇,镇\n")
+    jobs.confirm_preview(job["_id"], False, colleague_id, name=kind, database=database, now=now)
+    results[kind] = office.finish(kind, job["_id"])
+
+    assert [job["refused"] for job in results.values()] == [1, 1, 1]
+    for job, cause in zip(results.values(), ("自己", "自己", "系统管理员"), strict=True):
+        assert cause in job["problems"][0]["zh"]
 
 
 def test_an_interrupted_import_resumes_and_reports_what_changed_meanwhile(office, monkeypatch):

@@ -2,7 +2,8 @@
 
 A row is identified by its volunteer, its parsed content and its position among that volunteer's
 identical rows in the file. Two identical rows therefore both count, while a second upload adds
-nothing, however the file was sorted, renamed or saved.
+nothing, however the file was sorted, renamed or saved. Nor does a row that this installation
+exported, which is recognised by the ledger entry in its "Record ID" column.
 """
 
 from collections import Counter
@@ -30,6 +31,7 @@ from services.volunteers.operations.earlier_hours.preview import Preview
 from shared.identity_numbers import redact
 from shared.ids import id_from
 from shared.imports.importer import Entry, ParsedRow
+from shared.imports.jobs import submitters
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
@@ -78,6 +80,7 @@ class HoursImporter:
         self._finder: PersonFinder | None = None
         self._batch: Sequence[ParsedRow] = ()
         self._histories: dict[str, _History] = {}
+        self._ledger_owners: dict[str, str] = {}  # volunteer ids by the batch's record IDs
         self._repeated: set[str] = set()
         self._preview = Preview()
 
@@ -102,7 +105,8 @@ class HoursImporter:
         for amount in amounts:
             check_possible(amount, person.birth_date, self._today)
         built = [_build_row(amount, row, history, job["source"]) for amount in amounts]
-        if not (new := [item for item in built if item["key"] not in history.imported]):
+        new = [item for item in built if item["key"] not in history.imported]
+        if not new or self._ledger_owners.get(row.values["reference"]) in person.record_ids:
             self._repeated.add(key := f"{person.volunteer_id}:{built[0]['key']}")
             return Entry([key], {})
         warnings = {kind for item in new for kind in _overlap_warnings(item, history)}
@@ -112,7 +116,7 @@ class HoursImporter:
             if history.minutes[period] > PLAUSIBLE_HOURS[len(period)] * 60:
                 warnings.add("implausible")
             self._preview.add(person.volunteer_id, item)
-        if person.volunteer_id in _submitters(job):
+        if person.volunteer_id in submitters(job):
             warnings.add("own")
         for kind in warnings:
             self._preview.warn(kind, row)
@@ -137,7 +141,7 @@ class HoursImporter:
                 "organisation_path": job["organisation_path"],
                 "source": job["source"],
                 "file_name": redact(job["file_name"]),
-                "submitters": _submitters(job),
+                "submitters": submitters(job),
                 "submitted_at": self._context.clock(),
                 "summary": job["summary"],
                 "status": "pending",
@@ -165,6 +169,8 @@ class HoursImporter:
         if not self._batch:
             return finder
         people = finder.look_up(NamedPerson.from_values(row.values) for row in self._batch)
+        references = [key for row in self._batch if (key := row.values.get("reference"))]
+        self._ledger_owners = self._store.earlier_hours.known_ledger_entries(references)
         self._batch = ()
         if new := [person for person in people if person.volunteer_id not in self._histories]:
             records = {person.volunteer_id: person.record_ids for person in new}
@@ -172,11 +178,6 @@ class HoursImporter:
             for key, imported in self._store.earlier_hours.approved_periods(records).items():
                 self._histories[key] = _History(tuple(map(intern, recorded.get(key, ()))), imported)
         return finder
-
-
-def _submitters(job: Document) -> list[str]:
-    people = (*job.get("earlier_by", ()), job["by"], job.get("decided_by", job["by"]))
-    return list(dict.fromkeys(people))
 
 
 def _build_row(amount: Amount, row: ParsedRow, history: _History, source: str) -> EarlierRow:

@@ -91,7 +91,7 @@ class OrganisationImporter(BaseImporter):
         key = f"{parent['_id']}|{values['name']}"
         if key in self._seen or self.known([key]):
             return Entry([key], {})
-        grants = self._store.people.get_actor(job["by"])["grants"]
+        grants = self._store.people.get_actor(job.get("decided_by") or job["by"])["grants"]
         if not roles.can_grant(grants, "administrator", parent["path"]):
             raise AdministratorNeeded(field="name")
         check_placement(values["level"], parent)

@@ -14,7 +14,7 @@ from shared.imports.base import BaseImporter
 from shared.imports.columns import Column, text_up_to
 from shared.imports.dates import parse_date
 from shared.imports.importer import Entry, ParsedRow
-from shared.imports.jobs import record_outdated
+from shared.imports.jobs import record_outdated, submitters
 from shared.imports.people import PERSON_COLUMNS, find_person
 from shared.keyring import KeyRing
 from shared.refusal import Refusal
@@ -89,7 +89,7 @@ class QualificationImporter(BaseImporter):
             job["organisation_path"], self._context.today
         )
         person = cast(Volunteer, find_person(values, directory))
-        if person["_id"] in (job["by"], job.get("decided_by")):
+        if person["_id"] in submitters(job):
             raise OwnQualification(field="name")
         row = _Attestation(
             person["_id"], " ".join(values["qualifications"].split()), values["until"]
