@@ -21,6 +21,12 @@ class CursorPage(TypedDict, Generic[Item]):
     next_cursor: str | None  # None on the last page
 
 
+class CountedPage(CursorPage[Item]):
+    """One page of a list, with the number of items on all pages."""
+
+    total: int
+
+
 class CursorInvalid(Invalid):
     """Raised for a malformed cursor."""
 

@@ -76,8 +76,6 @@ def _erase_owned(database: Db, entry: Personal, redactor: Redactor) -> int:
     if entry.erasure == "delete":
         rows.delete_many(query)
         return 0
-    for path, empty in entry.clear.items():
-        rows.update_many({**query, path: {"$exists": True}}, {"$set": {path: empty}})
     for key in rows.distinct("_id", query) if entry.drop else ():
         _rewrite(database, entry.collection, key, partial(without_keys, keys=entry.drop))
     if entry.erasure != "retain":

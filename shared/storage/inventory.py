@@ -20,8 +20,7 @@ class Personal:
     erasure    "delete" the person's documents, "retain" them as part of the service record, or
                leave them "pseudonymous", for totals and audit trails
     owner      dotted paths that hold the person's id, after ``prefix``
-    clear      fields to overwrite in the documents that stay, with their empty values
-    drop       keys to remove from them, at any depth
+    drop       keys to remove from the documents that stay, at any depth
     counts_if  the condition under which a retained document is evidence of service
     hidden     fields to leave out of a download: secrets and other people's data
     exported   False if the documents only repeat what another collection holds
@@ -38,7 +37,6 @@ class Personal:
     _: KW_ONLY
     owner: tuple[str, ...] = ("volunteer_id",)
     prefix: str = ""
-    clear: Mapping[str, object] = field(default_factory=dict)
     drop: tuple[str, ...] = ()
     counts_if: Mapping[str, object] = field(default_factory=dict)
     hidden: tuple[str, ...] = ()

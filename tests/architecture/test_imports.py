@@ -19,6 +19,7 @@ from tests.architecture.sources import (
 
 # What a record says is plain data: rules and messages read it, in words that go with its numbers.
 DESCRIBED = (
+    "shared.dates",
     "shared.english",
     "shared.fields",
     "shared.json_types",

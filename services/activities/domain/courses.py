@@ -4,7 +4,6 @@ A learner passes by attending a set share of the lessons and may then earn a qua
 held before the learner joined count towards the total but are not marked as absences.
 """
 
-from calendar import monthrange
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date, datetime, timedelta, tzinfo
 from operator import itemgetter
@@ -20,6 +19,7 @@ from services.activities.domain.records import (
     VolunteerReplica,
 )
 from services.activities.domain.role_credits import TRAINING, get_credit_type
+from shared.dates import add_months
 
 Record = Mapping[str, Any]
 DEFAULT_TERMS = {"qualification": None, "share": 80, "months": None}
@@ -231,12 +231,6 @@ def course_result(
         "void": attended_count < required_lesson_count(terms, len(all_lessons))
         or activity["status"] == "cancelled",
     }
-
-
-def add_months(day: date, months: int) -> date:
-    """Add months to a date, clamping to the last day of a shorter month."""
-    year, month = divmod(day.year * 12 + day.month - 1 + months, 12)
-    return date(year, month + 1, min(day.day, monthrange(year, month + 1)[1]))
 
 
 def valid_passes(person: VolunteerReplica) -> list[dict[str, Any]]:

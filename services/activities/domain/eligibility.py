@@ -10,6 +10,7 @@ from datetime import date, datetime, timedelta, tzinfo
 
 from services.activities.domain.courses import qualifications_on
 from services.activities.domain.records import Activity, Role, Shift, SignUp, VolunteerReplica
+from shared.dates import age_on
 from shared.refusal import Conflict, Forbidden, Invalid, Refusal
 
 
@@ -230,11 +231,6 @@ def _age(shift: Shift | SignUp, person: VolunteerReplica, zone: tzinfo) -> int:
     """Return the volunteer's age on the shift's local date."""
     day = shift["start"].astimezone(zone).date()
     return age_on(date.fromisoformat(person["birth_date"]), day)
-
-
-def age_on(born: date, day: date) -> int:
-    """Return the age in whole years. A 29 February birthday falls on 1 March in common years."""
-    return day.year - born.year - ((day.month, day.day) < (born.month, born.day))
 
 
 def format_local_time(moment: datetime, zone: tzinfo) -> str:

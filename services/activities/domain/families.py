@@ -8,7 +8,6 @@ from services.activities.domain.records import Role, SignUp
 from services.activities.domain.role_credits import TRAINING, get_credit_type
 from shared.refusal import Conflict, Invalid, Refusal
 
-ADULT_AGE = 18
 MAX_CHILDREN = 5
 
 

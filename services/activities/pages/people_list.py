@@ -7,7 +7,6 @@ from datetime import date
 from flask import request
 
 from services.activities.context import Context
-from services.activities.domain.eligibility import age_on
 from services.activities.domain.roster_rows import format_phone
 from services.activities.http.attendance_responses import problem_slug
 from services.activities.http.entries import MAX_PEOPLE
@@ -16,6 +15,7 @@ from services.activities.operations.presence.admission import (
     PersonLine,
     check_new_person,
 )
+from shared.dates import ADULT_AGE, age_on
 from shared.pages import Both, t
 from shared.people.details import PersonDetails, count_companions
 from shared.people.lists import TooManyPeople, split_people
@@ -24,7 +24,6 @@ from shared.refusal import Refusal
 from shared.storage.mongo import Document
 from shared.web.problems import language
 
-_ADULT_AGE = 18
 _LABELS = {
     "name": Both("姓名", "name"),
     "number": Both("编号", "number"),
@@ -149,7 +148,7 @@ def _notes(
     elif obstacle and entry.candidates:
         notes.append(t("如果是新人员：", "If this is someone new: ") + obstacle.text(language()))
     born = entry.person["birth_date"] if entry.person and entry.is_new else None
-    if born and age_on(date.fromisoformat(born), today) < _ADULT_AGE:
+    if born and age_on(date.fromisoformat(born), today) < ADULT_AGE:
         notes.append(
             t(
                 "未成年人：未满规定年龄（默认14周岁）的，须由管理员登记监护人同意。",

@@ -74,11 +74,6 @@ class CodeMessage(Message):
     until: datetime
 
 
-def has_template(event_type: str) -> bool:
-    """Check whether this event type has a notification template."""
-    return event_type.split(".", 1)[-1] in TEMPLATES
-
-
 def build_message(event: Event, zone: tzinfo) -> Message:
     """Build the message for the event's volunteer, showing times in ``zone``.
 

@@ -3,8 +3,9 @@
 from dataclasses import dataclass
 from datetime import date
 
-from services.volunteers.domain.dates import DayInFuture, age_on
+from services.volunteers.domain.dates import DayInFuture
 from services.volunteers.domain.records import Guardian
+from shared.dates import age_on
 from shared.refusal import Invalid
 
 

@@ -1,4 +1,4 @@
-"""Parse dates entered by users and calculate ages."""
+"""Parse dates entered by users."""
 
 import re
 import unicodedata
@@ -41,9 +41,3 @@ def parse_date(text: str, *, field: str = "birth_date") -> date:
     if parsed < _EARLIEST:
         raise NoSuchDay(field=field)
     return parsed
-
-
-def age_on(birth_date: date, today: date) -> int:
-    """Return the age in full years. In common years, a 29 February birthday falls on 1 March."""
-    had_birthday = (today.month, today.day) >= (birth_date.month, birth_date.day)
-    return today.year - birth_date.year - (0 if had_birthday else 1)

@@ -1,10 +1,10 @@
 """Periods, limits and errors of the volunteer directory."""
 
-from calendar import monthrange
 from datetime import date, timedelta
 from typing import Literal, NamedTuple
 
 from services.volunteers.domain.records import Volunteer
+from shared.dates import add_months
 from shared.refusal import Conflict, Invalid
 
 PERIODS = ("this_month", "last_month", "this_year", "last_year")
@@ -60,12 +60,6 @@ class RecipientsChanged(Conflict):
     en = "The number of recipients is now {count}, so nothing was sent. Check it and send again."
 
 
-def months_before(day: date, months: int) -> date:
-    """Subtract months from a date, clamping to the last day of a shorter month."""
-    year, month = divmod(day.year * 12 + day.month - 1 - months, 12)
-    return date(year, month + 1, min(day.day, monthrange(year, month + 1)[1]))
-
-
 def resolve_period(
     name: str | None, first: str | None, last: str | None, today: date
 ) -> Period | None:
@@ -79,8 +73,8 @@ def resolve_period(
     length = 12 if name.endswith("year") else 1
     start = today.replace(month=1, day=1) if length == 12 else today.replace(day=1)
     if name.startswith("last"):
-        start = months_before(start, length)
-    return Period(start, months_before(start, -length) - timedelta(days=1))
+        start = add_months(start, -length)
+    return Period(start, add_months(start, length) - timedelta(days=1))
 
 
 def message_skip_reason(person: Volunteer, today: date) -> SkipReason | None:

@@ -5,11 +5,10 @@ Anyone can register with any name and phone number, so only a coordinator create
 
 from datetime import date
 
-from services.volunteers.domain.dates import age_on
 from services.volunteers.domain.records import Volunteer
+from shared.dates import ADULT_AGE, age_on
 from shared.refusal import Conflict, Forbidden
 
-ADULT_AGE = 18
 MAX_CHILDREN = 8  # their ids must fit the guardian's access token
 
 

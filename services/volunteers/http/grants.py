@@ -13,8 +13,9 @@ from services.volunteers.operations.organisations.grant_role import (
 from services.volunteers.operations.people.view_volunteer import authorise_access_audit
 from services.volunteers.views import accesses
 from services.volunteers.views import grants as views
-from services.volunteers.views.grants import RoleHolder, RoleHolderPage
+from services.volunteers.views.grants import RoleHolder
 from shared.json_types import JsonDict
+from shared.paging import CursorPage
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs
 
@@ -27,7 +28,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.arguments(GrantsArgs(), location="query")
     @routes.response(200, GrantsAnswer())
-    def list_grants(args: JsonDict) -> RoleHolderPage:
+    def list_grants(args: JsonDict) -> CursorPage[RoleHolder]:
         """List role holders in your scope or in one organisation."""
         organisation_id = args.pop("organisation_id")
         paths = current().paths("coordinator")

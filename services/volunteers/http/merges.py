@@ -12,9 +12,10 @@ from services.volunteers.operations.people.merge_volunteers import (
     undo_merge,
 )
 from services.volunteers.operations.people.view_volunteer import log_list_access
-from services.volunteers.views.duplicates import DuplicatePage, list_duplicates, listed_ids
+from services.volunteers.views.duplicates import DuplicatePair, list_duplicates, listed_ids
 from services.volunteers.views.people import Profile, serialise_profile
 from shared.json_types import JsonDict
+from shared.paging import CountedPage
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Id, Input, Prose, YesNo
 
@@ -55,7 +56,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.arguments(CursorArgs(), location="query")
     @routes.response(200, DuplicatesAnswer())
-    def get_duplicates(args: JsonDict) -> DuplicatePage:
+    def get_duplicates(args: JsonDict) -> CountedPage[DuplicatePair]:
         """List likely duplicate profiles in your scope. Access is logged."""
         paths = current().paths("coordinator")
         page = list_duplicates(paths, args["cursor"], args["limit"], context.store)

@@ -17,8 +17,9 @@ from services.volunteers.operations.organisations.add_organisation import (
 from services.volunteers.operations.organisations.change_organisation import change_organisation
 from services.volunteers.store.organisations import OrganisationFilter
 from services.volunteers.views import organisations as views
-from services.volunteers.views.organisations import OrganisationPage, OrganisationView
+from services.volunteers.views.organisations import OrganisationView
 from shared.json_types import JsonDict
+from shared.paging import CursorPage
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
 
@@ -31,7 +32,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("public")
     @routes.arguments(OrganisationsArgs(), location="query")
     @routes.response(200, OrganisationsAnswer())
-    def organisations(args: JsonDict) -> OrganisationPage:
+    def organisations(args: JsonDict) -> CursorPage[OrganisationView]:
         """List organisations."""
         return views.list_organisations(OrganisationFilter(**args), context.store)
 

@@ -12,7 +12,7 @@ from services.volunteers.http.inputs import (
 from services.volunteers.http.responses import CodeAnswer, VolunteerAnswer, VolunteersAnswer
 from services.volunteers.operations.accounts.set_password import issue_sign_in_code
 from services.volunteers.operations.accounts.vouch_for_password import vouch_for_password
-from services.volunteers.operations.directory.rows import DirectoryPage
+from services.volunteers.operations.directory.rows import DirectoryRow
 from services.volunteers.operations.directory.search_directory import search_directory
 from services.volunteers.operations.people.change_details import change_details
 from services.volunteers.operations.people.change_status import change_status
@@ -23,6 +23,7 @@ from services.volunteers.views import people as views
 from services.volunteers.views.directory import build_search
 from services.volunteers.views.people import Profile
 from shared.json_types import JsonDict
+from shared.paging import CountedPage
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
 
@@ -35,7 +36,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.arguments(DirectoryArgs(), location="query")
     @routes.response(200, VolunteersAnswer())
-    def list_volunteers(args: JsonDict) -> DirectoryPage:
+    def list_volunteers(args: JsonDict) -> CountedPage[DirectoryRow]:
         """Search the directory of volunteers in your scope. Access is logged."""
         filters = build_search(args, current(), context)
         return search_directory(filters, actor=current(), context=context)

@@ -13,8 +13,9 @@ from services.volunteers.operations.organisations.manage_team import (
     create_team,
 )
 from services.volunteers.views import teams as views
-from services.volunteers.views.teams import TeamPage, TeamView
+from services.volunteers.views.teams import TeamView
 from shared.json_types import JsonDict
+from shared.paging import CursorPage
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
 
@@ -27,7 +28,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(TeamsArgs(), location="query")
     @routes.response(200, TeamsAnswer())
-    def teams(args: JsonDict) -> TeamPage:
+    def teams(args: JsonDict) -> CursorPage[TeamView]:
         """List the teams of an organisation and its sub-organisations."""
         return views.list_teams(context.store, **args)
 

@@ -10,11 +10,11 @@ from datetime import date
 from flask import Response, request
 
 from services.volunteers.context import Context
-from services.volunteers.domain.dates import age_on
 from services.volunteers.domain.records import Volunteer
 from services.volunteers.domain.volunteers import has_consented
 from services.volunteers.http.inputs import ConsentInput
 from services.volunteers.operations.people.renew_consent import renew_consent
+from shared.dates import age_on
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.return_urls import quote_local_url, safe_local_url
 from shared.web import allow, current

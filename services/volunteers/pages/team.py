@@ -18,8 +18,9 @@ from services.volunteers.pages.volunteer_lookup import find_volunteer_id
 from services.volunteers.store import Store
 from services.volunteers.store.search import Search
 from services.volunteers.views import organisations, people
-from services.volunteers.views.people import SearchResults, VolunteerSummary
+from services.volunteers.views.people import VolunteerSummary
 from shared.pages import Form, Pages, done, show, t
+from shared.paging import CountedPage
 from shared.web import allow, current
 from shared.web.schemas import Id, Input, Text
 
@@ -157,7 +158,7 @@ def _add_leaders_route(routes: Pages, actions: TeamActions) -> None:
         return actions.run(team_id, form, change)
 
 
-def _search(store: Store, **filters: Any) -> SearchResults:
+def _search(store: Store, **filters: Any) -> CountedPage[VolunteerSummary]:
     args = parse_query(VolunteersArgs(), *(("cursor",) if "team_id" in filters else ()), **filters)
     del args["organisation_id"]
     return people.search(Search(paths=current().paths("coordinator"), **args), store)

@@ -7,12 +7,12 @@ from typing import Any
 from services.volunteers.context import Context
 from services.volunteers.domain.directory import (
     RangeReversed,
-    months_before,
     resolve_period,
 )
 from services.volunteers.store.search import QualificationFilter, Search
 from shared.auth import Identity
 from shared.cells import split_list
+from shared.dates import add_months
 
 _VERBATIM_FILTERS = (
     "q",
@@ -56,11 +56,11 @@ def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> 
         name, validity = given.get("qualification"), given.get("validity", "valid")
         filters["qualification"] = QualificationFilter(name, validity, today)
     if "min_age" in given:
-        filters["born_until"] = months_before(today, 12 * given["min_age"])
+        filters["born_until"] = add_months(today, -12 * given["min_age"])
     if "max_age" in given:
-        filters["born_after"] = months_before(today, 12 * (given["max_age"] + 1))
+        filters["born_after"] = add_months(today, -12 * (given["max_age"] + 1))
     if "inactive_months" in given:
-        cutoff = months_before(today, given["inactive_months"])
+        cutoff = add_months(today, -given["inactive_months"])
         filters["inactive_since"] = datetime.combine(cutoff, time.min, context.zone)
     dates = given.get("period_from"), given.get("period_to")
     return Search(

@@ -18,12 +18,6 @@ class DuplicatePair(TypedDict):
     reasons: list[str]
 
 
-class DuplicatePage(TypedDict):
-    items: list[DuplicatePair]
-    next_cursor: str | None
-    total: int
-
-
 class MergeHistoryEntry(MergeStep):
     other_number: str
     by_name: str
@@ -31,7 +25,7 @@ class MergeHistoryEntry(MergeStep):
 
 def list_duplicates(
     paths: Sequence[str], cursor: str | None, limit: int, store: Store
-) -> DuplicatePage:
+) -> paging.CountedPage[DuplicatePair]:
     """Return a page of likely pairs, those with the most evidence first. Raises CursorInvalid."""
     after = str(paging.decode(cursor, 1)[0]) if cursor else None
     pairs = {
@@ -51,7 +45,7 @@ def list_duplicates(
     return {"items": items, "next_cursor": next_cursor, "total": len(pairs)}
 
 
-def listed_ids(page: DuplicatePage) -> list[str]:
+def listed_ids(page: paging.CountedPage[DuplicatePair]) -> list[str]:
     """Return the ids of the volunteers on a page, for the access log."""
     people = (person for pair in page["items"] for person in (pair["duplicate"], pair["survivor"]))
     return sorted({person["volunteer_id"] for person in people})

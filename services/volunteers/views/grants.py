@@ -7,6 +7,7 @@ from services.volunteers.domain.records import Role, Volunteer
 from services.volunteers.store import Store
 from services.volunteers.views.people import serialise_grant
 from shared.auth import Identity
+from shared.paging import CursorPage
 
 
 class RoleHolder(TypedDict):
@@ -16,14 +17,9 @@ class RoleHolder(TypedDict):
     roles: list[Role]
 
 
-class RoleHolderPage(TypedDict):
-    items: list[RoleHolder]
-    next_cursor: str | None
-
-
 def list_role_holders(
     store: Store, *, paths: Sequence[str], cursor: str | None, limit: int, reader: Identity
-) -> RoleHolderPage:
+) -> CursorPage[RoleHolder]:
     """Return a page of role holders within ``paths``, ordered by ID. Raises CursorInvalid."""
     rows, next_cursor = store.people.list_role_holders(paths, cursor, limit)
     items = [serialise_role_holder(row, paths, reader) for row in rows]

@@ -8,6 +8,7 @@ from services.volunteers.domain.records import Organisation
 from services.volunteers.store import Store
 from services.volunteers.store.organisations import OrganisationFilter
 from services.volunteers.store.search import Search
+from shared.paging import CursorPage
 
 
 class OrganisationView(TypedDict):
@@ -28,11 +29,6 @@ class OrganisationWithCount(OrganisationView):
     people: int  # active volunteers, including those in sub-organisations
 
 
-class OrganisationPage(TypedDict):
-    items: list[OrganisationView]
-    next_cursor: str | None
-
-
 def serialise_organisation(node: Organisation) -> OrganisationView:
     return {
         "organisation_id": node["_id"],
@@ -47,7 +43,7 @@ def serialise_organisation(node: Organisation) -> OrganisationView:
     }
 
 
-def list_organisations(filters: OrganisationFilter, store: Store) -> OrganisationPage:
+def list_organisations(filters: OrganisationFilter, store: Store) -> CursorPage[OrganisationView]:
     """Return a page of organisations, parents before children. Raises UnknownOrganisation."""
     rows, next_cursor = store.organisations.list_page(filters)
     return {"items": [serialise_organisation(row) for row in rows], "next_cursor": next_cursor}

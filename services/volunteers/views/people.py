@@ -22,6 +22,7 @@ from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
 from services.volunteers.store.phones import mask_phone
 from services.volunteers.store.search import Search
+from shared.paging import CountedPage
 
 
 class VolunteerSummary(TypedDict):
@@ -64,12 +65,6 @@ class Profile(VolunteerSummary, ProfileFields):
     merged_into: str | None
     second_factor: bool
     provisional: bool  # the password was set by code and the owner's identity is unconfirmed
-
-
-class SearchResults(TypedDict):
-    items: list[VolunteerSummary]
-    next_cursor: str | None
-    total: int
 
 
 def serialise_profile(person: Volunteer, settings: VolunteerSettings, at: datetime) -> Profile:
@@ -137,7 +132,7 @@ def serialise_grant(grant: RoleGrant) -> Role:
     }
 
 
-def search(filters: Search, store: Store) -> SearchResults:
+def search(filters: Search, store: Store) -> CountedPage[VolunteerSummary]:
     """Return a page of volunteers.
 
     Matches part of a name, pinyin or its initials, a phone suffix or a volunteer number. Raises

@@ -5,6 +5,7 @@ from typing import TypedDict
 
 from services.volunteers.domain.records import Team
 from services.volunteers.store import Store
+from shared.paging import CursorPage
 
 
 class TeamView(TypedDict):
@@ -17,11 +18,6 @@ class TeamView(TypedDict):
     leader_ids: list[str]
     status: str
     revision: int
-
-
-class TeamPage(TypedDict):
-    items: list[TeamView]
-    next_cursor: str | None
 
 
 def serialise_team(team: Team) -> TeamView:
@@ -44,7 +40,7 @@ def list_teams(
     cursor: str | None,
     limit: int,
     paths: Sequence[str] = ("/",),
-) -> TeamPage:
+) -> CursorPage[TeamView]:
     """Return a page of teams in an organisation's subtree and within ``paths``, by name.
 
     Raises CursorInvalid.

@@ -6,6 +6,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from services.activities.domain import eligibility
+from shared.dates import age_on
 from shared.refusal import Refusal
 from tests.unit.activities.activity_records import NOW, activity, at, shift
 
@@ -25,7 +26,7 @@ ADULT = {"status": "active", "birth_date": "1980-05-04", "qualifications": [], "
     ],
 )
 def test_whole_years(born: str, day: str, age: int) -> None:
-    assert eligibility.age_on(date.fromisoformat(born), date.fromisoformat(day)) == age
+    assert age_on(date.fromisoformat(born), date.fromisoformat(day)) == age
 
 
 def test_the_day_is_the_offices() -> None:

@@ -16,7 +16,7 @@ from services.volunteers.domain.ages import (
     must_be_accompanied,
 )
 from services.volunteers.domain.backoff import MAX_DELAY_SECONDS, delay_after
-from services.volunteers.domain.dates import DayInFuture, NoSuchDay, age_on, parse_date
+from services.volunteers.domain.dates import DayInFuture, NoSuchDay, parse_date
 from services.volunteers.domain.names import NameUnreadable, name_suffixes, parse_name
 from services.volunteers.domain.numbers import check_digit, is_volunteer_number, new_number
 from services.volunteers.domain.passwords import (
@@ -25,6 +25,7 @@ from services.volunteers.domain.passwords import (
     PasswordTooShort,
     check_password,
 )
+from shared.dates import age_on
 
 TODAY = date(2026, 11, 21)
 GUARDIAN = {"accompanies": False}

@@ -7,9 +7,10 @@ from typing import Any
 
 from services.activities.context import Context
 from services.activities.domain import lifecycle, payloads, photos
-from services.activities.domain.not_found import NoSuchActivity
 from services.activities.domain.records import Activity, ActivityChanges
-from services.activities.operations.permissions import require_activity_manager
+from services.activities.operations.permissions import (
+    require_managed_activity,
+)
 from services.activities.operations.retries import retry_on_conflict
 from services.activities.store import Store
 from shared.auth import Identity
@@ -35,8 +36,8 @@ def save_activity_summary(message: SaveSummary, *, context: Context) -> Activity
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, NotBegun, Changed.
     """
-    activity: Activity = {"summary": ""} | _get_managed_activity(
-        message.activity_id, message.by, context.store
+    activity: Activity = {"summary": ""} | require_managed_activity(
+        message.activity_id, message.by, store=context.store
     )
     if is_retry(activity) or activity["summary"] == message.summary:
         return activity
@@ -65,7 +66,7 @@ def save_activity_results(
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, NotBegun, Changed.
     """
-    activity, now = _get_managed_activity(activity_id, by, context.store), context.clock()
+    activity, now = require_managed_activity(activity_id, by, store=context.store), context.clock()
     changes = {} if is_retry(activity) else archive_changes(activity, results, summary, seen)
     if not changes:
         return activity
@@ -110,16 +111,8 @@ def get_editable_archive(
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, NotBegun.
     """
-    activity = _get_managed_activity(activity_id, by, store)
+    activity = require_managed_activity(activity_id, by, store=store)
     lifecycle.check_archive_editable(activity, now)
-    return activity
-
-
-def _get_managed_activity(activity_id: str, by: Identity, store: Store) -> Activity:
-    activity = store.activities.get(activity_id)
-    if activity is None:
-        raise NoSuchActivity()
-    require_activity_manager(by, activity)
     return activity
 
 

@@ -3,12 +3,12 @@
 from datetime import date
 
 from services.activities.context import Context
-from services.activities.domain.eligibility import age_on
 from services.activities.domain.records import SignUp
 from services.activities.domain.roster_rows import format_phone
 from services.activities.operations.rosters.authorise_roster import Criteria, authorise_roster
 from services.activities.operations.rosters.read_roster import log_roster_access
 from shared.auth import Identity
+from shared.dates import age_on
 from shared.tables import write_xlsx
 
 _COLUMNS = (

@@ -5,9 +5,9 @@ from datetime import date
 from typing import TypedDict
 
 from services.activities.context import Context
-from services.activities.domain.eligibility import age_on
-from services.activities.domain.families import ADULT_AGE, NotYourChild
+from services.activities.domain.families import NotYourChild
 from shared.auth import Identity
+from shared.dates import ADULT_AGE, age_on
 
 
 class Child(TypedDict):

@@ -5,10 +5,10 @@ from datetime import date
 from typing import TypedDict
 
 from services.volunteers.context import Context
-from services.volunteers.domain.dates import age_on
 from services.volunteers.domain.qualifications import Qualification, list_qualifications
 from services.volunteers.domain.records import Volunteer
 from services.volunteers.store.phones import mask_phone
+from shared.dates import age_on
 
 
 class DirectoryRow(TypedDict):
@@ -30,12 +30,6 @@ class DirectoryRow(TypedDict):
     minutes: int
     period_minutes: int | None  # None unless the search has a period
     last_service: str | None
-
-
-class DirectoryPage(TypedDict):
-    items: list[DirectoryRow]
-    next_cursor: str | None
-    total: int
 
 
 def serialise_rows(people: Sequence[Volunteer], context: Context) -> list[DirectoryRow]:

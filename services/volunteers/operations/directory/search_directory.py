@@ -5,16 +5,18 @@ from dataclasses import replace
 from services.volunteers.context import Context
 from services.volunteers.domain.directory import TooManyResults
 from services.volunteers.operations.directory.rows import (
-    DirectoryPage,
     DirectoryRow,
     serialise_rows,
 )
 from services.volunteers.operations.people.view_volunteer import log_list_access
 from services.volunteers.store.search import Search
 from shared.auth import Identity
+from shared.paging import CountedPage
 
 
-def search_directory(filters: Search, *, actor: Identity, context: Context) -> DirectoryPage:
+def search_directory(
+    filters: Search, *, actor: Identity, context: Context
+) -> CountedPage[DirectoryRow]:
     """Return a page of results and their exact number. Raises CursorInvalid."""
     people, next_cursor, total = context.store.people.search_and_count(filters)
     log_list_access([person["_id"] for person in people], actor=actor, context=context)

@@ -8,10 +8,10 @@ from datetime import date
 
 from services.volunteers.context import Context
 from services.volunteers.domain import volunteers
-from services.volunteers.domain.dates import age_on
 from services.volunteers.domain.records import Consent, Volunteer, VolunteerChanges
 from services.volunteers.store.records import retry_on_conflict
 from shared.auth import Identity
+from shared.dates import age_on
 
 
 def renew_consent(version: str, *, actor: Identity, context: Context) -> Volunteer:

@@ -1,0 +1,17 @@
+"""Calendar arithmetic: ages and whole months."""
+
+from calendar import monthrange
+from datetime import date
+
+ADULT_AGE = 18
+
+
+def age_on(born: date, day: date) -> int:
+    """Return the age in whole years. A 29 February birthday falls on 1 March in common years."""
+    return day.year - born.year - ((day.month, day.day) < (born.month, born.day))
+
+
+def add_months(day: date, months: int) -> date:
+    """Add or, if negative, subtract months, clamping to the last day of a shorter month."""
+    year, month = divmod(day.year * 12 + day.month - 1 + months, 12)
+    return date(year, month + 1, min(day.day, monthrange(year, month + 1)[1]))
