@@ -1,9 +1,12 @@
-"""Follow merges of volunteer records in the services that replicate them.
+"""Move a service's data from a duplicate volunteer profile to the one that is kept, and back.
 
-Every row has an *origin*: the record that it was first written for, stored as ``merged_from`` once
-the row has moved. The row belongs with the origin's *holder*: the record that the origin is merged
-into now, or else the origin itself. Moving rows to their holder depends only on the origin's latest
-state, so the same code serves merging, undoing, chains of merges, replays and any order of events.
+Every row has an *origin*: the profile that it was first written for, stored as ``merged_from`` once
+the row has moved. The row belongs with the origin's *holder*: the profile that the origin is merged
+into now, or else the origin itself. Moving rows depends only on the origin's latest state, so the
+same code serves merging, undoing, chains of merges, replays and any order of events.
+
+*Declared rows* are those of the collections that the service's inventory of personal data marks
+with ``on_merge="move"``.
 """
 
 from collections.abc import Iterable, Mapping

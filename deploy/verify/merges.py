@@ -1,4 +1,4 @@
-"""Check that merged volunteers' credits are with the right record (invariants I3 and I7)."""
+"""Check that hours are with the right profile after merges of duplicates (invariants I3, I7)."""
 
 from collections.abc import Iterator
 
@@ -17,7 +17,7 @@ def _merged_people(databases: Databases) -> dict[str, Document]:
 
 @check("I3")
 def check_moves_supported(databases: Databases) -> Iterator[str]:
-    """Check that a credit only ever moved to a record that its origin was merged into."""
+    """Check that hours only moved to a profile that their original one was merged into."""
     people = _merged_people(databases)
     moved = {"merged_from": {"$exists": True}}
     for row in databases.hours["journals"].find(moved, session=databases.session):
@@ -28,7 +28,7 @@ def check_moves_supported(databases: Databases) -> Iterator[str]:
 
 @check("I7")
 def check_merges_followed(databases: Databases) -> Iterator[str]:
-    """Check that the credits posted before a merge or undo have followed it."""
+    """Check that the hours credited before a merge, or its undoing, have been moved."""
     people = _merged_people(databases)
     for origin, chains in journals(databases, by_origin=True) if people else ():
         if (person := people.get(origin)) and person.get("merge_history"):  # erasure removes it

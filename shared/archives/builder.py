@@ -1,4 +1,7 @@
-"""Build queued packages one item at a time. After an interruption, stored items are not redone."""
+"""Build queued archive packages: a year's records as PDF and JSON files, with a catalogue.
+
+Each record (item) is stored as it is finished, so an interrupted build resumes.
+"""
 
 import gc
 from collections.abc import Callable, Sequence
@@ -45,6 +48,8 @@ def build_packages(store: ArchiveStore, source: Source, clock: Clock) -> None:
 
 
 class _Build:
+    """One attempt to build a package."""
+
     def __init__(self, package: Package, store: ArchiveStore, clock: Clock) -> None:
         self._package, self._store, self._clock = package, store, clock
 
@@ -131,6 +136,7 @@ class _Build:
     def _finish(
         self, rows: Sequence[CatalogueRow], items: list[BagFile], notices: list[Notice]
     ) -> None:
+        """Add the catalogue, checksums and transfer form, and mark the package as ready."""
         package = self._package
         files = [self._save(*file) for file in catalogue_files(package, rows, notices).items()]
         files += [self._save(*file) for file in tag_files(package, items + files).items()]
@@ -189,5 +195,6 @@ def _damaged(zh: str, en: str) -> Notice:
 
 
 def _about(row: CatalogueRow, notice: Notice) -> Notice:
+    """Prefix a warning with the file number and title of its item."""
     item = f"{row.number} {row.title}"
     return Notice(zh=f"{item}：{notice['zh']}", en=f"{item}: {notice['en']}")

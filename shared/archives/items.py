@@ -1,4 +1,4 @@
-"""The description of archive items that a service gives to the shared writer."""
+"""The types with which a service describes the records to put in its annual archive."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field

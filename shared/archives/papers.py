@@ -1,4 +1,4 @@
-"""The papers about a package: its catalogue (归档文件目录, DA/T 22-2015) and transfer form."""
+"""Render an archive package's catalogue (归档文件目录, DA/T 22-2015) and transfer form."""
 
 import json
 from collections import Counter
@@ -64,7 +64,7 @@ def catalogue_files(
 
 
 def _cells(rows: Sequence[CatalogueRow]) -> list[Sequence[object]]:
-    """密级 stays empty, because it denotes state secrets."""
+    """Return the catalogue's table rows. The column for state secrecy (密级) stays empty."""
     return [
         (at, row.number, row.reference, row.author, row.title, row.day, "", row.pages, row.remark)
         for at, row in enumerate(rows, 1)
@@ -72,7 +72,7 @@ def _cells(rows: Sequence[CatalogueRow]) -> list[Sequence[object]]:
 
 
 def transfer_form(package: Package, rows: Sequence[CatalogueRow]) -> bytes:
-    """Render the form that both sides sign. It stays outside the bag, whose digest it holds."""
+    """Render the handover form, with the package's checksum, for office and archive to sign."""
     counts = Counter(row.retention for row in rows if row.files)
     classes = "，".join(f"{zh} {counts[code]} 件" for code, (zh, _) in RETENTION_CLASSES.items())
     listed_only, notices = len(rows) - counts.total(), len(package["notices"])

@@ -1,4 +1,4 @@
-"""Run builds in a child of the worker.
+"""Build annual archive packages in a child process of the background worker.
 
 Drawing PDFs in the worker would hold up its event loop, and leave the font in its memory.
 """

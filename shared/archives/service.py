@@ -1,4 +1,8 @@
-"""Authorise and carry out requests for one service's packages."""
+"""Create, list, download and delete archive packages, checking the caller's permissions.
+
+A package is a ZIP of one organisation's records for one year, for handing to a public archive. The
+fonds number (全宗号) is the code by which that archive identifies the organisation.
+"""
 
 from collections.abc import Iterator
 from dataclasses import asdict

@@ -1,7 +1,7 @@
-"""Authorise, log and run one service's part of moving out.
+"""Authorise, log and run one service's part of an organisation's full data export.
 
-move_outs   an audit log: by, at, organisation (its name),
-            organisation_path, identity_numbers, reason
+The ``move_outs`` collection is the audit log: by, at, organisation (its name), organisation_path,
+identity_numbers, reason.
 """
 
 from collections.abc import Callable, Iterable, Mapping
@@ -39,7 +39,7 @@ class ExportScope:
 
 @dataclass(frozen=True)
 class Exporter:
-    """A service's tables, and its look-ups by id."""
+    """Exports one service's records as a zip of spreadsheets."""
 
     service: str
     tables: Callable[[ExportScope], Iterable[ExportTable]]

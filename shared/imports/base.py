@@ -24,15 +24,17 @@ class BaseImporter:
         self._keys = keys
 
     def look_up(self, rows: Sequence[ParsedRow]) -> None:
-        """Prefetch nothing."""
+        """Load in advance what a batch of rows needs. By default there is nothing to load."""
 
     def seal(self, data: bytes, job_id: str) -> bytes:
+        """Encrypt an uploaded file for storage, if the importer has keys."""
         if self._keys is None:
             return data
         version = self._keys.version.to_bytes(_VERSION_BYTES)
         return version + self._keys.encrypt(data, f"{job_id}/upload")
 
     def unseal(self, data: bytes, job_id: str) -> bytes:
+        """Decrypt a file that ``seal`` returned."""
         if self._keys is None:
             return data
         version = int.from_bytes(data[:_VERSION_BYTES])

@@ -1,4 +1,4 @@
-"""Name organisations in spreadsheets, where several villages may share a name."""
+"""Find and write organisation names in spreadsheets, where several villages may share a name."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping

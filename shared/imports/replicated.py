@@ -1,4 +1,4 @@
-"""Import routes and pages for a service that knows organisations from its replicas."""
+"""Build spreadsheet import routes and pages for services that hold only copies of organisations."""
 
 from functools import partial
 from typing import Any

@@ -1,7 +1,7 @@
-"""Combine and separate the sign-ups of merged volunteer records (see shared/merges.py).
+"""Combine the sign-ups of two merged volunteer profiles, and separate them after an undo.
 
-A person has one sign-up per shift. Where both records have one, the better place counts, the other
-is stored in ``displaced`` for an undo, and the attendance of both is kept.
+A person has one sign-up (row) per shift. Where both profiles have one, the better status counts,
+the other is stored in ``displaced`` for an undo, and the attendance of both is kept.
 """
 
 from collections.abc import Mapping
@@ -34,7 +34,7 @@ _DERIVED_FIELDS = ("merged_from", "attendance_origins", "displaced", "first_in_a
 
 
 def split(row: SignUp) -> Parts:
-    """Separate a row into one sign-up per origin."""
+    """Separate a combined sign-up into the original ones, by the profile each was made for."""
     holder, origins = row["volunteer_id"], row.get("attendance_origins", {})
     common = {name: value for name, value in row.items() if name not in _DERIVED_FIELDS}
     opened, displaced = row["open"], row.get("displaced", {})
@@ -61,7 +61,7 @@ def split(row: SignUp) -> Parts:
 
 
 def join(first: SignUp, second: SignUp) -> SignUp:
-    """Join two sign-ups of the same origin."""
+    """Join two sign-ups that were made for the same profile and shift."""
     intervals = [*first["intervals"], *second["intervals"]]
     unique = {interval["attendance_id"]: interval for interval in intervals}
     opened = first["open"] or second["open"]
@@ -75,7 +75,7 @@ def can_combine(parts: Mapping[str, SignUp]) -> bool:
 
 
 def combine(parts: Mapping[str, SignUp], holder: str) -> SignUp:
-    """Build the holder's row from sign-ups of which at most one is checked in."""
+    """Build one sign-up for the kept profile (``holder``). At most one part may be checked in."""
     best = min(parts, key=lambda origin: (*_rank(parts[origin]), origin != holder, origin))
     row = parts[best].copy()
     intervals = [interval for part in parts.values() for interval in part["intervals"]]
@@ -107,9 +107,11 @@ def _attendance_ids(row: SignUp) -> list[str]:
 
 
 def _rank(row: SignUp) -> tuple[bool, int, bool, int]:
+    """Return a sort key that puts first the sign-up to keep: attended, then by status."""
     order = (*_STATUS_ORDER, row["status"]).index(row["status"])
     return not _attendance_ids(row), order, not row.get("guardian_id"), row["queue"] or 0
 
 
 def _place(row: SignUp) -> SignUp:
+    """Return the status, role and answers that an undo needs to restore a sign-up."""
     return cast(SignUp, {name: value for name, value in row.items() if name in _PLACE_FIELDS})

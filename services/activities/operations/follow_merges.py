@@ -1,6 +1,7 @@
-"""Bring a merged record's sign-ups and course results to its holder, or back after an undo.
+"""Move sign-ups and course results from a duplicate volunteer profile to the one that is kept.
 
-See shared/merges.py for the terms. Each shift is one transaction, and a rerun finishes the rest.
+Undoing the merge moves them back. The *origin* is the duplicate, and the *holder* the profile that
+should have its data now. Each shift is one transaction, and a rerun finishes the rest.
 """
 
 from collections.abc import Iterable, Sequence
@@ -28,7 +29,10 @@ from shared.stored_texts import MERGED
 
 
 def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> set[str]:
-    """Follow the merges that involve these records, and return their holders. Raises Hold."""
+    """Move the data of merges that involve these profiles; return the ids that now have it.
+
+    Raises Hold (retry later).
+    """
     involved = context.store.merges.involving(volunteer_ids)
     for merge in involved:
         _follow(merge, context)
@@ -36,6 +40,7 @@ def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> set[str]
 
 
 def _follow(merge: Merge, context: Context) -> None:
+    """Move one duplicate's sign-ups, and recompute the results of finished courses."""
     store = context.store
     rows = store.merged_sign_ups.list_for_people(merge.holders)
     rows = [row for row in rows if merge.origin in merges.split(row)]
@@ -127,7 +132,7 @@ def _replace(
     events: Sequence[OutboxEntry],
     transaction: TransactionContext,
 ) -> None:
-    """Replace a person's row with ``parts``, and update their busy times."""
+    """Replace a person's sign-up with the combination of ``parts``; update their busy times."""
     store, session = transaction.store, transaction.session
     person = store.people.require(volunteer_id, session)
     busy = person["busy"]

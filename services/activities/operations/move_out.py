@@ -1,4 +1,7 @@
-"""Export activities in the columns of their import: held shifts as archives, others as drafts."""
+"""Export activities as a table that another installation can import.
+
+Past shifts are marked for import as archived activities, and future ones as drafts.
+"""
 
 from collections import Counter
 from collections.abc import Iterator

@@ -19,7 +19,7 @@ def pages(context: Context) -> Pages:
     @routes.post("/archives/start")
     @allow("coordinator")
     def start_package() -> Response:
-        """Take the form on from the registers service, which has had its fonds number confirmed."""
+        """Queue the activities package. The registers service has already checked this form."""
         values = Form().load(NewArchive()) | {"correct_fonds": True}
         archives.create(cast(ArchiveRequest, values), current())
         return done(f"{URL}?watch=1", "已开始生成档案包。", "The packages are being created.")

@@ -1,4 +1,4 @@
-"""Stream the activities of a subtree for moving out."""
+"""Stream the activities of an organisation and those below it, for the full data export."""
 
 from collections import Counter
 from collections.abc import Iterator

@@ -1,4 +1,4 @@
-"""Serve the award rounds of the registers service: summarise nominees and record winners."""
+"""Handle events about awards: send a nominee's hours and training, or record a winner's honour."""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -21,7 +21,7 @@ _LISTED_TRAININGS = 10
 
 
 def handle_award_events(events: Sequence[Event], *, context: Context) -> None:
-    """Handle each event once, in any order. Raises Hold until its people are replicated."""
+    """Handle each event once. Raises Hold (retry later) while a volunteer is not known here."""
     for event in events:
         (_record_honour if event["type"] == HonourDecided.type else _summarise)(event, context)
 
@@ -38,6 +38,7 @@ def _record_honour(event: Event, context: Context) -> None:
 
 
 def _summarise(event: Event, context: Context) -> None:
+    """Publish the total hours and training of a nominee, or of a nominated group's members."""
     request, store = event["data"], context.store
     ids = {Merge.from_person(_get_person(key, context)).holder for key in request["volunteer_ids"]}
     balances = [get_balance(key, context.today, store=store) for key in ids]

@@ -32,7 +32,7 @@ def _key_of(record: Mapping[str, Any]) -> str:
 
 
 class _RecordImporter(BaseImporter):
-    """An importer into the collection of its name. Records belong to the person's organisation."""
+    """The base of both importers. Each record belongs to its volunteer's organisation."""
 
     name: str
     columns: Sequence[Column]
@@ -72,6 +72,7 @@ class _RecordImporter(BaseImporter):
             cases.create(record, by=uploader_of(job), case_id=case_id, check_people=False)
 
     def known(self, keys: Sequence[str]) -> set[str]:
+        """Return the keys of the rows that are already stored."""
         stored = self._records.of_volunteers({json.loads(key)[0] for key in keys})
         return set(map(_key_of, stored)).intersection(keys)
 

@@ -1,8 +1,8 @@
-"""Journals of hours imported from earlier records.
+"""Ledger entries (journals) for past hours that were imported from a spreadsheet.
 
-They count towards a volunteer's minutes and star rating. They have no attendance, so no hour rule
-or public notice applies. Like an attendance, each imported row has a chain of journals
-numbered from 0: a credit, then perhaps its reversal.
+They count towards a volunteer's minutes and star rating. They have no attendance, so no daily limit
+or objection period applies. Each imported row has a chain of journals numbered from 0: a credit,
+then perhaps its reversal.
 """
 
 from calendar import monthrange
@@ -100,10 +100,10 @@ def build_import_reversal(credit: ImportedJournal, reason: str, at: datetime) ->
 def plan_import_moves(
     active: Iterable[ImportedJournal], chains: Mapping[str, Sequence[str]], at: datetime
 ) -> Iterator[ImportedJournal]:
-    """Yield a reversal and a new credit for each row that a merge or its undoing has changed.
+    """Yield the reversals and new credits that move hours between merged volunteer profiles.
 
-    ``chains`` maps each origin to the records that it is merged into. A row counts 0 minutes while
-    its holder already has the same row, or is the person who approved it.
+    ``chains`` maps each profile that rows were imported for to those it is merged into. A row
+    counts 0 minutes while the kept profile has the same row, or belongs to the row's approver.
     """
     held: set[tuple[str, str]] = set()
     for credit in sorted(active, key=lambda row: (len(chains[origin_of(row)]), row["_id"])):
@@ -155,7 +155,7 @@ def active_imports(journals: Iterable[ImportedJournal]) -> list[ImportedJournal]
 
 
 def lies_within(period: str, first: date, last: date, imported_on: date) -> bool:
-    """Return whether a day, month or year, as far as it had passed, is inside the date range."""
+    """Return whether a day, month or year is inside the range, ignoring days after the import."""
     year, *rest = map(int, period.split("-"))
     begins = date(year, *[*rest, 1, 1][:2])
     month = rest[0] if rest else 12

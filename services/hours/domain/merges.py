@@ -1,9 +1,13 @@
-"""Rules for moving credits between merged volunteer records (see shared/merges.py).
+"""Rules for moving hours from a duplicate volunteer profile to the one that is kept, and back.
 
-Journals are never edited. A credit moves by a reversal for one record and a new credit for the
-other, in the same attendance's chain. If its minutes stay the same, the new credit *continues* the
-old one and inherits its public notice, objections and time credits. A credit that no record may
-hold is *withheld*: it is reversed, and credited again once a record may.
+A journal is an immutable ledger entry: a credit of minutes for an attendance, or its reversal. A
+claim is an attendance to be credited. A credit's *origin* is the profile that earned it, and its
+*holder* the profile that should have it now.
+
+A credit moves by a reversal for one profile and a new credit for the other. If its minutes stay the
+same, the new credit *continues* the old one: it inherits its public notice (the period for
+objections), objections and time credits. A credit that no profile may hold is *withheld*: it is
+reversed, and credited again once a profile may.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -23,7 +27,7 @@ def origin_of(record: Mapping[str, Any]) -> str:
 
 
 def noticed_id(credit: Journal) -> str:
-    """Return the id under which a credit is put on public notice and earns time credits."""
+    """Return the credit's id before any merge, to which its notice and time credits refer."""
     return credit.get("continues", credit["_id"])
 
 
@@ -33,7 +37,7 @@ def last_journals(journals: Iterable[Journal]) -> dict[str, Journal]:
 
 
 def reassign(claim: Claim, volunteer_id: str) -> Claim:
-    """Return the claim as an uncredited claim of another record."""
+    """Return a copy of the claim for another volunteer, with no minutes counted yet."""
     origin = origin_of(claim.record)
     record: AttendanceSnapshot = {**claim.record, "volunteer_id": volunteer_id}
     record["merged_from"] = origin
@@ -76,7 +80,7 @@ def plan_moves(
 
 
 def next_credit_entry(last: Journal) -> int:
-    """Return the sequence number of the next credit in the chain that ends with ``last``."""
+    """Return the sequence number of an attendance's next credit, given its latest journal."""
     return entry_number(last) + (2 if last["kind"] == "credit" else 1)
 
 
@@ -107,14 +111,17 @@ def merge_fields(
 
 
 def active_successor(key: str, chain: Iterable[Journal]) -> Journal | None:
-    """Return the active credit that is ``key``, or that only merges have put in its place."""
+    """Return the credit with id ``key`` or, if a merge moved it, its replacement.
+
+    Return None if it has been corrected or reversed.
+    """
     ordered = sorted((journal for journal in chain if journal["_id"] >= key), key=entry_number)
     is_corrected = any("merged_ids" not in journal for journal in ordered[1:])
     return ordered[-1] if ordered and ordered[-1]["kind"] == "credit" and not is_corrected else None
 
 
 def attendance_data(journal: Journal) -> dict[str, Any]:
-    """Rebuild the event data of a journal's attendance, to hold it until identification."""
+    """Rebuild a journal's attendance event, to credit it once the volunteer shows an ID."""
     data = {
         name: value.isoformat() if isinstance(value, datetime) else value
         for name, value in journal.items()

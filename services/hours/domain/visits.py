@@ -1,4 +1,4 @@
-"""Treat a confirmed visit to a family as an attendance at a shift of exactly its length."""
+"""Convert a volunteer's confirmed home visit to an attendance, so that it earns hours."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -14,6 +14,8 @@ VISIT_ACTIVITY_ID = "0" * 24
 
 
 class CorrectTheVisit(Conflict):
+    """Raised when asking to correct a visit's hours in the ledger instead of on the visit."""
+
     zh = "走访的时间请在“我的结对”中更正，或联系管理员。"
     en = "Correct a visit's times under My pairings, or ask a coordinator."
 

@@ -1,4 +1,4 @@
-"""Export the hours, training and honours of an organisation's people, for their imports."""
+"""Export volunteers' hours, training and honours as tables that another installation can import."""
 
 from collections.abc import Iterator
 from itertools import islice
@@ -66,7 +66,7 @@ def _batches(scope: ExportScope, context: Context) -> Iterator[dict[str, Cells]]
 
 
 def _hours(people: dict[str, Cells], scope: ExportScope, context: Context) -> list[Cells]:
-    """List a row for each credit. They add up to the balances."""
+    """List a row for each unreversed ledger entry, so that the rows add up to each total."""
     store = context.store
     store.reads.add(scope.by, list(people), context.clock())
     rows: list[Cells] = [
@@ -101,6 +101,7 @@ def _hours(people: dict[str, Cells], scope: ExportScope, context: Context) -> li
 
 
 def _records(records: Records, scope: ExportScope, context: Context) -> Iterator[Cells]:
+    """Yield a row for each honour or training record that is not revoked."""
     for people in _batches(scope, context):
         for record in records.of_volunteers(people):
             if not record.get("revoked"):

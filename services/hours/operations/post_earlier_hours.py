@@ -1,7 +1,8 @@
-"""Post approved imports of earlier hours to the ledger, and reverse them.
+"""Credit volunteers with past hours from an approved spreadsheet, or reverse that import.
 
-Journal ids derive from the import, the volunteer and the row, so a duplicate event changes nothing.
-A reversal that overtakes its approval posts both journals.
+Each spreadsheet row becomes a journal: one entry in the hours ledger. Journal ids derive from the
+import, the volunteer and the row, so a duplicate event changes nothing. If a reversal arrives
+before its approval, both the credit and the reversal are written.
 """
 
 from collections import defaultdict
@@ -39,7 +40,7 @@ _ROWS_PER_TRANSACTION = 500  # check-outs are credited in between
 
 
 class ImportPosting(NamedTuple):
-    """Journals of one kind, import and volunteer, which make one message."""
+    """One volunteer's credits, or reversals, from one import. They are published as one event."""
 
     journals: list[ImportedJournal]
     source: str
@@ -47,15 +48,21 @@ class ImportPosting(NamedTuple):
 
 
 def post_earlier_hours(events: Sequence[Event], *, context: Context) -> None:
-    """Apply ``earlier_hours_decided`` events. Each event's rows are posted atomically."""
+    """Write the ledger entries for approved or reversed imports, atomically for each event."""
     for batch in _split(events):
         context.store.transaction(partial(_apply_decisions, batch, context))
 
 
-def move_imported_hours(holders: Sequence[str], context: Context, session: ClientSession) -> None:
-    """Bring the imported hours of a merge's records to their holders. Safe to rerun."""
+def move_imported_hours(
+    volunteer_ids: Sequence[str], context: Context, session: ClientSession
+) -> None:
+    """Transfer imported hours from a duplicate profile to the one it was merged into.
+
+    If the merge was undone, transfer them back. ``volunteer_ids`` lists every profile that may have
+    these hours now. Safe to rerun.
+    """
     store, at = context.store, context.clock()
-    active = store.imported.unreversed(holders, session)
+    active = store.imported.unreversed(volunteer_ids, session)
     origins = set(map(origin_of, active))
     people = store.copies.people(origins, session)
     chains = {key: people.get(key, {}).get("merge_chain", ()) for key in origins}
@@ -71,10 +78,12 @@ def move_imported_hours(holders: Sequence[str], context: Context, session: Clien
 
 
 def entry_id_of(decision: Mapping[str, Any], row: Mapping[str, Any]) -> str:
+    """Return the id prefix that all ledger entries for one spreadsheet row share."""
     return id_from(decision["import_id"], decision["volunteer_id"], row["key"])
 
 
 def _split(events: Sequence[Event]) -> Iterator[Sequence[Event]]:
+    """Group events into batches small enough for one transaction."""
     start = rows = 0
     for end, event in enumerate(events, 1):
         rows += len(event["data"]["rows"])
@@ -84,6 +93,7 @@ def _split(events: Sequence[Event]) -> Iterator[Sequence[Event]]:
 
 
 def _apply_decisions(events: Sequence[Event], context: Context, session: ClientSession) -> None:
+    """Credit the rows that are not in the ledger yet, and reverse those of reversed imports."""
     at, postings = context.clock(), []
     last = context.store.imported.last_of(
         (entry_id_of(event["data"], row) for event in events for row in event["data"]["rows"]),
@@ -141,7 +151,10 @@ def _write(
 def _post_time_credits(
     journals: Sequence[ImportedJournal], context: Context, session: ClientSession, at: datetime
 ) -> None:
-    """Award or reclaim time credits. A row that a merge only moves keeps its earning."""
+    """Award or reclaim time credits, the currency that volunteers spend on rewards.
+
+    Hours that only move between merged profiles do not earn them a second time.
+    """
     earning = sorted((row for row in journals if "earning_id" in row), key=itemgetter("_id"))
     last = list({row["earning_id"]: row for row in earning}.items())
     for start in range(0, len(last), _ROWS_PER_TRANSACTION):
@@ -154,6 +167,7 @@ def _post_time_credits(
 
 
 def _build_event(posting: ImportPosting, new_stars: Mapping[str, int], at: datetime) -> Event:
+    """Build the event that announces the hours credited or reversed, and any new star rating."""
     first = posting.journals[0]
     person = first["volunteer_id"]
     data: dict[str, object] = {

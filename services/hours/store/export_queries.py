@@ -1,4 +1,4 @@
-"""Read all years' credits of given volunteers for moving out."""
+"""Read volunteers' credited hours of all years, for the full data export."""
 
 from collections.abc import Sequence
 

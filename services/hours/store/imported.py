@@ -1,4 +1,4 @@
-"""Queries on the journals of imported hours (domain/imported.py)."""
+"""Query the ledger entries (journals) that credit or reverse hours imported from spreadsheets."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
@@ -44,7 +44,7 @@ class ImportedJournals:
         return sorted(rows, key=lambda row: (row["date"] or "", row["_id"]), reverse=True)
 
     def active(self, volunteer_ids: Iterable[str]) -> list[ImportedJournal]:
-        """Return the credits that count for these volunteers, by date."""
+        """Return these volunteers' unreversed credits of more than 0 minutes, by date."""
         return list(filter(imported_minutes, self.unreversed(volunteer_ids)))
 
     def unreversed(

@@ -1,4 +1,4 @@
-"""Decide which records of namesakes probably belong to one person."""
+"""Decide whether two volunteer profiles with similar names probably belong to one person."""
 
 from services.volunteers.domain.merges import has_document
 from services.volunteers.domain.records import Volunteer

@@ -116,7 +116,7 @@ def check_merge(duplicate: Volunteer, survivor: Volunteer, *, leads_team: bool) 
 
 
 def chain_changes(person: Volunteer, chain: Sequence[str]) -> VolunteerChanges:
-    """Return the changes that merge a record into those in ``chain``, nearest first."""
+    """Return the fields that mark a profile as merged into those in ``chain``, nearest first."""
     return {
         "merged_into": chain[-1] if chain else None,
         "merge_chain": list(chain),
@@ -125,7 +125,10 @@ def chain_changes(person: Volunteer, chain: Sequence[str]) -> VolunteerChanges:
 
 
 def inherit(survivor: Volunteer, duplicate: Volunteer) -> VolunteerChanges:
-    """Add the duplicate's opt-outs and lists; the later expiry wins. Raises MergeTooLarge."""
+    """Add the duplicate's teams, qualifications, skills, interests and opt-outs to the survivor.
+
+    For a qualification that both have, the later expiry wins. Raises MergeTooLarge.
+    """
     holdings, inherited = _holdings(survivor), _inherited(survivor)
     for key, until in _holdings(duplicate).items():
         if holdings.get(key, "") < until:
@@ -145,7 +148,7 @@ def inherit(survivor: Volunteer, duplicate: Volunteer) -> VolunteerChanges:
 def disinherit(
     survivor: Volunteer, duplicate: Volunteer, others: Sequence[Volunteer]
 ) -> VolunteerChanges:
-    """Remove the entries that came from the duplicate alone and have not been edited since."""
+    """Undo ``inherit``: remove the entries that only the duplicate had, unless edited since."""
     holdings, inherited = _holdings(survivor), _inherited(survivor)
     remaining = [_holdings(other) for other in others]
     for key, until in _holdings(duplicate).items():
@@ -159,6 +162,7 @@ def disinherit(
 
 
 def _holdings(person: Volunteer) -> Holdings:
+    """Return a profile's teams, qualifications, skills and interests, each with its expiry."""
     expiry = {
         ("qualifications", entry["name"]): entry["until"]
         for entry in person.get("qualification_expiry", ())
@@ -174,6 +178,7 @@ def _list_entries(person: Volunteer) -> Iterator[tuple[str, str]]:
 
 
 def _inherited(person: Volunteer) -> dict[tuple[str, str], str | None]:
+    """Return the entries gained in merges, each with the profile's own earlier expiry, if any."""
     return {(row["field"], row["value"]): row["own_until"] for row in person.get("inherited", ())}
 
 

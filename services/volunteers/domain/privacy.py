@@ -139,9 +139,11 @@ def blank_profile(person: Volunteer) -> VolunteerChanges:
 
 
 def archive_document(person: Volunteer, document: IdentityDocument | None) -> IdentityDocument:
-    """Build a deleted account's placeholder document; without ``document`` it names nobody.
+    """Build the value that replaces a deleted account's ID document.
 
-    It is encrypted like any ID number. Its blind index differs, so the owner can register again.
+    It holds the name and ID number, so that retained hours can be attributed; without ``document``
+    it holds neither. It is encrypted like any ID number, but is not found by that number, so the
+    owner can register again.
     """
     owner = document and [person["name"], None if document.kind == UNVERIFIED else document.number]
     return placeholder_document(json.dumps({"erased": person["_id"], "owner": owner}))

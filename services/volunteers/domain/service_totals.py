@@ -1,4 +1,4 @@
-"""Sum a volunteer's credits by year, month and day."""
+"""Sum a volunteer's credited minutes by year, month and day, for directory searches."""
 
 import re
 from bisect import bisect_left
@@ -65,7 +65,7 @@ def range_total(first: date, last: date) -> Callable[[str], int]:
 
 
 def lower_bound(day: str) -> str:
-    """Shorten a first day, so that it includes service dated by just that month or year."""
+    """Shorten 2025-01-01 to 2025, so that a range includes hours dated only by year or month."""
     return re.sub(r"(-01)+$", "", day)
 
 

@@ -66,6 +66,7 @@ class DateRangeSearch:
 
     @cached_property
     def _unlisted(self) -> set[str]:
+        """The ids of the merged and deleted profiles, which results leave out."""
         query = search.UNLISTED | {"$nor": [search.listed(self._filters)]}
         return {row["_id"] for row in self._people.find(query, ["_id"], hint="unlisted")}
 
@@ -84,13 +85,14 @@ class DateRangeSearch:
 
     @cached_property
     def _too_many(self) -> set[str]:
+        """The ids of the people who served more than the maximum in the range."""
         if (maximum := self._filters.max_minutes) is None:
             return set()
         return {person for person, minutes in self._minutes.items() if minutes > maximum}
 
     @cached_property
     def _matches(self) -> dict[str, int]:
-        """The matches who served in the range."""
+        """The minutes of the people who served in the range and match every filter."""
         minimum, excluded = self._filters.min_minutes, self._too_many
         if minimum <= 1 and not excluded:
             return self._minutes

@@ -1,4 +1,4 @@
-"""Stream the people of a subtree for moving out."""
+"""Stream the volunteers of an organisation and those below it, for the full data export."""
 
 from collections.abc import Iterator
 from typing import cast

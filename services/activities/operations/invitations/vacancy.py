@@ -37,7 +37,7 @@ class Skipped(TypedDict):
 
 
 def get_vacancy(shift_id: str, role_id: str | None, caller: Identity, context: Context) -> Vacancy:
-    """Raises NoSuchShift, OutOfScope, ChooseRole, UnknownRole."""
+    """Load a role and its free places. Raises NoSuchShift, OutOfScope, ChooseRole, UnknownRole."""
     activity = get_managed_activity(shift_id, caller, context.store)
     shift = find_shift(activity, shift_id)
     role = eligibility.choose_role(shift, role_id)
@@ -47,7 +47,10 @@ def get_vacancy(shift_id: str, role_id: str | None, caller: Identity, context: C
 
 
 def check_open(vacancy: Vacancy, context: Context) -> None:
-    """Raises NotOpen, WindowNotOpen, WindowClosed, ShiftBegun, NoFreePlaces."""
+    """Check that people can still sign up for the role.
+
+    Raises NotOpen, WindowNotOpen, WindowClosed, ShiftBegun, NoFreePlaces.
+    """
     eligibility.check_window(vacancy.activity, vacancy.shift, context.clock(), context.zone)
     if not vacancy.free:
         raise NoFreePlaces()

@@ -1,4 +1,4 @@
-"""Link each date of a series to the plan items of its own year."""
+"""Link each date of a recurring activity to the items of that year's work plan."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -8,9 +8,9 @@ from services.activities.domain.case_links import TASK
 
 
 def links_for_date(case_ids: Sequence[str], starts_at: datetime, context: Context) -> list[str]:
-    """Replace earlier years' plan items with their namesakes in the year of ``starts_at``.
+    """Replace earlier years' plan items with those of the same title in the date's year.
 
-    An item without a namesake is dropped, which lists the date as unassigned.
+    An item without such a match is dropped, which lists the date as unassigned.
     """
     copies, year = context.store.copies, starts_at.astimezone(context.zone).year
     cases = copies.cases(case_ids)

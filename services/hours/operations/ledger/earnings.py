@@ -1,4 +1,7 @@
-"""Prepare the journals that award time credits for hours, or reclaim them."""
+"""Build the ledger entries (journals) that award or reclaim time credits.
+
+Time credits are the currency that volunteers earn with their hours and spend on rewards.
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -23,7 +26,7 @@ def earning_journals(
     now: datetime,
     session: ClientSession,
 ) -> list[CurrencyJournal]:
-    """Build each credit's earning, and donation journals for amounts above the wallet's cap."""
+    """Award time credits for (hours entry, minutes) pairs; donate any above a wallet's cap."""
     store = context.store
     book, today = store.rules.book(), now.astimezone(context.zone).date()
     people = store.copies.people({credit["volunteer_id"] for credit, _ in amounts}, session)
@@ -50,7 +53,7 @@ def earning_journals(
 def reversal_journals(
     reasons: Mapping[str, str | None], context: Context, now: datetime, session: ClientSession
 ) -> list[CurrencyJournal]:
-    """Build the reversals of whatever these credits have earned. ``reasons`` is by credit id."""
+    """Reclaim the time credits of reversed hours. ``reasons`` is keyed by hours entry id."""
     keys = [f"{kind}:{key}" for key in reasons for kind in ("earn", "cap")]
     stored = context.store.currency_journals.get_many(keys, session)
     return [

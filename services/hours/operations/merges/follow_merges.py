@@ -1,6 +1,8 @@
-"""Bring a merged record's hours, time credits and other rows to its holder, or back after an undo.
+"""Move hours, time credits and records from a duplicate volunteer profile to the one that is kept.
 
-See shared/merges.py for the terms. Each step reads the stored state and is safe to rerun.
+Undoing the merge moves them back. The *origin* is the duplicate. The *holder* is the profile that
+should have its data now: the kept one, or after an undo the duplicate again. Each step reads the
+stored state and is safe to rerun.
 """
 
 from collections import defaultdict
@@ -28,13 +30,16 @@ BATCH_SIZE = 200
 
 
 def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> None:
-    """Follow the merges that involve these records. One round trip if there are none."""
+    """Move the data of any merges, or undone merges, that involve these profiles."""
     for merge in context.store.merges.involving(volunteer_ids):
         _follow(merge, context)
 
 
 def move_leftovers(*, context: Context) -> int:
-    """Move rows written for merged records afterwards, and wallets that are no longer frozen."""
+    """Move what duplicates still have: late records, and balances that were frozen.
+
+    Return the number of such profiles.
+    """
     store = context.store
     if not (merged := store.merges.merged_ids()):
         return 0
@@ -46,6 +51,7 @@ def move_leftovers(*, context: Context) -> int:
 
 
 def _follow(merge: Merge, context: Context) -> None:
+    """Move one duplicate's attendance hours, imported hours, wallet balance and other records."""
     store = context.store
     while store.transaction(partial(_move_credits, merge.origin, context)):
         pass
@@ -55,7 +61,10 @@ def _follow(merge: Merge, context: Context) -> None:
 
 
 def _move_credits(origin: str, context: Context, session: ClientSession) -> bool:
-    """Move one batch of credits and recount their neighbours. Return whether any moved."""
+    """Move one batch of attendance hours, reapplying overlap rules and daily limits.
+
+    Return whether any moved.
+    """
     store = context.store
     merge = store.merges.lock(origin, session)
     journals = store.journals.list_for_volunteers(merge.holders, session)
@@ -105,7 +114,7 @@ def _move_imported(origin: str, context: Context, session: ClientSession) -> Non
 
 
 def _move_wallet(origin: str, context: Context, session: ClientSession) -> None:
-    """Carry the origin's own balance to the holder. A frozen wallet waits until it is unfrozen."""
+    """Transfer the duplicate's time credits. A frozen wallet waits until it is unfrozen."""
     store, at = context.store, context.clock()
     merge = store.merges.lock(origin, session)
     name, target = volunteer_wallet(origin), volunteer_wallet(merge.holder)

@@ -1,4 +1,4 @@
-"""Work out the amounts that a spreadsheet row states, and whether they are possible."""
+"""Read the hours in a spreadsheet row of past service, and check that they are possible."""
 
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date
@@ -50,9 +50,10 @@ class Amount(NamedTuple):
 
 
 def read_amounts(values: Mapping[str, Any], present: Collection[str]) -> list[Amount]:
-    """Return a row's non-zero amounts: one per year column, 信用 and 荣誉时数, or else its total.
+    """Return a row's non-zero amounts.
 
-    Raises HoursMissing, TotalDiffers, YearDiffers.
+    They come from its columns per year, or else its credit and honorary hours, or else
+    its total. Raises HoursMissing, TotalDiffers, YearDiffers.
     """
     period = values["date"] or values["year"] or ""
     if not period.startswith(values["year"] or ""):
@@ -76,7 +77,7 @@ def read_amounts(values: Mapping[str, Any], present: Collection[str]) -> list[Am
 
 
 def check_possible(amount: Amount, birth_date: str, today: date) -> None:
-    """Raise DateImpossible or TooManyHours."""
+    """Check that the hours fit their date. Raises DateImpossible, TooManyHours."""
     period = amount.period
     earliest = max(birth_date, str(YEARS[0]))[: len(period)]
     if not earliest <= period <= today.isoformat():
@@ -87,5 +88,5 @@ def check_possible(amount: Amount, birth_date: str, today: date) -> None:
 
 
 def overlaps(period: str, others: Iterable[str]) -> bool:
-    """Return whether a period contains or lies within any other. An unknown period may."""
+    """Return whether a period contains or lies within another. An unknown one overlaps all."""
     return any(other.startswith(period) or period.startswith(other) for other in others)

@@ -1,4 +1,4 @@
-"""Replicate credited hours and course passes for the directory, and follow merges."""
+"""Copy credited hours and course passes from other services, for volunteer directory searches."""
 
 from collections.abc import Sequence
 from datetime import datetime, tzinfo

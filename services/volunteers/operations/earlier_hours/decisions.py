@@ -1,4 +1,7 @@
-"""Approve, reject or reverse an import. Each is one transaction; the worker then publishes it."""
+"""Approve, reject or reverse a spreadsheet import of past hours.
+
+Each decision is one transaction. A background job then sends it to the hours service.
+"""
 
 from collections.abc import Callable
 
@@ -118,6 +121,7 @@ def _decide(
     by: Identity,
     context: Context,
 ) -> HoursImport:
+    """Save a decision. ``check`` refuses it or returns the import's new status."""
     repository = context.store.earlier_hours
 
     def write(session: ClientSession) -> HoursImport:

@@ -89,6 +89,7 @@ class HoursImporter:
         return self._context.today
 
     def look_up(self, rows: Sequence[ParsedRow]) -> None:
+        """Note the next batch of rows, whose volunteers are then found in one query."""
         self._batch = rows  # loaded with its first entry, which brings the job's scope
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry | None:

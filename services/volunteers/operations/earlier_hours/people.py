@@ -61,6 +61,8 @@ class MatchedPerson(NamedTuple):
 
 
 class _Keys(NamedTuple):
+    """A row's normalised search values. ``indexes`` are keyed hashes of its ID number."""
+
     number: str
     phone: str
     indexes: list[str]
@@ -68,7 +70,7 @@ class _Keys(NamedTuple):
 
 
 class PersonFinder:
-    """Matches within the subtree ``path``, with one query per batch of new people."""
+    """Finds volunteers in the organisation at ``path`` or below it, with one query per batch."""
 
     def __init__(self, context: Context, path: str) -> None:
         self._context, self._path = context, path

@@ -1,4 +1,4 @@
-"""Collect the totals and warnings that the uploader and the approver see."""
+"""Collect the totals and warnings shown before a spreadsheet of past hours is approved."""
 
 from collections import Counter, defaultdict
 

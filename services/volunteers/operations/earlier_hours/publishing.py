@@ -20,7 +20,10 @@ PEOPLE_PER_BATCH, _ROWS_PER_BATCH = 50, 2_000
 
 
 def import_hours(*, context: Context) -> None:
-    """Publish all decisions and check all uploads. Decisions go first, so that checks see them."""
+    """Publish pending approvals and reversals, then validate the uploaded spreadsheets.
+
+    In that order, validation knows which rows have been imported already.
+    """
     store = context.store
     while True:
         if store.earlier_hours.has_running():
@@ -102,6 +105,7 @@ def _reverse_batch(
 
 
 def _limit_rows(groups: Sequence[VolunteerRows]) -> Iterator[VolunteerRows]:
+    """Yield volunteers' groups of rows until one transaction's worth is reached."""
     rows = 0
     for group in groups:
         yield group

@@ -1,4 +1,4 @@
-"""Import organisations from a spreadsheet in which each follows its parent."""
+"""Import organisations from a spreadsheet that lists each parent before its children."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -72,7 +72,7 @@ class AreaCodeTaken(Conflict):
 
 
 class OrganisationImporter(BaseImporter):
-    """The importer for one job. Its keys are "<parent id>|<name>" and area codes."""
+    """Validates and saves the organisations of one uploaded spreadsheet."""
 
     name = "organisations"
     columns = COLUMNS
@@ -105,6 +105,7 @@ class OrganisationImporter(BaseImporter):
         return Entry(keys, dict(node))
 
     def known(self, keys: Sequence[str]) -> set[str]:
+        """Return the keys (parent id with name, or area code) that an organisation already has."""
         return self._store.import_lookups.organisation_keys(keys)
 
     def write(self, records: Sequence[Organisation], job: Document, session: ClientSession) -> None:

@@ -80,7 +80,7 @@ class TeamUnclear(Invalid):
 
 
 class _TeamRow(NamedTuple):
-    """A checked row. As JSON it is its own key, which is known once all of it is stored."""
+    """A validated row. Its JSON form is the key by which repeated rows are recognised."""
 
     organisation_id: str
     name: str
@@ -89,7 +89,7 @@ class _TeamRow(NamedTuple):
 
 
 class TeamImporter(BaseImporter):
-    """The importer for one job."""
+    """Validates and saves the teams of one uploaded spreadsheet."""
 
     name = "teams"
     columns = COLUMNS
@@ -124,6 +124,7 @@ class TeamImporter(BaseImporter):
         return Entry([json.dumps(row)], row._asdict())
 
     def known(self, keys: Sequence[str]) -> set[str]:
+        """Return the keys of the rows whose team, leaders and members are all stored already."""
         return {key for key in keys if self._is_stored(_TeamRow(*json.loads(key)))}
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:

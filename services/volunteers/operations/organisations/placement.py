@@ -1,4 +1,8 @@
-"""Put volunteers and teams where they belong after their organisation has moved or merged."""
+"""Put volunteers and teams where they belong after their organisation has moved or merged.
+
+A record's ``handover`` notes which organisation a merger took it from and gave it to, so that
+revoking the merger can return it.
+"""
 
 from collections.abc import Collection
 
@@ -17,13 +21,14 @@ from services.volunteers.store.handovers import Handovers
 
 
 class Placement:
-    """A cached view of the tree. Updates raise Changed on a concurrent edit."""
+    """Reassigns volunteers and teams to organisations. Raises Changed on a concurrent edit."""
 
     def __init__(self, context: Context, session: ClientSession | None = None) -> None:
         self._context, self._session = context, session
         self._nodes: dict[str, Organisation] = {}
 
     def node(self, key: str) -> Organisation:
+        """Return the organisation with this id."""
         if key not in self._nodes:
             self._nodes[key] = self._context.store.organisations.get(key, self._session)
         return self._nodes[key]
@@ -42,14 +47,14 @@ class Placement:
         return node, None if node["_id"] == origin else {"from_id": origin, "to_id": node["_id"]}
 
     def free_name(self, name: str, handover: Handover | None, taken: Collection[str]) -> str:
-        """Resolve a name clash by adding the origin's name, which is removed again on return."""
+        """Return an unused name, adding the former organisation or a number if needed."""
         suffix = f"（{self.node(handover['from_id'])['name']}）" if handover else ""
         name = name.removesuffix(suffix) or name
         numbered = (f"{name}（{number}）" for number in range(2, len(taken) + 3))
         return next(option for option in (name, name + suffix, *numbered) if option not in taken)
 
     def update_person(self, person: Volunteer) -> bool:
-        """Return whether the volunteer had to be updated."""
+        """Update the volunteer's organisation, and return whether it changed."""
         node, handover = self.destination(person["organisation_id"], person.get("handover"))
         if node["path"] == person["organisation_path"]:
             return False
@@ -60,7 +65,7 @@ class Placement:
         return True
 
     def update_team(self, team: Team) -> bool:
-        """Return whether the team had to be updated."""
+        """Update the team's organisation, and return whether it changed."""
         node, handover = self.destination(team["organisation_id"], team.get("handover"))
         if node["path"] == team["organisation_path"]:
             return False

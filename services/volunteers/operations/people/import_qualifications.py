@@ -1,4 +1,4 @@
-"""Import attested qualifications. An import adds or extends them and never shortens one."""
+"""Import volunteers' qualifications. An import adds or extends them and never shortens one."""
 
 import json
 from collections.abc import Sequence
@@ -58,7 +58,7 @@ COLUMNS = (
 
 
 class _Attestation(NamedTuple):
-    """A checked row. As JSON it is its own key."""
+    """A validated row. Its JSON form is the key by which repeated rows are recognised."""
 
     volunteer_id: str
     name: str
@@ -72,7 +72,7 @@ class _Attestation(NamedTuple):
 
 
 class QualificationImporter(BaseImporter):
-    """The importer for one job."""
+    """Validates and saves the qualifications of one uploaded spreadsheet."""
 
     name = "qualifications"
     columns = COLUMNS
@@ -99,6 +99,7 @@ class QualificationImporter(BaseImporter):
         return Entry([json.dumps(row)], row._asdict())
 
     def known(self, keys: Sequence[str]) -> set[str]:
+        """Return the keys of the qualifications that the volunteer holds at least that long."""
         rows = {key: _Attestation(*json.loads(key)) for key in keys}
         holders = self._store.import_lookups.people([row.volunteer_id for row in rows.values()])
         people = {person["_id"]: person for person in holders}

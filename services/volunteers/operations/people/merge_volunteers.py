@@ -163,6 +163,7 @@ def _authorise(
 
 
 def _distinct(person: Volunteer, other: Volunteer) -> VolunteerChanges:
+    """Return the change that stops suggesting ``other`` as a duplicate of ``person``."""
     return {"not_duplicates": sorted({*person.get("not_duplicates", ()), other["_id"]})}
 
 
