@@ -48,7 +48,7 @@ def _republish_closed(database: Db, progress: Progress) -> None:
 
     The revision stays, so an event repeated after an interruption changes nothing.
     """
-    rows, closed = database[activities.COLLECTION], {"status": "closed"}
+    rows, closed = database[activities.COLLECTION], {"status": "closed", "summary": {"$gt": ""}}
     total = rows.count_documents(closed)
     for done, row in enumerate(rows.find(closed), 1):
         data = activity_data(cast(Activity, row))
