@@ -18,7 +18,7 @@ def require_activity_manager(identity: Identity, activity: Activity) -> None:
         raise OutOfScope
 
 
-def get_managed_activity(shift_id: str, identity: Identity, store: Store) -> Activity:
+def get_managed_activity_by_shift(shift_id: str, identity: Identity, store: Store) -> Activity:
     """Return the shift's activity if the caller manages it. Raises NoSuchShift, OutOfScope."""
     activity = store.activities.get_by_shift(shift_id)
     if activity is None:

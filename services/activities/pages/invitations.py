@@ -10,7 +10,7 @@ from services.activities.operations.invitations import suggest_people as suggest
 from services.activities.operations.invitations.decline_invitation import decline_invitation
 from services.activities.operations.invitations.invite_people import InvitationResult, invite_people
 from services.activities.operations.invitations.vacancy import Skipped, Vacancy, get_vacancy
-from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.permissions import get_managed_activity_by_shift
 from services.activities.views import invitations as views
 from shared.pages import Both, Form, Pages, done, fragment, show, t
 from shared.web import allow, current
@@ -61,7 +61,7 @@ def pages(context: Context) -> Pages:
     @allow("organiser")
     def invite(shift_id: str) -> Response:
         """Suggest people, preview a result posted by the directory, or send the invitations."""
-        activity = get_managed_activity(shift_id, current(), context.store)
+        activity = get_managed_activity_by_shift(shift_id, current(), context.store)
         first_role = find_shift(activity, shift_id)["roles"][0]
         role_id = request.args.get("role_id") or first_role["role_id"]
         vacancy, form = get_vacancy(shift_id, role_id, current(), context), Form(name="invite")

@@ -7,7 +7,7 @@ from flask import Response, request
 
 from services.activities.context import Context
 from services.activities.http.sign_in_sheets import pdf_response
-from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.permissions import get_managed_activity_by_shift
 from services.activities.operations.presence.admission import LineOutcome, PersonLine
 from services.activities.operations.presence.record_sign_in_sheet import (
     MAX_ROWS,
@@ -74,7 +74,7 @@ def pages(context: Context) -> Pages:
     def enter_completed_sheet(shift_id: str) -> Response:
         """Enter a completed sheet: who signed, and any times that differ from the defaults."""
         form, pasted, is_preview = Form(), PeopleList(), False
-        get_managed_activity(shift_id, current(), store)
+        get_managed_activity_by_shift(shift_id, current(), store)
 
         def submit() -> list[LineOutcome]:
             nonlocal pasted, is_preview

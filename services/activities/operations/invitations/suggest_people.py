@@ -16,7 +16,7 @@ from services.activities.operations.invitations.vacancy import (
     load_screening,
     screen_people,
 )
-from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.permissions import get_managed_activity_by_shift
 from shared.auth import Identity
 
 MAX_SUGGESTIONS = 30
@@ -69,7 +69,7 @@ def list_sent_invitations(
 ) -> list[SentInvitation]:
     """Return a shift's invitations and replies, newest first. Raises NoSuchShift, OutOfScope."""
     store = context.store
-    activity = get_managed_activity(shift_id, caller, store)
+    activity = get_managed_activity_by_shift(shift_id, caller, store)
     rows = store.invitations.list_for_shift(shift_id)
     people = store.people.get_many(row["volunteer_id"] for row in rows)
     outcomes = {

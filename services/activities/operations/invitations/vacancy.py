@@ -12,7 +12,7 @@ from services.activities.domain.invitations import NoFreePlaces, Screening, week
 from services.activities.domain.lifecycle import find_shift
 from services.activities.domain.records import Activity, Role, Shift, VolunteerReplica
 from services.activities.domain.sign_up_rules import counter_id
-from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.permissions import get_managed_activity_by_shift
 from services.activities.operations.sign_ups.requirements import load_requirements
 from shared.auth import Identity
 
@@ -38,7 +38,7 @@ class Skipped(TypedDict):
 
 def get_vacancy(shift_id: str, role_id: str | None, caller: Identity, context: Context) -> Vacancy:
     """Load a role and its free places. Raises NoSuchShift, OutOfScope, ChooseRole, UnknownRole."""
-    activity = get_managed_activity(shift_id, caller, context.store)
+    activity = get_managed_activity_by_shift(shift_id, caller, context.store)
     shift = find_shift(activity, shift_id)
     role = eligibility.choose_role(shift, role_id)
     counter = context.store.places.get(counter_id(shift_id, role["role_id"]))

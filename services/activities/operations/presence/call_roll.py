@@ -27,7 +27,7 @@ from services.activities.domain.roll import (
     needs_write,
     refused_outcome,
 )
-from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.permissions import get_managed_activity_by_shift
 from services.activities.operations.presence.check_in import serialise_check_in
 from services.activities.operations.presence.check_out import (
     build_check_out,
@@ -60,7 +60,7 @@ class Roll:
 
 def call_roll(roll: Roll, *, context: Context) -> list[Outcome]:
     """Return one outcome per entry, in order. Raises NoSuchShift, OutOfScope, Busy."""
-    activity = get_managed_activity(roll.shift_id, roll.by, context.store)
+    activity = get_managed_activity_by_shift(roll.shift_id, roll.by, context.store)
     resolved_ids = resolve_roll_call(roll.shift_id, roll.calls, roll.by, context=context)
     rules, early = (
         get_check_in_rules(context.settings),

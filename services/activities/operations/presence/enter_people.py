@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from services.activities.context import Context
 from services.activities.domain.attendance import check_not_own_attendance
 from services.activities.domain.roll import RollCallEntry
-from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.permissions import get_managed_activity_by_shift
 from services.activities.operations.presence.admission import Admission, LineOutcome, PersonLine
 from services.activities.operations.presence.call_roll import Roll, call_roll
 from services.activities.operations.sign_ups.sign_up import SignUpRequest
@@ -40,7 +40,7 @@ class EnterPeople:
 
 def enter_people(message: EnterPeople, *, context: Context) -> list[LineOutcome]:
     """Return one outcome per line, in order. Raises NoSuchShift, OutOfScope."""
-    activity = get_managed_activity(message.shift_id, message.by, context.store)
+    activity = get_managed_activity_by_shift(message.shift_id, message.by, context.store)
     admission = Admission(activity, message.shift_id, message.by, context, dry_run=message.dry_run)
     entered_ids: set[str] = set()
 

@@ -8,7 +8,7 @@ from typing import TypedDict
 from services.activities.context import Context
 from services.activities.domain.records import Activity, SignUp
 from services.activities.domain.roster_rows import format_phone
-from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.permissions import get_managed_activity_by_shift
 from shared.auth import Identity
 from shared.identity_numbers import redact
 from shared.ids import id_from
@@ -45,7 +45,7 @@ def find_walk_in(
 
     Raises NoSuchShift, OutOfScope, TooShort.
     """
-    activity = get_managed_activity(shift_id, identity, context.store)
+    activity = get_managed_activity_by_shift(shift_id, identity, context.store)
     query = " ".join(text.split())
     if len(query) < _MIN_QUERY_LENGTH:
         raise TooShort(field="q", letters=_MIN_QUERY_LENGTH)

@@ -9,7 +9,7 @@ from services.activities.domain.personal_codes import PersonalCodes
 from services.activities.domain.records import SignUp
 from services.activities.domain.roster_rows import VISIBLE_PHONE_DIGITS
 from services.activities.domain.roster_tokens import RosterDownload, sign_roster_token
-from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.permissions import get_managed_activity_by_shift
 from services.activities.operations.presence.prove_presence import get_check_in_rules
 from services.activities.operations.rosters.authorise_roster import Criteria, authorise_roster
 from services.activities.operations.rosters.read_roster import log_roster_access
@@ -60,7 +60,7 @@ def prepare_roster(shift_id: str, identity: Identity, *, context: Context) -> Of
     Raises NoSuchShift, OutOfScope, WrongStatus.
     """
     now = context.clock()
-    activity = get_managed_activity(shift_id, identity, context.store)
+    activity = get_managed_activity_by_shift(shift_id, identity, context.store)
     check_status(activity, "published", "ended")
     shift = find_shift(activity, shift_id)
     criteria = Criteria(shift_id=shift_id, statuses=_STATUSES)

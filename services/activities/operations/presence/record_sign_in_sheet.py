@@ -18,7 +18,7 @@ from services.activities.domain.lifecycle import find_shift
 from services.activities.domain.roll import Outcome
 from services.activities.domain.roster_tokens import RosterDownload, sign_roster_token
 from services.activities.domain.taps import ClockReadings, SentTooLate, Tap
-from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.permissions import get_managed_activity_by_shift
 from services.activities.operations.presence.admission import Admission, LineOutcome, PersonLine
 from services.activities.operations.presence.sync_taps import Batch, sync_taps
 from services.activities.operations.rosters.print_sheet import PAPER
@@ -67,7 +67,7 @@ def record_sign_in_sheet(message: RecordSignInSheet, *, context: Context) -> lis
 
     Raises NoSuchShift, OutOfScope, NotPrinted, Busy.
     """
-    activity = get_managed_activity(message.shift_id, message.by, context.store)
+    activity = get_managed_activity_by_shift(message.shift_id, message.by, context.store)
     printed_at = context.store.access_log.first_accessed_at(PAPER, message.shift_id)
     if printed_at is None:
         raise NotPrinted()

@@ -6,7 +6,7 @@ from typing import TypedDict
 from services.activities.context import Context
 from services.activities.domain.check_in_rules import ShiftCancelled, shares_a_day
 from services.activities.domain.lifecycle import check_status, find_shift
-from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.permissions import get_managed_activity_by_shift
 from services.activities.operations.presence.prove_presence import (
     get_check_in_codes,
     get_check_in_rules,
@@ -29,7 +29,7 @@ def show_code(shift_id: str, identity: Identity, *, context: Context) -> Display
     Raises NoSuchShift, OutOfScope, WrongStatus, ShiftCancelled.
     """
     now = context.clock()
-    activity = get_managed_activity(shift_id, identity, context.store)
+    activity = get_managed_activity_by_shift(shift_id, identity, context.store)
     check_status(activity, "published", "ended")
     if find_shift(activity, shift_id)["cancelled"] is not None:
         raise ShiftCancelled()

@@ -20,7 +20,7 @@ from services.activities.domain.personal_codes import PersonalCodeNotOurs, Perso
 from services.activities.domain.roll import Outcome, RollCallEntry, refused_outcome
 from services.activities.domain.roster_tokens import read_roster_token
 from services.activities.domain.taps import ClockReadings, SentTooLate, Tap, Visit, pair_into_visits
-from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.permissions import get_managed_activity_by_shift
 from services.activities.operations.presence.call_roll import resolve_roll_call
 from services.activities.operations.presence.offline_visit import (
     SyncContext,
@@ -76,7 +76,7 @@ def sync_taps(batch: Batch, *, context: Context) -> SyncResult:
     downloaded the roster, and NoSuchShift, OutOfScope, Busy.
     """
     now = context.clock()
-    activity = get_managed_activity(batch.shift_id, batch.by, context.store)
+    activity = get_managed_activity_by_shift(batch.shift_id, batch.by, context.store)
     download = read_with_any_key(
         context.settings.code_keys, lambda key: read_roster_token(batch.prepared, key)
     )

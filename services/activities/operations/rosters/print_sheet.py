@@ -11,7 +11,7 @@ from services.activities.context import Context
 from services.activities.domain.lifecycle import check_status, find_shift
 from services.activities.domain.records import SignUp
 from services.activities.domain.roster_rows import VISIBLE_PHONE_DIGITS
-from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.permissions import get_managed_activity_by_shift
 from services.activities.operations.rosters.authorise_roster import Criteria, authorise_roster
 from services.activities.operations.rosters.read_roster import log_roster_access
 from shared.auth import Identity
@@ -55,7 +55,7 @@ def print_sheet(
 
     Raises NoSuchShift, OutOfScope, WrongStatus.
     """
-    activity = get_managed_activity(shift_id, identity, context.store)
+    activity = get_managed_activity_by_shift(shift_id, identity, context.store)
     check_status(activity, "published", "ended", "closed")
     shift = find_shift(activity, shift_id)
     criteria = Criteria(shift_id=shift_id, statuses=_STATUSES)

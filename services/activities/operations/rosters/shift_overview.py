@@ -5,7 +5,7 @@ from datetime import datetime
 from services.activities.context import Context
 from services.activities.domain.lifecycle import find_shift
 from services.activities.domain.records import Shift
-from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.permissions import get_managed_activity_by_shift
 from shared.auth import Identity
 
 
@@ -25,7 +25,7 @@ def get_shift_overview(shift_id: str, identity: Identity, *, context: Context) -
 
     Raises NoSuchShift, OutOfScope.
     """
-    activity = get_managed_activity(shift_id, identity, context.store)
+    activity = get_managed_activity_by_shift(shift_id, identity, context.store)
     shift = find_shift(activity, shift_id)
     opens, closes = context.settings.window_of(shift)
     return {
