@@ -1,5 +1,9 @@
 """A desk member's day, and the safeguards that need all the services."""
 
+from base64 import b32decode
+
+from cryptography.hazmat.primitives.hashes import SHA1
+from cryptography.hazmat.primitives.twofactor.totp import TOTP
 from playwright.sync_api import expect
 
 from deploy.demo.waiting import wait_for
@@ -52,6 +56,14 @@ def test_a_member_records_a_call_in_four_taps_and_closes_a_case(visits, way):
         assert looking.layout(page) == []
 
 
+def turn_on_second_factor(scene, person):
+    path = "volunteers/me/second-factor"
+    secret = scene.post(path, {"password": person.password}, person)["secret"]
+    authenticator = TOTP(b32decode(secret), 6, SHA1(), 30)  # noqa: S303
+    code = authenticator.generate(int(scene.clock.now().timestamp())).decode()
+    scene.client.send_ok("PUT", f"/api/v1/{path}", {"one_time_code": code}, token=person.token)
+
+
 def test_a_reset_opens_nothing_and_an_exclusion_leaves_no_trace(scene):
     member, administrator, accused = (
         scene.coordinator,
@@ -59,6 +71,7 @@ def test_a_reset_opens_nothing_and_an_exclusion_leaves_no_trace(scene):
         scene.people["colleague"],
     )
     lawyer, accesses = scene.newcomer(), scene.get("volunteers/me/accesses", accused)
+    turn_on_second_factor(scene, lawyer)
     values = {
         "channel": "phone",
         "category": "property",
@@ -74,6 +87,14 @@ def test_a_reset_opens_nothing_and_an_exclusion_leaves_no_trace(scene):
     assert scene.get(path, lawyer)["access"] == "content"
     assert scene.get("volunteers/me/accesses", accused) == accesses
 
+    def count_notices():
+        messages = scene.get("messages", member)["items"]
+        return sum(lawyer.number in str(message) for message in messages)
+
+    factor = f"/api/v1/volunteers/{lawyer.volunteer_id}/second-factor"
+    scene.client.send_ok("DELETE", factor, None, token=administrator.token)
+    wait_for(count_notices, "the notice of the removed second factor")
+    notices = count_notices()
     code = scene.post(f"volunteers/{lawyer.volunteer_id}/sign-in-code", None, administrator)["code"]
     password = "another-long-phrase-7"
     scene.client.send_ok(
@@ -88,4 +109,4 @@ def test_a_reset_opens_nothing_and_an_exclusion_leaves_no_trace(scene):
         scene.client.send("GET", f"/api/v1/{path}", None, token=session["access_token"]).status
         == 404
     )
-    wait_for(lambda: lawyer.number in str(scene.get("messages", member)), "the notice to the desk")
+    wait_for(lambda: count_notices() > notices, "the notice of the reset")
