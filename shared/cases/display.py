@@ -73,6 +73,10 @@ class Names:
         label = " ".join(person[name] for name in ("name", "number") if person.get(name))
         return label or t(*_ACTORS.get(person_id, ("（未知）", "(unknown)")))
 
+    def person_name(self, person_id: str) -> str:
+        """Return the name without the number, or an empty string if there is no such person."""
+        return str((self._people.get(person_id) or {}).get("name") or "")
+
     def organisation(self, organisation_id: str) -> str:
         return str((self._organisations.get(organisation_id) or {}).get("name", "?"))
 

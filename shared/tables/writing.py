@@ -14,6 +14,7 @@ from shared.text import clean_text
 
 _AS_NUMBER = re.compile(r"0\d+|\d{12,}", re.ASCII)
 _MAX_CELL_LENGTH = 32_767  # Excel's limit
+_LINE_HEIGHT, _MAX_ROW_HEIGHT = 16, 409  # in points; the latter is Excel's limit
 
 
 def _cell_value(value: object) -> object:
@@ -59,6 +60,19 @@ def workbook(out: io.BytesIO) -> Workbook:
     return Workbook(out, {"strings_to_formulas": False, "strings_to_urls": False})
 
 
+def _display_width(text: str) -> int:
+    return sum(1 + (letter > "\u2e7f") for letter in text)
+
+
+def _row_height(row: Sequence[object], column_width: int) -> int:
+    """Estimate the height of wrapped text, allowing for lines that break early at a space."""
+    counts = (
+        sum(1 + _display_width(line) // (column_width - 3) for line in str(value).split("\n"))
+        for value in row
+    )
+    return min(_MAX_ROW_HEIGHT, _LINE_HEIGHT * max(counts, default=1))
+
+
 def fill_sheet(
     book: Workbook,
     title: str,
@@ -77,14 +91,16 @@ def fill_sheet(
     sheet.freeze_panes(1, 0)
     plain = book.add_format({**style}) if style else None
     bold = book.add_format({**(style or {}), "bold": True, "bg_color": "#EEEEEE"})
-    widths, widest = [8] * len(columns), 24 if style and style.get("text_wrap") else 60
+    wraps = bool(style and style.get("text_wrap"))
+    widths, widest = [8] * len(columns), 24 if wraps else 60
     for number, line in enumerate((columns, *rows)):
         for column, value in enumerate(line):
             cell = _cell_value(value)
             write = sheet.write_string if isinstance(cell, str) else sheet.write  # "{=1}" too
             write(number, column, cell, bold if number == 0 else plain)
-            display_width = sum(1 + (letter > "\u2e7f") for letter in str(cell)[:60])
-            widths[column] = min(widest, max(widths[column], display_width + 2))
+            widths[column] = min(widest, max(widths[column], _display_width(str(cell)[:60]) + 2))
+        if wraps:  # LibreOffice does not always fit rows to their text
+            sheet.set_row(number, _row_height(line, widest))
     for column, width in enumerate(widths):
         sheet.set_column(column, column, width)
     return sheet

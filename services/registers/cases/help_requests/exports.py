@@ -71,6 +71,7 @@ _COLUMNS = {
     "result": ("结果", "Result"),
     "remarks": ("备注", "Remarks"),
 }
+_WORD_WIDTHS = (9, 9, 5, 6, 18, 9, 9, 7, 20, 9, 13, 10, 7)  # in the order of _COLUMNS
 # The record may be shown to the other party in court. It leaves out how to find the person, the
 # safety plan, exclusions and the desk's notes.
 _RECORD_FIELDS = ("name", "received_on", "channel", "category", "dangers", "story", "wants")
@@ -117,7 +118,7 @@ def export_register(values: Record, user: Identity, context: Context) -> bytes:
         cases.export(where, values["reason"], by=user),
         key=lambda case: (case["received_on"], case["number"]),
     )
-    names = Names(HELP_REQUESTS, requests, context, (case["by"] for case in requests))
+    names = Names(HELP_REQUESTS, requests, context, map(_receiver_id, requests))
     is_word = values["format"] == "docx"
     table = Table(
         t("来访登记表", "Register of help requests"),
@@ -125,6 +126,7 @@ def export_register(values: Record, user: Identity, context: Context) -> bytes:
         [_register_row(case, names, context, shorten=is_word) for case in requests],
         note=t(f"{first}至{last}", f"{first} to {last}"),
         footer=export_footer(HELP_REQUESTS, user, context),
+        widths=_WORD_WIDTHS,
     ).with_signatures(t("、", ", ").join(desk.name for desk in desks), language())
     return sheet_as_docx(table) if is_word else sheet_as_xlsx(table)
 
@@ -179,6 +181,12 @@ def _steps(
             yield Section(f"{time} {t('修改，此前内容为', 'Edited. It previously read')}", earlier)
 
 
+def _receiver_id(case: CaseView) -> str:
+    """Return who recorded a request or, for one from the public page, who accepted it."""
+    step = (case.get("accepted") or {}) if case["by"] == "public" else case
+    return str(step.get("by", ""))
+
+
 def _register_row(case: CaseView, names: Names, context: Context, *, shorten: bool) -> list[Cell]:
     texts = {
         field.name: paper_value(field, case.get(field.name), names, context)
@@ -187,7 +195,7 @@ def _register_row(case: CaseView, names: Names, context: Context, *, shorten: bo
     combined = {
         "number": [case["number"]],
         "matter": [texts["category"], texts["story"]],
-        "by": [names.person(case["by"])],
+        "by": [names.person_name(_receiver_id(case))],
         "result": [format_state(HELP_REQUESTS, case), texts["outcome"], texts["answered_on"]],
         "remarks": [texts["channel"], texts["phone"] and texts["safe_contact"]],
     }

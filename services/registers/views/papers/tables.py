@@ -39,6 +39,8 @@ class Table(NamedTuple):
     signatures: Sequence[str] = ()
     footer: str = ""
     """A line at the foot of every printed page of a download."""
+    widths: Sequence[int] = ()
+    """The columns' relative widths in Word. By default they follow the text."""
 
     @property
     def rows_with_total(self) -> list[list[Cell]]:

@@ -116,7 +116,8 @@ class OfficialDocument:
         rows = [table.heads, *([*map(_cell_text, row)] for row in table.rows_with_total)]
         grid = self._document.add_table(len(rows), len(table.heads), style="Table Grid")
         grid.autofit = False
-        widths = _column_widths(rows, self._width)
+        fixed = [self._width * share // sum(table.widths) for share in table.widths]
+        widths = fixed or _column_widths(rows, self._width)
         for column, width in zip(grid.columns, widths, strict=True):
             column.width = width  # LibreOffice reads these, Word those of the cells
         for line, row in zip(grid.rows, rows, strict=True):
