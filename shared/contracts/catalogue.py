@@ -106,6 +106,8 @@ _OFFICE_EVENTS: tuple[type[Contract], ...] = (
     registers.PlacesUnused,
     registers.AdviserInvited,
     registers.CaseOpened,
+    registers.HandOverOffered,
+    registers.HandOverDeclined,
     registers.DeskChanged,
     registers.DeskAccountChanged,
     registers.DeskWorkDue,

@@ -125,6 +125,18 @@ class CaseOpened(CaseAlert):
     type = "registers.case_opened"
 
 
+class HandOverOffered(CaseAlert):
+    """Another desk asked this member's desk to take over a case."""
+
+    type = "registers.hand_over_offered"
+
+
+class HandOverDeclined(CaseAlert):
+    """Another desk declined to take over one of this member's cases."""
+
+    type = "registers.hand_over_declined"
+
+
 class DeskChanged(Contract):
     """An appointment to a desk was proposed, decided or ended. Published once per recipient."""
 

@@ -327,6 +327,16 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "number": "求2026-0001",
         "case_url": "/desk/requests/c1",
     },
+    "registers.hand_over_offered": {
+        "volunteer_id": "v1",
+        "number": "求2026-0001",
+        "case_url": "/desk/requests/c1",
+    },
+    "registers.hand_over_declined": {
+        "volunteer_id": "v1",
+        "number": "求2026-0001",
+        "case_url": "/desk/requests/c1",
+    },
     "registers.desk_changed": {
         "volunteer_id": "v1",
         "change": "propose",

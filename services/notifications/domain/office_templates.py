@@ -87,6 +87,16 @@ OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "The desk above opened a case", "{number}: its history shows who opened it and why."
         ),
     },
+    "hand_over_offered": {
+        "zh": MessageTemplate("有移交待接收", "{number}：请登录后接收或退回。"),
+        "en": MessageTemplate("A hand-over is waiting", "{number}: sign in to accept or decline."),
+    },
+    "hand_over_declined": {
+        "zh": MessageTemplate("移交被退回", "{number}：请继续办理，退回理由见办理记录。"),
+        "en": MessageTemplate(
+            "Hand-over declined", "{number} stays with your desk. Its history shows the reason."
+        ),
+    },
     "tasks_due": {
         "zh": MessageTemplate(
             "计划中的工作尚未安排：{titles}",

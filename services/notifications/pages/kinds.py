@@ -134,6 +134,8 @@ CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
             "desk_account_changed": _kind("成员或协办人账号变动", "Account changes", _DESK),
             "adviser_invited": _kind("协办邀请", "Invitation to advise", _CASE),
             "case_opened": _kind("上级查看了记录", "Opened by the desk above", _CASE),
+            "hand_over_offered": _kind("移交待接收", "Hand-overs to accept", _CASE),
+            "hand_over_declined": _kind("移交被退回", "Declined hand-overs", _CASE),
         },
     ),
     "alerts": (
