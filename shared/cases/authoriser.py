@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from datetime import datetime
+from functools import cached_property
 from typing import NamedTuple
 
 from shared.auth import Identity, RoleMissing
@@ -76,6 +77,10 @@ class Authoriser:
     def handled_organisations(self) -> list[str]:
         is_staff = self.caller.identity and self._is_trusted()
         return [*self._policy.handled_organisations(self.caller)] if is_staff else []
+
+    @cached_property
+    def concealed_organisations(self) -> frozenset[str]:
+        return frozenset(self._policy.concealed_organisations(self.caller))
 
     def check_retention(self, match: Match) -> None:
         """Check that the principal decides on the retention of a case, which may be locked."""

@@ -271,6 +271,12 @@ class CasePages:
         form, title = Form(), t(transition.zh, transition.en)
         if not form.sent:
             permissions = self.cases.permissions(key, by=current())
+            if transition in permissions.inapplicable:  # after Back, or a colleague was first
+                return done(
+                    f"{self.url}/{key}",
+                    "该步骤已办理或目前不适用，以下是最新情况。",
+                    "That step is already done or does not apply now. This is the current record.",
+                )
             if transition not in permissions.transitions:
                 raise permissions.obstacle or ActionNotAllowed
         elif form.attempt(lambda: self._apply(key, transition, form)):

@@ -148,6 +148,10 @@ class Policy:
         """Name the organisations whose cases the caller handles, and may count at any time."""
         return ()
 
+    def concealed_organisations(self, caller: Caller) -> Collection[str]:
+        """Name the organisations that metadata access must not reveal."""
+        return ()
+
     def shared_transitions(self, caller: Caller) -> Collection[str]:
         """Name the transitions whose inputs the caller sees with metadata access, as replies."""
         return ()

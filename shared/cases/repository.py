@@ -31,6 +31,7 @@ from shared.cases.views import (
     HistoryEntry,
     HistoryPage,
     build_view,
+    conceal_organisations,
     mask_values,
 )
 from shared.cases.writer import CaseWriter
@@ -50,6 +51,8 @@ class Permissions:
     transitions: list[Transition]
     obstacle: Refusal | None
     """The reason why a transition is missing, such as a conflict of interest."""
+    inapplicable: list[Transition]
+    """The transitions that the case's state rules out. Empty without access to the content."""
     can_edit: bool
     can_correct_others: bool
     can_export: bool
@@ -111,7 +114,7 @@ class CaseRepository:
     def permissions(self, case_id: str, *, by: Principal) -> Permissions:
         case_type, authoriser = self.case_type, self._authoriser(by)
         match = authoriser.load_readable(case_id)
-        allowed, obstacle = [], None
+        allowed, inapplicable, obstacle = [], [], None
         for transition in case_type.transitions:
             if case_type.is_applicable(transition, match.document):
                 refusal = _refusal_of(authoriser.check_transition, transition, match)
@@ -119,6 +122,8 @@ class CaseRepository:
                     allowed.append(transition)
                 elif match.access is Access.CONTENT:
                     obstacle = obstacle if isinstance(refusal, _NOT_WORTH_EXPLAINING) else refusal
+            elif match.access is Access.CONTENT:
+                inapplicable.append(transition)
         is_open = not case_type.is_final(case_type.state_of(match.document))
         is_editor = match.access is Access.CONTENT and not _refusal_of(
             authoriser.check, case_type.policy.check_edit, match.document
@@ -126,6 +131,7 @@ class CaseRepository:
         return Permissions(
             transitions=allowed,
             obstacle=obstacle,
+            inapplicable=inapplicable,
             can_edit=case_type.editable and is_open and is_editor,
             can_correct_others=is_editor,
             can_export=not _refusal_of(authoriser.check_export, match),
@@ -205,6 +211,8 @@ class CaseRepository:
         if organisation_id:
             filters.append(self._organisation_filter(authoriser, organisation_id))
         minimum, after = self._access_for(where, authoriser), paging.decode_time_cursor(cursor)
+        if organisation_id in authoriser.concealed_organisations:
+            minimum = Access.READ_ONLY
         matches = authoriser.select(filters, limit + 1, minimum=minimum, order=order, after=after)
         return self._page_of(authoriser, matches, order, limit)
 
@@ -478,7 +486,10 @@ class CaseRepository:
             storage.cipher.load_keys(readable)
         for document, access in matches:
             record = storage.decrypt(document) if document["_id"] in readable else document
-            views.append(build_view(self.case_type, record, access, detail))
+            view = build_view(self.case_type, record, access, detail)
+            if not view.has_content:
+                conceal_organisations(self.case_type, view, authoriser.concealed_organisations)
+            views.append(view)
         if self.case_type.links:
             summaries = [
                 view.get(name) or {} for view in views for name in self.case_type.summaries

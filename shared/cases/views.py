@@ -1,6 +1,6 @@
 """The results of the case repository, and the masking that produces them."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from dataclasses import field as dataclass_field
 from datetime import datetime
@@ -95,6 +95,16 @@ def build_view(case_type: CaseType, record: Record, access: Access, detail: Deta
         return CaseView(values, access)
     masked = [field.name for field in _fields_to_mask(case_type, values)]
     return CaseView(mask_values(case_type, values), access, masked)
+
+
+def conceal_organisations(case_type: CaseType, view: CaseView, ids: Collection[str]) -> None:
+    """Remove a view's references to these organisations."""
+    handler = case_type.organisation
+    if view.get(handler.id) in ids:
+        del view[handler.id], view[handler.path]
+    for field in case_type.fields:
+        if field.kind == "organisation" and view.get(field.stored_name) in ids:
+            del view[field.stored_name]
 
 
 def mask_values(case_type: CaseType, values: Record) -> dict[str, Any]:

@@ -16,6 +16,8 @@ from shared.cases.context import Filter, Record
 from shared.cases.policy import Caller, id_filters
 from shared.cases.refusals import ActionNotAllowed
 
+_LOCAL_LEVELS = ("village", "grid", "unit")
+
 
 def own_desks(user: Identity, context: Context, tree: DeskTree | None = None) -> list[Desk]:
     """Return the user's desks. The token must show the role too, because replicas can lag."""
@@ -91,6 +93,12 @@ class DeskPolicy(Policy):
 
     def handled_organisations(self, caller: Caller) -> list[str]:
         return [desk.id for desk in self.desks(caller)]
+
+    def concealed_organisations(self, caller: Caller) -> list[str]:
+        """Conceal other desks below town level, which show where the person lives or works."""
+        own = self.handled_organisations(caller)
+        desks = self.tree(caller).by_id.values() if own else ()
+        return [desk.id for desk in desks if desk.level in _LOCAL_LEVELS and desk.id not in own]
 
     def people_paths(self, caller: Caller) -> list[str]:
         return ["/"] if self.desks(caller) else super().people_paths(caller)

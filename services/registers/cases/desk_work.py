@@ -25,7 +25,13 @@ from shared.cases import (
 from shared.cases.context import Record
 from shared.cases.fields import MAX_MEMBERS, Options
 from shared.cases.refusals import FieldMissing
-from shared.contracts.registers import AdviserInvited, CaseAlert, CaseOpened
+from shared.contracts.registers import (
+    AdviserInvited,
+    CaseAlert,
+    CaseOpened,
+    HandOverDeclined,
+    HandOverOffered,
+)
 
 MAX_INVITATION = timedelta(days=365)
 EXCLUSION_LISTS = ("excluded_people", "excluded_organisations")
@@ -33,6 +39,12 @@ EXCLUSION_LISTS = ("excluded_people", "excluded_organisations")
 
 def desk_options(user: Identity, context: Context) -> Options:
     return [(desk.id, desk.name) for desk in context.store.desks.tree().staffed]
+
+
+def _receiver_options(user: Identity, context: Context) -> Options:
+    """Leave out the user's desk. A member of several may hand over between them."""
+    own = [desk.id for desk in own_desks(user, context)]
+    return [(key, name) for key, name in desk_options(user, context) if own != [key]]
 
 
 def organisation_options(user: Identity, context: Context) -> Options:
@@ -146,10 +158,17 @@ def route_case(change: CaseChange) -> Desk:
         raise errors.ExclusionPermanent
     for row in record.get("excluded_organisations") or ():
         store.copies.known_organisation(row["organisation_id"], "excluded_organisations")
+    invitations = record.get("advisers", ())
+    advisers = {row["id"]: store.desks.person(row["id"]) for row in invitations}
     if record.get("keep_from"):
         record["has_keep_from"] = True
         members = (member for desk in tree.staffed for member in desk.members)
-        _exclude_people(change, (row.id for row in members if _must_not_know(row, record)))
+        readers = (*members, *advisers.values())
+        _exclude_people(change, (row.id for row in readers if _must_not_know(row, record)))
+    if invitations:
+        record["advisers"] = [
+            row for row in invitations if not advisers[row["id"]].is_excluded(record)
+        ]
     desk = tree.handling(record)
     if desk is None:
         raise NoDesk
@@ -161,8 +180,12 @@ def route_case(change: CaseChange) -> Desk:
 
 def notify_of_access(change: CaseChange) -> None:
     """Notify the handling desk that the desk above has opened a case."""
+    _notify_desk(change, CaseOpened)
+
+
+def _notify_desk(change: CaseChange, contract: type[CaseAlert]) -> None:
     if desk := change.context.store.desks.tree().handling(change.record):
-        _notify(change, CaseOpened, desk.eligible_ids(change.record))
+        _notify(change, contract, desk.eligible_ids(change.record))
 
 
 def _notify(change: CaseChange, contract: type[CaseAlert], person_ids: Iterable[str]) -> None:
@@ -209,12 +232,19 @@ def _exclude(change: CaseChange) -> None:
     if organisation_id and organisation_id not in excluded_ids(record):
         rows = record.get("excluded_organisations") or []
         record["excluded_organisations"] = [*rows, {"organisation_id": organisation_id}]
-    route_case(change)
+    _route_after_exclusion(change)
 
 
 def _recuse(change: CaseChange) -> None:
     _exclude_people(change, [change.by.volunteer_id])
-    route_case(change)
+    _route_after_exclusion(change)
+
+
+def _route_after_exclusion(change: CaseChange) -> None:
+    try:
+        route_case(change)
+    except NoDesk:
+        raise errors.NoReaderLeft from None
 
 
 def inherit_case(change: CaseChange) -> None:
@@ -254,10 +284,16 @@ def _offer(change: CaseChange) -> None:
     if change.values["basis"] != "consent" and not sender.path.startswith(receiver.path):
         raise errors.ConsentNeeded(field="basis")
     change.record["offered_to"] = receiver.id
+    _notify(change, HandOverOffered, receiver.eligible_ids(change.record))
 
 
 def _end_offer(change: CaseChange) -> None:
     change.record["offered_to"] = None
+
+
+def _decline_offer(change: CaseChange) -> None:
+    _end_offer(change)
+    _notify_desk(change, HandOverDeclined)
 
 
 def _take_over(change: CaseChange) -> None:
@@ -282,7 +318,7 @@ HAND_OVER = (
                 zh="接收单位",
                 en="receiving desk",
                 kind="organisation",
-                options=desk_options,
+                options=_receiver_options,
                 hint=(
                     "对方接收前仍由您办理，期限不重新计算。",
                     "The case stays yours until they accept. Deadlines keep running.",
@@ -308,7 +344,7 @@ HAND_OVER = (
         access=Access.METADATA,
         when=_is_offered,
         inputs=(REASON,),
-        on_apply=_end_offer,
+        on_apply=_decline_offer,
     ),
     Transition(
         "withdraw_hand_over",
@@ -332,7 +368,13 @@ def desk_transitions(states: Iterable[str]) -> tuple[Transition, ...]:
             "Invite adviser",
             inputs=(
                 _ADVISER,
-                CaseField(name="until", zh="可查看至", en="last day of access", kind="date"),
+                CaseField(
+                    name="until",
+                    zh="可查看至",
+                    en="last day of access",
+                    kind="date",
+                    hint=("最长一年。", "Up to a year from today."),
+                ),
                 BASIS,
             ),
             on_apply=_invite,
@@ -354,7 +396,13 @@ def desk_transitions(states: Iterable[str]) -> tuple[Transition, ...]:
             inputs=(
                 replace(_EXCLUDED_PERSON, needed=False, blank=None),
                 replace(_EXCLUDED_ORGANISATION, needed=False, blank=None),
-                REASON,
+                replace(
+                    REASON,
+                    hint=(
+                        "不会通知回避人员。保存后不能撤销。",
+                        "Those excluded are not notified. Once saved, this is permanent.",
+                    ),
+                ),
             ),
             on_apply=_exclude,
         ),

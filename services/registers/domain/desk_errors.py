@@ -13,6 +13,16 @@ class ExclusionPermanent(Invalid):
     en = "Saved exclusions cannot be removed. Keep them in the list."
 
 
+class NoReaderLeft(Conflict):
+    """Raised when an exclusion or recusal would leave nobody to handle a case."""
+
+    zh = "未保存：回避后将无人能办理这条记录。请先为本级或上级权益岗增加无需回避的成员。"
+    en = (
+        "Not saved: nobody would be left to handle this. "
+        "First appoint another member to this desk or one above."
+    )
+
+
 class InvitationPeriod(Invalid):
     """Raised when an invitation would end in the past or after more than a year."""
 

@@ -209,7 +209,7 @@ def test_recusal_moves_a_case_up_but_never_leaves_it_unread(office):
     for member in (office.town, office.head):
         office.ok(member, f"{case}/recuse", REASON)
         assert office.access(member, case) is None
-    assert office.refusal(office.deputy, f"{case}/recuse", REASON) == "no-desk"
+    assert office.refusal(office.deputy, f"{case}/recuse", REASON) == "no-reader-left"
     assert office.access(office.deputy, case) == "content"
 
 
@@ -321,6 +321,74 @@ def test_only_the_desk_directly_above_opens_a_case_with_a_reason(office):
     assert len(office.messages(office.town, "case_opened")) == 1
     for action, body in (("accept", {}), ("record", REASON)):
         assert office.refusal(office.head, f"{case}/{action}", body) == "action-not-allowed"
+
+
+def test_the_desk_above_learns_the_village_only_by_giving_a_reason(office):
+    case = office.record(add_member(office.database, "Zheng", VILLAGE))
+    name = office.context.store.copies.known_organisation(VILLAGE)["name"]
+    browser, by_village = office.browser(office.town), f"help-requests?organisation_id={VILLAGE}"
+    for path in ("help-requests", case):
+        assert VILLAGE not in str(office.ok(office.town, path))
+        page = browser.get(page_of(path)).html
+        for option in page.select("option"):
+            option.decompose()
+        assert "求2026-0001" in page.text
+        assert name not in page.text
+    browser.get(f"{page_of(case)}/change", status=403)
+    assert office.ok(office.town, by_village)["items"] == []
+    assert office.ok(office.town, f"{case}/request-access", REASON)["organisation_id"] == VILLAGE
+    assert len(office.ok(office.town, by_village)["items"]) == 1
+
+
+def test_an_offer_to_a_village_is_not_shown_to_the_desk_above(office):
+    director, case = add_member(office.database, "Zheng", VILLAGE), office.record(office.town)
+    form = office.browser(office.town).get(f"{page_of(case)}/hand_over").forms[0]
+    assert {option[0] for option in form["to_id"].options} == {"", COUNTY, VILLAGE}
+    office.ok(office.town, f"{case}/hand_over", {"to_id": VILLAGE, "basis": "consent", **REASON})
+    assert VILLAGE not in str(office.ok(office.head, case))
+    assert office.ok(director, case)["offered_to"] == VILLAGE
+
+
+@pytest.mark.parametrize("named_by", ["id", "text"])
+def test_excluding_an_adviser_ends_the_invitation(office, named_by):
+    case = office.record(office.head)
+    office.invite_lawyer(office.head, case)
+    if named_by == "id":
+        office.ok(office.head, f"{case}/exclude", excluding(office.lawyer)[0] | REASON)
+    else:
+        office.ok(office.head, case, REQUEST | {"keep_from": "Lawyer Wu"}, "PUT")
+    assert office.access(office.lawyer, case) is None
+    assert "access until" not in office.browser(office.head).get(page_of(case))
+
+
+def test_the_form_of_a_finished_step_leads_back_to_the_case(office):
+    page = page_of(office.accepted(office.town))
+    office.browser(office.town).get(f"{page}/accept").follow().mustcontain("already done", STORY)
+    office.browser(office.head).get(f"{page}/accept", status=403)
+
+
+def test_the_register_names_the_member_who_accepted_a_web_request(office):
+    for story in ("First", "Second"):
+        form = office.browser(office.lawyer).get("/help").forms[0]
+        form["story"] = story
+        form.submit()
+    case_id = office.database.help_requests.find_one({"number": "求2026-0001"})["_id"]
+    office.ok(office.head, f"help-requests/{case_id}/accept", {"category": "property"})
+    body = {"first_day": "2026-09-01", "last_day": "2026-09-30", "format": "docx", **REASON}
+    document = docx.Document(io.BytesIO(office.ok(office.head, "help-requests/register", body)))
+    columns = {column.cells[0].text: column for column in document.tables[0].columns}
+    assert [cell.text for cell in columns["Received by"].cells[1:]] == ["Zhao", ""]
+    assert max(columns, key=lambda name: columns[name].width) == "Matter"
+
+
+def test_a_declined_hand_over_notifies_the_members_who_may_read_the_case(office):
+    case = office.record(office.head, excluded_people=excluding(office.deputy))
+    office.ok(office.head, f"{case}/hand_over", {"to_id": TOWN, "basis": "consent", **REASON})
+    assert len(office.messages(office.town, "hand_over_offered")) == 1
+    office.ok(office.town, f"{case}/decline_hand_over", REASON)
+    [message] = office.messages(office.head, "hand_over_declined")
+    assert REASON["reason"] in office.browser(office.head).get(message["case_url"])
+    assert office.messages(office.deputy) == []
 
 
 def test_handing_down_needs_consent_and_acceptance(office, clock):
@@ -493,6 +561,7 @@ def test_the_register_holds_only_the_exporters_own_cases(office):
     rows = CalamineWorkbook.from_filelike(io.BytesIO(workbook)).get_sheet_by_index(0).to_python()
     assert (rows[1][1], rows[1][4], rows[2][0]) == ("=1+1", CONTACT["phone"], "")
     sheet = ZipFile(io.BytesIO(workbook)).read("xl/worksheets/sheet1.xml").decode()
+    assert 'ht="32.25"' in sheet.partition('<row r="2"')[2].partition(">")[0], "two lines"
     assert "Exported by Zhao" in sheet.partition("<oddFooter>")[2]
     form = office.browser(office.head).get("/desk/requests/register").forms[0]
     form["format"], form["reason"] = "docx", "Monthly file"
