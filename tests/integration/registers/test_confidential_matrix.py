@@ -6,6 +6,7 @@ Each request is sent before and after the case exists, and must get the same res
 import re
 import sys
 from dataclasses import replace
+from functools import cache
 
 import pytest
 
@@ -17,6 +18,7 @@ from shared.cases import SYSTEM, CaseRepository, CaseType, schemas
 from shared.ids import id_from, new_id
 from shared.pages import cookies
 from shared.tokens import sign
+from shared.web import revocation_cache
 from tests.case_inputs import PHONE, TEXT, api_body, form_values
 from tests.contexts import context_of
 from tests.integration.registers import desks
@@ -95,6 +97,19 @@ def store_case(case_type, context):
     CaseRepository(bare, context).create(values, by=SYSTEM, case_id=CASE_ID)
 
 
+def cache_directory(store):
+    """Query people, organisations and desks once. They stay the same, yet cause most queries."""
+
+    def cache_by_items(query):
+        cached = cache(query)
+        return lambda items: cached(tuple(items)).copy()
+
+    for owner, name in ((store.desks, "tree"), (store.desks, "person"), (store.copies, "person")):
+        setattr(owner, name, cache(getattr(owner, name)))
+    for name in ("within", "with_predecessors", "organisations", "teams"):
+        setattr(store.copies, name, cache_by_items(getattr(store.copies, name)))
+
+
 def sender(app, token):
     client = app.test_client(use_cookies=False)
     cookie = f"{cookies.CSRF}={CSRF}" + (f"; {cookies.SESSION}={token}" if token else "")
@@ -117,12 +132,13 @@ def sender(app, token):
 
 
 @pytest.mark.parametrize("name", REGISTERED)
-def test_an_unreadable_case_looks_missing(name, store, standing, clock, token_keys):
+def test_an_unreadable_case_looks_missing(name, store, standing, clock, token_keys, monkeypatch):
     entry, database = REGISTERED[name], store.database
     context = context_of(Store(database, desks.KEYS), clock, RegistersSettings())
     app, case_type = standing.on(context.store, clock), entry.case_type
     desks.add_organisations(database)
     people = {"member": desks.add_member(database, "member", TOWN)} | outsiders(database, case_type)
+    cache_directory(context.store)
     senders = {
         role: sender(app, user and sign(user, token_keys[0], at=clock.now, minutes=60))
         for role, user in people.items()
@@ -130,6 +146,8 @@ def test_an_unreadable_case_looks_missing(name, store, standing, clock, token_ke
     member, requests = senders.pop("member"), list(requests_of(app, entry, clock.now))
     supervisor = "desk above" if "desk above" in senders else "administrator"
     sees_progress = senders.pop(supervisor)
+    assert member("GET", f"{entry.api}/{CASE_ID}", None)[0] == 404
+    monkeypatch.setattr(revocation_cache, "RELOAD_SECONDS", 3600.0)  # no token is revoked here
     missing = {role: [send(*request) for request in requests] for role, send in senders.items()}
     store_case(case_type, context)
     stored = database[case_type.collection].find_one()
