@@ -234,6 +234,9 @@ def test_neither_omitting_an_account_nor_nominating_again_evades_a_safeguard(off
     again = office.published()
     clock.advance(days=14)
     assert office.problem(f"{again}/award") == "award-objection-open"
+    key = office.get("award-objections")["items"][0]["award_objection_id"]
+    office.post(f"award-objections/{key}/uphold", {"finding": MARKER})
+    assert office.get(again)["status"] == "rejected"
 
 
 def test_contradictory_input_is_refused(office):

@@ -76,6 +76,16 @@ def list_in_round(change: CaseChange, award_id: str, *states: str) -> list[CaseV
     return CaseRepository.joining(change, NOMINATIONS).find(where, by=SYSTEM, limit=MAX_NOMINATIONS)
 
 
+def disqualify_nominee(change: CaseChange, nomination: Record) -> None:
+    """Reject the nominee's pending nominations in the round, even one made after a withdrawal."""
+    change.context.store.awards.lock(change.session)
+    same_round = {"award_id": nomination["award_id"]}
+    others = _of_same_nominee(nomination, same_round, change.context, change.session)
+    for case in (nomination, *others):
+        if case["status"] in PENDING:
+            CaseRepository.joining(change, NOMINATIONS).apply(case["_id"], "disqualify", by=SYSTEM)
+
+
 def _of_same_nominee(
     nomination: Record, where: Record, context: Context, session: ClientSession | None
 ) -> list[CaseView]:

@@ -1,10 +1,10 @@
 """Confidential objections to a nomination on public notice."""
 
-from services.registers.cases.awards.nominations import NOMINATIONS
+from services.registers.cases.awards.nominations import NOMINATIONS, disqualify_nominee
 from services.registers.cases.awards.notices import get_notice
 from services.registers.cases.awards.policies import ObjectionPolicy
 from services.registers.context import Context
-from services.registers.domain.awards import MAX_OPEN_OBJECTIONS, PENDING, TooManyAwardObjections
+from services.registers.domain.awards import MAX_OPEN_OBJECTIONS, TooManyAwardObjections
 from shared.cases import (
     ANONYMOUS,
     ATTACH,
@@ -23,13 +23,13 @@ from shared.cases import (
 
 
 def submit_objection(nomination_id: str, values: Record, context: Context) -> CaseView:
-    """File an objection and return its receipt. A signed-in objector's account is not stored."""
+    """File an objection and return its number. A signed-in objector's account is not stored."""
     values = {**values, "nomination_id": nomination_id}
     return CaseRepository(OBJECTIONS, context).create(values, by=ANONYMOUS)
 
 
-def _count_open(change: CaseChange, difference: int) -> CaseView:
-    """Update the nomination's count, which also makes a concurrent award start again."""
+def _adjust_open_count(change: CaseChange, difference: int) -> CaseView:
+    """Update the nomination's count of open objections. A concurrent award then has to retry."""
 
     def add(nomination: CaseChange) -> None:
         nomination.record["open_objections"] += difference
@@ -40,18 +40,16 @@ def _count_open(change: CaseChange, difference: int) -> CaseView:
 
 def _receive(change: CaseChange) -> None:
     get_notice(change.record["nomination_id"], change.context, change.session)
-    nomination = _count_open(change, 1)
+    nomination = _adjust_open_count(change, 1)
     if nomination["open_objections"] > MAX_OPEN_OBJECTIONS:
         raise TooManyAwardObjections(limit=MAX_OPEN_OBJECTIONS)
     change.move_to(nomination["host_id"])
 
 
 def _decide(change: CaseChange) -> None:
-    nomination = _count_open(change, -1)
-    if change.transition == "uphold" and nomination["status"] in PENDING:
-        CaseRepository.joining(change, NOMINATIONS).apply(
-            nomination["_id"], "disqualify", by=SYSTEM
-        )
+    nomination = _adjust_open_count(change, -1)
+    if change.transition == "uphold":
+        disqualify_nominee(change, nomination)
 
 
 _FINDING = CaseField(name="finding", zh="核查结论", en="finding", least=2, most=2000)
