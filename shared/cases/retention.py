@@ -1,7 +1,7 @@
 """Retention rules: when a confidential case may be destroyed, and who must agree.
 
 closed → retention period → one person proposes → another approves, which locks the case →
-LOCK_PERIOD → the key is deleted. A legal hold stops this at any point before the last.
+LOCK_PERIOD → its encryption key is deleted. A legal hold stops this before the last step.
 """
 
 from collections.abc import Callable
@@ -36,7 +36,7 @@ STAGES: dict[str, Words] = {
 
 
 class CaseOnHold(Conflict):
-    """Raised when the destruction of a case on legal hold is proposed or approved."""
+    """Raised when the destruction of a case on legal hold is proposed or attempted."""
 
     zh = "该记录已依法保全，解除保全前不能销毁。"
     en = "This record is on legal hold and cannot be destroyed until the hold is released."
@@ -59,10 +59,10 @@ class RetentionRunning(Conflict):
 class ChildTooYoung(Invalid):
     """Raised when a child named in a case may not have turned 21 yet."""
 
-    zh = "涉及未成年人的记录须保管至其年满21周岁（{until}）。未填出生日期的，自登记之日起计算。"
+    zh = "涉及未成年人的记录须保管至其年满21周岁（{until}）。未填出生日期的，自办结之日起计算。"
     en = (
         "A record about a child must be kept until the child turns 21 ({until}). Without a date "
-        "of birth, the years count from the day it was recorded."
+        "of birth, the years count from the day it was closed."
     )
 
 
@@ -76,6 +76,8 @@ class Retention:
     """The case never expires, and is kept until the child turns CHILD_AGE."""
     closed_in: tuple[str, ...] = ()
     """Further states that start the period, for finished records that can still be voided."""
+    destroyed_fields: tuple[str, ...] = ()
+    """Unencrypted values to delete with the content, such as a hash that identifies a person."""
 
 
 class RetentionState(TypedDict, total=False):
@@ -111,6 +113,8 @@ RetentionPage = CursorPage[RetentionStatus]
 
 
 class Decision(NamedTuple):
+    """A step that staff can take, from one of the ``sources`` stages to ``target``."""
+
     label: Words
     sources: tuple[Stage, ...]
     target: Stage
@@ -189,6 +193,16 @@ def decide(rules: Retention, name: str, change: CaseChange) -> None:
     change.record[RETENTION] = state
 
 
+def mark_destroyed(rules: Retention, change: CaseChange) -> None:
+    """Record the destruction and delete the ``destroyed_fields``. Raises CaseOnHold."""
+    if _state(change.record)["stage"] == "held":
+        raise CaseOnHold
+    for name in rules.destroyed_fields:
+        change.record.pop(name, None)
+    change.record["destroyed_at"] = change.at
+    set_stage(change, "destroyed")
+
+
 def set_stage(change: CaseChange, stage: Stage) -> None:
     change.record[RETENTION] = {**_state(change.record), "stage": stage}
 
@@ -239,7 +253,8 @@ def _check_child(rules: Retention, change: CaseChange) -> None:
     if born_on := change.values.get(CHILD_BORN_ON.name):
         latest_birth = date.fromisoformat(born_on)
     elif _state(change.record).get("involved_child") or rules.involves_child(change.record):
-        latest_birth = change.record["at"].astimezone(change.context.zone).date()
+        # A child may have been born at any time while the case was open.
+        latest_birth = date.fromisoformat(change.record[RETENTION]["closed_on"])
     else:
         return
     if change.today <= (until := _add_years(latest_birth, CHILD_AGE)):

@@ -239,8 +239,7 @@ class CaseWriter:
             raise self._type.wrong_state_error
         files = self._storage.decrypt(document).get(FILES, {})
         change = self._begin(document, (), {})
-        change.record["destroyed_at"] = self._now
-        retention.set_stage(change, "destroyed")
+        retention.mark_destroyed(self._type.retention, change)
         self._append(change, "destroy")
         self._storage.destroy_content(document["_id"])
         saved = self._save(document, change)

@@ -199,3 +199,11 @@ def test_pages_and_api(cases, clock, site):
     body = {"decision": "approve", "reason": MARKER}
     assert site.api("POST", f"/{case_id}/retention", body, COLLEAGUE).json["stage"] == "locked"
     assert "Cancel destruction" in site.browser(MEMBER).get(f"{URL}/{case_id}").click("Retention")
+
+
+def test_not_even_the_system_destroys_a_case_on_hold(cases):
+    case_id = close(cases)
+    decide(cases, case_id, "hold")
+    cases.lock(case_id, by=SYSTEM)
+    with pytest.raises(CaseOnHold):
+        cases.destroy(case_id, by=SYSTEM)

@@ -144,7 +144,7 @@ GIFTS = CaseType(
     confidential=True,
     number_prefix="慰",
     policy=GiftPolicy(),
-    retention=replace(CHILD_RETENTION, closed_in=("given",)),
+    retention=replace(CHILD_RETENTION, closed_in=("given",), destroyed_fields=("_grant",)),
     fields=(
         FAMILY,
         CaseField(

@@ -5,7 +5,11 @@ visits, and is ordered by a desk: the staff who handle an organisation's confide
 """
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
+from functools import partial
+
+from pymongo.client_session import ClientSession
 
 from services.registers.cases.care.policy import LOCAL_ORGANISATION, VOID, LocalPolicy
 from services.registers.cases.desk_policy import own_desks
@@ -26,7 +30,7 @@ from shared.cases import (
 )
 from shared.cases.fields import Options
 from shared.cases.refusals import OwnCase
-from shared.cases.retention import stage_filter
+from shared.cases.retention import CaseOnHold
 from shared.cases.schemas import REASON
 from shared.refusal import Invalid
 
@@ -161,8 +165,13 @@ def is_screened(person_ids: Sequence[str], context: Context) -> bool:
 
 def destroy_checks_of(volunteer_ids: Sequence[str], context: Context) -> None:
     """Destroy the record checks of erased people, unless on legal hold. Safe to rerun."""
-    checks = CaseRepository(SCREENINGS, context)
-    where = {"volunteer_id": {"$in": volunteer_ids}, "$nor": [stage_filter("held", context)]}
-    for check in checks.iterate(where, by=SYSTEM):
-        checks.lock(check["_id"], by=SYSTEM)
-        checks.destroy(check["_id"], by=SYSTEM)
+
+    def destroy(check_id: str, session: ClientSession) -> None:
+        checks = CaseRepository(SCREENINGS, context, session)
+        checks.lock(check_id, by=SYSTEM)
+        checks.destroy(check_id, by=SYSTEM)
+
+    where = {"volunteer_id": {"$in": volunteer_ids}}
+    for check in CaseRepository(SCREENINGS, context).iterate(where, by=SYSTEM):
+        with suppress(CaseOnHold):
+            context.store.transaction(partial(destroy, check["_id"]))
