@@ -1,4 +1,9 @@
-"""Fields, transitions and hooks for a desk's cases: routing, exclusion, advisers and hand-over."""
+"""Fields, transitions and hooks for a desk's cases: routing, exclusion, advisers and hand-over.
+
+A desk is the group of staff who handle an organisation's confidential cases. An exclusion hides
+a case from a person or organisation for good. An adviser is an outsider, such as a lawyer, who
+is invited to one case until a set date.
+"""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -7,7 +12,7 @@ from datetime import timedelta
 from services.registers.cases.desk_policy import own_desks
 from services.registers.context import Context
 from services.registers.domain import desk_errors as errors
-from services.registers.domain.desks import Desk, DeskTree, NoDesk, Person, excluded_ids
+from services.registers.domain.desks import Desk, DeskTree, NoDesk, excluded_ids
 from services.registers.views.confidential_types import REGISTERED
 from shared.auth import Identity
 from shared.cases import (
@@ -162,9 +167,9 @@ def route_case(change: CaseChange) -> Desk:
     advisers = {row["id"]: store.desks.person(row["id"]) for row in invitations}
     if record.get("keep_from"):
         record["has_keep_from"] = True
-        members = (member for desk in tree.staffed for member in desk.members)
-        readers = (*members, *advisers.values())
-        _exclude_people(change, (row.id for row in readers if _must_not_know(row, record)))
+        readers = store.copies.people([*store.desks.appointee_ids(), *advisers])
+        named = (key for key, row in readers.items() if _must_not_know(row.get("name", ""), record))
+        _exclude_people(change, named)
     if invitations:
         record["advisers"] = [
             row for row in invitations if not advisers[row["id"]].is_excluded(record)
@@ -198,19 +203,23 @@ def _notify(change: CaseChange, contract: type[CaseAlert], person_ids: Iterable[
 
 
 def exclude_where_named(appointment: CaseChange, case_type: CaseType) -> None:
-    """Exclude a new desk member from the earlier cases that name them in ``keep_from``."""
+    """Exclude a new desk member from the earlier cases that name them in ``keep_from``.
+
+    A locked case's text cannot be read, so it counts as naming them: they could unlock it.
+    """
     listing = replace(case_type, list_fields=("keep_from",))
     cases = CaseRepository.joining(appointment, listing)
     member = appointment.context.store.desks.person(appointment.record["volunteer_id"])
-    for case in cases.iterate({"has_keep_from": True}, by=SYSTEM):
-        if _must_not_know(member, case):
+    for case in cases.iterate({"has_keep_from": True, "destroyed_at": None}, by=SYSTEM):
+        if not case.has_content or _must_not_know(member.name, case):
             cases.update(
                 case["_id"], lambda change: _exclude_people(change, [member.id]), by=SYSTEM
             )
 
 
-def _must_not_know(person: Person, case: Record) -> bool:
-    name = _comparable(person.name)
+def _must_not_know(name: str, case: Record) -> bool:
+    """Return whether a name appears in the case's text on who must not know of it."""
+    name = _comparable(name)
     return bool(name) and name in _comparable(case.get("keep_from") or "")
 
 
@@ -248,6 +257,7 @@ def _route_after_exclusion(change: CaseChange) -> None:
 
 
 def inherit_case(change: CaseChange) -> None:
+    """Move a case to the nearest desk above that has a member who may read it."""
     route_case(change)
 
 
@@ -262,7 +272,7 @@ def _invite(change: CaseChange) -> None:
     if not change.today.isoformat() <= until <= (change.today + MAX_INVITATION).isoformat():
         raise errors.InvitationPeriod(field="until")
     is_self = adviser.id == change.by.volunteer_id  # would outlast the member's seat
-    is_excluded = adviser.is_excluded(change.record) or _must_not_know(adviser, change.record)
+    is_excluded = adviser.is_excluded(change.record) or _must_not_know(adviser.name, change.record)
     if is_self or is_excluded or not adviser.is_active:
         raise errors.AdviserNotEligible(field="adviser_id")
     change.record["advisers"] = [*_other_advisers(change), {"id": adviser.id, "until": until}]
@@ -277,6 +287,7 @@ def _end_invitation(change: CaseChange) -> None:
 
 
 def _offer(change: CaseChange) -> None:
+    """Offer the case to another desk, which must accept before it moves."""
     sender = route_case(change)
     receiver = change.context.store.desks.tree().by_id.get(change.values["to_id"])
     if receiver is None or receiver.id == sender.id or not receiver.eligible_ids(change.record):

@@ -20,6 +20,7 @@ from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry
 
 _SEAT_FIELDS = ("volunteer_id", "organisation_id", "status", "set_contact")
+_PROPOSED_OR_CONFIRMED = {"$in": ["open", "active"]}
 _NOTICES_REMEMBERED = 100
 _HEAD_FIRST = [("make_head.at", -1), ("active.at", 1), ("_id", 1)]
 
@@ -60,6 +61,10 @@ class Desks:
         seats = self._appointments.find({"volunteer_id": person_id, "status": "active"})
         return self._people([person_id], seats)[person_id]
 
+    def appointee_ids(self) -> list[str]:
+        """Return all proposed and confirmed members, even those who cannot serve at present."""
+        return self._appointments.distinct("volunteer_id", {"status": _PROPOSED_OR_CONFIRMED})
+
     def lock(self, organisation_id: str, session: ClientSession) -> None:
         """Make concurrent appointments to one desk conflict, so that the later one is retried."""
         organisations = self._replicas.kept["organisations"].rows
@@ -71,7 +76,7 @@ class Desks:
         query = {
             "volunteer_id": person_id,
             "organisation_id": organisation_id,
-            "status": {"$in": ["open", "active"]},
+            "status": _PROPOSED_OR_CONFIRMED,
         }
         return self._appointments.find_one(query, session=session) is not None
 
