@@ -152,6 +152,13 @@ def test_no_award_through_12_october_or_while_an_objection_is_open(office, clock
     assert office.post(f"{path}/award")["awarded_on"] == "2026-10-13"
 
 
+def test_no_publication_while_objections_cannot_be_stored(office, standing, store, clock):
+    office.open_round()
+    path = office.vetted()
+    office.app = standing.on(Store(store.database), clock)
+    assert office.problem(f"{path}/publish") == "encryption-not-configured"
+
+
 def test_no_publication_without_consent_or_for_a_holder_of_the_title(office, deliver):
     office.open_round()
     path = office.published()

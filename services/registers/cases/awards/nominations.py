@@ -34,7 +34,7 @@ from shared.cases import (
     Record,
     Transition,
 )
-from shared.cases.refusals import FieldMissing, UnknownPerson
+from shared.cases.refusals import EncryptionNotConfigured, FieldMissing, UnknownPerson
 from shared.cases.schemas import REASON
 from shared.contracts.registers_awards import (
     HonourDecided,
@@ -287,6 +287,8 @@ def _check_rules(change: CaseChange, award: Record) -> None:
 
 
 def _publish(change: CaseChange) -> None:
+    if not change.context.store.data_keys.available:  # nobody could object
+        raise EncryptionNotConfigured
     _check_rules(change, _locked_round(change))
     _start_notice(change)
 
