@@ -117,8 +117,9 @@ SATURDAYS = ExampleActivity(
 )
 CARERS = ("volunteer", "沈玉兰", "陈丽华", "俞春燕", "许文静")
 VOLUNTEER_EVENINGS = {"反诈宣传进村口": 0, "乡村夜市秩序引导": 1}
-"""The volunteer account's evening activities, with the minutes left early: exactly the minutes the
-account lacks of its first hundred hours.
+"""How many minutes early the demo volunteer leaves each evening activity.
+
+This leaves the account just short of 100 hours, so that its next check-out earns a star.
 """
 
 _WEEKS = 12
@@ -137,7 +138,11 @@ def saturdays(today: date) -> list[ExampleActivity]:
 
 
 def past(today: date) -> list[ExampleActivity]:
-    """Return PAST, with the volunteer's evenings off Saturdays: the club fills the daily limit."""
+    """Return the past activities.
+
+    The demo volunteer's evening activities move from Saturday to Sunday, because the Saturday
+    children's club already uses up the daily limit on hours.
+    """
     return [
         event._replace(day=event.day + 1)
         if event.title in VOLUNTEER_EVENINGS and (today.weekday() + event.day) % 7 == SATURDAY

@@ -1,4 +1,4 @@
-"""Put the example's coordinator on the county's rights desk, with a few made-up requests."""
+"""Create the example's rights desk: the staff who handle women's confidential help requests."""
 
 from deploy.example import county
 from deploy.example.api_client import ExampleClient
@@ -9,18 +9,19 @@ _COLLEAGUE = county.IN_CHARGE[county.STONE]
 
 
 def create_rights_desk(cast: ExampleClient) -> None:
+    """Appoint the coordinator to the desk, and add made-up help requests and an incident."""
     _appoint_coordinator(cast)
     _report_incident(cast)
     for days_ago, category in ((12, "family"), (8, "labour"), (3, "divorce")):
-        _record(cast, days_ago, {"channel": "phone", "category": category}, answer_now={})
-    _record(
+        _add_request(cast, days_ago, {"channel": "phone", "category": category}, answer_now={})
+    _add_request(
         cast,
         20,
         {"channel": "visit", "category": "labour", "story": "（虚构）休完产假后被调岗降薪。"},
         accept={},
         answer={"outcome": "legal_aid", "text": "已联系法律援助中心，协助申请劳动仲裁。"},
     )
-    _record(
+    _add_request(
         cast,
         10,
         {
@@ -32,7 +33,7 @@ def create_rights_desk(cast: ExampleClient) -> None:
         accept={},
         refer={"body": "区农业农村局", "basis": "consent", "text": "请核实集体经济组织成员身份。"},
     )
-    _record(
+    _add_request(
         cast,
         1,
         {
@@ -75,7 +76,8 @@ def _report_incident(cast: ExampleClient) -> None:
         cast.send(f"incidents/{key}/{step}", inputs, "coordinator")
 
 
-def _record(cast: ExampleClient, days_ago: int, values: JsonDict, **steps: JsonDict) -> None:
+def _add_request(cast: ExampleClient, days_ago: int, values: JsonDict, **steps: JsonDict) -> None:
+    """Create a help request, then apply each named workflow step with its inputs."""
     body = {**values, "received_on": cast.at(-days_ago, 0).date().isoformat()}
     key = cast.send("help-requests", body, "coordinator")["help_request_id"]
     for step, inputs in steps.items():

@@ -1,4 +1,4 @@
-"""Give the example two timed visits: one with confirmed hours, and one awaiting confirmation."""
+"""Add two example home visits that earn hours: one confirmed, and one awaiting confirmation."""
 
 from datetime import timedelta
 
@@ -7,7 +7,10 @@ from shared.json_types import JsonDict
 
 
 def create_timed_visits(cast: ExampleClient) -> None:
-    """Add the visits under the example's pairings. The elder stays due for a visit in person."""
+    """Have two volunteers visit the families that they are paired with.
+
+    One finds nobody at home, so that family remains on the list of visits due.
+    """
     visit = _visit(cast, "沈玉兰", "not_reached", 15)
     times = {name: visit[name] for name in ("started_at", "ended_at")}
     cast.send(f"visits/{visit['visit_id']}/confirm", times, "coordinator")

@@ -1,11 +1,12 @@
-"""Replicas of credits and course passes, and their summaries on each volunteer's record.
+"""Other services' credited hours and course results, copied here for the volunteer search.
 
 credits         see Credit in domain/service_totals.py
-course_passes   {_id, volunteer_id, revision, qualification, until, void}, and the office's last
-                ``decision``: {number, revoked}
+course_passes   {_id, volunteer_id, revision, qualification, until, void}, plus ``decision``
+                {number, revoked} if a coordinator has revoked or restored the pass
 
-``service``, ``service_days`` and ``earned`` are recomputed in the same transaction as a replica.
-They leave the volunteer's revision alone, so that a check-out does not invalidate an open form.
+Each write also recomputes the volunteer's summary fields: ``service`` (total hours),
+``service_days`` (hours by date) and ``earned`` (qualifications from courses). The volunteer's
+revision is unchanged, so that a check-out does not invalidate an open form.
 """
 
 from collections import defaultdict
@@ -25,7 +26,7 @@ _PASS_FIELDS = ("volunteer_id", "revision", "qualification", "until", "void")
 
 
 class ServiceRecords:
-    """The repository of the service history by which the directory filters."""
+    """Repository of the copied hours and course results."""
 
     def __init__(self, database: Db) -> None:
         self._credits, self._passes = database[CREDITS], database[PASSES]
@@ -62,7 +63,7 @@ class ServiceRecords:
             self.refresh([state["volunteer_id"]], session)
 
     def save_decision(self, state: JsonDict, session: ClientSession, *, revoked: bool) -> None:
-        """Store the office's latest decision on a pass, which may arrive before the pass."""
+        """Store the latest revocation or restoration of a pass, which may arrive before it."""
         update = {
             "$max": {"decision": {"number": state["decision"], "revoked": revoked}},
             "$setOnInsert": {"volunteer_id": state["volunteer_id"]},
@@ -100,7 +101,7 @@ class ServiceRecords:
 
 
 def _summary_write(volunteer_id: str, **fields: object) -> UpdateOne:
-    """Set or remove summaries. The counter makes concurrent recomputations conflict and retry."""
+    """Set or remove summary fields. It always writes, so concurrent recomputations conflict."""
     update: Document = {"$inc": {"summary_writes": 1}}
     for field, value in fields.items():
         update.setdefault("$set" if value else "$unset", {})[field] = value

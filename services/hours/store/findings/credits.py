@@ -1,7 +1,7 @@
 """Load active credits, with device and location data, for the anomaly detectors.
 
 A journal is one hours ledger entry: a credit of minutes or its reversal. A line is one credited
-attendance (a CreditRow).
+attendance (a CreditRow). A back-entry is attendance that staff entered after the activity.
 """
 
 from collections.abc import Iterable, Iterator
@@ -46,7 +46,10 @@ class DetectorQueries:
         self._objections = database["objections"]
 
     def since(self, at: datetime, traces: dict[str, Document]) -> list[CreditRow]:
-        """Return active credits checked in since ``at``, and back-entries approved since then."""
+        """Return active credits checked in since ``at``, and back-entries approved since then.
+
+        ``traces`` holds each check-in's device and distance, by attendance id.
+        """
         journals = {row["_id"]: row for row in self._recent_journals(at)}
         journals |= {row["_id"]: row for row in self._back_entry_journals(at)}
         reversed_ids = {row.get("reverses") for row in journals.values()}
@@ -76,7 +79,7 @@ class DetectorQueries:
         return set(self._journals.distinct("activity_id", query))
 
     def objected(self, lines: Iterable[CreditRow]) -> set[str]:
-        """Return the ids of back-entered activities that have an objection."""
+        """Return the ids of back-entered activities whose hours someone has disputed."""
         activity_ids = list(
             {line.activity_id for line in lines if line.checked_in_by == BACK_ENTRY}
         )

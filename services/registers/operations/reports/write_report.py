@@ -20,7 +20,11 @@ from shared.storage.repeats import command_id_field, is_retry
 
 
 class EditableReport(Protocol):
-    """A report as its editor sees it before a change; ``views.report.Report`` implements it."""
+    """A report as its editor sees it before a change; ``views.report.Report`` implements it.
+
+    ``record`` holds the stored edits, and ``draft`` is the text generated from the statistics.
+    A ``Piece`` is a part of a sentence: plain text, or a figure that updates itself.
+    """
 
     @property
     def organisation(self) -> Document: ...
@@ -54,7 +58,8 @@ def write_report(
 ) -> Document:
     """Apply ``change`` and return the report. Only the organisation's own coordinators may.
 
-    ``sent`` is the required submission state. Raises OutOfScope, ReportSent.
+    With ``sent`` the report must have been submitted; without it, not yet.
+    Raises OutOfScope, ReportSent.
     """
     require_editor(report)
 
