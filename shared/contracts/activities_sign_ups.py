@@ -73,7 +73,7 @@ class SignUpWaitlisted(SignUpFact):
 
 
 class SignUpMovedUp(SignUpFact):
-    """A place became free and the first volunteer on the waitlist was accepted."""
+    """A place became free and the first waitlisted volunteer able to take it was accepted."""
 
     type = "activities.sign_up_moved_up"
     lessons_held = fields.Integer(

@@ -44,7 +44,7 @@ class HoursFact(Contract):
 
 
 class HoursCredited(HoursFact):
-    """An attendance was credited to the volunteer's hours for the first time."""
+    """An attendance, back-entry or visit was credited to the volunteer for the first time."""
 
     type = "hours.hours_credited"
 

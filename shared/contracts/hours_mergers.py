@@ -6,7 +6,10 @@ from shared.contracts.envelope import Contract, integer, text
 
 
 class SuccessorChanged(Contract):
-    """A merger was recorded or revoked. The organisation's highest ``revision`` is current."""
+    """A merger with ``hands_over`` was recorded or revoked.
+
+    The organisation's highest ``revision`` is current.
+    """
 
     type = "hours.successor_changed"
     organisation_id = text()

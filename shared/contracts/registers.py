@@ -151,7 +151,7 @@ class DeskChanged(Contract):
 
 
 class DeskAccountChanged(Contract):
-    """The sign-in details of a fellow desk member or an adviser were reset or changed."""
+    """A desk member's or adviser's sign-in was reset or changed, or their profile was merged."""
 
     type = "registers.desk_account_changed"
     volunteer_id = text()

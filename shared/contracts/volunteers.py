@@ -94,7 +94,7 @@ class VolunteerRegistered(VolunteerState):
 
 
 class VolunteerChanged(VolunteerState):
-    """Details, teams, qualifications or the status of a volunteer changed."""
+    """Details, roles, teams, qualifications or the status of a volunteer changed."""
 
     type = "volunteers.volunteer_changed"
     change = fields.String(
@@ -241,7 +241,7 @@ class SiteChanged(Contract):
 
 
 class TeamChanged(Contract):
-    """A team was created, renamed or dissolved, or its leaders changed."""
+    """A team was created, renamed, moved or dissolved, or its leaders changed."""
 
     type = "volunteers.team_changed"
     team_id = text()
