@@ -49,13 +49,18 @@ def build_pdf(
     sheet.head(whose)
     y = _draw_title(sheet, certificate, labels)
     table = Table(sheet, certificate["language"], zone, top=MARGIN + 9, bottom=_BOTTOM)
+    sections = []
     for is_back_entry, heading in ((False, "checked_in"), (True, "back_entries")):
         lines = [line for line in certificate["services"] if line["back_entry"] is is_back_entry]
         if lines:
-            y = table.draw(labels[heading], lines, y + 3)
+            sections.append((table, heading, lines))
     if imported := certificate.get("imported"):
         table = ImportedTable(sheet, certificate["language"], zone, top=MARGIN + 9, bottom=_BOTTOM)
-        y = table.draw(labels["imported"], imported, y + 3)
+        sections.append((table, "imported", imported))
+    for number, (table, heading, lines) in enumerate(sections, 1):
+        # An official seal must share its page with some of what it certifies.
+        reserve = _SIGNATORY_HEIGHT if number == len(sections) else 0
+        y = table.draw(labels[heading], lines, y + 3, reserve)
     if y + _SIGNATORY_HEIGHT > _BOTTOM:
         sheet.add_page()
         y = MARGIN + 9

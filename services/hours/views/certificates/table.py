@@ -20,7 +20,12 @@ _COLUMNS = (
     ("time", 22.0),
 )
 _SIZE, _STEP, _PAD = 8.5, 4.3, 1.4
+_LINE_HEIGHT = 2 * _PAD + _STEP
 Cell = tuple[list[str], list[str]]  # main text lines, and secondary lines in grey
+
+
+def _row_height(cells: Sequence[Cell]) -> float:
+    return 2 * _PAD + _STEP * max(len(main) + len(small) for main, small in cells)
 
 
 class Table:
@@ -35,26 +40,30 @@ class Table:
         self._top, self._bottom = top, bottom
         self._labels = LABELS[language]
 
-    def draw(self, heading: str, lines: Sequence[ServiceLine], y: float) -> float:
-        """Draw the heading, rows and subtotal from ``y``; return the y position below them."""
-        if y + 30 > self._bottom:
+    def draw(
+        self, heading: str, lines: Sequence[ServiceLine], y: float, reserve: float = 0
+    ) -> float:
+        """Draw the heading, rows and subtotal from ``y``; return the y position below them.
+
+        The last row shares its page with the subtotal and ``reserve`` millimetres of free space.
+        """
+        rows = [self._cells(line) for line in lines]
+        needed = [_row_height(cells) for cells in rows]
+        needed[-1] += _LINE_HEIGHT + reserve
+        if y + 8 + _LINE_HEIGHT + needed[0] > self._bottom:
             y = self._next_page()
         self._sheet.write_at(MARGIN, y, heading, 11)
         y = self._draw_header(y + 8)
-        for line in lines:
-            cells = self._cells(line)
-            height = 2 * _PAD + _STEP * max(len(main) + len(small) for main, small in cells)
-            if y + height > self._bottom:
+        for cells, space in zip(rows, needed, strict=True):
+            if y + space > self._bottom:
                 y = self._draw_header(self._next_page())
             self._draw_row(cells, y)
-            y += height
+            y += _row_height(cells)
             self._sheet.rule(y)
-        if y + 2 * _STEP > self._bottom:
-            y = self._next_page()
         total = format_duration(sum(line["minutes"] for line in lines), self._language)
         subtotal = f"{self._labels['sum']} {total}"
         self._sheet.write_at(MARGIN, y + _PAD, subtotal, 9.5, width=WIDTH, align="R")
-        return y + 2 * _PAD + _STEP
+        return y + _LINE_HEIGHT
 
     def _next_page(self) -> float:
         self._sheet.add_page()
@@ -68,7 +77,7 @@ class Table:
             text = self._labels[name]
             self._sheet.write_at(x, y + _PAD, text, 8, width=width, align=align, colour=GREY)
             x += width
-        y += 2 * _PAD + _STEP
+        y += _LINE_HEIGHT
         self._sheet.rule(y)
         return y
 

@@ -67,6 +67,14 @@ def test_many_services_go_on_over_pages_with_their_head(desk: Desk) -> None:
     assert "112 小时" in "".join(pages)
 
 
+def test_the_seal_is_not_alone_on_a_page(desk: Desk) -> None:
+    for day in range(13):
+        desk.serve(name=f"a{day}", day=day)
+    _, last = (page.extract_text() for page in PdfReader(BytesIO(paper(desk))).pages)
+    assert "单位盖章" in last
+    assert last.count("敬老院陪伴") == 1
+
+
 def test_a_missing_letter_is_marked_and_emoji_are_omitted(desk: Desk) -> None:
     desk.serve(activity_title="春游😀\U00030000活动", role="领\n队\x07")
     text = text_of(paper(desk))
