@@ -134,5 +134,9 @@ def _add_sign_in_code_routes(
             return vouch_for_password(volunteer_id, actor=current(), context=context)
 
         if form.attempt(submit):
-            return done(f"/office/people/{volunteer_id}", "已确认。", "Confirmed.")
+            return done(
+                f"/office/people/{volunteer_id}",
+                "已确认。志愿者重新登录后即可生效。",
+                "Confirmed. Ask the volunteer to sign in again.",
+            )
         return render_profile(volunteer_id, form)
