@@ -33,6 +33,7 @@ def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context
     """Copy the previous year's items that have not been copied yet and return the new records.
 
     Copies keep their order, and are linked as their originals were, whichever level copies first.
+    An item already entered under the same title is skipped, unless such a link needs its copy.
     Raises NoOrganisation, OutOfScope, NothingToCopy.
     """
     home = context.store.copies.known_organisation(organisation_id)
@@ -47,8 +48,11 @@ def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context
             return replayed
         planned = context.store.cases.plan(organisation_id, year, session)
         assigned = {item["above"][0] for item in planned if item.get("above")}
+        entered = {item["title"] for item in planned if item["_id"] not in keys}
         new = {}
         for key, item in keys.items():
+            if item["title"] in entered and not _is_linked(item, context):
+                continue
             links = context.store.cases.links_within(item.get("above", ()), home["path"])
             above = [*map(copy_id, links)]
             if key not in existing and assigned.isdisjoint(above[:1]):
@@ -68,6 +72,11 @@ def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context
 
     created: list[CaseView] = context.store.transaction(write)
     return created
+
+
+def _is_linked(item: Record, context: Context) -> bool:
+    """Check whether the item was assigned from a parent or to a lower organisation."""
+    return bool(item.get("above") or any(context.store.cases.direct_assignments(item["_id"])))
 
 
 def assign_item(

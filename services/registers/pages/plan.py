@@ -13,7 +13,7 @@ from services.registers.context import Context
 from services.registers.domain.plan import TARGETS, Progress, chapter_sort_key, suggested_points
 from services.registers.http.registers.cases import cell_of
 from services.registers.pages.selection import selected_organisation
-from services.registers.pages.sheets import BackLink, table_label, table_response
+from services.registers.pages.sheets import BackLink, is_download, table_label, table_response
 from services.registers.views.papers.tables import Table
 from services.registers.views.plan import plan_of
 from shared.cases import (
@@ -286,6 +286,10 @@ def _assessment(lines: list[PlanRow], year: int, name: str) -> Table:
         f"{name}: assessment {year}",
         exported=f"{name}: assessment of {year}",
     )
+    if not is_download():  # programs rely on the order of a download's columns
+        reading_order = (0, 1, 2, 3, 4, 7, 8, 5, 9, 10, 6)
+        heads = [heads[column] for column in reading_order]
+        total, *rows = ([row[column] for column in reading_order] for row in (total, *rows))
     table = Table(title, heads, rows, total=total if rows else ())
     return table.with_signatures(name, language())
 

@@ -1,5 +1,6 @@
 """Compute the progress of work plan items towards their targets."""
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -21,10 +22,14 @@ def plan_of(
     items = context.store.cases.plan(organisation["_id"], year)
     progress = _progress(items, organisation, year, by, context)
     originals = context.store.cases.plan(organisation["_id"], year - 1)
+    by_copy = {copy_id(original["_id"]): original["_id"] for original in originals}
+    titles = Counter(original["title"] for original in originals)
+    by_title = {row["title"]: row["_id"] for row in originals if titles[row["title"]] == 1}
     figures = {
-        (copy_id(original["_id"]), target.name): TARGETS[target.name].figure(original["_id"])
-        for original in originals
-        for target in progress.get(copy_id(original["_id"]), ())
+        (item["_id"], target.name): TARGETS[target.name].figure(original_id)
+        for item in items
+        if (original_id := by_copy.get(item["_id"]) or by_title.get(item["title"]))
+        for target in progress[item["_id"]]
     }
     results = FigureScope(organisation, period_of(year - 1), by, context).compute_many(figures)
     for (key, name), value in results.items():

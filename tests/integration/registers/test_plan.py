@@ -181,7 +181,7 @@ def test_its_pages(app: Flask, visitor: Any, item: str, deliver: Deliver) -> Non
     sheet = plan.click("Assessment")
     assert "Proposed points" in sheet.text
     together = [cell.text for cell in sheet.html.select("tfoot td")]
-    assert together == ["", "Total", "20", "", "", "0.5", *[""] * 5]
+    assert together == ["", "Total", "20", *[""] * 4, "0.5", *[""] * 3]
     assert [head.text for head in sheet.html.select("th")][1:3] == ["Task", "Points available"]
     [export] = read_sheets("x.xlsx", sheet.click("Excel").body)
     assert [*export.lines[0].cells[1:5]] == ["What is to be done", "Weight", "Target", "Reached"]

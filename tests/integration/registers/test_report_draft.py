@@ -75,6 +75,18 @@ def lines(call):
     return [paragraph.text for paragraph in word(call).paragraphs]
 
 
+def test_copying_the_plan_skips_an_item_already_entered(call):
+    call("/api/v1/tasks/copies", {"organisation_id": VILLAGE, "year": 2027}, status=409)
+    [entered] = call(f"/api/v1/plans/2027?organisation_id={VILLAGE}")["items"]
+    assert entered["targets"][0]["last_year"] == 2
+
+
+def test_three_activities_in_a_month_vary_their_opening(call, deliver, item):
+    deliver([talk("探访", 10, belongs_to=[item])])
+    text = paragraphs(call())[item]["text"]
+    assert [text.count(opening) for opening in ("3月，", "同月，", "此外，")] == [1, 1, 1]
+
+
 def test_the_draft_states_the_records(call):
     call("", {"annexes": []}, method="PATCH")
     call("/sections", {"name": "building", "left": True})

@@ -246,8 +246,7 @@ class Draft:
         described = sorted(activities[:_DESCRIBED], key=lambda activity: activity.first_month)
         text: Text = []
         for index, activity in enumerate(described):
-            previous = described[index - 1] if index else None
-            text += self._activity(activity, previous, turn + index)
+            text += self._activity(activity, described[:index], turn + index)
         if others := self._names(
             (activity.title for activity in activities[_DESCRIBED:]), quoted=True
         ):
@@ -262,12 +261,15 @@ class Draft:
         records = [Citation(kind="activity", id=row.id, title=row.title) for row in activities]
         return text, records + named
 
-    def _activity(self, activity: Highlight, previous: Highlight | None, turn: int) -> Text:
+    def _activity(self, activity: Highlight, earlier: list[Highlight], turn: int) -> Text:
+        previous = earlier[-1] if earlier else None
         zh, en = _rotate(_EVENTS, turn), "{host} held {title}{where} {when}"
         when, title = self._months(activity), _quote(activity.title)
         if previous and self._months(previous) == when:
             zh = _EVENTS[0]
-            when = self._t("同月" if activity.first_month == activity.last_month else "同期", when)
+            same = "同月" if activity.first_month == activity.last_month else "同期"
+            is_repeated = earlier[1:] and self._months(earlier[-2]) == when
+            when = self._t("此外" if is_repeated else same, when)
         if previous and previous.host == activity.host:
             zh = "{when}，{where}{verb}{title}"
         if not (activity.is_course or activity.title.endswith(_EVENT_NOUNS)):
