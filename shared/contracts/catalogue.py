@@ -86,6 +86,7 @@ _RECORD_EVENTS: tuple[type[Contract], ...] = (
     hours_people.CorrectionDecided,
     hours_people.MinutesReceived,
     hours_people.BackEntryDeclined,
+    registers_visits.VisitHoursRejected,
 )
 _REWARD_EVENTS: tuple[type[Contract], ...] = (
     hours_rewards.OfferReserved,

@@ -1,4 +1,4 @@
-"""The event by which a visit to a family earns hours. It names neither family nor village."""
+"""Events about the hours that a visit to a family earns. They name neither family nor village."""
 
 from marshmallow import fields
 
@@ -22,3 +22,16 @@ class VisitHoursDecided(Contract):
     confirmed_by = text()
     void = fields.Boolean(required=True)
     revision = integer()
+
+
+class VisitHoursRejected(Contract):
+    """A coordinator rejected a visit's hours, or voided someone else's timed visit.
+
+    The reason may name the family, so it stays in the visit's history.
+    """
+
+    type = "registers.visit_hours_rejected"
+    visit_id = text()
+    volunteer_id = text()
+    number = text()
+    date = text()

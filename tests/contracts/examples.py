@@ -344,6 +344,12 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "number": "V0000002",
         "case_url": "/desk/members/c1",
     },
+    "registers.visit_hours_rejected": {
+        "visit_id": "c1",
+        "volunteer_id": "v1",
+        "number": "访2026-0001",
+        "date": "2026-09-28",
+    },
     "registers.visit_hours_decided": {
         "visit_id": "c1",
         "volunteer_id": "v1",

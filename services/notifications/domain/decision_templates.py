@@ -20,6 +20,18 @@ DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "notify you of the result.{because}",
         ),
     },
+    "visit_hours_rejected": {
+        "zh": MessageTemplate(
+            "走访时长未通过：{date}",
+            "您{date}的走访（{number}）不计入服务时长。结对期间可在走访记录中查看原因；"
+            "如有疑问，请联系管理员。",
+        ),
+        "en": MessageTemplate(
+            "Visit hours rejected: {date}",
+            "Your visit on {date} ({number}) earns no hours. While you are paired, the visit's "
+            "page shows the reason. Ask a coordinator if you have questions.",
+        ),
+    },
     "held_credit_decided": {
         "zh": MessageTemplate(
             "异议已处理：{activity}",

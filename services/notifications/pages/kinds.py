@@ -29,6 +29,7 @@ _SHOP = ("/shop", Both("查看兑换", "View rewards"))
 _STARS = ("/stars", Both("查看我的星级", "View my star rating"))
 _HONOURS = ("/honours", Both("查看荣誉", "View honours"))
 _NOMINATIONS = ("/desk/nominations", Both("查看推荐", "View nominations"))
+_VISITS = ("/pairings", Both("查看我的走访", "View my visits"))
 _COURSES = ("/my/courses", Both("查看我的课程", "View my courses"))
 _ME = ("/me", Both("查看我的资料", "View my profile"))
 _CERTIFICATES = ("/my/certificates", Both("查看我的证明", "View my certificates"))
@@ -84,6 +85,7 @@ CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
             "held_credit_decided": _kind("异议已处理", "Objection to your hours decided", _HOURS),
             "objection_decided": _kind("我的异议已处理", "Your objection decided", _HOURS),
             "back_entry_declined": _kind("补录未通过", "Back-entry rejected", _ACTIVITY),
+            "visit_hours_rejected": _kind("走访时长未通过", "Visit hours rejected", _VISITS),
             "minutes_received": _kind("收到时间币", "Time credits received", _HOURS),
             "purse_frozen": _kind("时间币冻结", "Wallet frozen", _HOURS),
             "purse_unfrozen": _kind("时间币解冻", "Wallet unfrozen", _HOURS),

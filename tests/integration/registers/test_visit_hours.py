@@ -2,7 +2,7 @@
 
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
-from datetime import timedelta
+from datetime import UTC, timedelta
 
 import pytest
 
@@ -19,6 +19,7 @@ from services.hours.store import Store as HoursStore
 from services.hours.views.notice.public_notice import public_notice
 from services.hours.views.rewards.year import annual_statistics
 from services.hours.views.statement import read_statement
+from services.notifications.domain.messages import build_message
 from services.registers import consumers as registers_consumers
 from services.registers.cases.care.confirmation import count_overdue
 from services.registers.store.inventory import INVENTORY
@@ -244,6 +245,21 @@ def test_corrections_need_confirmation_and_hours_can_be_reversed(pairing, villag
     village.post(f"{path}/{reversal}", reason="李家说没来")
     assert pairing.minutes() == 0
     assert "李家" not in repr([*find_everywhere(pairing.databases.hours)])
+
+
+@pytest.mark.parametrize("refusal", ["reject", "void"])
+def test_the_volunteer_is_notified_of_refused_hours_without_the_reason(pairing, village, refusal):
+    village.post(f"{pairing.visit()}/void", pairing.volunteer, reason="点错了")
+    path = pairing.visit()
+    village.post(f"{path}/{refusal}", reason="李家说没来")
+    [event] = published(village.database, "visits")
+    message = build_message(event, UTC)
+    assert message.volunteer_id == pairing.volunteer.volunteer_id
+    assert "2026-09-28的走访（访2026-0002）不计入" in message.texts["zh"].body
+    assert "李家" not in str(event)
+    assert "李家说没来" in village.browser(pairing.volunteer).get(f"/desk/{path}")
+    page = village.browser(pairing.volunteer).get("/pairings")
+    page.mustcontain(path, "李秀兰", no="· 甲")
 
 
 def test_time_shared_with_a_shift_counts_once(pairing, clock):

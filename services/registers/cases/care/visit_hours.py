@@ -27,7 +27,7 @@ from shared.auth import Identity
 from shared.cases import Access, CaseChange, CaseField, Record, Transition
 from shared.cases.schemas import REASON
 from shared.contracts.envelope import format_instant
-from shared.contracts.registers_visits import VisitHoursDecided
+from shared.contracts.registers_visits import VisitHoursDecided, VisitHoursRejected
 from shared.refusal import Conflict, Forbidden
 
 OUTCOME = CaseField(
@@ -121,8 +121,19 @@ def _recording_organisation(organisation_id: str, context: Context) -> Record:
 
 
 def _withdraw(change: CaseChange) -> None:
-    if "credit" in change.record and not change.record["credit"]["void"]:
+    """Reverse any credit, and notify a volunteer whose hours someone else has refused."""
+    record = change.record
+    if "credit" in record and not record["credit"]["void"]:
         _publish_credit(change, void=True)
+    is_own = change.by.volunteer_id in Visitor(record["by"], change.context).ids
+    if change.before["status"] in ("ended", "confirmed") and not is_own:
+        change.publish(
+            VisitHoursRejected,
+            visit_id=record["_id"],
+            volunteer_id=record["volunteer_id"],
+            number=record["number"],
+            date=record["day"],
+        )
 
 
 def _publish_credit(change: CaseChange, **values: object) -> None:
@@ -165,7 +176,7 @@ REJECT = Transition(
     sources=("ended", "confirmed"),
     access=Access.METADATA,
     guard=_check_not_own,
-    inputs=(REASON,),
+    inputs=(replace(REASON, hint=("本人会看到。", "The volunteer will see this.")),),
     on_apply=_withdraw,
 )
 CORRECT = Transition(

@@ -1,5 +1,7 @@
 """The pages on which volunteers start visits and coordinators confirm their hours."""
 
+from copy import copy
+
 from flask import Response, request
 
 from services.registers.cases.care.confirmation import confirm_visits, pending_visits
@@ -11,7 +13,7 @@ from services.registers.context import Context
 from services.registers.domain.visit_times import VisitNeverEnded, is_never_ended
 from services.registers.http.visits import START, VisitConfirmation
 from services.registers.pages.care.records import care_rows
-from shared.cases import CaseRepository
+from shared.cases import CaseRepository, CaseView
 from shared.english import agree
 from shared.pages import Form, Pages, done, show, t
 from shared.refusal import Invalid
@@ -89,8 +91,8 @@ def _show_pairings(form: Form, context: Context) -> Response:
     own = {"volunteer_id": {"$in": visitor.ids}}
     running = [*visits.iterate({**own, "status": "running"}, by=by)]
     page = visits.page(by=by, where=own, cursor=request.args.get("cursor") or None)
-    rows = care_rows(PAIRINGS, pairings, "/desk/pairings", context)
-    rows += care_rows(VISITS, [*running, *page["items"]], "/desk/visits", context)
+    rows = care_rows(PAIRINGS, _without_visitor(pairings), "/desk/pairings", context)
+    rows += care_rows(VISITS, _without_visitor([*running, *page["items"]]), "/desk/visits", context)
     cases, now = [*pairings, *running, *page["items"]], context.clock()
     return show(
         "registers/care/my_pairings.html",
@@ -111,3 +113,11 @@ def _show_pairings(form: Form, context: Context) -> Response:
         rows={case["_id"]: row for case, row in zip(cases, rows, strict=True)},
         current_time=now,
     )
+
+
+def _without_visitor(cases: list[CaseView]) -> list[CaseView]:
+    """Leave the volunteer's own name and number out of their rows."""
+    copies = [*map(copy, cases)]
+    for case in copies:
+        case["volunteer_id"] = None
+    return copies
