@@ -126,3 +126,11 @@ def test_the_template_has_every_column(village, language):
     table = sheets.template(FamilyImporter.columns, language, "csv").decode("utf-8-sig")
     job = finish(village, upload(village, table.splitlines()[0] + "\nLi,Disability,Legal duty"))
     assert (job["problems"], job["ignored"], job["accepted"]) == ([], [], 1)
+
+
+def test_a_relative_without_a_household_number_is_not_a_new_family(village):
+    people = ("1,钱兰,户主", ",钱小,女儿", ",赵兰,本人")
+    rows = "".join(f"{person},低保,本人同意\n" for person in people)
+    job = finish(village, upload(village, f"户号,姓名,与户主关系,困难类别,建档依据\n{rows}"))
+    [problem] = job["problems"]
+    assert "此人不是户主" in str(problem)

@@ -48,6 +48,7 @@ from shared.storage.mongo import Document
 
 _KEY_NAME = "imports/families"
 _PERSON_FIELDS = [field.name for field in MEMBERS.members]
+_HEAD_RELATIONS = ("", "户主", "本人", "户主本人", "head", "self", "headofhousehold")
 _TYPE_SYNONYMS = {
     "single_parent": ("单亲家庭", "单亲母亲"),
     "illness": ("大病",),
@@ -68,6 +69,15 @@ class HouseholdRowsDiffer(Invalid):
 
     zh = "同一户的第{row}行此列内容不同。请改为一致，或只填第一行；不同的户请用不同的户编号。"
     en = "Row {row} has the same household number but another value here. Make them agree."
+
+
+class HouseholdNumberMissing(Invalid):
+    """Raised for a relative without a household number, in a file that numbers its households."""
+
+    zh = "此人不是户主，请填写所在户的户编号；单独建档的请另编一个号。"
+    en = (
+        "This person is a relative. Enter their household's number, or a new one if they are alone."
+    )
 
 
 class HouseholdTooLarge(Invalid):
@@ -159,6 +169,7 @@ class FamilyImporter(BaseImporter):
         self._organisations: OrganisationNames[Document] | None = None
         self._earlier_families: dict[tuple[str, str], list[tuple[int, Document]]] = {}
         self._already_imported: set[str] = set()
+        self._has_household_numbers = False
 
     def seal(self, data: bytes, job_id: str) -> bytes:
         """Encrypt data that the import job stores between its steps."""
@@ -174,6 +185,7 @@ class FamilyImporter(BaseImporter):
         Raises DuplicateFamily if it exists, unless the uploader created it with the same
         values.
         """
+        self._check_household_number(rows[0])
         family, today = _merge_household_rows(rows), self._context.today
         self._organisations = self._organisations or OrganisationNames(
             self._context.store.copies.within([job["organisation_path"]]), job["organisation_id"]
@@ -208,6 +220,14 @@ class FamilyImporter(BaseImporter):
             except DuplicateFamily:  # added since the file was checked
                 subject = f"#{record['row']}"
                 record_outdated(self._context.store.database, job["_id"], subject, session)
+
+    def _check_household_number(self, row: ParsedRow) -> None:
+        """Offices often number only a household's first row. Its other rows are no new families."""
+        relation = "".join((row.values.get("relation") or "").casefold().split())
+        if row.values.get("household"):
+            self._has_household_numbers = True
+        elif self._has_household_numbers and relation not in _HEAD_RELATIONS:
+            raise HouseholdNumberMissing(field="household")
 
     def _refuse_duplicate_in_file(self, family: Document, row: int) -> None:
         keys = [(family["organisation_id"], text) for text in _names_and_id_numbers(family)]
