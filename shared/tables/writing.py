@@ -79,10 +79,13 @@ def fill_sheet(
     columns: Sequence[str],
     rows: Iterable[Sequence[object]],
     style: Mapping[str, object] | None = None,
+    wrap_at: int = 24,
+    min_lines: int = 1,
 ) -> Worksheet:
     """Add and fill a sheet. Characters that Excel forbids are removed from ``title``.
 
-    ``style`` holds XlsxWriter format properties for every cell.
+    ``style`` holds XlsxWriter format properties for every cell. If it wraps text, columns are at
+    most ``wrap_at`` wide, and each row is high enough for its text and for ``min_lines``.
     """
     title = " ".join(clean_text(title).split())
     sheet = book.add_worksheet(
@@ -92,7 +95,7 @@ def fill_sheet(
     plain = book.add_format({**style}) if style else None
     bold = book.add_format({**(style or {}), "bold": True, "bg_color": "#EEEEEE"})
     wraps = bool(style and style.get("text_wrap"))
-    widths, widest = [8] * len(columns), 24 if wraps else 60
+    widths, widest = [8] * len(columns), wrap_at if wraps else 60
     for number, line in enumerate((columns, *rows)):
         for column, value in enumerate(line):
             cell = _cell_value(value)
@@ -100,7 +103,7 @@ def fill_sheet(
             write(number, column, cell, bold if number == 0 else plain)
             widths[column] = min(widest, max(widths[column], _display_width(str(cell)[:60]) + 2))
         if wraps:  # LibreOffice does not always fit rows to their text
-            sheet.set_row(number, _row_height(line, widest))
+            sheet.set_row(number, max(_row_height(line, widest), min_lines * _LINE_HEIGHT))
     for column, width in enumerate(widths):
         sheet.set_column(column, column, width)
     return sheet

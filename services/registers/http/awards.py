@@ -94,10 +94,8 @@ def _add_paper_routes(rounds: Blueprint, nominations: Blueprint, context: Contex
     @sends(nominations, _WORD, _EXCEL)
     def get_nomination_form(args: dict[str, str], key: str) -> Response:
         """Download the nomination form (推荐表)."""
-        write = papers.form_as_docx if args["format"] == "docx" else sheet_as_xlsx
-        return download(
-            write(papers.nomination_form(key, current(), context)), "nomination", args["format"]
-        )
+        form = papers.nomination_form(key, current(), context)
+        return download(papers.render_form(form, args["format"]), "nomination", args["format"])
 
     @nominations.get("/<string:key>/certificate")
     @allow("volunteer")

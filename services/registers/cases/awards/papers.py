@@ -14,6 +14,7 @@ from services.registers.context import Context
 from services.registers.domain.awards import ACTIVE, LEVELS
 from services.registers.domain.desks import ids_on_path
 from services.registers.views.organisations import resolve_organisation
+from services.registers.views.papers.sheets import sheet_as_xlsx
 from services.registers.views.papers.tables import Cell, Table
 from services.registers.views.papers.word import OfficialDocument
 from shared.auth import Identity
@@ -26,6 +27,7 @@ from shared.web.problems import language
 _FIELDS = {field.name: field for field in NOMINATIONS.fields}
 _PERSON = ("name", "sex", "birth_date", "organisation_id", "workplace", "is_official", "star")
 _GROUP = ("name", "organisation_id", "workplace")
+_ROOM_FOR_SEAL = "\n" * 5
 _CELL_LENGTH = 600  # a row must fit on a page, and within Excel's greatest row height
 
 
@@ -79,7 +81,7 @@ def _progress_rows(nomination: Record, context: Context) -> Iterator[list[Cell]]
     reviews = {row["level_id"]: f"{row['opinion']}  {row['day']}" for row in nomination["reviews"]}
     for level_id in upwards:
         label = t("%s意见", "Opinion of %s") % organisations[level_id]["name"]
-        yield [label, f"{reviews.get(level_id, '')}\n\n{t('（盖章）', '(seal)')}"]
+        yield [label, reviews.get(level_id, "") + _ROOM_FOR_SEAL + t("（盖章）", "(seal)")]
         if level_id == nomination["host_id"]:
             break
     yield [t("资格审查", "Vetting"), (nomination["vetted"] or {}).get("evidence", "")]
@@ -152,6 +154,7 @@ def get_certificate(nomination_id: str, by: Identity, context: Context) -> Certi
 
 def certificate_as_docx(certificate: Certificate) -> bytes:
     document, picture = OfficialDocument(certificate.title), io.BytesIO()
+    document.remove_page_numbers()
     document.addressee(certificate.name + t("：", ""))
     document.paragraph(certificate.text)
     document.sign(certificate.awarded_by, certificate.day, language())
@@ -160,7 +163,10 @@ def certificate_as_docx(certificate: Certificate) -> bytes:
     return document.to_bytes()
 
 
-def form_as_docx(form: Table) -> bytes:
+def render_form(form: Table, file_format: str) -> bytes:
+    """Render the nomination form as "docx" or "xlsx"."""
+    if file_format == "xlsx":
+        return sheet_as_xlsx(form, is_form=True)
     document = OfficialDocument(form.title)
     document.table(form)
     return document.to_bytes()

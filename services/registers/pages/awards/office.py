@@ -1,6 +1,7 @@
 """Pages for award rounds, nominations and objections, with their papers."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Any
 
 from flask import Response, request
@@ -12,7 +13,7 @@ from services.registers.cases.awards.objections import OBJECTIONS
 from services.registers.cases.awards.rounds import MIN_NOTICE_DAYS, ROUNDS
 from services.registers.context import Context
 from services.registers.domain.awards import PENDING, accepts_nominations, unmet_rules
-from services.registers.pages.sheets import BackLink, table_response
+from services.registers.pages.sheets import BackLink, is_download, table_response
 from services.registers.views.papers.downloads import download
 from services.registers.views.papers.labels import format_full_date
 from shared.cases import SYSTEM, CaseField, CasePage, CaseRepository, CaseView, DetailRow
@@ -84,8 +85,9 @@ class NominationPages(_AwardPages):
         @allow("coordinator")
         def show_nomination_form(key: str) -> Response:
             form = papers.nomination_form(key, current(), self.context)
-            if request.args.get("format") == "docx":
-                return download(papers.form_as_docx(form), "nomination", "docx")
+            if is_download():
+                kind = request.args["format"]
+                return download(papers.render_form(form, kind), "nomination", kind)
             back = BackLink(*self._back_link(key))
             return table_response(form, "nomination", back, "registers/awards/form.html")
 
@@ -121,6 +123,13 @@ class NominationPages(_AwardPages):
             elif not current().has("organiser") and not form.value("volunteer_id"):
                 unused.add("volunteer_id")  # only staff can look up other people
             fields = [field for field in fields if field.name not in unused - {*form.errors}]
+            if "volunteer_id" in unused:  # no profile can supply these
+                fields = [
+                    replace(field, needed=True, hint=("", ""))
+                    if field.name in ("name", "organisation_id")
+                    else field
+                    for field in fields
+                ]
         return super().show_form(form, title, fields, key, **variables)
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:

@@ -117,6 +117,9 @@ def _register_page(context: Context, name: str) -> Response:
         ],
         _source_note(definition, heads),
         footer=export_footer(FAMILIES, current(), context) if reason else "",
+        signature_column=next(
+            (index for index, head in enumerate(heads) if head["column"] == "signature"), None
+        ),
     )
     summed = [index for index, head in enumerate(heads) if head["column"] in definition.summed]
     if not definition.is_truncated(rows):
@@ -131,7 +134,7 @@ def _register_page(context: Context, name: str) -> Response:
         unmask=unmask if definition.unmasked_rows else None,
         layouts=[(layout["_id"], layout["name"]) for layout in layouts],
         units=context.store.copies.choices(current().paths("organiser")),
-        form=Form({**args, "year": year, "organisation_id": home["_id"]}),
+        form=Form({**args, "year": year, "organisation_id": home["_id"]}, name="period"),
         about=_notice(heads, definition.is_truncated(rows)),
     )
 

@@ -10,17 +10,20 @@ _A4 = 9
 _MAX_PRINTED_TITLE = 120  # Excel allows 255 characters in a page header, and "&" takes two
 
 
-def sheet_as_xlsx(table: Table) -> bytes:
+def sheet_as_xlsx(table: Table, *, is_form: bool = False) -> bytes:
     """Render the table as an .xlsx file that prints one page wide.
 
     Programs expect the headings in the first row, so the title is in the page header.
+    A form has a column of labels and a wide one of values, and prints upright.
     """
     from shared.tables import fill_sheet, workbook  # imported lazily to save memory
 
     out, rows = io.BytesIO(), table.rows_with_total
     with workbook(out) as book:
-        style = {"border": 1, "text_wrap": True, "align": "center", "valign": "vcenter"}
-        sheet = fill_sheet(book, table.title, table.heads, rows, style)
+        align, width = ("left", 68) if is_form else ("center", 24)
+        style = {"border": 1, "text_wrap": True, "align": align, "valign": "vcenter"}
+        min_lines = 1 if table.signature_column is None else 2
+        sheet = fill_sheet(book, table.title, table.heads, rows, style, width, min_lines)
         signatures, below = clean_text(table.signature_block), len(rows) + 2
         if signatures:  # in one cell, which no page break divides
             wrapped = book.add_format({"text_wrap": True, "valign": "vcenter"})
@@ -35,7 +38,10 @@ def sheet_as_xlsx(table: Table) -> bytes:
         sheet.set_footer(f"&L{footer}&R— &P —" if footer else "&C— &P —")
         sheet.set_margins(top=1.2)
         sheet.set_paper(_A4)
-        sheet.set_landscape()
+        if is_form:
+            sheet.set_column(1, 1, width)
+        else:
+            sheet.set_landscape()
         sheet.center_horizontally()
         sheet.fit_to_pages(1, 0)
         sheet.repeat_rows(0)

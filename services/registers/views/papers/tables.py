@@ -39,6 +39,8 @@ class Table(NamedTuple):
     signatures: Sequence[str] = ()
     footer: str = ""
     """A line at the foot of every printed page of a download."""
+    signature_column: int | None = None
+    """The column in which people sign by hand, which needs room."""
     widths: Sequence[int] = ()
     """The columns' relative widths in Word. By default they follow the text."""
 

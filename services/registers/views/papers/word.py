@@ -117,11 +117,13 @@ class OfficialDocument:
         grid = self._document.add_table(len(rows), len(table.heads), style="Table Grid")
         grid.autofit = False
         fixed = [self._width * share // sum(table.widths) for share in table.widths]
-        widths = fixed or _column_widths(rows, self._width)
+        widths = fixed or _column_widths(rows, self._width, table.signature_column)
         for column, width in zip(grid.columns, widths, strict=True):
             column.width = width  # LibreOffice reads these, Word those of the cells
         for line, row in zip(grid.rows, rows, strict=True):
             line._tr.get_or_add_trPr().append(OxmlElement("w:cantSplit"))
+            if table.signature_column is not None:
+                line.height = Pt(_LINE)
             for cell, text, width in zip(line.cells, row, widths, strict=True):
                 cell.width = width
                 [paragraph] = cell.paragraphs
@@ -143,6 +145,11 @@ class OfficialDocument:
         section = self._document.sections[0]
         for footer in (section.footer, section.even_page_footer):
             footer.paragraphs[0].insert_paragraph_before(clean_text(text), "Cell")
+
+    def remove_page_numbers(self) -> None:
+        section = self._document.sections[0]
+        for footer in (section.footer, section.even_page_footer):
+            footer.paragraphs[-1].clear()
 
     def to_bytes(self) -> bytes:
         out = io.BytesIO()
@@ -243,13 +250,17 @@ def _display_width(text: str) -> int:
     return sum(1 + (letter > "\u2e7f") for letter in text)
 
 
-def _column_widths(rows: Sequence[Sequence[str]], total_width: int) -> list[int]:
+def _column_widths(
+    rows: Sequence[Sequence[str]], total_width: int, signature_column: int | None
+) -> list[int]:
     """Give each column room for its dates and numbers, and share the rest by length of text."""
     from docx.shared import Pt
 
     needed, wanted = [], []
-    for head, *cells in zip(*rows, strict=True):
-        unbroken = max((len(text) for text in cells if text.isascii()), default=0)
+    for index, (head, *cells) in enumerate(zip(*rows, strict=True)):
+        # A record number starts with one Chinese character.
+        unbroken = max((len(text) for text in cells if text[1:].isascii()), default=0)
+        unbroken = _UNBROKEN if index == signature_column else unbroken
         least = max(min(unbroken, _UNBROKEN) * 1.25, _MIN_COLUMN)  # substitute fonts are wider
         longest = max([_display_width(head) // 2, least, *map(_display_width, cells)])
         needed.append(Pt((least + _CELL_PADDING) * _STYLES["Cell"][1] / 2))
