@@ -253,6 +253,15 @@ def test_danger_to_an_adult_raises_an_alert(village):
     assert village.database.incidents.find_one()["alerted_at"]
 
 
+def test_a_visitor_who_reports_danger_is_told_whom_to_call(village):
+    page = village.browser().get(f"/desk/visits/new?family_id={village.add_family()}")
+    form = next(form for form in page.forms.values() if "concern" in form.fields)
+    form["concern"] = "danger"
+    form.submit("outcome", value="seen").maybe_follow().mustcontain(
+        "拨打110", "事2026-0001", "tel:"
+    )
+
+
 def test_a_once_only_grant_is_refused_after_a_move_without_details(village):
     first = village.add_family(identity_number=MOTHER)
     grant = {"kind": "cancer", "cash": 10000}
@@ -321,5 +330,7 @@ def test_registers_show_names_only_to_the_local_coordinator_with_a_reason(villag
     form = village.browser().get("/desk/registers/distribution").forms["unmask"]
     assert "李秀兰" not in form.submit(status=422)
     form["reason"] = "发放签收"
-    form.submit().mustcontain("李秀兰", "桥头3号", "200.50", "领取人签字", "导出人：村主席")
+    page = form.submit()
+    page.mustcontain("李秀兰", "桥头3号", "200.50", "领取人签字", "导出人：村主席")
+    page.mustcontain('value="2026"', f"columns?organisation_id={VILLAGE}")
     assert village.get(f"families/{family_id}/accesses")["items"][0]["reason"] == "发放签收"

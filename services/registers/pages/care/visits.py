@@ -5,6 +5,7 @@ from typing import Any
 
 from flask import Response, make_response, redirect, request
 
+from services.registers.cases import incidents
 from services.registers.cases.care.concerns import concern_of
 from services.registers.cases.care.due import families_to_visit
 from services.registers.cases.care.visit_hours import CONFIRM, CORRECT, END
@@ -66,7 +67,14 @@ class VisitPages(CarePages):
             return super().after_write(case)
         url = f"{self.url}/due" if current().has("coordinator") else self.case_url(case)
         url = MY_PAIRINGS if has_ended else url
-        if concern_of({**request.form.to_dict(), "worries": request.form.getlist("worries")}):
+        concern = concern_of({**request.form.to_dict(), "worries": request.form.getlist("worries")})
+        if concern == "danger":
+            return done(
+                f"{incidents.URL}/reported",
+                "已记录并上报。有危险请立即拨打110。",
+                "Recorded and reported. If anyone is in danger, call 110 now.",
+            )
+        if concern:
             return done(url, "已记录并转权益岗。", "Recorded and passed on to the desk.")
         if has_ended and case.get("minutes"):
             return done(
