@@ -45,7 +45,7 @@ class NewArchive(Input):
     """A year to archive. ``retention`` applies to items that have no file number yet."""
 
     organisation_id = Id(required=True)
-    year = WholeNumber(required=True, min=2000, max=2099)
+    year = WholeNumber(required=True, min=2000, max=2099, unit="年|年度")
     fonds = Fonds(required=True)
     correct_fonds = YesNo(load_default=False)
     retention = fields.Nested(_RetentionSchedule, load_default=dict)
