@@ -225,10 +225,14 @@ class ArchiveStore:
 
     def erase(self) -> None:
         """Delete all stored files, as a PDF cannot be redacted. Unfinished builds start again."""
-        restart = {"$inc": {"run": 1}, "$set": {"done": 0, "attempts": 0}}
-        self._packages.update_many({"state": "building"}, restart)
-        self._withdraw({"state": "ready"}, "erased")
+        self.withdraw_all()
         self._delete_unused_parts()
+
+    def withdraw_all(self, session: ClientSession | None = None) -> None:
+        """Withdraw or restart every package after an erasure. ``clean_up`` deletes the files."""
+        restart = {"$inc": {"run": 1}, "$set": {"done": 0, "attempts": 0}}
+        self._packages.update_many({"state": "building"}, restart, session=session)
+        self._withdraw({"state": "ready"}, "erased", session)
 
     def _withdraw(
         self, query: Document, state: State, session: ClientSession | None = None

@@ -5,12 +5,10 @@ file is listed in ``<bucket>.pending`` until it is linked, and its service disca
 """
 
 from collections.abc import Iterator
-from contextlib import suppress
 from datetime import datetime, timedelta
 
 from bson import ObjectId
 from gridfs import GridFSBucket
-from gridfs.errors import NoFile
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
@@ -75,9 +73,10 @@ class Attachments:
             self.delete(file_id)
         self._pending.delete_one({"_id": file_id})
 
-    def delete(self, file_id: ObjectId) -> None:
-        with suppress(NoFile):  # orphaned chunks are deleted even then
-            self._bucket().delete(file_id)
+    def delete(self, file_id: ObjectId, session: ClientSession | None = None) -> None:
+        """Delete a file or its orphaned chunks. Unlike GridFS, this can join a transaction."""
+        self._files.delete_one({"_id": file_id}, session=session)
+        self._database[f"{self._name}.chunks"].delete_many({"files_id": file_id}, session=session)
 
     def read(self, file_id: ObjectId) -> Iterator[bytes]:
         """Yield the decrypted file in chunks. The first release's files have no key."""

@@ -197,6 +197,11 @@ class AwardNoticeNotFound(NotFound):
     en = "This notice does not exist or has ended. Contact the office to raise a concern."
 
 
+class ErasureAwaitsObjection(Conflict):
+    zh = "请先处理对该推荐的异议，再删除个人信息。"
+    en = "Decide the objections to this nomination before erasing its personal data."
+
+
 class AwardObjectionOpen(Conflict):
     """Raised when awarding while an objection is undecided."""
 

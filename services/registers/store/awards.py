@@ -25,10 +25,10 @@ from shared.cases.indexes import COUNTERS, FILES, HISTORY, case_indexes
 from shared.cases.refusals import NoSuchCase
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.copies import subtree_conditions
-from shared.keyring import KeyRing
+from shared.storage.archives import ArchiveStore
 from shared.storage.attachments import Attachments
 from shared.storage.indexes import Indexes
-from shared.storage.mongo import Db, Document
+from shared.storage.mongo import Db, Document, transaction
 from shared.storage.outbox import FIELD
 from shared.storage.rows import indexes_by
 
@@ -76,6 +76,11 @@ class Awards:
             return award
         raise NoSuchCase(field="award_id")
 
+    def erase_details(self, nomination: Document, session: ClientSession) -> Document:
+        """Erase what is stored outside a nomination, and return the values to save in it."""
+        ArchiveStore(self._database).withdraw_all(session)
+        return _erase_details(self._database, nomination, session)
+
     def rounds_accepting_nominations(self, today: str) -> list[Document]:
         query = {"status": "open", "starts": {"$lte": today}, "nominate_by": {"$gte": today}}
         return list(self._database[ROUNDS].find(query, {FIELD: 0}).sort("nominate_by"))
@@ -115,12 +120,28 @@ class Awards:
 
 def erase_nominee(database: Db, record_ids: Sequence[str]) -> None:
     """Withdraw a person's pending nominations and erase the text and files of all. Counts stay."""
-    nominations, own = database[NOMINATIONS], {"volunteer_id": {"$in": record_ids}}
-    files = Attachments(database, FILES, KeyRing("no key is needed to delete", {}))
-    nominations.update_many({**own, "status": {"$in": PENDING}}, {"$set": {"status": "withdrawn"}})
-    for nomination in nominations.find(own, ["_files"]):
-        [entries] = subtree_conditions("_id", [f"{NOMINATIONS}/{nomination['_id']}/"])
-        database[HISTORY].update_many(entries, {"$set": {"values": {}, "previous": {}}})
-        for attachment_id in nomination.get("_files", ()):
-            files.delete(ObjectId(attachment_id))
-    nominations.update_many(own, {"$set": _ERASED, "$unset": {"_files": ""}})
+
+    def erase(session: ClientSession) -> None:
+        nominations = database[NOMINATIONS]
+        for nomination in nominations.find({"volunteer_id": {"$in": record_ids}}, session=session):
+            values = _erase_details(database, nomination, session)
+            nominations.update_one({"_id": nomination["_id"]}, {"$set": values}, session=session)
+
+    transaction(database, erase)
+
+
+def _erase_details(database: Db, nomination: Document, session: ClientSession) -> Document:
+    """Erase a nomination's files and the text of its history. Return the values to save in it."""
+    [entries] = subtree_conditions("_id", [f"{NOMINATIONS}/{nomination['_id']}/"])
+    database[HISTORY].update_many(
+        entries, {"$set": {"values": {}, "previous": {}}}, session=session
+    )
+    files = Attachments(database, FILES, None)
+    for attachment_id in nomination.get("_files", ()):
+        files.delete(ObjectId(attachment_id), session)
+    values, status = {**_ERASED, "_files": {}}, nomination["status"]
+    if status in PENDING:
+        values |= {"status": "withdrawn", "notice_from": None}
+    elif status in OFFICE_NOTES and (decision := nomination.get(status)):
+        values[status] = {**decision, "reason": ""}  # the archive files it by the decision's date
+    return values

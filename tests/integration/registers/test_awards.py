@@ -1,8 +1,11 @@
 """Award rounds through the API and pages. merging/test_award_honours.py adds the hours service."""
 
 import io
+import re
+from base64 import b64encode
 from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime
+from zipfile import ZipFile
 
 import bson
 import pytest
@@ -11,6 +14,7 @@ from python_calamine import CalamineWorkbook
 
 from services.registers.operations.count_cases import count_cases
 from services.registers.store import Store
+from services.registers.store.awards import erase_nominee
 from shared.contracts.hours_rewards import HonourAwarded
 from shared.ids import id_from
 from tests.contexts import context_of
@@ -385,3 +389,58 @@ def test_papers_and_public_pages(office, visitor):
     assert not any("周秀英" in public.get(page).text for page in pages)
     assert "已撤销" in public.get(pages[1]).text
     assert office.send("GET", f"{path}/certificate").status_code == 404
+
+
+@pytest.mark.parametrize(("stage", "status"), [("published", "withdrawn"), ("winner", "awarded")])
+def test_a_nominee_without_an_account_is_erased(office, store, visitor, stage, status):
+    round_path = office.open_round()
+    path = getattr(office, stage)(name=MARKER, deeds=MARKER * 5, workplace=MARKER)
+    other = office.nominate()
+    scan = {"name": f"{MARKER}.pdf", "content": b64encode(b"%PDF-1.4\n%%EOF").decode()}
+    office.post(f"{path}/attach", {"file": scan, "text": MARKER})
+    office.post(f"{path}/history/1/corrections", {"text": MARKER})
+    assert office.problem(f"{path}/erase", {"confirmed": False}) == "confirmation-missing"
+    assert office.send("POST", f"{path}/erase", {"confirmed": True}, "village").status_code == 403
+
+    assert office.post(f"{path}/erase", {"confirmed": True})["status"] == status
+    assert MARKER.encode() not in b"".join(map(bson.encode, find_everywhere(store.database)))
+    assert store.database["case_files.chunks"].count_documents({}) == 0
+    assert (office.last_days(), office.get(other)["name"]) == ([], "周秀英")
+    browser = visitor(office.app, id_from("chair"), GRANTS["chair"])
+    for page in (round_path, f"{round_path}/summary", path, f"{path}/form", f"{path}/erase"):
+        browser.get(f"/desk/{page}", status=200)
+
+
+def test_erasure_does_not_evade_an_objection(office):
+    office.open_round()
+    path = office.published()
+    office.post(objections_of(path), {"text": "事迹与实际情况不符，请核实。"}, by=None)
+    assert office.problem(f"{path}/erase", {"confirmed": True}) == "erasure-awaits-objection"
+
+
+def test_erasure_keeps_the_date_by_which_a_rejected_nomination_is_archived(office, store, clock):
+    office.open_round()
+    path = office.nominate(name="", volunteer_id=id_from("volunteer"))
+    office.post(f"{path}/reject", REASON)
+    erase_nominee(store.database, [id_from("volunteer")])
+    rejected = store.database.nominations.find_one()["rejected"]
+    assert (rejected["at"], rejected["reason"]) == (clock(), "")
+
+
+def test_the_excel_form_has_room_for_long_text_and_seals(office):
+    office.open_round()
+    response = office.send("GET", f"{office.nominate(deeds='孝' * 500)}/form?format=xlsx")
+    sheet = ZipFile(io.BytesIO(response.data)).read("xl/worksheets/sheet1.xml").decode()
+    heights = map(float, re.findall(r' ht="([\d.]+)"', sheet))
+    deeds, *seals = (height for height in heights if height > 20)
+    assert 200 < deeds < 409
+    assert [height > 80 for height in seals] == [True] * 3
+    assert "landscape" not in sheet
+
+
+def test_the_name_is_required_where_no_profile_can_supply_it(office, visitor):
+    office.open_round()
+    for by, is_required in (("volunteer", True), ("organiser", False)):
+        browser = visitor(office.app, id_from(by), GRANTS[by])
+        page = browser.get(f"/desk/nominations/new?award_id={office.award_id}")
+        assert page.html.select_one("input[name=name]").has_attr("required") == is_required

@@ -330,6 +330,14 @@ def _record_result(change: CaseChange) -> None:
         )
 
 
+def _erase(change: CaseChange) -> None:
+    """Erase a nominee who has no account. Erasing and nominating again must evade no objection."""
+    _require_confirmation(change)
+    if change.record["open_objections"]:
+        raise awards.ErasureAwaitsObjection
+    change.record |= change.context.store.awards.erase_details(change.record, change.session)
+
+
 def _confirmation(zh: str, en: str) -> CaseField:
     return CaseField(name="confirmed", zh=zh, en=en, kind="yes")
 
@@ -478,6 +486,21 @@ NOMINATIONS: CaseType = CaseType(
             sources=("awarded",),
             inputs=(replace(REASON, hint=("本人会看到。", "The volunteer will see this.")),),
             on_apply=_record_result,
+        ),
+        Transition(
+            "erase",
+            "删除个人信息",
+            "Erase personal data",
+            sources=(*ACTIVE, "rejected", "withdrawn", "revoked"),
+            when=lambda record: not record["volunteer_id"],
+            inputs=(
+                _confirmation(
+                    "应被推荐对象要求，永久删除本推荐的姓名、文字和附件；尚未决定的推荐随之撤回",
+                    "at the nominee's request, permanently delete this nomination's name, text and "
+                    "files, and withdraw it if it is pending",
+                ),
+            ),
+            on_apply=_erase,
         ),
         Transition(
             "restart_notice",

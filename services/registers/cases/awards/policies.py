@@ -10,7 +10,7 @@ from services.registers.domain.awards import PENDING, InterestedParty
 from shared.cases import AccessRules, Caller, Policy, Record, RolePolicy
 from shared.cases.refusals import ActionNotAllowed, StepTaken
 
-_DECISIONS = ("review", "reject", "vet", "publish", "award", "revoke")
+_DECISIONS = ("review", "reject", "vet", "publish", "award", "revoke", "erase")
 
 
 class RoundPolicy(RolePolicy):
