@@ -33,7 +33,7 @@ STORES = {
     "activities": (ActivitiesStore, ACTIVITY_SETTINGS),
     "hours": (lambda database: HoursStore(database, HOURS_SETTINGS.master_keys), HOURS_SETTINGS),
     "notifications": (NotificationsStore, None),
-    "registers": (RegistersStore, None),
+    "registers": (lambda database: RegistersStore(database, {1: b"1" * 32}), None),
 }
 
 
