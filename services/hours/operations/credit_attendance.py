@@ -51,7 +51,7 @@ def credit_attendance(events: Sequence[Event], *, context: Context) -> list[Outc
     traces: list[Document] = []
     for event in events:
         data = event["data"]
-        if event["type"] == VisitHoursDecided.type:
+        if event.get("type") == VisitHoursDecided.type:  # a held attendance has no type
             data = visit_attendance(data)
         if data.get("gives", "service") != "service":
             outcomes.append(_DONE)
