@@ -60,8 +60,9 @@ class PastStates:
             for event in events if message["type"] in _STATE_EVENT_TYPES else ():
                 if _revision(event) > _revision(latest.get(event["subject"])):
                     latest[event["subject"]] = event
-        if expired_ids:
+        if latest:
             self._save_snapshots(latest.values())
+        if expired_ids:
             self._messages.delete_many({"_id": {"$in": expired_ids}})
         return len(expired_ids)
 

@@ -10,7 +10,7 @@ from services.volunteers.store import OUTBOXES
 from services.volunteers.store.past_states import PastStates
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Event, decode_body
-from shared.contracts.volunteers import VolunteerRegistered
+from shared.contracts.volunteers import SignInChanged, VolunteerRegistered
 from shared.storage import outbox
 from shared.storage.outbox import HISTORY
 from tests.integration.volunteers.conftest import CAST, House
@@ -151,3 +151,10 @@ def test_a_refill_under_way_misses_nobody(moved: House) -> None:
     read += reading
     found = [event for lot in read for event in json.loads(decode_body(lot["body"]))]
     assert everybody(found) == true_people(moved)
+
+
+def test_sign_in_events_expire_without_any_profile_event(moved: House) -> None:
+    history = moved.store.database[HISTORY]
+    history.update_many({}, {"$set": {"type": SignInChanged.type}})
+    moved.clock.advance(days=100)
+    assert forget(moved) > 0
