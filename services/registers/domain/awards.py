@@ -32,6 +32,14 @@ MAX_NOMINATIONS, MAX_PER_VOLUNTEER, MAX_OPEN_OBJECTIONS = 500, 5, 100
 FAMILY_SUFFIX = "家庭"
 """A family is named after one of its members, as in 王小梅家庭."""
 _EDITION = re.compile(r"\d{4}(年度?)?|第\w{1,3}届|(荣誉)?称号$")
+_LEVEL_WORDS = {
+    "village": "村|社区",
+    "town": "乡镇|乡|镇|街道",
+    "county": "县|区|市|旗",
+    "city": "市|州|盟|地区",
+    "province": "省|自治区|市",
+    "nation": "全国|国家",
+}
 
 
 class HeldHonour(NamedTuple):
@@ -292,20 +300,32 @@ def check_places(award: Record, winners: Sequence[Record]) -> None:
         raise OfficialsShareExceeded(share=award["official_share"])
 
 
-def _has_title(honour: HeldHonour, title: str) -> bool:
-    """Match a title in any year and with any prefix, as in "2024年度县三八红旗手"."""
+def _has_title(honour: HeldHonour, title: str, level: str | None) -> bool:
+    """Match a title in any year and with any prefix, as in "2024年度县三八红旗手".
+
+    A prefix of the wanted ``title`` is ignored only if it names ``level`` or a place at that level.
+    """
     held, wanted = (_EDITION.sub("", comparable(text)) for text in (honour.title, title))
-    return held.endswith(wanted)
+    if held.endswith(wanted):
+        return True
+    if not level:
+        return False
+    prefix = f"全?(?:{_LEVEL_WORDS[level]})级?"
+    return any(
+        re.search(prefix + re.escape(re.sub(f"^{prefix}", "", short)) + "$", full)
+        for short, full in ((held, wanted), (wanted, held))
+    )
 
 
 def _is_same_honour(honour: HeldHonour, award: Record) -> bool:
     """Compare title and level or, for an honour recorded without a level, the awarding body."""
     same_body = comparable(honour.awarded_by) == comparable(award["awarded_by"])
     same_level = honour.level == award["level"] if honour.level else same_body
-    return same_level and _has_title(honour, award["title"])
+    return same_level and _has_title(honour, award["title"], award["level"])
 
 
 def _is_prerequisite(honour: HeldHonour, award: Record) -> bool:
     ranks = [None, *LEVELS]
     is_high_enough = ranks.index(honour.level) >= ranks.index(award["prerequisite_level"])
-    return is_high_enough and _has_title(honour, award["prerequisite"])
+    level = award["prerequisite_level"] or honour.level
+    return is_high_enough and _has_title(honour, award["prerequisite"], level)
