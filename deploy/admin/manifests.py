@@ -4,6 +4,7 @@ The input is one ``.env``, as for Compose. Each service receives only its own se
 no quotes, escapes or line breaks, so that systemd and Kubernetes parse them alike.
 """
 
+import ipaddress
 import json
 import re
 import sys
@@ -14,6 +15,7 @@ from deploy.local import nginx, users
 from deploy.local.service_environment import (
     ENV_EXAMPLE,
     LOW_MEMORY_ENV,
+    OPERATOR_SECRETS,
     OWN_SECRETS,
     ROOT,
     WEB_WORKERS,
@@ -23,7 +25,7 @@ from shared.contracts.catalogue import SERVICES
 KINDS = ("systemd", "kubernetes")
 _FIRST_PORT = {"web": 8001, "metrics": 9101}
 _SECRETS = set(re.findall(r"^([A-Z_]+)=$", ENV_EXAMPLE.read_text(), re.MULTILINE)) | {
-    name for names in OWN_SECRETS.values() for name in names
+    name for names in (*OWN_SECRETS.values(), OPERATOR_SECRETS) for name in names
 }
 _REQUIRED = (
     *("MONGO_AT", "BUS_AT", "PUBLIC_URL", "TOKEN_PRIVATE_KEY", "TOKEN_PUBLIC_KEY", "CODE_SECRET"),
@@ -114,9 +116,22 @@ def _nginx_config(kind: str, values: Mapping[str, str]) -> str:
         for index, service in enumerate(SERVICES)
     }
     placeholders = {f"{service.upper()}_WEB": address for service, address in webs.items()}
-    placeholders["LISTEN"] = "8080" if kind == "kubernetes" else values.get("HTTP_PORT", "8080")
+    placeholders["LISTEN"] = "8080" if kind == "kubernetes" else _nginx_listen_address(values)
     placeholders |= {name: values.get(name) or default for name, default in nginx.DEFAULTS.items()}
     return nginx.fill(nginx.TEMPLATE.read_text(), placeholders)
+
+
+def _nginx_listen_address(values: Mapping[str, str]) -> str:
+    """Without HTTP_ADDRESS, listen on every IPv4 address: existing installations rely on it."""
+    port = values.get("HTTP_PORT", "8080")
+    if not (text := values.get("HTTP_ADDRESS")):
+        return port
+    try:
+        address = ipaddress.ip_address(re.sub(r"^\[(.+)\]$", r"\1", text))
+    except ValueError:
+        raise InvalidSettings("HTTP_ADDRESS must be an IP address such as 127.0.0.1") from None
+    host = f"[{address}]" if isinstance(address, ipaddress.IPv6Address) else address
+    return f"{host}:{port}"
 
 
 def _format_env_file(values: Mapping[str, str]) -> str:

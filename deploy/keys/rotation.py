@@ -100,6 +100,12 @@ def _token_key_step(secrets: Mapping[str, str]) -> RotationStep:
             "They then accept the new key. Run this again.",
         )
     only = derive_public_key(secrets["TOKEN_PRIVATE_KEY"])
+    newest = _PEM.findall(secrets["TOKEN_PUBLIC_KEY"])[-1]
+    if "".join(newest.split()) != "".join(only.split()):
+        raise RotationBlocked(
+            f"tokens are still signed with the old key, and {NEXT} is not set. Set it as the "
+            "first step printed it, or remove the last key from TOKEN_PUBLIC_KEY and start again"
+        )
     return RotationStep({"TOKEN_PUBLIC_KEY": only}, "The old key is removed. Rotation is done.")
 
 

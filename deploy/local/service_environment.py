@@ -17,6 +17,7 @@ OWN_SECRETS = {
         *("SENDING_KEYS", "SMTP_PASSWORD", "SMS_SECRET_ID", "SMS_SECRET_KEY", "GROUP_KEY"),
     ),
 }
+OPERATOR_SECRETS = ("TOKEN_PRIVATE_KEY_NEXT",)
 WEB_WORKERS = {"activities": 2}
 
 # Memory savings, also set in deploy/docker/Dockerfile: two malloc arenas instead of one per thread,
@@ -59,5 +60,5 @@ def _inherited_settings() -> dict[str, str]:
     """Return the settings from .env.example that are set in the caller's environment."""
     lines = ENV_EXAMPLE.read_text().splitlines()
     names = {line.lstrip("# ").split("=", 1)[0] for line in lines if "=" in line}
-    names -= {"MONGO_URI", "AMQP_URI"}
+    names -= {"MONGO_URI", "AMQP_URI", *OPERATOR_SECRETS}
     return {name: os.environ[name] for name in names if name in os.environ}

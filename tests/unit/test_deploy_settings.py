@@ -1,0 +1,81 @@
+"""`kindhours deploy` passes on a token key rotation and nginx's listen address."""
+
+import subprocess
+from datetime import UTC, datetime
+
+import pytest
+from click.testing import CliRunner
+
+from deploy.admin.manifests import KINDS
+from deploy.commands.deploy import command
+from deploy.keys.rotation import NEXT, RotationBlocked, next_step
+from deploy.local import keys
+from deploy.local.service_environment import ROOT
+from shared.auth import Identity
+from shared.contracts.catalogue import SERVICES
+from shared.tokens import NotSignedIn, sign, verify
+
+
+@pytest.fixture(scope="module")
+def env_text():
+    text = subprocess.check_output(["sh", "deploy/docker/make_env.sh"], cwd=ROOT, text=True)
+    return f"{text}\nMONGO_AT=mongo.example/\nBUS_AT=bus.example//\n"
+
+
+@pytest.fixture
+def deploy(env_text, tmp_path):
+    def run(kind, changes):
+        file = tmp_path / ".env"
+        lines = [f'{name}="{value or ""}"\n' for name, value in changes.items()]
+        file.write_text(env_text + "".join(lines))
+        return CliRunner().invoke(command, [kind, str(tmp_path), "--settings", str(file)])
+
+    return run
+
+
+def read_settings(folder):
+    return dict(line.split("=", 1) for line in (folder / "settings.env").read_text().splitlines())
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_rotation_replaces_the_token_key(deploy, tmp_path, kind):
+    changes, tokens, now = {}, [], datetime.now(UTC)
+    identity = Identity("v" * 24, "1")
+    for _ in range(4):
+        assert deploy(kind, changes).exit_code == 0
+        assert all(NEXT not in read_settings(tmp_path / service) for service in SERVICES)
+        secrets = read_settings(tmp_path / "operator")
+        tokens.append(sign(identity, secrets["TOKEN_PRIVATE_KEY"], at=now, minutes=15))
+        for token in tokens[-2:]:
+            assert verify(token, secrets["TOKEN_PUBLIC_KEY"], now) == identity
+        changes |= next_step("tokens", secrets, {}).secrets
+    with pytest.raises(NotSignedIn):
+        verify(tokens[0], secrets["TOKEN_PUBLIC_KEY"], now)
+
+
+def test_rotation_is_blocked_without_the_new_private_key():
+    secrets = keys.generate()
+    secrets |= next_step("tokens", secrets, {}).secrets
+    del secrets[NEXT]
+    with pytest.raises(RotationBlocked, match=NEXT):
+        next_step("tokens", secrets, {})
+
+
+@pytest.mark.parametrize(
+    ("kind", "address", "listen"),
+    [
+        ("systemd", None, "81"),
+        ("systemd", "127.0.0.1", "127.0.0.1:81"),
+        ("systemd", "::1", "[::1]:81"),
+        ("systemd", "[::1]", "[::1]:81"),
+        ("kubernetes", "127.0.0.1", "8080"),
+    ],
+)
+def test_nginx_listen_address(deploy, tmp_path, kind, address, listen):
+    deploy(kind, {"HTTP_PORT": "81"} | ({"HTTP_ADDRESS": address} if address else {}))
+    assert f"listen {listen} " in (tmp_path / "nginx/kindhours.conf").read_text()
+
+
+def test_invalid_listen_address_is_refused(deploy, tmp_path):
+    assert "HTTP_ADDRESS must be" in deploy("systemd", {"HTTP_ADDRESS": "127.0.0.1:80"}).output
+    assert not (tmp_path / "operator").exists()
