@@ -75,6 +75,10 @@ def test_an_unsaved_sentence_survives_a_conflict(visits):
         save.click()
         expect(page.locator(".conflict")).to_contain_text("同事写的。")
         save.click()
+        expect(page.locator(".conflict")).to_be_focused()
+        other.reload()
+        expect(other.locator("ol .lead").first).to_have_text("同事写的。")
+        page.locator("form:has(.conflict)").get_by_role("button", name="保存").click()
         expect(page.locator("ol .lead").nth(1)).to_have_text("另一句。")
         expect(page.locator("ol .lead").first).to_have_text("我写的。")
 
