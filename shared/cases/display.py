@@ -18,6 +18,7 @@ from shared.phones import national_digits
 from shared.web import current
 
 _SUMMARY_FIELDS, _SUMMARY_LENGTH = 5, 80
+_BIRTH_DATES = ("birth_date", "child_born_on")  # shown as on a profile, without a weekday
 _MASK = "***"
 _ACTORS = {"public": ("群众", "Member of the public"), "system": ("系统", "System")}
 _ACTIONS: dict[str, Words] = {
@@ -122,6 +123,8 @@ def format_value(field: CaseField, value: Any, names: Names) -> str:
             return names.organisation(value)
         case "members":
             return "\n".join(" · ".join(_summary(field.members, row, names)) for row in value)
+        case "date" if field.name in _BIRTH_DATES:
+            return str(value)
         case kind:
             return (words.amount if field.amount else _FORMATTERS.get(kind, str))(value)
 

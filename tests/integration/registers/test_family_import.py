@@ -134,3 +134,28 @@ def test_a_relative_without_a_household_number_is_not_a_new_family(village):
     job = finish(village, upload(village, f"户号,姓名,与户主关系,困难类别,建档依据\n{rows}"))
     [problem] = job["problems"]
     assert "此人不是户主" in str(problem)
+
+
+def test_birth_month_column_is_read_and_dates_show_no_weekday(village):
+    table = (
+        "姓名,出生年月,身份证号,困难类别,建档依据\n"
+        f"李小军,2017.06,{CHILD},重病,监护人同意\n林小雨,2018.5.2,,重病,监护人同意\n"
+    )
+    assert finish(village, upload(village, table))["problems"] == []
+    families = village.database.families.find({"child_count": 1})
+    pages = [village.browser().get(f"/desk/families/{row['_id']}").text for row in families]
+    assert len(pages) == 2
+    assert "2018-05-02" in "".join(pages)
+
+
+def test_a_possible_child_needs_a_full_birth_date(village):
+    table = (
+        "户号,姓名,关系,出生日期,困难类别,建档依据\n"
+        "1,李秀兰,户主,1980-03-05,单亲,本人同意\n1,李小花,女儿,,,\n"
+        "2,王桂花,,1950-03-05,留守儿童,本人同意\n2,王小军,,,,\n"
+        "3,林小雨,,2018年5月,留守儿童,监护人同意\n"
+    )
+    problems = str(finish(village, upload(village, table))["problems"])
+    for text in ("第3行可能是儿童", "第5行可能是儿童", "第6行的出生日期"):
+        assert text in problems
+    assert village.get("families")["items"] == []

@@ -4,6 +4,7 @@ Rows with the same household number form one family. An import job first validat
 file, then creates the families in batches. Between the two steps its data is stored encrypted.
 """
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
@@ -16,8 +17,10 @@ from services.registers.cases.care.families import FAMILIES, DuplicateFamily, fi
 from services.registers.cases.care.family_fields import BY_NAME, MEMBERS
 from services.registers.context import Context
 from services.registers.domain.families import (
+    CHILD_TYPES,
     FAMILY_TYPES,
     check_past,
+    children_of,
     complete_people,
     is_duplicate,
     parse_identity_number,
@@ -37,7 +40,7 @@ from shared.imports.columns import (
     parse_list,
     text_up_to,
 )
-from shared.imports.dates import parse_date
+from shared.imports.dates import DayUnclear, parse_date, possible_dates, resolve_date
 from shared.imports.importer import Entry, ParsedRow
 from shared.imports.jobs import record_outdated
 from shared.imports.organisations import ORGANISATION, OrganisationNames, name_key
@@ -49,6 +52,11 @@ from shared.storage.mongo import Document
 _KEY_NAME = "imports/families"
 _PERSON_FIELDS = [field.name for field in MEMBERS.members]
 _HEAD_RELATIONS = ("", "户主", "本人", "户主本人", "head", "self", "headofhousehold")
+_CHILD_RELATION = re.compile(
+    r"[之长次幼二三四大小养继父母]?(儿子|女儿|子女|孩子|子|女)|(外?孙|侄|外甥)[子女]?"
+    r"|(grand|step)?(son|daughter|child)",
+    re.IGNORECASE,
+)
 _TYPE_SYNONYMS = {
     "single_parent": ("单亲家庭", "单亲母亲"),
     "illness": ("大病",),
@@ -84,6 +92,20 @@ class HouseholdTooLarge(Invalid):
     """Raised when a household has more people than a family record can hold."""
 
     zh, en = "一户最多{most}人。", "A household can have at most {most} people."
+
+
+class BirthDateMissing(Invalid):
+    """Raised for a person who may be a child, but would not be counted as one."""
+
+    zh = "第{row}行可能是儿童，请填写出生日期或身份证号。"
+    en = "The person in row {row} may be a child. Enter their date of birth or ID number."
+
+
+class BirthDateUnclear(Invalid):
+    """Raised for a month or an ambiguous date that the person's ID number does not settle."""
+
+    zh = "第{row}行的出生日期无法确定到日，请写成 2018-05-02 的形式，或填写与之相符的身份证号。"
+    en = "Row {row} needs a full date of birth, such as 2018-05-02, or an ID number that matches."
 
 
 def _parse_hardship_types(text: str, formats: Sequence[str]) -> list[str]:
@@ -141,7 +163,7 @@ COLUMNS = (
     ),
     _column_for_field("relation", "家庭关系", "关系"),
     _column_for_field("sex"),
-    _column_for_field("birth_date", "出生年月日", "生日"),
+    _column_for_field("birth_date", "出生年月", "出生年月日", "生日", parse=possible_dates),
     _column_for_field("ethnicity"),
     _column_for_field("health", "健康状况", "身体状况"),
     _column_for_field("schooling", "就读学校", "就读情况"),
@@ -194,6 +216,7 @@ class FamilyImporter(BaseImporter):
             "_id"
         ]
         complete_people(family, today)
+        _refuse_uncounted_children(family, rows, today)
         check_past(family["seen_before"], today, "seen_before")
         self._refuse_duplicate_in_file(family, rows[0].number)
         key = id_from(job["_id"], rows[0].sheet, str(rows[0].number))
@@ -250,6 +273,24 @@ def _names_and_id_numbers(family: Mapping[str, Any]) -> Iterator[str]:
         yield from filter(None, (name_key(person["name"]), person["identity_number"]))
 
 
+def _refuse_uncounted_children(family: Document, rows: Sequence[ParsedRow], today: date) -> None:
+    children = children_of(family, today)
+    lacks_child = not children and CHILD_TYPES.intersection(family["types"])
+    for row, (_, person) in zip(rows, people_of(family), strict=True):
+        may_be_child = lacks_child or _CHILD_RELATION.fullmatch(row.values.get("relation") or "")
+        if may_be_child and not person.get("birth_date") and person not in children:
+            raise BirthDateMissing(field="birth_date", row=row.number)
+
+
+def _birth_date(row: ParsedRow) -> date:
+    """Choose among the dates that the cell can mean. The ID number gives the day of a month."""
+    days, number = row.values["birth_date"], row.values.get("identity_number") or ""
+    try:
+        return resolve_date([day for day in days if f"{day:%Y%m%d}" == number[6:14]] or days)
+    except DayUnclear:
+        raise BirthDateUnclear(field="birth_date", row=row.number) from None
+
+
 def _merge_household_rows(rows: Sequence[ParsedRow]) -> Document:
     """Combine a household's rows into a family. Any row may give the shared values."""
     if len(rows) > MEMBERS.most + 1:
@@ -262,6 +303,8 @@ def _merge_household_rows(rows: Sequence[ParsedRow]) -> Document:
             for name, value in row.values.items()
             if value and name != "household"
         }
+        if "birth_date" in values:
+            values["birth_date"] = _birth_date(row).isoformat()
         people.append({name: values.pop(name, BY_NAME[name].blank) for name in _PERSON_FIELDS})
         types += values.pop("types", ())
         for name, value in values.items():
