@@ -135,6 +135,7 @@ def test_closing_needs_the_police_report_and_the_paper_tells_the_story(city, api
     key, cases = report(city, persons="李小花", keep_from="某某某"), city.incidents
     cases.apply(key, "act", {"text": "送往卫生院"}, by=city.town)
     cases.correct(key, 1, "应为县医院", by=city.town)
+    cases.correct(key, 2, "应为县中医院", by=city.town)
     assert (
         cases.apply(key, "state_position", {"text": "严厉谴责"}, by=city.county)["status"]
         == "acting"
@@ -156,6 +157,7 @@ def test_closing_needs_the_police_report_and_the_paper_tells_the_story(city, api
         "李小花",
         "严厉谴责",
         "应为县医院",
+        "应为县中医院",
         "青禾派出所",
         "已安置",
     ):

@@ -95,8 +95,10 @@ def _history_paragraphs(
             )
             at = local_time(entry.at, context)
             yield t(f"{at}{step.zh}。{details}", f"{at} ({step.en}). {details}")
+            chain = {entry.sequence}  # a correction can itself be corrected
             for later in history:
-                if later.corrects == entry.sequence:
+                if later.corrects in chain:
+                    chain.add(later.sequence)
                     yield (
                         t("%s更正：", "Corrected on %s: ") % local_time(later.at, context)
                         + later.values["text"]
