@@ -3,7 +3,7 @@
 from flask import Response, request
 
 from services.activities.context import Context
-from services.activities.domain.invitations import INVITATIONS_PER_WEEK, MAX_NOTE_LENGTH
+from services.activities.domain.invitations import INVITATIONS_PER_WEEK
 from services.activities.domain.lifecycle import find_shift
 from services.activities.http.invitations import InvitationsInput
 from services.activities.operations.invitations import suggest_people as suggestions
@@ -141,5 +141,4 @@ def _render_invite_page(vacancy: Vacancy, form: Form, context: Context) -> Respo
         reasons=_REASONS,
         obstacles=_OBSTACLES,
         replies=_REPLIES,
-        max_note=MAX_NOTE_LENGTH,
     )

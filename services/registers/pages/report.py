@@ -16,7 +16,6 @@ from services.registers.domain.report.outline import ANNEXES, Section
 from services.registers.domain.report.sentences import Clause
 from services.registers.domain.report.wording import PLACEHOLDER
 from services.registers.http.reports import (
-    MAX_SENTENCE_LENGTH,
     ReportArgs,
     ReportLayoutInput,
     ReportPhotoInput,
@@ -211,7 +210,6 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
         sent=sent,
         own=report.is_own,
         has_desks=bool(context.store.desks.tree().by_id),
-        longest=MAX_SENTENCE_LENGTH,
         format_number=format_number,
         year=report.year,
         sentence_form=sentence_form,

@@ -65,7 +65,6 @@ def pages(context: Context) -> Pages:
             audience=find_audience(filters, context),
             reasons=_SKIP_REASONS,
             max_title=schemas.MAX_TITLE_LENGTH,
-            max_text=schemas.MAX_TEXT_LENGTH,
             sent=context.store.office_messages.list_sent_by(current().volunteer_id),
         )
 

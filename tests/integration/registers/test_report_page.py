@@ -227,3 +227,14 @@ def test_a_rate_does_not_reveal_small_numbers(client, bearer):
     url = f"{YEAR}?organisation_id={VILLAGE}"
     assert "66.67" in client.get(url, headers=village).text
     assert "66.67" not in client.get(url, headers=town).text
+
+
+def test_a_long_paste_is_refused_and_stays_in_the_form(her, texts):
+    page, before, text = her.get(PAGE), texts(), "长" * 5001
+    assert not page.html.select("textarea[maxlength]"), "browsers cut a paste off silently"
+    for form in (sentence(page), next(f for f in page.forms.values() if f.html.find(id="t-new"))):
+        form["text"] = text
+        refused = form.submit(status=422).html
+        assert "5000" in refused.find(id="trouble").text
+        assert refused.select_one("details[open] textarea[data-unsaved]").text == text
+    assert texts() == before

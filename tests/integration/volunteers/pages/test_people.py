@@ -135,6 +135,9 @@ def test_suspending_leaving_and_coming_back(house: House) -> None:
     wrong = form.submit(expect_errors=True)
     assert wrong.status_int == 422
     form = form_to(wrong, f"{address}/suspend")
+    form["reason"] = "长" * 501
+    form = form_to(form.submit(status=422), f"{address}/suspend")
+    assert form["reason"].value == "长" * 501
     form["reason"] = "查实代打卡"
     page = form.submit().follow()
     assert "已停用" in page.text
