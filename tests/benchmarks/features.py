@@ -39,7 +39,8 @@ measured as for help requests.""",
 
 A whole local installation archives 1,500 activities, each with 20 volunteers and three photos of
 2,000 pixels. The worker is killed halfway. Memory is measured as for imports, during the build and
-the download. A run counts only if `bagit` validates the package and no item is missing.""",
+the download. A run counts only if `bagit` validates the package and no item is missing. The times
+come from a machine that was busy with other work, so they are upper bounds.""",
     "directory": """### Directory
 
 A county's coordinator requests 50 rows and the exact total. Seven in ten people have served, about
