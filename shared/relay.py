@@ -26,7 +26,8 @@ FULL_POLL_INTERVALS = 10
 _INITIAL_BATCH_SIZE = 20
 _MAX_BACKOFF_SECONDS = 5.0
 _AWAKE_SECONDS = 0.2  # keep polling this long after an event; it is cheaper than a wake-up
-_ASLEEP_SECONDS = 30.0  # fallback in case the change stream misses a write
+# Fallback in case the change stream misses a write: poll every outbox and wake every job.
+_ASLEEP_SECONDS = 120.0
 
 
 class Relay:

@@ -38,7 +38,7 @@ def build(general: Settings) -> WorkerConfig:
             Job("remind_of_quiet", 600, lambda: send_reminders(context=context), rest=3600),
             Job("process_deadlines", 5, deadlines.run),
             Job("maintain_desks", 30, lambda: maintain_desks(context=context), rest=300),
-            Job("follow_moves", 30, lambda: follow_moves(context=context), rest=30),
+            Job("follow_moves", 30, lambda: follow_moves(context=context), rest=60),
             Job("renew_case_keys", 300, context.store.data_keys.renew, rest=3600),
             Job("import_places", 2, lambda: run_imports(context=context), rest=60),
             Job("enforce_retention", 60, lambda: enforce_retention(context=context), rest=600),

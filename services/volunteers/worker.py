@@ -31,7 +31,7 @@ def build(general: Settings) -> WorkerConfig:
         handlers=handlers(context, amqp_uri=general.amqp_uri),
         outboxes=OUTBOXES,
         jobs=(
-            Job("follow_moves", 1, lambda: follow_moves(context=context)),
+            Job("follow_moves", 1, lambda: follow_moves(context=context), rest=60),
             Job("import_volunteers", 1, lambda: run_imports(context=context)),
             Job("import_hours", 1, lambda: import_hours(context=context)),
             Job("renew_identity_keys", 300, lambda: renew_identity_keys(store=context.store)),

@@ -35,7 +35,7 @@ def archive_job(service: str, database: Db, clock: Clock) -> Job:
                 env={**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)},
             )
 
-    return Job("build_archives", 2, start_if_needed, rest=5)
+    return Job("build_archives", 2, start_if_needed)
 
 
 @contextmanager
