@@ -106,7 +106,8 @@ DESK_MEMBERS = CaseType(
         ),
         (
             "Only desk members can read help requests. Propose another coordinator, and a current "
-            "member confirms them. A third coordinator confirms the first member."
+            "member confirms them. If the desk has no members yet, a coordinator other than "
+            "you or the nominee confirms."
         ),
     ),
     policy=RolePolicy(),

@@ -182,7 +182,10 @@ GIFTS = CaseType(
             most=100,
             hint=(
                 "如“春节慰问”。其他一次性救助按此名称查重。",
-                "For example, New Year. Other once-only grants are checked by this name.",
+                (
+                    "For example, New Year. Always use the same name for a once-only grant, so that "
+                    "nobody receives it twice."
+                ),
             ),
         ),
         replace(

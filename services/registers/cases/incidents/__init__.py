@@ -142,7 +142,10 @@ INCIDENTS = CaseType(
     noun=("事件", "incident"),
     description=(
         "侵害妇女儿童权益的事件：及时了解并上报，及时表明态度，及时行动。",
-        "When a woman or child is harmed: report it, take a position and act, without delay.",
+        (
+            "When a woman or child is harmed: report it at once, then record the federation's "
+            "official position and the action taken."
+        ),
     ),
     confidential=True,
     number_prefix="事",
