@@ -15,7 +15,7 @@ from services.activities.store.own_sign_ups import LONGEST_SHIFT
 
 # The tour's shift has to start late enough to sign up for, and soon enough for an early arrival
 # to count. It is short so that several tours fit in a row without overlapping.
-_LENGTH_MINUTES = (3, 1)
+_LENGTH_MINUTES = (2, 1)
 _LEAD_MINUTES = (*range(8, 16), *range(7, 1, -1))
 _EARLY_ARRIVAL = timedelta(minutes=15)  # the hours service's default rule "grace_before"
 _MAX_SIGN_UPS = 200

@@ -8,7 +8,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from datetime import date, datetime
 from functools import partial
 from pathlib import Path
@@ -123,7 +123,8 @@ def test_a_killed_start_leaves_nothing_that_runs_and_no_half_an_example(folder: 
 
 
 def test_it_is_made_once_and_exact_though_workers_die(folder: Path) -> None:
-    with typed(folder, "run") as run:
+    with typed(folder, "run") as run, ExitStack() as cleanup:
+        cleanup.callback(run.send_signal, signal.SIGINT)
         reached(run, "creating example data")
         with data(folder) as client:
             until(lambda: client.kindhours_hours.journals.find_one())
@@ -155,7 +156,6 @@ def test_it_is_made_once_and_exact_though_workers_die(folder: Path) -> None:
         assert verdict.exact, verdict
         add_ours(folder)
         assert "stop it first" in said(folder, "example", "remove")
-        run.send_signal(signal.SIGINT)
 
 
 def test_it_goes_and_what_somebody_added_stays(folder: Path) -> None:
