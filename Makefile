@@ -31,7 +31,7 @@ test: setup ## run unit and integration tests; make test ARGS="tests/unit -k hou
 
 system: setup ## run system tests: browser, fault injection, installation, upgrade, backup
 	@sh deploy/setup.sh browser
-	@$(PYTHON) -m pytest $(PARALLEL) $(SYSTEM_TESTS)
+	@$(PYTHON) -m pytest $(PARALLEL) $(SYSTEM_TESTS) $(ARGS)
 
 browser: setup ## run all browser scenarios: phone and desktop, both languages, JavaScript on and off
 	@sh deploy/setup.sh browser
