@@ -183,8 +183,8 @@ GIFTS = CaseType(
             hint=(
                 "如“春节慰问”。其他一次性救助按此名称查重。",
                 (
-                    "For example, New Year. Always use the same name for a once-only grant, so that "
-                    "nobody receives it twice."
+                    "For example, New Year. Always use the same name for a once-only grant, so "
+                    "that nobody receives it twice."
                 ),
             ),
         ),
