@@ -295,7 +295,11 @@ services:
     depends_on:
       mongo: {condition: service_healthy}
       rabbitmq: {condition: service_healthy}
-    environment:
+    volumes: &with-backups
+      - "${CERTIFICATES:-certificates}:/certificates:ro"
+      - "${BACKUP_FOLDER:-backups}:/var/backups/kindhours"
+    environment: &operator
+      BACKUP_FOLDER: /var/backups/kindhours
       MONGO_URI: "mongodb://root:${MONGO_ROOT:?}@${MONGO_AT:-mongo:27017/?replicaSet=kindhours&authSource=admin}"
       AMQP_URI: "${BUS_SCHEME:-amqp}://operator:${BUS_OPERATOR:?}@${BUS_AT:-rabbitmq:5672//}"
       PUBLIC_URL: "${PUBLIC_URL:?make .env first}"
@@ -311,6 +315,18 @@ services:
       TOKEN_PRIVATE_KEY: "${TOKEN_PRIVATE_KEY:?}"
       TOKEN_PRIVATE_KEY_NEXT:
       TOKEN_PUBLIC_KEY: "${TOKEN_PUBLIC_KEY:?}"
+
+  # Checks health, messages the administrators and makes the nightly backup (docs/health.md).
+  watch:
+    <<: *worker
+    init: true
+    command: [python, -m, deploy.cli, watch]
+    volumes: *with-backups
+    env_file: [{path: .env, required: false}]
+    environment:
+      <<: *operator
+      METRICS_HOST: "0.0.0.0"
+      METRICS_PORT: "9100"
 
   volunteers-web:
     <<: *web
@@ -411,6 +427,7 @@ services:
       test: [CMD, nc, -z, 127.0.0.1, "443"]
 
 volumes:
+  backups:
   caddy:
   certificates:
   mongo:

@@ -8,7 +8,8 @@ COPY pyproject.toml uv.lock deploy/packages.sh ./
 RUN uv venv && sh packages.sh uv .venv/bin/python "$PIP_INDEX_URL" --no-default-groups --extra sms
 
 FROM python:3.11-slim-bookworm
-RUN useradd --system --uid 10001 --no-create-home kindhours
+RUN useradd --system --uid 10001 --no-create-home kindhours \
+    && install -d -o kindhours -m 700 /var/backups/kindhours
 WORKDIR /app
 COPY --from=build /app/.venv .venv
 COPY shared shared

@@ -1,2 +1,2 @@
-resources: [migrate.yaml]
+resources: [migrate.yaml, watch.yaml]
 secretGenerator: [{name: operator, envs: [settings.env]}]

@@ -46,7 +46,8 @@ def test_an_unknown_key_would_be_refused(compose: dict[str, Any], tmp_path: Path
 def test_each_service_has_a_web_and_a_worker_and_all_are_watched(compose: dict[str, Any]) -> None:
     wanted = {f"{service}-{part}" for service in SERVICES for part in ("web", "worker")}
     once = {"check-settings", "migrate", "operator"}
-    assert wanted | {"mongo", "rabbitmq", "nginx", "caddy", *once} == compose["services"].keys()
+    servers = {"mongo", "rabbitmq", "nginx", "caddy"}
+    assert wanted | {"watch", *servers, *once} == compose["services"].keys()
     for name in compose["services"].keys() - once:
         assert "healthcheck" in compose["services"][name], name
 

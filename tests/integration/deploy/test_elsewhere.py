@@ -118,6 +118,11 @@ def test_kubernetes_runs_the_parts_of_compose(written: dict[str, Path]) -> None:
         assert (container["image"], said) == (image, same.get("command", []))
         for source in container.get("envFrom", []):
             assert source["secretRef"]["name"] in secrets
+    [watch] = [item["spec"] for item in objects if item["metadata"]["name"] == "watch"]
+    assert (watch["replicas"], watch["strategy"]) == (1, {"type": "Recreate"})
+    assert {"name": "backups", "persistentVolumeClaim": {"claimName": "backups"}} in pods["watch"][
+        "volumes"
+    ]
     for one in objects:
         kubernetes_validate.validate(one, "1.32", strict=True)
 
@@ -131,6 +136,8 @@ def test_systemd_runs_the_parts_of_compose(written: dict[str, Path]) -> None:
         unit = (folder / f"kindhours-{part}@.service").read_text().replace("%i", service)
         command = " ".join(COMPOSE["services"][f"{service}-{part}"]["command"])
         assert f"-m {command.removeprefix('python -m ')}\n" in unit
+    assert "Wants=kindhours-watch.service" in target
+    assert f"{folder}/operator/settings.env" in (folder / "kindhours-watch.service").read_text()
     if not shutil.which("systemd-analyze"):
         pytest.skip("systemd-analyze is not here")
     assert complaints(folder) == ""
