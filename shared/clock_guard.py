@@ -1,0 +1,199 @@
+"""Detect a wrong clock, so that nothing is closed or deleted by it. See docs/clock.md.
+
+Each service's leading worker compares the clock with the last trusted reading, and stores the
+result in one ``ClockRecord``: the document "clock" of the collection ``bus_seen``.
+"""
+
+import socket
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from functools import cache
+from pathlib import Path
+from typing import TypedDict, cast
+
+from shared.clock import Clock, system_clock
+from shared.logs import logger
+from shared.storage.kernel import BUS_STATUS
+from shared.storage.mongo import Db
+
+TOLERANCE = timedelta(minutes=15)
+"""The largest step of a running clock that counts as a correction."""
+MAX_DOWNTIME = timedelta(days=21)
+"""The longest time that a machine may be off without a confirmation."""
+_SETTLING_SECONDS = 3600  # after booting, a machine may still have to fetch the time
+_SAVE_SECONDS = 50
+_HELD_POLL_SECONDS = 2
+_ID = "clock"
+_REMEMBERED_CONFIRMATIONS = 100
+
+
+class Reading(TypedDict):
+    """The clock's time, with a measure of elapsed time that setting the clock does not affect."""
+
+    time: datetime
+    boot: str  # uptimes are comparable only if this is equal
+    uptime: float
+
+
+class Hold(TypedDict):
+    """A jump that has been neither reversed nor confirmed."""
+
+    seen: Reading  # the first reading after the latest jump
+    expected: datetime  # the right time then or, after a restart, the last trusted time
+    after_restart: bool
+
+
+class ClockState(TypedDict):
+    trusted: Reading
+    latest_plausible: datetime | None  # the limit while the clock settles after booting
+    hold: Hold | None
+    is_simulated: bool
+
+
+class ClockRecord(TypedDict, total=False):
+    state: ClockState
+    confirmed: datetime  # a confirmed time that the worker has not yet compared with its hold
+    confirmation_ids: list[str]
+
+
+class ClockJumped(Exception):
+    """Raised when a job reads the clock after a jump that began during its run."""
+
+
+@cache
+def _boot_id() -> str:
+    try:
+        return Path("/proc/sys/kernel/random/boot_id").read_text().strip()
+    except OSError:
+        return f"{socket.gethostname()}:{time.time()}"  # every start then counts as a boot
+
+
+def take_reading(now: datetime) -> Reading:
+    """Add the uptime, which includes the time that the machine was suspended."""
+    uptime = time.clock_gettime(getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC))
+    return {"time": now, "boot": _boot_id(), "uptime": uptime}
+
+
+def _expected_time(earlier: Reading, now: Reading) -> datetime | None:
+    """Return the time that follows from an earlier reading, or None after a restart."""
+    elapsed = now["uptime"] - earlier["uptime"]
+    if earlier["boot"] != now["boot"] or elapsed < -_SAVE_SECONDS:
+        return None
+    return earlier["time"] + timedelta(seconds=elapsed)
+
+
+def _has_jumped(earlier: Reading, now: Reading) -> bool:
+    expected = _expected_time(earlier, now)
+    return expected is None or abs(now["time"] - expected) > TOLERANCE
+
+
+def _trust(now: Reading, latest_plausible: datetime | None = None) -> ClockState:
+    limit = latest_plausible if now["uptime"] < _SETTLING_SECONDS else None
+    return {"trusted": now, "latest_plausible": limit, "hold": None, "is_simulated": False}
+
+
+def assess(state: ClockState | None, now: Reading, confirmed: datetime | None = None) -> ClockState:
+    """Return the state after a new reading. ``confirmed`` is a time that a person vouched for."""
+    if state is None:
+        return _trust(now)
+    last, hold = state["trusted"]["time"], state["hold"]
+    expected = _expected_time(state["trusted"], now)
+    if expected is None:
+        limit: datetime | None = last + MAX_DOWNTIME
+        latest = last + MAX_DOWNTIME
+        if hold and hold["seen"]["time"] > last:  # restarting must not clear a fast clock
+            latest = min(latest, hold["seen"]["time"] - TOLERANCE)
+    else:
+        limit = state["latest_plausible"] if now["uptime"] < _SETTLING_SECONDS else None
+        latest = max(expected + TOLERANCE, limit or expected)
+    if last - TOLERANCE <= now["time"] <= latest:
+        return _trust(now, limit)
+    if hold is None or _has_jumped(hold["seen"], now):
+        hold = {"seen": now, "expected": expected or last, "after_restart": expected is None}
+    if confirmed and hold["seen"]["time"] - TOLERANCE <= confirmed <= now["time"] + TOLERANCE:
+        return _trust(now)
+    return {**state, "hold": hold, "is_simulated": False}
+
+
+def _load(database: Db) -> ClockRecord:
+    return cast(ClockRecord, database[BUS_STATUS].find_one({"_id": _ID}) or {})
+
+
+def find_hold(database: Db, now: datetime) -> Hold | None:
+    """Return the service's hold, even if its worker has not seen the jump yet. Writes nothing."""
+    state = _load(database).get("state")
+    if state is None or state["is_simulated"]:
+        return None
+    return state["hold"] or assess(state, take_reading(now))["hold"]
+
+
+def is_trusted(database: Db, now: datetime) -> bool:
+    """Return whether ``now``, a time just read, may be used to close or delete something."""
+    return find_hold(database, now) is None
+
+
+def save_confirmation(database: Db, confirmation_id: str, confirmed: datetime) -> None:
+    """Pass a confirmation to the service's guard, unless it has been passed before."""
+    remembered = {"$each": [confirmation_id], "$slice": -_REMEMBERED_CONFIRMATIONS}
+    database[BUS_STATUS].update_one(
+        {"_id": _ID, "confirmation_ids": {"$ne": confirmation_id}},
+        {"$set": {"confirmed": confirmed}, "$push": {"confirmation_ids": remembered}},
+    )
+
+
+@dataclass
+class ClockGuard:
+    """A worker's watch on the clock. While nothing changes it uses the database once a minute."""
+
+    database: Db
+    clock: Clock = system_clock
+    is_simulated: Callable[[], bool] = lambda: False
+    on_change: Callable[[Hold | None], None] = lambda _: None
+    _saved: Reading | None = None
+    _state: ClockState | None = None
+
+    def check(self) -> Callable[[], None] | None:
+        """Return None during a hold, or else a function that raises ClockJumped after a jump."""
+        start, is_simulated = self._read()
+        if self._is_outdated(start, is_simulated):
+            self._save(start, is_simulated)
+        if self._state is None or self._state["hold"]:
+            return None
+
+        def raise_if_jumped() -> None:
+            now, is_simulated = self._read()
+            if not is_simulated and _has_jumped(start, now):
+                raise ClockJumped
+
+        return raise_if_jumped
+
+    def _read(self) -> tuple[Reading, bool]:
+        was_simulated, now = self.is_simulated(), self.clock()
+        if was_simulated or self.is_simulated():  # a simulation may begin or end at any moment
+            return take_reading(system_clock()), True
+        return take_reading(now), False
+
+    def _is_outdated(self, now: Reading, is_simulated: bool) -> bool:
+        if not self._saved or not self._state or self._state["is_simulated"] != is_simulated:
+            return True
+        max_age = _HELD_POLL_SECONDS if self._state["hold"] else _SAVE_SECONDS
+        return now["uptime"] - self._saved["uptime"] > max_age or _has_jumped(self._saved, now)
+
+    def _save(self, now: Reading, is_simulated: bool) -> None:
+        rows, record = self.database[BUS_STATUS], _load(self.database)
+        before, confirmed = record.get("state"), record.get("confirmed")
+        state = assess(None if is_simulated else before, now, confirmed)
+        state["is_simulated"] = is_simulated
+        if state != before:
+            rows.update_one({"_id": _ID}, {"$set": {"state": state}}, upsert=True)
+        if confirmed:
+            rows.update_one({"_id": _ID, "confirmed": confirmed}, {"$unset": {"confirmed": ""}})
+        self._saved, self._state = now, state
+        if (hold := state["hold"]) != (before["hold"] if before else None):
+            if hold:
+                logger().error("the clock jumped: jobs are held", expected=str(hold["expected"]))
+            else:
+                logger().info("the clock is trusted again: jobs resume")
+            self.on_change(hold)
