@@ -21,6 +21,7 @@ from environs import EnvValidationError, ValidationError
 from pymongo.errors import PyMongoError
 from pymongo.uri_parser import parse_uri
 
+from deploy.backup import settings as backup_settings
 from deploy.local import keys
 from deploy.local.service_environment import ENV_EXAMPLE
 from shared import settings
@@ -90,6 +91,7 @@ def find_problems(values: Mapping[str, str]) -> list[str]:
     given = {name: value for name, value in values.items() if value or name not in generated}
     with _as_environment(generated | given):
         problems = dict(_broken_rules()) | dict(_reader_errors())
+        problems |= dict(backup_settings.find_problems(os.environ))
         if not problems and (office := os.environ.get("FIRST_OFFICE")):
             from deploy import first_people  # imports the whole volunteers service
 

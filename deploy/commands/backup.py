@@ -8,8 +8,12 @@ from pymongo import MongoClient
 from rich.console import Console
 
 from deploy.admin.signals import interruptible
+from deploy.backup import nightly
 from deploy.backup.contents import Document
+from deploy.backup.failures import BackupFailed
+from deploy.backup.folders import new_file
 from deploy.backup.progress_bar import phase
+from deploy.backup.settings import BadSettings
 from deploy.backup.snapshot import SnapshotExpired
 from deploy.backup.writer import open_atomic, write
 from deploy.keys import secret_store
@@ -18,19 +22,34 @@ from shared.storage.format import Unfit
 
 
 @click.command("backup")
-@click.argument("file", type=click.Path(path_type=Path, allow_dash=True))
-def command(file: Path) -> None:
+@click.argument("file", type=click.Path(path_type=Path, allow_dash=True), required=False)
+@click.option(
+    "--nightly", "is_nightly", is_flag=True, help="Run the nightly backup now, with its copies."
+)
+def command(file: Path | None, is_nightly: bool) -> None:
     """Back up all data to an encrypted FILE, without downtime.
 
     FILE is created only when the backup is complete. Pass a folder for a timestamped file, or - for
     standard output. The backup is encrypted with BACKUP_KEYS and does not include the secrets:
-    store them separately, or it cannot be read. See docs/operate.md.
+    store them separately, or it cannot be read. See docs/backup.md.
     """
+    if is_nightly == bool(file):
+        raise click.UsageError("give either FILE or --nightly")
+    if file:
+        _back_up_to(file)
+        return
+    try:
+        click.echo(f"{nightly.run(force=True)}: written and checked")
+    except (nightly.AlreadyRunning, BackupFailed, BadSettings) as error:
+        raise click.ClickException(str(error)) from None
+
+
+def _back_up_to(file: Path) -> None:
     console = Console(stderr=True, highlight=False)
     secrets = secret_store.load_secrets()
     keys = secret_store.get_keys("BACKUP_KEYS", secrets)
     if file.is_dir():
-        file /= f"{datetime.now():%Y-%m-%d-%H%M}.kindhours"  # noqa: DTZ005 (the operator's time)
+        file = new_file(file, datetime.now())  # noqa: DTZ005 (the operator's time)
     try:
         with (
             interruptible("interrupted: nothing was written"),

@@ -13,6 +13,7 @@ from urllib.parse import urlsplit
 import pymongo
 from cryptography import x509
 
+from deploy.backup import check as backup_check
 from deploy.health import support
 from deploy.local.discovery import STATE
 from services.notifications.store.delivery_faults import has_failed_deliveries
@@ -116,6 +117,11 @@ _SERVICES = {
 PROBES = [
     *(Probe(name, title, partial(_service, name)) for name, title in _SERVICES.items()),
     Probe("disk", Both("磁盘空间", "Disk space"), _disk),
+    Probe(
+        "backup",
+        backup_check.TITLE,
+        lambda site: backup_check.examine(site.database_of(store.SERVICE), site.now),
+    ),
     Probe("certificate", Both("HTTPS 证书", "HTTPS certificate"), _certificate),
     Probe("holidays", Both("节假日", "Holidays"), _holidays),
     Probe(

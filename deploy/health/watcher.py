@@ -7,6 +7,7 @@ from urllib.request import urlopen
 
 import pymongo
 
+from deploy.backup.schedule import Schedule
 from deploy.health.probes import PROBES, TIMEOUT_SECONDS, Installation, run_checks
 from shared.health import store
 from shared.health.checks import export_metrics
@@ -14,6 +15,7 @@ from shared.logs import logger
 
 ROUND_SECONDS = 60
 _VALID_FOR = timedelta(minutes=5)
+_BACKUPS = Schedule()
 
 
 def check_health(site: Installation) -> None:
@@ -33,7 +35,13 @@ def check_health(site: Installation) -> None:
         urlopen(url, timeout=TIMEOUT_SECONDS).close()  # noqa: S310 - the command checks the scheme
 
 
-TASKS: list[Callable[[Installation], None]] = [check_health]
+def back_up(site: Installation) -> None:
+    """Start the nightly backup if it is due."""
+    with pymongo.timeout(TIMEOUT_SECONDS):
+        _BACKUPS.advance(site.database_of(store.SERVICE), site.now)
+
+
+TASKS: list[Callable[[Installation], None]] = [back_up, check_health]
 """Each runs once a round and must return quickly: long work belongs in a child process."""
 
 

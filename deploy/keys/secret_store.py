@@ -67,6 +67,12 @@ def fingerprints(values: Mapping[str, str]) -> dict[str, str]:
     }
 
 
+def digest(values: Mapping[str, str]) -> str:
+    """Return a value that changes when a stored copy of the secrets no longer suffices."""
+    needed = [values.get(name, "") for name in (*DATA_KEYS, "BACKUP_KEYS", "CODE_SECRET")]
+    return hashlib.sha256("\n".join(["kindhours secrets", *needed]).encode()).hexdigest()[:16]
+
+
 def missing_keys(required: Mapping[str, str], values: Mapping[str, str]) -> list[str]:
     """Return the names of required keys that are absent or have another fingerprint."""
     available = fingerprints(values)
