@@ -29,7 +29,7 @@ def folder(name: str, version: str = "") -> Path:
     Raises FileNotFoundError, with advice, if the installation fails.
     """
     version = version or VERSIONS[name]
-    prefix = _folder(name, version)
+    prefix = prefix_of(name, version)
     if not _is_installed(prefix):
         # Use a subprocess: the installer allocates 100 MB and never frees it.
         command = [sys.executable, "-m", __name__, f"{name}={version}"]
@@ -39,7 +39,7 @@ def folder(name: str, version: str = "") -> Path:
     return prefix
 
 
-def _folder(name: str, version: str) -> Path:
+def prefix_of(name: str, version: str) -> Path:
     """Return the prefix: under ``var/programs`` in a checkout, otherwise in the user's cache."""
     if (ROOT / "pyproject.toml").exists():
         return ROOT / "var" / "programs" / f"{name}-{version}"
@@ -57,7 +57,7 @@ def _is_installed(prefix: Path) -> bool:
 
 
 def _install(name: str, version: str) -> None:
-    prefix = _folder(name, version)
+    prefix = prefix_of(name, version)
     prefix.parent.mkdir(parents=True, exist_ok=True)
     with prefix.with_name(f"{prefix.name}.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)  # serialise concurrent installs
