@@ -1,9 +1,11 @@
 """Structured logging: one JSON object per line, with the service name and request id."""
 
+import io
 import logging
 import sys
 import traceback
-from typing import Any
+from contextlib import suppress
+from typing import Any, TextIO, cast
 
 if "rich" not in sys.modules:  # saves 4 MB per process; coloured tracebacks are not used
     sys.modules["rich"] = None  # type: ignore[assignment]
@@ -49,6 +51,19 @@ def _redact_exceptions(
     return entry
 
 
+class _Stderr(io.TextIOBase):
+    """Standard error that drops a line if a full disk or a closed pipe refuses it."""
+
+    def __init__(self) -> None:
+        self._stream = sys.stderr
+
+    def write(self, text: str) -> int:
+        with suppress(OSError):
+            self._stream.write(text)
+            self._stream.flush()
+        return len(text)
+
+
 def configure(service: str) -> None:
     """Send application logs and library warnings to stderr as JSON. Call once per process."""
     shared: list[structlog.typing.Processor] = [
@@ -66,7 +81,7 @@ def configure(service: str) -> None:
             structlog.processors.JSONRenderer(ensure_ascii=False),
         ],
         wrapper_class=structlog.make_filtering_bound_logger(logging.INFO),
-        logger_factory=structlog.WriteLoggerFactory(sys.stderr),
+        logger_factory=structlog.WriteLoggerFactory(cast("TextIO", _Stderr())),
         cache_logger_on_first_use=True,
     )
     handler = logging.StreamHandler(sys.stderr)
