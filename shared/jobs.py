@@ -5,6 +5,7 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass
 
+from shared import watchdog
 from shared.logs import logger
 
 
@@ -52,7 +53,8 @@ class JobRunner:
                 self._woken.clear()
                 continue
             self._last_start, self._has_writes, self.idle = time.monotonic(), False, False
-            self._run_once()
+            with watchdog.watch(self.job.name):
+                self._run_once()
             self.idle = True
 
     def _seconds_until_due(self) -> float:

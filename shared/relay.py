@@ -13,6 +13,7 @@ from datetime import datetime
 
 from kombu import Connection
 
+from shared import watchdog
 from shared.clock import system_clock
 from shared.contracts.catalogue import exchange_name, has_subscribers
 from shared.logs import logger
@@ -77,13 +78,15 @@ class Relay:
     def run(self) -> None:
         """Publish until finished, backing off on broker or MongoDB errors."""
         try:
-            self._run()
+            with watchdog.watch("relay", is_permanent=True):
+                self._run()
         finally:
             self._drop_connection()
 
     def _run(self) -> None:
         pause, last = self._idle, time.monotonic()
         while not self._finishing:
+            watchdog.report_progress()
             try:
                 self._channel()
                 if time.monotonic() - last > _AWAKE_SECONDS:

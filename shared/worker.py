@@ -24,7 +24,7 @@ from kombu import Connection  # noqa: E402
 from nameko.runners import ServiceRunner  # noqa: E402
 from prometheus_client import start_http_server  # noqa: E402
 
-from shared import logs, settings  # noqa: E402
+from shared import logs, settings, watchdog  # noqa: E402
 from shared.jobs import Job, JobRunner  # noqa: E402
 from shared.memory import release_free_memory  # noqa: E402
 from shared.messaging.batch import Handler  # noqa: E402
@@ -87,7 +87,8 @@ class Heartbeat:
         pause = FIRST_HEARTBEAT_SECONDS
         while True:
             try:
-                self._beat()
+                with watchdog.watch("heartbeat"):
+                    self._beat()
             except Exception as error:
                 logs.logger().warning("no beat", reason=str(error)[:300])
             release_free_memory()  # left over from large batches
@@ -123,6 +124,9 @@ def service_class(
     def leads() -> bool:
         return heartbeat.leads
 
+    def accepts_writes() -> bool:
+        return kernel.accepts_writes(parts.database, owner)
+
     heartbeat = Heartbeat(parts, owner, required_format)
     watch = QueueMonitor(parts.database, tuple(parts.handlers), parts.outboxes, connect)
     monitor_job = Job("watch_bus", WATCH_SECONDS, watch, rest=WATCH_REST_SECONDS)
@@ -147,7 +151,9 @@ def service_class(
     body: dict[str, Any] = {"name": config.service}
     body |= {name: LoopEntrypoint.decorator(loop)(lambda _: None) for name, loop in loops.items()}
     for name, handler in parts.handlers.items():
-        method = consumer_method(name, handler, connect, config.batch_events, relay.wake)
+        method = consumer_method(
+            name, handler, connect, config.batch_events, relay.wake, accepts_writes
+        )
         body[method.__name__] = method
     return type(config.service.capitalize(), (), body)
 
@@ -181,6 +187,7 @@ def run(service: str, build: Callable[[Settings], WorkerConfig], required_format
     """
     eventlet.hubs.use_hub()  # a forked process must not share its parent's hub
     logs.configure(service)
+    watchdog.start()
     config = settings.read(service)
     if port := int(os.environ.get("METRICS_PORT", "0")):
         start_http_server(port, addr=os.environ.get("METRICS_HOST", "127.0.0.1"))

@@ -11,6 +11,7 @@ from typing import Any, Protocol
 from kombu import Connection
 from nameko.extensions import Entrypoint
 
+from shared import watchdog
 from shared.contracts.envelope import Event
 from shared.logs import logger
 from shared.messaging.batch import Handler, ReceivedEvent, process_received, validate_event
@@ -78,9 +79,14 @@ class LoopEntrypoint(Entrypoint):  # type: ignore[misc]
 class ConsumerEntrypoint(LoopEntrypoint):
     """An entrypoint that calls its method with each batch and applies the returned outcomes."""
 
-    def __init__(self, make: Callable[[Launch], BatchConsumer], **kwargs: Any) -> None:
+    def __init__(
+        self,
+        make: Callable[[Launch], BatchConsumer],
+        accepts_writes: Callable[[], bool],
+        **kwargs: Any,
+    ) -> None:
         super().__init__(**kwargs)
-        self._make = make
+        self._make, self._accepts_writes = make, accepts_writes
 
     def start(self) -> None:
         self._loop = self._consumer = self._make(self._launch)
@@ -98,14 +104,21 @@ class ConsumerEntrypoint(LoopEntrypoint):
 
     def _handle_result(self, _: Any, outcomes: Any, failure: Any) -> tuple[Any, Any]:
         """Acknowledge or retry the batch. Must not raise, as that would kill the container."""
-        if failure:
-            BATCH_RETRIES.labels(self._consumer.handler).set(self._consumer.holds + 1)
-            if received := self._consumer.hold(str(failure[1])):
-                self._launch(received)
-        else:
-            BATCH_RETRIES.labels(self._consumer.handler).set(0)
-            self._consumer.acknowledge(outcomes)
+        consumer = self._consumer
+        with watchdog.watch(consumer.handler):
+            if failure:
+                BATCH_RETRIES.labels(consumer.handler).set(consumer.holds + 1)
+                error = failure[1]
+                if received := consumer.hold(str(error), partial(self._is_outage, error)):
+                    self._launch(received)
+            else:
+                BATCH_RETRIES.labels(consumer.handler).set(0)
+                consumer.acknowledge(outcomes)
         return outcomes, None
+
+    def _is_outage(self, error: BaseException) -> bool:
+        """Return whether the network or the database is at fault, rather than the batch."""
+        return isinstance(error.__cause__, OSError) or not self._accepts_writes()
 
 
 def consumer_method(
@@ -114,17 +127,19 @@ def consumer_method(
     connect: Callable[[], Connection],
     max_events: int,
     settled: Callable[[], None],
+    accepts_writes: Callable[[], bool],
 ) -> Any:
     """Build the nameko service method that processes batches for the handler ``name``.
 
-    ``settled`` is called after each batch.
+    ``settled`` is called after each batch. ``accepts_writes`` probes the database.
     """
     log = logger().bind(handler=name)
     consumer: BatchConsumer
 
     def method(_: object, received: list[ReceivedEvent]) -> list[Outcome]:
         started = time.monotonic()
-        outcomes = process_received(handler, received)
+        with watchdog.watch(name):
+            outcomes = process_received(handler, received)
         settled()
         poison = sum(isinstance(item, Poison) for item in outcomes)
         EVENTS_PROCESSED.labels(name, "done").inc(len(outcomes) - poison)
@@ -149,7 +164,9 @@ def consumer_method(
 
     method.__name__ = name.split(".", 1)[1]
     # Pass ``make`` by keyword, or nameko would treat it as the decorated method.
-    return ConsumerEntrypoint.decorator(make=make, expected_exceptions=Hold)(method)
+    return ConsumerEntrypoint.decorator(
+        make=make, accepts_writes=accepts_writes, expected_exceptions=Hold
+    )(method)
 
 
 def _request_ids(events: list[Event]) -> list[str]:

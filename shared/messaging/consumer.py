@@ -16,6 +16,7 @@ from kombu import Connection, Consumer
 from kombu.message import Message
 from kombu.mixins import ConsumerMixin
 
+from shared import watchdog
 from shared.contracts.envelope import Event, parse_body
 from shared.logs import logger
 from shared.messaging import dead_letters
@@ -48,6 +49,10 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
     immediately; the worker then calls ``acknowledge`` with the outcomes, or ``hold`` to retry.
     ``holds`` counts the retries of the current batch.
 
+    The broker takes back messages that stay unacknowledged for 30 minutes, and dead-letters them
+    after 20 deliveries. The consumer therefore subscribes again only when its batch has ended. It
+    retries its own copy throughout an outage, which costs one delivery however long it lasts.
+
     ``run`` returns after more than 200 dead letters in a minute, which indicates a systematic
     fault. After ``finish``, the loop can be killed as soon as it is ``idle``.
     """
@@ -73,14 +78,13 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
         self.holds = 0
         self._finishing = False
         self._must_reconnect = False
+        self._is_batch_requeued = False
         self._log = logger().bind(handler=handler)
         self.stopped_because: str | None = None
         self.connected = False
 
     def get_consumers(self, _: Any, channel: Any) -> list[Consumer]:
-        """Subscribe on a new channel, dropping buffered messages as they will be redelivered."""
-        self._waiting.clear()
-        self._next_batch = []
+        """Subscribe on a new channel."""
         return [
             Consumer(
                 channel,
@@ -123,10 +127,11 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
     def _current_events(self) -> list[ReceivedEvent]:
         return [item for delivery in self._current_batch for item in delivery.events]
 
-    def hold(self, reason: str) -> list[ReceivedEvent]:
+    def hold(self, reason: str, is_outage: Callable[[], bool]) -> list[ReceivedEvent]:
         """Wait with exponential backoff, then return the current batch for a retry.
 
-        Returns an empty list during shutdown; the broker redelivers the batch to another worker.
+        Returns an empty list to leave the batch to the broker: during shutdown, or if the broker
+        has taken back a batch that fails without an outage, and so must count its deliveries.
         """
         self.holds += 1
         pause = min(0.1 * 2 ** min(self.holds, 10), _MAX_BACKOFF_SECONDS)
@@ -134,13 +139,16 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
         until = time.monotonic() + pause
         while time.monotonic() < until and not self._finishing:
             time.sleep(min(pause, 0.1))
-        if self._finishing:
+        if self._finishing or (self._is_batch_requeued and not is_outage()):
             self._current_batch = []
         return self._current_events()
 
     def acknowledge(self, outcomes: Sequence[Outcome]) -> None:
         """Dead-letter the poison events, acknowledge the batch and start the next one."""
         self.holds = 0
+        if self._is_batch_requeued:  # it is settled when the broker delivers it again
+            self._current_batch = []
+            return
         deliveries = self._current_batch
         dead = [(item.message.body, item.fault) for item in deliveries if item.fault]
         dead += [
@@ -176,6 +184,7 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
 
     def on_iteration(self) -> None:
         """Stop or reconnect if requested. Called between deliveries and periodically when idle."""
+        watchdog.report_progress()
         if self._finishing and not self._current_batch:
             self.should_stop = True
         if self._must_reconnect:
@@ -195,18 +204,33 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
     def run(self, **options: Any) -> None:
         """Consume, reconnecting whenever the connection is lost."""
         # The broker's heartbeats, two per interval, would restart a longer wait.
-        super().run(safety_interval=self.connection.heartbeat / 3 or _POLL_SECONDS, **options)
+        interval = self.connection.heartbeat / 3 or _POLL_SECONDS
+        with watchdog.watch(f"consumer of {self.handler}", is_permanent=True):
+            super().run(safety_interval=interval, **options)
 
     @contextmanager
     def establish_connection(self) -> Iterator[Connection]:
         """Connect to the broker, retrying indefinitely at intervals of up to two seconds."""
+        self._wait_for_requeued_batch()
         with self.create_connection() as connection:
             connection.ensure_connection(
                 self.on_connection_error, interval_start=0.2, interval_step=0.4, interval_max=2
             )
             yield connection
 
+    def _wait_for_requeued_batch(self) -> None:
+        """Drop the messages of the lost connection, and wait until the current batch has ended."""
+        self._waiting.clear()
+        self._next_batch = []
+        self._is_batch_requeued = True
+        watchdog.report_progress()
+        while self._current_batch and not self.should_stop:
+            time.sleep(0.1)
+            watchdog.report_progress()
+        self._is_batch_requeued = self._must_reconnect = False
+
     def on_connection_error(self, exc: Exception, interval: float) -> None:
+        watchdog.report_progress()
         self.connected = False
         self._log.warning("broker away", reason=str(exc)[:300], seconds=interval)
 

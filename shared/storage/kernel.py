@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from pymongo import ASCENDING, IndexModel, WriteConcern
+from pymongo.errors import PyMongoError
 
 from shared.clock import system_clock
 from shared.storage import downloads, revocations
@@ -38,6 +39,15 @@ def record_heartbeat(database: Db, owner: str, state: dict[str, Any]) -> None:
     rows, now = database.get_collection(HEARTBEATS, write_concern=WriteConcern(1)), system_clock()
     change = {"$set": {"at": now, **state}, "$setOnInsert": {"since": now}}
     rows.update_one({"_id": owner}, change, upsert=True)
+
+
+def accepts_writes(database: Db, owner: str) -> bool:
+    """Return whether the database stores a write to the worker's heartbeat durably."""
+    try:
+        database[HEARTBEATS].update_one({"_id": owner}, {"$inc": {"probes": 1}})
+    except PyMongoError:
+        return False
+    return True
 
 
 def is_leader(database: Db, owner: str) -> bool:

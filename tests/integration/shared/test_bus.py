@@ -3,6 +3,7 @@
 import json
 import os
 import signal
+import socket
 import subprocess
 import sys
 import threading
@@ -10,6 +11,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -23,6 +25,9 @@ from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Event, parse_body
 from shared.ids import new_id
 from shared.messaging import dead_letters, topology
+from shared.messaging.batch import validate_event
+from shared.messaging.consumer import BatchConsumer
+from shared.messaging.outcomes import Done
 from shared.messaging.publisher import Publisher, Unroutable, encode
 from shared.relay import Relay
 from shared.storage import outbox
@@ -188,6 +193,62 @@ def test_trouble_with_mongodb_holds_the_batch(worker: Any, database: Db, broker:
     database["trouble"].delete_one({"_id": "now"})
     until(lambda: taken(database) == 20)
     assert dead_letters.count(Connection(broker))[HANDLER] == 0
+
+
+@pytest.mark.parametrize("part", ["handler", "job"])
+def test_a_stuck_worker_exits_and_its_successor_continues(
+    worker: Any, database: Db, part: str, monkeypatch: pytest.MonkeyPatch, capfd: Any
+) -> None:
+    database["hang"].insert_one({"_id": part})
+    put(database, [star(1)])
+    with monkeypatch.context() as patch:
+        patch.setenv("MAX_TASK_SECONDS", "0.35")
+        stuck = worker()
+    until(lambda: database["writes"].insert_one({}) and stuck.poll() is not None)
+    assert stuck.returncode == 1
+    assert "worker is stuck" in capfd.readouterr().err
+    worker()
+    until(lambda: taken(database) == 1)
+
+
+@contextmanager
+def requeued_batch(broker: str) -> Iterator[tuple[BatchConsumer, list[Any]]]:
+    """Yield a consumer whose batch the broker has taken back, and the batches it has started."""
+    batches: list[Any] = []
+    validate = partial(validate_event, HANDLER)
+    connection = Connection(broker, heartbeat=1)
+    consumer = BatchConsumer(connection, HANDLER, validate, batches.append, max_events=1)
+    thread = threading.Thread(target=consumer.run, daemon=True)
+    dead_letters.send(Connection(broker), HANDLER, [star(1)])
+    thread.start()
+    try:
+        until(lambda: batches)
+        consumer._open_connection.connection.sock.shutdown(socket.SHUT_RDWR)
+        until(lambda: consumer._is_batch_requeued)
+        yield consumer, batches
+    finally:
+        consumer.should_stop = True
+        thread.join(30)
+
+
+def test_an_outage_costs_a_batch_one_delivery(broker: str) -> None:
+    with requeued_batch(broker) as (consumer, batches), Connection(broker) as connection:
+        for _ in range(3):
+            assert consumer.hold("no database", is_outage=lambda: True) == batches[0]
+        state = partial(connection.default_channel.queue_declare, HANDLER, passive=True)
+        until(lambda: (state().message_count, state().consumer_count) == (1, 0))
+        consumer.acknowledge([Done()])
+        until(lambda: len(batches) == 2)
+        assert consumer._current_batch[0].message.headers["x-delivery-count"] == 1
+        consumer.acknowledge([Done()])
+
+
+def test_a_batch_that_fails_by_itself_goes_on_using_its_deliveries(broker: str) -> None:
+    with requeued_batch(broker) as (consumer, batches):
+        assert consumer.hold("a bug", is_outage=lambda: False) == []
+        until(lambda: len(batches) == 2)
+        assert consumer._current_batch[0].message.headers["x-delivery-count"] == 1
+        consumer.acknowledge([Done()])
 
 
 def test_too_many_dead_letters_stop_the_consumer(worker: Any, database: Db, broker: str) -> None:
