@@ -23,7 +23,7 @@ def read_accounts(path: Path) -> list[TourAccount]:
     """Return the accounts, or none if the example is unfinished or has been removed."""
     try:
         return [TourAccount(**account) for account in json.loads(path.read_text())]
-    except FileNotFoundError:
+    except (FileNotFoundError, ValueError):  # a power cut may leave the file empty
         return []
 
 

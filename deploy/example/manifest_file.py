@@ -5,6 +5,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
+from deploy.local.keys import write_private
+
 _NAME = "example.json"
 
 
@@ -30,9 +32,7 @@ def read(folder: Path) -> ExampleManifest | None:
 
 def write(folder: Path, note: ExampleManifest) -> None:
     """Write the manifest atomically."""
-    temporary = folder / f"{_NAME}.new"
-    temporary.write_text(json.dumps(asdict(note)))
-    temporary.replace(folder / _NAME)
+    write_private(folder / _NAME, json.dumps(asdict(note)))
 
 
 def remove(folder: Path) -> None:

@@ -87,14 +87,15 @@ class _ForkHandle:
 
     def __init__(self, pid: int) -> None:
         self.pid = pid
+        self._has_exited = False
 
     def poll(self) -> int | None:
         """Return None while it runs, then 0: the real exit code is unavailable."""
         try:
             os.kill(self.pid, 0)
-        except ProcessLookupError:
-            return 0
-        return None
+        except (ProcessLookupError, PermissionError):
+            self._has_exited = True  # remembered, because the PID may be reused
+        return 0 if self._has_exited else None
 
     def wait(self, timeout: float | None = None) -> int:
         deadline = None if timeout is None else time.monotonic() + timeout

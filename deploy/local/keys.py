@@ -10,6 +10,7 @@ from pathlib import Path
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
+from deploy.local.processes import StartFailed
 from shared.contracts.catalogue import SERVICES
 
 DATA_KEYS = ("IDENTITY_KEYS", "BLIND_INDEX_KEYS", "HOURS_KEYS_MASTER", "SENDING_KEYS", "CASE_KEYS")
@@ -17,10 +18,20 @@ DATA_KEYS = ("IDENTITY_KEYS", "BLIND_INDEX_KEYS", "HOURS_KEYS_MASTER", "SENDING_
 FIRST_ROLES = ("administrator", "coordinator", "organiser", "volunteer")
 
 
+def load(folder: Path) -> dict[str, str]:
+    """Load ``folder``/secrets.json, if it exists. Raises StartFailed if it is damaged."""
+    path = folder / "secrets.json"
+    try:
+        return {**json.loads(path.read_text())}
+    except FileNotFoundError:
+        return {}
+    except (ValueError, TypeError):  # new secrets could not read the data
+        raise StartFailed(f"{path} is damaged. Put back your saved copy of this file") from None
+
+
 def load_or_generate(folder: Path) -> dict[str, str]:
     """Load ``folder``/secrets.json, generating and saving any missing secrets."""
-    path = folder / "secrets.json"
-    stored: dict[str, str] = json.loads(path.read_text()) if path.exists() else {}
+    stored = load(folder)
     if not {*_names()} <= stored.keys():
         stored = {**generate(), **stored}
         save_secrets(folder, stored)
@@ -49,6 +60,11 @@ def write_private(path: Path, text: str) -> None:
         out.flush()
         os.fsync(out.fileno())
     new.replace(path)
+    parent = os.open(path.parent, os.O_RDONLY)
+    try:
+        os.fsync(parent)
+    finally:
+        os.close(parent)
 
 
 def _names() -> list[str]:

@@ -1,8 +1,9 @@
 """Upgrade MongoDB's data files, one major version at a time as MongoDB requires."""
 
+import re
 from pathlib import Path
 
-from deploy.local import mongo, programs
+from deploy.local import keys, mongo, programs
 
 _FIRST = "6.0"
 """The version assumed for data that has no version file."""
@@ -17,9 +18,8 @@ def upgrade(folder: Path, log: Path, port: int, key_file: Path, root: tuple[str,
     """
     version_file = folder / "version"
     if not (folder / "data").exists():
-        folder.mkdir(parents=True, exist_ok=True)
-        version_file.write_text(_CURRENT)
-    written_by = version_file.read_text() if version_file.exists() else _FIRST
+        keys.write_private(version_file, _CURRENT)
+    written_by = _read_version(version_file)
     while written_by != _CURRENT:
         written_by = _NEXT[written_by]
         server = mongo.process(folder, log, port, key_file=key_file, version=written_by)
@@ -30,4 +30,15 @@ def upgrade(folder: Path, log: Path, port: int, key_file: Path, root: tuple[str,
                 client.admin.command("setFeatureCompatibilityVersion", written_by, confirm=True)
         finally:
             server.end()
-        version_file.write_text(written_by)
+        keys.write_private(version_file, written_by)
+
+
+def _read_version(version_file: Path) -> str:
+    """Return the data's version. If the file is damaged, the last upgrade step is repeated.
+
+    That step accepts data of both versions, and MongoDB refuses any other without changing it.
+    """
+    if not version_file.exists():
+        return _FIRST
+    version = version_file.read_text(errors="replace").strip()
+    return version if re.fullmatch(r"\d+\.\d+", version) else list(_NEXT)[-1]

@@ -60,6 +60,7 @@ class Process:
     patience: float = 15
     keep_open: tuple[int, ...] = ()
     _child: "Child | None" = field(default=None, repr=False)
+    _ended_child: "Child | None" = field(default=None, repr=False)
 
     def start(self) -> None:
         """Start the child. The calling thread must outlive it.
@@ -131,11 +132,16 @@ class Process:
         self.kill_group()
 
     def kill_group(self) -> None:
-        """Kill the rest of a dead child's group, such as nginx workers that hold the port."""
-        try:
-            os.killpg(self.pid, signal.SIGKILL)
-        except ProcessLookupError:
+        """Kill the rest of a dead child's group, such as nginx workers that hold the port.
+
+        A dead child's group is killed only once, because its PID may later be reused.
+        """
+        if self._child is self._ended_child:
             return
+        if not self.alive:
+            self._ended_child = self._child
+        with suppress(ProcessLookupError, PermissionError):
+            os.killpg(self.pid, signal.SIGKILL)
 
     def last_lines(self, count: int = 15) -> str:
         if not self.log.exists():

@@ -74,6 +74,7 @@ def _install(name: str, version: str) -> None:
                 f"{name} {version} could not be installed from conda-forge: {reason}. "
                 f"Try again{_ALTERNATIVES.get(name, '')}."
             )
+        os.sync()  # or a power cut could leave the marker beside empty files
         (prefix / "whole").touch()
 
 

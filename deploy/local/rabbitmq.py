@@ -6,13 +6,14 @@ system-wide RabbitMQ.
 
 import json
 import os
+import secrets
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
 import amqp
 
-from deploy.local import programs
+from deploy.local import keys, programs
 from deploy.local.processes import Process
 
 _CONFIG = """\
@@ -43,7 +44,8 @@ def process(
     folder: Path, log: Path, ports: Mapping[str, int], definitions: Mapping[str, Any]
 ) -> Process:
     """Write the broker's files and build its process. ``ports``: amqp, distribution, epmd."""
-    (folder / "home").mkdir(parents=True, exist_ok=True)
+    # Erlang writes its own cookie only once, and cannot start if a power cut left it empty.
+    keys.write_private(folder / "home/.erlang.cookie", secrets.token_hex(20))
     (folder / "definitions.json").write_text(json.dumps(definitions))
     (folder / "definitions.json").chmod(0o600)
     (folder / "plugins").write_text("[].\n")

@@ -4,6 +4,7 @@ import fcntl
 import json
 import os
 import time
+from contextlib import suppress
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import IO
@@ -57,8 +58,13 @@ class RunFile:
 
 
 def read(folder: Path) -> RunFile:
-    path = folder / "run.json"
-    return RunFile(**json.loads(path.read_text())) if path.exists() else RunFile()
+    """Read ``run.json``. A damaged file counts as missing, since each start writes it again."""
+    try:
+        run = RunFile(**json.loads((folder / "run.json").read_text()))
+        ports_are_valid = all(isinstance(n, int) and 0 < n < 2**16 for n in run.ports.values())
+    except (FileNotFoundError, ValueError, TypeError, AttributeError):
+        return RunFile()
+    return run if ports_are_valid else RunFile()
 
 
 def write(folder: Path, run: RunFile) -> None:
@@ -79,10 +85,31 @@ def is_running(folder: Path) -> bool:
 
 def has_stale_secrets(folder: Path) -> bool:
     """Check whether the running stack was started before its secrets last changed."""
-    lock_file, secrets = folder / "lock", folder / "secrets.json"
-    if not lock_file.exists() or not secrets.exists() or not _is_alive(lock_file.read_text()):
+    run, secrets = folder / "run.json", folder / "secrets.json"
+    if not run.exists() or not secrets.exists() or launcher_pid(folder) is None:
         return False
-    return secrets.stat().st_mtime > (folder / "run.json").stat().st_mtime
+    return secrets.stat().st_mtime > run.stat().st_mtime
+
+
+def launcher_pid(folder: Path) -> int | None:
+    """Return the PID in the lock file, if that process still has the file open.
+
+    After a power cut or a kill, the PID may belong to an unrelated process.
+    """
+    try:
+        lock_file = (folder / "lock").stat()
+        pid = int((folder / "lock").read_text())
+        user = Path(f"/proc/{pid}").stat().st_uid
+        descriptors = list(Path(f"/proc/{pid}/fd").iterdir()) if user == os.getuid() else None
+    except (OSError, ValueError):
+        return None
+    if descriptors is None:  # another user's open files are hidden, in a container even from root
+        return pid if user == lock_file.st_uid and is_running(folder) else None
+    for descriptor in descriptors:
+        with suppress(OSError):  # closed meanwhile
+            if os.path.samestat(descriptor.stat(), lock_file):
+                return pid
+    return None
 
 
 def lock(folder: Path) -> IO[str]:
@@ -97,8 +124,7 @@ def lock(folder: Path) -> IO[str]:
         try:
             fcntl.flock(lock_file, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except OSError:
-            lock_file.seek(0)
-            if _is_alive(lock_file.read()) or time.monotonic() > deadline:
+            if (launcher_pid(folder) and is_running(folder)) or time.monotonic() > deadline:
                 lock_file.close()
                 url = read(folder).url
                 raise AlreadyRunning(
@@ -110,7 +136,3 @@ def lock(folder: Path) -> IO[str]:
             lock_file.write(str(os.getpid()))
             lock_file.flush()
             return lock_file
-
-
-def _is_alive(pid: str) -> bool:
-    return Path("/proc", pid.strip() or "none").exists()

@@ -1,6 +1,5 @@
 """Find the settings that are set but have no effect on ``kindhours run``."""
 
-import json
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
@@ -26,8 +25,7 @@ _HTTPS_MODES = {"files": ("HTTPS_CERTIFICATE", "HTTPS_KEY"), "acme": ("ACME_DIRE
 def notices(values: Mapping[str, str], folder: Path, *, creates_example: bool) -> Iterator[str]:
     """Yield one line for each reason why settings in ``values`` are not used."""
     path = folder / "secrets.json"
-    secrets = json.loads(path.read_text()) if path.exists() else {}
-    stored = {name.upper(): value for name, value in secrets.items()}
+    stored = {name.upper(): value for name, value in keys.load(folder).items()}
     reasons: dict[tuple[str, ...], str] = dict(_NEVER_USED)
     differing = tuple(name for name in _GENERATED if values.get(name) != stored.get(name))
     reasons[differing] = f"the services take their secrets from {path}"

@@ -34,3 +34,12 @@ def test_data_of_an_older_mongodb_opens(tmp_path: Path) -> None:
             ].values()
             assert said == "8.0"
     assert (tmp_path / "mongo" / "version").read_text() == "8.0"
+
+
+def test_data_opens_after_a_power_cut_emptied_its_version_file(tmp_path: Path) -> None:
+    with run_mongo_only(tmp_path) as uri, mongo.MongoClient(uri) as client:
+        client.test.people.insert_one({"_id": "陈晓兰"})
+    (tmp_path / "mongo" / "version").write_text("")
+    with run_mongo_only(tmp_path) as uri, mongo.MongoClient(uri) as client:
+        assert client.test.people.distinct("_id") == ["陈晓兰"]
+    assert (tmp_path / "mongo" / "version").read_text() == "8.0"

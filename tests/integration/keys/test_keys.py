@@ -14,7 +14,7 @@ from pymongo import MongoClient
 
 from deploy.cli import main
 from deploy.keys import secret_store
-from deploy.local import keys
+from deploy.local import keys, run_file
 from services.hours.store.certificates.keys import Keys as SigningKeys
 from services.notifications.domain.channels import EMAIL
 from services.notifications.settings import Mail, NotificationSettings
@@ -127,9 +127,9 @@ def test_a_key_is_changed_in_two_steps_and_nothing_is_lost(
 
 
 def test_nothing_is_sealed_with_a_key_that_the_services_do_not_know_yet(
-    run: Run, secrets: Callable[[], dict[str, str]], tmp_path: Path
+    run: Run, secrets: Callable[[], dict[str, str]], tmp_path: Path, request: pytest.FixtureRequest
 ) -> None:
-    (tmp_path / "lock").write_text(str(os.getpid()))  # they run
+    request.addfinalizer(run_file.lock(tmp_path).close)  # the services run
     (tmp_path / "run.json").write_text("{}")
     os.utime(tmp_path / "run.json", (1, 1))
     run("rotate", "tokens")
