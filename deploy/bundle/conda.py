@@ -1,5 +1,6 @@
 """Download the conda packages of a release, and install them without a network.
 
+    python -m deploy.bundle.conda latest
     python -m deploy.bundle.conda fetch PACKAGES
     python -m deploy.bundle.conda install PACKAGES RELEASE [PROGRAM...]
 
@@ -23,11 +24,11 @@ from deploy import bootstrap, mirrors
 from deploy.local import programs
 
 _PYTHON = "3.12"
+_ANSWER_SECONDS = 180
 _INDEX = "programs.json"
 
 
-async def fetch(packages: Path) -> None:
-    """Save the newest patch release of Python and of each server, with their dependencies."""
+async def _solve() -> dict[str, list[rattler.RepoDataRecord]]:
     # Solve for the oldest supported system, not for the one that builds the bundle.
     build = rattler.BuildString("0")
     system = [
@@ -35,12 +36,31 @@ async def fetch(packages: Path) -> None:
         for name, version in (("__unix", "0"), ("__linux", "4.18"), ("__glibc", "2.28"))
     ]
     gateway, channel = rattler.Gateway(), mirrors.conda_channel()
-    solutions = {
+    return {
         f"{name}-{version}": await rattler.solve(
             [channel], [f"{name} {version}.*"], gateway=gateway, virtual_packages=system
         )
         for name, version in {"python": _PYTHON, **programs.VERSIONS}.items()
     }
+
+
+async def latest() -> dict[str, str]:
+    """Return the newest patch versions of Python and the servers."""
+    try:
+        solutions = await asyncio.wait_for(_solve(), _ANSWER_SECONDS)
+    except TimeoutError:
+        raise TimeoutError(f"no answer from {mirrors.conda_channel()}") from None
+    return {
+        record.name.normalized: str(record.version)
+        for program, solved in solutions.items()
+        for record in solved
+        if record.name.normalized == program.rpartition("-")[0]
+    }
+
+
+async def fetch(packages: Path) -> None:
+    """Save the newest patch release of Python and of each server, with their dependencies."""
+    solutions = await _solve()
     packages.mkdir(parents=True)
     records = {record.file_name: record for solved in solutions.values() for record in solved}
     with ThreadPoolExecutor(4) as pool:
@@ -96,12 +116,14 @@ async def install(packages: Path, release: Path, only: list[str]) -> None:
 
 
 if __name__ == "__main__":
-    action, folder, *rest = sys.argv[1:]
+    action, *arguments = sys.argv[1:]
     try:
-        if action == "fetch":
-            asyncio.run(fetch(Path(folder)))
+        if action == "latest":
+            print(json.dumps(asyncio.run(latest())), flush=True)
+        elif action == "fetch":
+            asyncio.run(fetch(Path(arguments[0])))
         else:
-            asyncio.run(install(Path(folder), Path(rest[0]), rest[1:]))
+            asyncio.run(install(Path(arguments[0]), Path(arguments[1]), arguments[2:]))
     except (Exception, SystemExit) as error:
         print(mirrors.without_password(" ".join(str(error).split())), file=sys.stderr, flush=True)
         os._exit(1)

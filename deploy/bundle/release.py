@@ -63,12 +63,18 @@ def version_of(source: Path) -> str:
 
 
 def place_release(
-    source: Path, destination: Path, on_status: Callable[[str], None] = lambda _: None
+    source: Path,
+    destination: Path,
+    on_status: Callable[[str], None] = lambda _: None,
+    *,
+    with_latest: bool = False,
 ) -> Release:
     """Install ``source`` at ``destination``, which must be new or empty and cannot be moved later.
 
-    A bundle needs no network; a clone downloads from the configured mirrors. Everybody may read
-    the result, and only its owner may change it. Raises ReleaseError, leaving nothing behind.
+    A bundle needs no network; a clone downloads from the configured mirrors. ``with_latest``
+    downloads Python and the servers for a bundle too, or for a release that is already installed.
+    Everybody may read the result, and only its owner may change it. Raises ReleaseError, leaving
+    nothing behind.
     """
     source, destination = source.resolve(), destination.resolve()
     version_of(source)
@@ -77,22 +83,39 @@ def place_release(
     require_space(destination, RELEASE_BYTES)
     if is_bundle(source):
         on_status("checking the bundle")
-        _require_intact(source)
+        require_intact(source)
     with _new_folder(destination):
-        if is_bundle(source):
-            on_status("installing Python, the packages and the servers")
+        if is_bundle(source) or (with_latest and read_release(source)):
             copy_source(source, destination)
-            release = describe(destination, source / PACKAGES)
-            _conda(source, "install", source / PACKAGES, destination)
+            packages = (destination if with_latest else source) / PACKAGES
+            if with_latest:
+                on_status("downloading Python and the servers")
+                _conda(source, "fetch", packages)
+            on_status("installing Python, the packages and the servers")
+            release = describe(destination, packages)
+            _conda(source, "install", packages, destination)
             _copy_python_packages(source, destination)
         else:
             on_status("downloading and installing Python, the packages and the servers")
             release = assemble(source, destination)
-            shutil.rmtree(destination / PACKAGES)
+        shutil.rmtree(destination / PACKAGES, ignore_errors=True)
         _finish(destination)
         os.sync()  # the description marks the release as complete, also after a power cut
         write_description(destination, release)
     return release
+
+
+def remove_release(folder: Path) -> None:
+    """Remove the description first, so that a partly removed release does not look complete."""
+    (folder / _DESCRIPTION).unlink(missing_ok=True)
+    shutil.rmtree(folder)
+
+
+def latest_programs(source: Path) -> dict[str, str]:
+    """Ask the channel for the newest patch versions for ``source``. Raises ReleaseError."""
+    command = [sys.executable, "-B", "-m", "deploy.bundle.conda", "latest"]
+    output = _run("reach the servers' channel", command, source, PYTHONPATH=str(source))
+    return dict(json.loads(output))
 
 
 def assemble(clone: Path, folder: Path, *only: str) -> Release:
@@ -146,7 +169,7 @@ def require_space(folder: Path, needed: int) -> None:
         )
 
 
-def _require_intact(bundle: Path) -> None:
+def require_intact(bundle: Path) -> None:
     has_list = (bundle / checksums.FILE).exists()
     if damaged := checksums.first_damaged(bundle) if has_list else checksums.FILE:
         raise ReleaseError(
@@ -207,7 +230,7 @@ def _uv(clone: Path) -> Iterator[str | Path]:
         yield Path(folder, "bin/uv")
 
 
-def _run(purpose: str, command: Sequence[str | Path], folder: Path, **variables: str) -> None:
+def _run(purpose: str, command: Sequence[str | Path], folder: Path, **variables: str) -> str:
     result = subprocess.run(
         command,
         cwd=folder,
@@ -220,3 +243,4 @@ def _run(purpose: str, command: Sequence[str | Path], folder: Path, **variables:
     if result.returncode:
         reason = mirrors.without_password(" ".join(result.stderr.split())[-400:])
         raise ReleaseError(f"could not {purpose}: {reason or f'exit code {result.returncode}'}")
+    return result.stdout

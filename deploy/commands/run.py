@@ -75,8 +75,9 @@ class _OneLineErrors(click.Command):
     default=False,
     help="Serve the local network too, without HTTPS, and print a QR code for phones.",
 )
+@click.option("--watch/--no-watch", default=True, hidden=True)  # off while an upgrade is on trial
 @start_option
-def command(example: bool, setup: bool, lan: bool, at: datetime | None) -> None:
+def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | None) -> None:
     """Run all services on this machine until Ctrl-C.
 
     Prints the URL and the accounts. The first start creates example data, unless you pass --setup
@@ -106,7 +107,7 @@ def command(example: bool, setup: bool, lan: bool, at: datetime | None) -> None:
             sign_ins = ensure_initial_accounts(stack) if office or not is_own else []
             link = None if sign_ins else new_setup_link(stack)
             example_setup.complete(stack, sign_ins, update_status)
-        if is_own:
+        if is_own and watch:
             stack.start_watcher()
         _on_shutdown(lambda *_: stop_requested.set())
         _report_port_in_use(console, stack)

@@ -12,7 +12,16 @@ from pathlib import Path
 
 from deploy.admin.settings_check import find_problems
 from deploy.bundle.release import place_release, version_of
-from deploy.install import certificates, domain, layout, preflight, service, settings_file, wrapper
+from deploy.install import (
+    certificates,
+    domain,
+    layout,
+    preflight,
+    service,
+    settings_file,
+    trial,
+    wrapper,
+)
 from deploy.install import plan as planning
 from deploy.install.changes import Changes
 from deploy.install.errors import InstallError
@@ -28,7 +37,7 @@ _LOCK = Path("/run/kindhours-install.lock")
 
 def install(source: Path, options: Options, report: Report) -> str:
     """Install the bundle or clone ``source``, or apply ``options`` again. Returns the URL."""
-    with _exclusive():
+    with exclusive():
         host.require_supported()
         preflight.require_programs()
         preflight.require_no_other_installation()
@@ -40,7 +49,7 @@ def install(source: Path, options: Options, report: Report) -> str:
         if problems := find_problems(settings_file.parse(text)):
             raise InstallError(f"{layout.SETTINGS}: {'; '.join(problems)}")
         files = {**plan.files, layout.SETTINGS: text.encode()}
-        if layout.is_installed() and not _UNFINISHED.exists():
+        if is_finished():
             preflight.require_same_installation(source, previous.get("PUBLIC_URL", ""), plan.url)
             _configure_again(files, report)
         else:
@@ -50,7 +59,7 @@ def install(source: Path, options: Options, report: Report) -> str:
 
 def uninstall() -> None:
     """Stop and remove the program. The data, backups, settings and their user are kept."""
-    with _exclusive():
+    with exclusive():
         if not (layout.RELEASES.exists() or layout.UNIT.exists() or _UNFINISHED.exists()):
             raise InstallError("Kindhours was not installed here with `kindhours install`")
         _remove_program()
@@ -67,6 +76,10 @@ def setup_link() -> str | None:
         reason = result.stderr.strip().rpartition("\n")[2]
         raise InstallError(f"Kindhours is installed, but `kindhours setup-link` failed: {reason}")
     return result.stdout.strip() or None
+
+
+def is_finished() -> bool:
+    return layout.is_installed() and not _UNFINISHED.exists()
 
 
 def _install(
@@ -93,11 +106,11 @@ def _install(
         release = layout.RELEASES / f"{version_of(source)}-{preflight.source_digest(source)[:8]}"
         shutil.rmtree(release, ignore_errors=True)
         place_release(source, release, report)
-        layout.switch_to(release)
+        layout.point(layout.CURRENT, release)
         changes.write(layout.COMMAND, wrapper.SCRIPT.encode(), 0o755)
-        _write_unit(changes)
+        write_unit(changes)
         changes.callback(_remove_program)  # again: systemd needs the unit's file to disable it
-        _start(report)
+        start(report)
         os.sync()
         changes.pop_all()
     _UNFINISHED.unlink()
@@ -116,8 +129,8 @@ def _configure_again(files: Mapping[Path, bytes], report: Report) -> None:
             _write_configuration(changes, differing)
             changes.callback(service.stop)
             service.stop()
-        _write_unit(changes)
-        _start(report)
+        write_unit(changes)
+        start(report)
         changes.pop_all()
 
 
@@ -128,14 +141,17 @@ def _write_configuration(changes: Changes, files: Mapping[Path, bytes]) -> None:
     layout.CONFIGURATION.chmod(layout.CONFIGURATION.stat().st_mode | 0o011)
 
 
-def _write_unit(changes: Changes) -> None:
+def write_unit(changes: Changes) -> None:
+    """Install and enable the current release's unit."""
     if service.has_systemd():
-        changes.write(layout.UNIT, Path(__file__).with_name(layout.UNIT.name).read_bytes(), 0o644)
+        unit = layout.CURRENT / "deploy/install" / layout.UNIT.name
+        changes.write(layout.UNIT, unit.read_bytes(), 0o644)
         service.systemctl("daemon-reload")
         service.systemctl("enable", layout.UNIT.name)
 
 
-def _start(report: Report) -> None:
+def start(report: Report) -> None:
+    """Start the service and wait until it serves the public."""
     report("starting Kindhours")
     started = time.time()
     service.start()
@@ -147,6 +163,9 @@ def _start(report: Report) -> None:
 
 def _remove_program() -> None:
     service.stop()
+    if layout.PENDING.exists():
+        with trial.closed_gate() as gate:
+            trial.copy_data("settle", gate)
     if layout.UNIT.exists() and service.has_systemd():
         service.systemctl("disable", layout.UNIT.name)
     layout.UNIT.unlink(missing_ok=True)
@@ -154,7 +173,8 @@ def _remove_program() -> None:
         service.systemctl("daemon-reload")
     if preflight.is_own_command():
         layout.COMMAND.unlink()
-    layout.CURRENT.unlink(missing_ok=True)
+    for file in (layout.PENDING, layout.CURRENT, layout.PREVIOUS, layout.NEW_LINK, layout.GATE):
+        file.unlink(missing_ok=True)
     if layout.RELEASES.exists():
         shutil.rmtree(layout.RELEASES)
     _UNFINISHED.unlink(missing_ok=True)
@@ -163,7 +183,8 @@ def _remove_program() -> None:
 
 
 @contextmanager
-def _exclusive() -> Iterator[None]:
+def exclusive() -> Iterator[None]:
+    """Require root, and keep other installations and upgrades out."""
     if os.geteuid() != 0:
         raise InstallError("this command needs root: repeat it with sudo in front")
     os.environ["PATH"] = f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:/sbin"
@@ -171,5 +192,5 @@ def _exclusive() -> Iterator[None]:
         try:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
-            raise InstallError("another installation is in progress") from None
+            raise InstallError("another installation or upgrade is in progress") from None
         yield

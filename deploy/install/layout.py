@@ -1,5 +1,6 @@
 """Where a production installation keeps its files."""
 
+import os
 from pathlib import Path
 
 USER = "kindhours"
@@ -10,6 +11,13 @@ RELEASES = HOME / "releases"
 """One self-contained folder for each release, owned by root."""
 CURRENT = HOME / "current"
 """A link to the release in use."""
+PREVIOUS = HOME / "previous"
+"""A link to the release before the last upgrade."""
+PENDING = HOME / "pending"
+"""A link to the new release, until its upgrade has been completed or undone."""
+NEW_LINK = HOME / "link.new"
+GATE = HOME / "upgrade.lock"
+"""Locked while an upgrade has the data. The service waits for it before it starts."""
 
 CONFIGURATION = Path("/etc/kindhours")
 SETTINGS = CONFIGURATION / "kindhours.env"
@@ -31,9 +39,10 @@ def is_installed() -> bool:
     return CURRENT.exists() and COMMAND.exists()
 
 
-def switch_to(release: Path) -> None:
-    """Point CURRENT at ``release``, atomically."""
-    link = CURRENT.with_name("current.new")
-    link.unlink(missing_ok=True)
-    link.symlink_to(release)
-    link.replace(CURRENT)
+def point(link: Path, release: Path) -> None:
+    """Point ``link`` at ``release``, atomically and after all earlier writes are on disk."""
+    NEW_LINK.unlink(missing_ok=True)
+    NEW_LINK.symlink_to(release)
+    os.sync()
+    NEW_LINK.replace(link)
+    os.sync()

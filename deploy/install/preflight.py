@@ -10,7 +10,7 @@ from deploy.install.errors import InstallError
 
 DATA_BYTES = 2_000_000_000
 _MULTI_UNIT_TARGET = layout.UNIT.with_name("kindhours.target")
-_PROGRAMS = {"setpriv": "util-linux", "useradd": "passwd or shadow-utils"}
+_PROGRAMS = {"setpriv": "util-linux", "flock": "util-linux", "useradd": "passwd or shadow-utils"}
 
 
 def require_programs() -> None:
@@ -42,13 +42,15 @@ def require_same_installation(source: Path, installed_url: str, url: str) -> Non
             "`kindhours uninstall`, which keeps the data, and install again"
         )
     if source_digest(source) != source_digest(layout.CURRENT):
-        raise InstallError("another release of Kindhours is already installed: use `upgrade`")
+        raise InstallError(
+            "another release of Kindhours is already installed: use `./kindhours upgrade`"
+        )
 
 
-def require_disk_space() -> None:
+def require_disk_space(data_bytes: int = DATA_BYTES, release_bytes: int = RELEASE_BYTES) -> None:
     is_one_disk = _device(layout.RELEASES) == _device(layout.DATA)
-    require_space(layout.RELEASES, RELEASE_BYTES + (DATA_BYTES if is_one_disk else 0))
-    require_space(layout.DATA, DATA_BYTES)
+    require_space(layout.RELEASES, release_bytes + (data_bytes if is_one_disk else 0))
+    require_space(layout.DATA, data_bytes)
 
 
 def source_digest(folder: Path) -> str:

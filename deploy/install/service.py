@@ -57,6 +57,15 @@ def start() -> None:
             )
 
 
+def restart() -> None:
+    """Stop the service and start it. systemd completes both even if this process is killed."""
+    if has_systemd():
+        systemctl("restart", layout.UNIT.name)
+    else:
+        stop()
+        start()
+
+
 def stop() -> None:
     """Stop the service and wait until its servers have exited. Raises StartFailed."""
     if has_systemd() and layout.UNIT.exists():
@@ -107,12 +116,16 @@ def _has_exited() -> bool:
 
 
 def _last_error() -> str:
-    """Return the service's latest error message, or else its last line of output."""
     if has_systemd():
         command = ["journalctl", "--no-pager", "-o", "cat", "-n", "40", "-t", "kindhours"]
         output = subprocess.run(command, capture_output=True, text=True, check=False).stdout
     else:
         output = _OUTPUT.read_text(errors="replace") if _OUTPUT.exists() else ""
+    return error_in(output)
+
+
+def error_in(output: str) -> str:
+    """Return the last error message in a command's output, or else its last line."""
     _, marker, error = output.strip().rpartition("Error: ")
     lines = error.splitlines() or ["it printed nothing"]
     return f"{lines[0]} {lines[-1]}" if marker and len(lines) > 1 else lines[-1]

@@ -10,9 +10,27 @@ from deploy.install.errors import InstallError
 SCRIPT = f"""\
 #!/bin/sh
 # Runs the installed Kindhours with the settings in {layout.SETTINGS}.
+if [ -r {layout.GATE} ]; then
+    case "$1" in
+    {"|".join(layout.ROOT_COMMANDS)}) ;;
+    run) # Wait for an upgrade, and return to the earlier data if it was interrupted.
+        flock {layout.GATE} sh -c '[ ! -e "$0" ] ||
+            PYTHONPATH="$0" "$0/.venv/bin/python" -P -m deploy.install.data_copy settle
+        ' {layout.PENDING} || exit ;;
+    *) flock -sn {layout.GATE} true || {{ echo "Error: an upgrade is in progress" >&2; exit 1; }} ;;
+    esac
+fi
 release=$(readlink -f {layout.CURRENT})
 PYTHONPATH="$release" exec "$release/.venv/bin/python" -P -m deploy.install.wrapper "$@"
 """
+USER_VARIABLES = {"HOME": str(layout.DATA), "USER": layout.USER, "LOGNAME": layout.USER}
+
+
+def setpriv(*, can_bind: bool) -> list[str]:
+    """Return the command that becomes the service's user, who may bind ports 80 and 443 or not."""
+    command = ["setpriv", f"--reuid={layout.USER}", f"--regid={layout.USER}", "--init-groups"]
+    capabilities = ["--inh-caps=+net_bind_service", "--ambient-caps=+net_bind_service"]
+    return command + capabilities if can_bind else command
 
 
 def main(arguments: list[str]) -> None:
@@ -25,11 +43,8 @@ def main(arguments: list[str]) -> None:
     command = [str(Path(__file__).parents[2] / "kindhours"), *arguments]
     name = arguments[0] if arguments else ""
     if os.geteuid() == 0 and name not in layout.ROOT_COMMANDS:
-        options = [f"--reuid={layout.USER}", f"--regid={layout.USER}", "--init-groups"]
-        if name == "run":  # for ports 80 and 443
-            options += ["--inh-caps=+net_bind_service", "--ambient-caps=+net_bind_service"]
-        command = ["setpriv", *options, "--", *command]
-        environment |= {"HOME": str(layout.DATA), "USER": layout.USER, "LOGNAME": layout.USER}
+        command = [*setpriv(can_bind=name == "run"), "--", *command]
+        environment |= USER_VARIABLES
         os.umask(0o077)
     os.execvpe(command[0], command, environment)  # noqa: S606
 
