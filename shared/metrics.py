@@ -21,3 +21,4 @@ BATCH = Histogram(
 BATCH_RETRIES = Gauge("kindhours_batch_holds", "Retries of the current batch", ["handler"])
 STOPPED = Gauge("kindhours_consumer_stopped", "1 when a consumer stopped itself", ["handler"])
 HEALTH = Gauge("kindhours_health_fault", "1 when a health check fails or cannot run", ["check"])
+HEALTH_WARNING = Gauge("kindhours_health_warning", "1 when a health check warns", ["check"])

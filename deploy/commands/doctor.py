@@ -4,6 +4,7 @@ from functools import cache
 
 import click
 
+from deploy.health.broker import BrokerProbe
 from deploy.health.probes import Installation, run_checks
 from deploy.local.discovery import database_of, get_endpoints
 from shared.clock import system_clock
@@ -17,7 +18,8 @@ def command() -> None:
         get_endpoints()
     except click.ClickException as error:
         click.echo(error.message)
-    checks = run_checks(Installation(cache(database_of), system_clock()))
+    broker = BrokerProbe(lambda: get_endpoints().amqp_uri)
+    checks = run_checks(Installation(cache(database_of), system_clock(), broker=broker))
     for check in checks:
         click.echo(f"{BADGES[check.status][0].en:<12} {check.title.en}: {check.text.en}")
     if any(check.is_fault for check in checks):

@@ -2,8 +2,10 @@
 
 import os
 import shutil
+import socket
 import ssl
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import partial
@@ -15,32 +17,35 @@ from cryptography import x509
 
 from deploy.backup import check as backup_check
 from deploy.health import support
+from deploy.health.alerter import Alerter
+from deploy.health.broker import BrokerProbe
 from deploy.local.discovery import STATE
 from services.notifications.store.delivery_faults import has_failed_deliveries
 from shared.health import store
-from shared.health.checks import Check, Status, worst_first
+from shared.health.checks import TIMEOUT_SECONDS, Check, Status, worst_first
 from shared.office_calendar import Calendar
 from shared.pages import Both
 from shared.storage import kernel
 from shared.storage.mongo import Db
-from shared.watch.states import state_of
+from shared.watch.states import BROKER_UNREACHABLE, UNDELIVERED, state_of
 from shared.watch.store import load_snapshot
 
-TIMEOUT_SECONDS = 5
 _GB = 1024**3
 _DISK_FAILING, _DISK_WARNING = 2 * _GB, 5 * _GB
 _CERTIFICATE_FAILING, _CERTIFICATE_WARNING = timedelta(days=3), timedelta(days=14)
 _HOLIDAYS_NOTICE = timedelta(days=21)
-_STATUSES: dict[str, Status] = {"success": "ok", "warning": "warning", "danger": "failing"}
+_STATUSES: dict[str, Status] = {"warning": "warning", "danger": "failing"}
 
 
 @dataclass(frozen=True, slots=True)
 class Installation:
-    """The databases, time and data folder that the checks examine."""
+    """The servers, time and data folder that the checks examine. Only ``watch`` sends alerts."""
 
     database_of: Callable[[str], Db]
     now: datetime
     folder: Path = STATE
+    broker: BrokerProbe | None = None
+    alerter: Alerter | None = None
 
 
 Finding = tuple[Status, Both]
@@ -53,20 +58,51 @@ class Probe:
     name: str
     title: Both
     examine: Callable[[Installation], Finding | None]
+    needs_database: bool = False
 
 
 def _service(service: str, site: Installation) -> Finding:
     database = site.database_of(service)
-    undelivered = service == "notifications" and has_failed_deliveries(database, site.now)
-    state = state_of(
-        load_snapshot(database), kernel.live_workers(database), site.now, undelivered=undelivered
+    state = state_of(load_snapshot(database), kernel.live_workers(database), site.now)
+    if status := _STATUSES.get(state.light):
+        return status, state.text
+    return "ok", Both("后台程序正在运行。", "The background worker is running.")
+
+
+def _deliveries(site: Installation) -> Finding:
+    if has_failed_deliveries(site.database_of("notifications"), site.now):
+        return "failing", UNDELIVERED.text
+    return "ok", Both("未发现发送失败。", "No failures found.")
+
+
+def _broker(site: Installation) -> Finding | None:
+    if site.broker is None:
+        return None
+    try:
+        is_blocked = site.broker.is_blocked()
+    except Exception:
+        return "failing", BROKER_UNREACHABLE.text
+    if not is_blocked:
+        return "ok", Both("可以接收消息。", "It accepts messages.")
+    return "failing", Both(
+        "服务器磁盘或内存不足，消息队列已暂停接收，通知和危险警报都会延误。请清理磁盘或释放内存，之后将自动补发。",
+        "It is blocked because the server is short of disk space or memory, which delays "
+        "notifications and danger alerts. Free some, and they will be sent automatically.",
     )
-    return _STATUSES[state.light], state.text
+
+
+def _free_bytes(site: Installation) -> Iterator[int]:
+    """Yield the free space for data and backups. The database may be on another machine."""
+    for folder in (site.folder, Path(os.environ.get("BACKUP_FOLDER") or site.folder).absolute()):
+        existing = next(path for path in (folder, *folder.parents) if os.access(path, os.F_OK))
+        yield shutil.disk_usage(existing).free
+    with suppress(Exception):  # the database check reports an outage
+        sizes = site.database_of(store.SERVICE).command("dbStats")
+        yield int(sizes["fsTotalSize"] - sizes["fsUsedSize"])
 
 
 def _disk(site: Installation) -> Finding:
-    folder = next(path for path in (site.folder, *site.folder.parents) if path.exists())
-    free = shutil.disk_usage(folder).free
+    free = min(_free_bytes(site))
     size = f"{free / _GB:.1f} GB"
     if free >= _DISK_WARNING:
         return "ok", Both(f"剩余 {size}。", f"{size} free.")
@@ -76,15 +112,35 @@ def _disk(site: Installation) -> Finding:
     )
 
 
+def _certificate_expiry(address: tuple[str, int], name: str) -> datetime:
+    """Return the expiry of the certificate served for ``name``, even if it is invalid."""
+    context = ssl.create_default_context()
+    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    with (
+        socket.create_connection(address, TIMEOUT_SECONDS) as plain,
+        context.wrap_socket(plain, server_hostname=name) as secure,
+    ):
+        certificate = secure.getpeercert(binary_form=True) or b""
+    return x509.load_der_x509_certificate(certificate).not_valid_after_utc
+
+
 def _certificate(site: Installation) -> Finding | None:
     url = urlsplit(os.environ.get("PUBLIC_URL", ""))
     if url.scheme != "https" or not url.hostname:
         return None
-    host = url.hostname
-    if os.environ.get("HTTPS_MODE"):  # behind NAT, a server cannot reach its own public address
+    host, is_own = url.hostname, bool(os.environ.get("HTTPS_MODE"))
+    if is_own:  # behind NAT, a server cannot reach its own public address
         host = os.environ.get("HTTP_ADDRESS", "").strip("[]") or "127.0.0.1"
-    pem = ssl.get_server_certificate((host, url.port or 443), timeout=TIMEOUT_SECONDS)
-    end = x509.load_pem_x509_certificate(pem.encode()).not_valid_after_utc
+    try:
+        end = _certificate_expiry((host, url.port or 443), url.hostname)
+    except OSError:
+        if is_own:
+            raise
+        return "warning", Both(
+            "服务器无法访问 PUBLIC_URL，未能检查证书。请在浏览器中打开网站，查看证书有效期。",
+            "The server cannot reach PUBLIC_URL to check it. Open the site in a browser and look "
+            "at the certificate's expiry date.",
+        )
     zh, en = f"有效期至 {end:%Y-%m-%d}。", f"The expiry date is {end:%Y-%m-%d}."
     if end - site.now > _CERTIFICATE_WARNING:
         return "ok", Both(zh, en)
@@ -115,33 +171,52 @@ _SERVICES = {
     "registers": Both("台账", "Registers"),
 }
 PROBES = [
-    *(Probe(name, title, partial(_service, name)) for name, title in _SERVICES.items()),
+    *(
+        Probe(name, title, partial(_service, name), needs_database=True)
+        for name, title in _SERVICES.items()
+    ),
+    Probe("broker", Both("消息队列", "Message broker"), _broker),
+    Probe("deliveries", Both("短信和邮件", "SMS and email"), _deliveries, needs_database=True),
     Probe("disk", Both("磁盘空间", "Disk space"), _disk),
     Probe(
         "backup",
         backup_check.TITLE,
         lambda site: backup_check.examine(site.database_of(store.SERVICE), site.now),
+        needs_database=True,
     ),
     Probe("certificate", Both("HTTPS 证书", "HTTPS certificate"), _certificate),
-    Probe("holidays", Both("节假日", "Holidays"), _holidays),
+    Probe("holidays", Both("节假日", "Holidays"), _holidays, needs_database=True),
     Probe(
         "servers",
         Both("服务器软件", "Server versions"),
-        lambda site: support.examine(site.folder, site.now.date()),
+        lambda site: support.examine(support.installed_versions(site.folder), site.now.date()),
     ),
 ]
 
 
 def run_checks(site: Installation) -> list[Check]:
     """Run every probe and add the results that other programs recorded, worst first."""
-    checks = [check for probe in PROBES if (check := _run(probe, site))]
-    probed = {probe.name for probe in PROBES}
+    probes = PROBES
     try:
         with pymongo.timeout(TIMEOUT_SECONDS):
-            recorded = store.load(site.database_of(store.SERVICE), site.now)
+            recorded = store.load_report(site.database_of(store.SERVICE), site.now).checks
     except Exception as error:
-        recorded = [Check("database", Both("数据库", "Database"), "failing", _not_run(error))]
+        recorded = [database_fault(error)]
+        probes = [probe for probe in PROBES if not probe.needs_database]
+    checks = [check for probe in probes if (check := _run(probe, site))]
+    probed = {probe.name for probe in PROBES}
     return worst_first([*checks, *(check for check in recorded if check.name not in probed)])
+
+
+def database_fault(error: Exception) -> Check:
+    """Report an unusable database, naming only the error's type."""
+    cause = type(error).__name__
+    text = Both(
+        f"数据库无法使用（{cause}），网站不能正常工作。请检查磁盘空间，然后启动或重启爱心计时。",
+        f"It cannot be used ({cause}), so the site does not work. Check the disk space, then start "
+        "or restart Kindhours.",
+    )
+    return Check("database", Both("数据库", "Database"), "failing", text)
 
 
 def _run(probe: Probe, site: Installation) -> Check | None:

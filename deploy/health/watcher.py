@@ -1,38 +1,59 @@
 """The periodic tasks of ``kindhours watch``."""
 
 import os
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from datetime import timedelta
 from urllib.request import urlopen
 
 import pymongo
+from pymongo.errors import PyMongoError
 
 from deploy.backup.schedule import Schedule
-from deploy.health.probes import PROBES, TIMEOUT_SECONDS, Installation, run_checks
+from deploy.health.probes import PROBES, Installation, database_fault, run_checks
 from shared.health import store
-from shared.health.checks import export_metrics
+from shared.health.checks import CONTACT, TIMEOUT_SECONDS, WATCH, Check, export_metrics
 from shared.logs import logger
+from shared.pages import Both
 
 ROUND_SECONDS = 60
 _VALID_FOR = timedelta(minutes=5)
 _BACKUPS = Schedule()
+_RUNNING = Check(WATCH, store.WATCH_TITLE, "ok", Both("每分钟一次。", "They run every minute."))
 
 
 def check_health(site: Installation) -> None:
-    """Run and record the checks, and request ``HEARTBEAT_URL`` if none is at fault."""
-    checks = {check.name: check for check in run_checks(site)}
+    """Run and record the checks. Report faults, or else request ``HEARTBEAT_URL``."""
+    checks = {check.name: check for check in run_checks(site)} | {WATCH: _RUNNING}
+    checks.pop(CONTACT, None)
+    probed = {name: checks.get(name) for name in (*(probe.name for probe in PROBES), WATCH)}
+    if "database" not in checks and (fault := _record(site, probed)):
+        checks[fault.name] = fault
+    faults = [check for check in checks.values() if check.is_fault]
     export_metrics(checks.values())
-    with pymongo.timeout(TIMEOUT_SECONDS):
-        database = site.database_of(store.SERVICE)
-        for probe in PROBES:
-            if probe.name in checks:
-                store.record(database, checks[probe.name], site.now, _VALID_FOR)
-            else:
-                store.forget(database, probe.name)
-    if faults := [check.name for check in checks.values() if check.is_fault]:
-        logger().error("health checks are failing", checks=faults)
-    elif url := os.environ.get("HEARTBEAT_URL"):
-        urlopen(url, timeout=TIMEOUT_SECONDS).close()  # noqa: S310 - the command checks the scheme
+    try:
+        if site.alerter and (contact := site.alerter.report(faults, site.now)):
+            export_metrics([*checks.values(), contact])
+            _record(site, {CONTACT: contact})
+    finally:
+        if faults:
+            logger().error("health checks are failing", checks=[check.name for check in faults])
+        elif url := os.environ.get("HEARTBEAT_URL"):
+            urlopen(url, timeout=TIMEOUT_SECONDS).close()  # noqa: S310 - the command checks it
+
+
+def _record(site: Installation, results: Mapping[str, Check | None]) -> Check | None:
+    """Store results, where None removes one. Return the fault if the database refuses."""
+    try:
+        with pymongo.timeout(TIMEOUT_SECONDS):
+            database = site.database_of(store.SERVICE)
+            for name, check in results.items():
+                if check:
+                    store.record(database, check, site.now, _VALID_FOR)
+                else:
+                    store.forget(database, name)
+    except PyMongoError as error:
+        return database_fault(error)
+    return None
 
 
 def back_up(site: Installation) -> None:

@@ -1,26 +1,7 @@
-# Alert rules for the metrics of all web and worker processes; docs/operate.md says where they are.
+# Alert rules for the health checks of kindhours watch and for requests; see docs/health.md.
 groups:
   - name: kindhours
     rules:
-      - alert: KindhoursConsumerStopped
-        expr: max by (handler) (kindhours_consumer_stopped) == 1
-        for: 1m
-        labels: {severity: page}
-        annotations:
-          summary: "{{ $labels.handler }} has stopped consuming: too many events were unreadable."
-          runbook: docs/operate.md#dead-letters
-      - alert: KindhoursBatchHeld
-        expr: max by (handler) (kindhours_batch_holds) >= 9
-        for: 2m
-        labels: {severity: page}
-        annotations:
-          summary: "{{ $labels.handler }} is blocked: its database is rejecting writes."
-      - alert: KindhoursDeadLetters
-        expr: sum by (handler) (increase(kindhours_events_settled_total{outcome="poison"}[15m])) > 0
-        labels: {severity: ticket}
-        annotations:
-          summary: "{{ $labels.handler }} has new dead letters."
-          runbook: docs/operate.md#dead-letters
       - alert: KindhoursErrors
         expr: >-
           sum(rate(kindhours_request_seconds_count{status=~"5.."}[5m]))
@@ -37,9 +18,23 @@ groups:
         annotations:
           summary: The 95th percentile of request latency is above one second.
       - alert: KindhoursUnhealthy
-        expr: max(kindhours_health_fault) == 1
+        expr: max by (check) (kindhours_health_fault) == 1
         for: 2m
         labels: {severity: page}
         annotations:
-          summary: A health check is failing. Run kindhours doctor.
+          summary: "The check {{ $labels.check }} is failing. Run kindhours doctor."
+          runbook: docs/health.md
+      - alert: KindhoursWarning
+        expr: max by (check) (kindhours_health_warning) == 1
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The check {{ $labels.check }} warns. Run kindhours doctor."
+          runbook: docs/health.md
+      - alert: KindhoursNotWatched
+        expr: absent(kindhours_health_fault)
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: kindhours watch is not running, or is not being scraped.
           runbook: docs/health.md

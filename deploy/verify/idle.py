@@ -10,6 +10,7 @@ from deploy.verify import bus
 from deploy.verify.messages import NOTIFIED_TYPES, PUBLISHERS
 from deploy.verify.readers import EARNS_HOURS, Databases, Db, Document
 from deploy.verify.verifier import Evidence, Verdict, verify
+from services.notifications.domain.channels import SYSTEM_STATUS
 from shared.storage import outbox
 
 _POLL_SECONDS = 0.2
@@ -39,7 +40,8 @@ def _counts_match(databases: Databases, amqp_uri: str) -> bool:
     if bus.check_outboxes(databases) or bus.check_queues(amqp_uri):
         return False
     events = sum(_count_published(databases.of(service), NOTIFIED_TYPES) for service in PUBLISHERS)
-    if databases.notifications["messages"].count_documents({}) < events:
+    of_events = {"kind": {"$ne": SYSTEM_STATUS}}
+    if databases.notifications["messages"].count_documents(of_events) < events:
         return False
     chains = _count_published(databases.hours, ["hours.hours_credited"])
     held = databases.hours["unidentified"].count_documents({})

@@ -19,6 +19,7 @@ from deploy.verify.readers import (
     merge_join,
     minutes_of,
 )
+from services.notifications.domain.channels import SYSTEM_STATUS
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Event, format_instant
 from shared.ids import id_from
@@ -48,6 +49,7 @@ def check_inboxes(databases: Databases, since: datetime | None = None) -> Iterat
         yield from _find_message_faults(events, databases.notifications)
     stored = databases.notifications["messages"].count_documents(
         {
+            "kind": {"$ne": SYSTEM_STATUS},
             "$expr": {"$not": {"$in": [_RECIPIENT, list(closed)]}},
             **({"at": {"$gte": since}} if since else {}),
         }

@@ -9,6 +9,7 @@ from marshmallow import Schema, fields, validate
 
 from services.notifications import views
 from services.notifications.context import Context
+from services.notifications.domain.channels import SYSTEM_STATUS
 from services.notifications.domain.formatting import LANGUAGES
 from services.notifications.domain.people import Preferences
 from services.notifications.domain.words import KINDS
@@ -27,7 +28,7 @@ class MessagesArgs(CursorArgs):
 
 class MessageAnswer(Schema):
     id = fields.String(required=True)
-    kind = fields.String(required=True, validate=validate.OneOf(KINDS))
+    kind = fields.String(required=True, validate=validate.OneOf((*KINDS, SYSTEM_STATUS)))
     at = Instant(required=True)
     read_at = Instant(required=True, allow_none=True)
     title = fields.String(required=True)

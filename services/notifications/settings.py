@@ -79,8 +79,11 @@ class NotificationSettings:
     group_address: str = GROUP_ADDRESS
 
 
-def read() -> NotificationSettings:
-    """Read the settings from the environment. Raises EnvValidationError listing every error."""
+def read(keys: Keys | None = None) -> NotificationSettings:
+    """Read the settings from the environment. Raises EnvValidationError listing every error.
+
+    ``keys`` replace ``SENDING_KEYS``, for operator commands that keep their secrets elsewhere.
+    """
     env = environment()
     host = env.str("SMTP_HOST", "")
     mail_seconds = env.float("SMTP_TIMEOUT_SECONDS", 10.0)
@@ -98,7 +101,7 @@ def read() -> NotificationSettings:
     )
     group_address = env.str("GROUP_ADDRESS", GROUP_ADDRESS)
     sms, group = _sms(env, sms_address), _group(env, group_address)
-    keys = read_keys(env, "SENDING_KEYS")
+    keys = read_keys(env, "SENDING_KEYS") if keys is None else keys
     min_retention = validate.Range(min=MIN_RETENTION_DAYS)
     messages_days = env.int("MESSAGES_KEPT_DAYS", 730, validate=min_retention)
     deliveries_days = env.int("DELIVERIES_KEPT_DAYS", 90, validate=min_retention)

@@ -4,15 +4,19 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Literal
 
-from shared.metrics import HEALTH
+from shared.metrics import HEALTH, HEALTH_WARNING
 from shared.pages import Both
+
+TIMEOUT_SECONDS = 5
+WATCH, CONTACT = "watch", "contact"
+"""The checks that ``kindhours watch`` runs, and that it can reach the administrators."""
 
 Status = Literal["failing", "unknown", "warning", "ok"]
 BADGES: dict[Status, tuple[Both, str]] = {
     "failing": (Both("故障", "Error"), "danger"),
     "unknown": (Both("未能检查", "Not checked"), "warning"),
     "warning": (Both("注意", "Warning"), "warning"),
-    "ok": (Both("正常", "Healthy"), "success"),
+    "ok": (Both("正常", "OK"), "success"),
 }
 """The label and style of each status, most severe first."""
 
@@ -39,5 +43,7 @@ def worst_first(checks: Iterable[Check]) -> list[Check]:
 def export_metrics(checks: Iterable[Check]) -> None:
     """Replace this process's health metrics."""
     HEALTH.clear()
+    HEALTH_WARNING.clear()
     for check in checks:
         HEALTH.labels(check.name).set(check.is_fault)
+        HEALTH_WARNING.labels(check.name).set(check.status == "warning")

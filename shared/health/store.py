@@ -4,10 +4,10 @@ bus_seen   _id "check:<name>", name, title [zh, en], status, text [zh, en], at,
            until: when the result stops counting, or None
 """
 
-from dataclasses import astuple, replace
+from dataclasses import astuple, dataclass, replace
 from datetime import datetime, timedelta
 
-from shared.health.checks import Check, worst_first
+from shared.health.checks import WATCH, Check, worst_first
 from shared.pages import Both
 from shared.storage.kernel import BUS_STATUS
 from shared.storage.mongo import Db
@@ -18,6 +18,37 @@ _OUT_OF_DATE = Both(
     "This result is out of date. Run kindhours doctor on the server, and make sure that "
     "kindhours watch is running.",
 )
+WATCH_TITLE = Both("自动检查", "Automatic checks")
+_NOT_COVERED = Both(
+    "因此不会自动备份，不会检查磁盘和证书，出现故障也不会通知管理员。"
+    "请在服务器上启动 kindhours watch。",
+    "No backups are made, the disk and certificate are not checked, and nobody gets a message "
+    "about a fault. Start kindhours watch on the server.",
+)
+_NEVER_RAN = Check(
+    WATCH,
+    WATCH_TITLE,
+    "warning",
+    Both(f"从未运行，{_NOT_COVERED.zh}", f"They have never run. {_NOT_COVERED.en}"),
+)
+_STOPPED = Check(
+    WATCH,
+    WATCH_TITLE,
+    "failing",
+    Both(f"已停止，{_NOT_COVERED.zh}", f"They have stopped. {_NOT_COVERED.en}"),
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Report:
+    """All results, worst first, and the time of the last round of ``kindhours watch``."""
+
+    checks: list[Check]
+    checked_at: datetime | None
+
+    @property
+    def has_fault(self) -> bool:
+        return any(check.is_fault for check in self.checks)
 
 
 def record(database: Db, check: Check, now: datetime, valid_for: timedelta | None) -> None:
@@ -47,3 +78,14 @@ def load(database: Db, now: datetime) -> list[Check]:
             check = replace(check, status="unknown", text=_OUT_OF_DATE)
         checks.append(check)
     return worst_first(checks)
+
+
+def load_report(database: Db, now: datetime) -> Report:
+    """Return the recorded results. Without ``watch``, one result replaces the outdated ones."""
+    checks = load(database, now)
+    last_round = database[BUS_STATUS].find_one({"_id": f"check:{WATCH}"})
+    if last_round is None:
+        return Report(worst_first([_NEVER_RAN, *checks]), None)
+    if now > last_round["until"]:
+        checks = [_STOPPED, *(check for check in checks if check.text != _OUT_OF_DATE)]
+    return Report(checks, last_round["at"])

@@ -58,7 +58,9 @@ def pages(
         )
         state = state_of(snapshot, heartbeats, now, undelivered=undelivered())
         if "banner" in request.args:
-            return fragment("watch/banner.html") if state.light == "danger" else empty_fragment()
+            if state.light != "danger":
+                return empty_fragment()
+            return fragment("watch/banner.html", decides=is_root_administrator(current()))
         times = [worker["relayed_at"] for worker in heartbeats if worker.get("relayed_at")]
         return fragment(
             "watch/part.html",

@@ -15,7 +15,7 @@ BACKLOG_THRESHOLD = 1_000
 
 @dataclass(frozen=True, slots=True)
 class State:
-    """A health status: badge style (success, warning or danger), badge label and explanation."""
+    """A health status: badge style (a Bootstrap colour), badge label and explanation."""
 
     light: str
     light_name: Both
@@ -25,23 +25,26 @@ class State:
 _GREEN = Both("正常", "Healthy")
 _YELLOW = Both("注意", "Warning")
 _RED = Both("故障", "Error")
-HEALTHY = State("success", _GREEN, Both("消息均已送达。", "All messages have been delivered."))
+HEALTHY = State("success", _GREEN, Both("运行正常，没有等待的消息。", "No messages are waiting."))
+WORKING = State(
+    "secondary", Both("处理中", "In progress"), Both("有消息等待处理。", "Messages are waiting.")
+)
 UNRESPONSIVE = State(
     "danger",
     _RED,
     Both(
-        "后台程序无响应。网页可继续使用，消息已排队，不会丢失。请联系系统管理员重启后台程序。",
+        "后台程序无响应。网页可继续使用，消息已排队，不会丢失。如几分钟后仍未恢复，请重启爱心计时。",
         "The background worker is not responding. Pages still work, and messages are "
-        "queued so none are lost. Ask the administrator to restart it.",
+        "queued so none are lost. If this lasts more than a few minutes, restart Kindhours.",
     ),
 )
 BROKER_UNREACHABLE = State(
     "danger",
     _RED,
     Both(
-        "消息队列暂时无法连接。消息不会丢失，恢复后将自动补发。",
+        "消息队列暂时无法连接。消息不会丢失，恢复后将自动补发。如持续出现，请重启爱心计时。",
         "The message broker cannot be reached. Messages are kept and will be sent "
-        "automatically when it is back.",
+        "automatically when it is back. If this continues, restart Kindhours.",
     ),
 )
 STALLED = State(
@@ -68,27 +71,38 @@ STOPPED = State(
     "danger",
     _RED,
     Both(
-        "有一项任务因一分钟内出错过多已自动停止，请联系系统管理员。",
-        "A task stopped after too many failures in one minute. Contact the administrator.",
+        "有一项任务因一分钟内出错过多已自动停止。请在“系统状态”中查看失败原因，排除后重启爱心计时。",
+        "A task stopped after too many failures in one minute. Find the cause under System "
+        "status, fix it and restart Kindhours.",
+    ),
+)
+STUCK = State(
+    "danger",
+    _RED,
+    Both(
+        "后台程序仍在运行，但有一项任务没有进展，相关消息正在排队。如几分钟后仍未恢复，请重启爱心计时。",
+        "The background worker is running, but a task is making no progress and its messages are "
+        "queued. If this lasts more than a few minutes, restart Kindhours.",
     ),
 )
 RETRYING = State(
-    "warning",
-    _YELLOW,
+    "danger",
+    _RED,
     Both(
         "有一项任务正在重试，可能是数据库暂时无法写入。恢复后将自动继续，消息不会丢失。"
-        "如持续出现，请联系系统管理员查看日志。",
+        "如持续出现，请检查磁盘空间并查看日志。",
         "A task is retrying, possibly because the database is unavailable. It will "
-        "resume automatically and no messages are lost. If this continues, ask the "
-        "administrator to check the log.",
+        "resume automatically and no messages are lost. If this continues, check the disk "
+        "space and the log.",
     ),
 )
 HAS_DEAD_LETTERS = State(
-    "warning",
-    _YELLOW,
+    "danger",
+    _RED,
     Both(
-        "部分消息处理失败，需人工处理。其他消息不受影响。",
-        "Some messages failed and need to be reviewed. Other messages are not affected.",
+        "部分消息处理失败，需人工处理：请系统管理员在“系统状态”中重试或搁置。其他消息不受影响。",
+        "Some messages failed. An administrator needs to retry them or set them aside under "
+        "System status. Other messages are not affected.",
     ),
 )
 BACKLOGGED = State(
@@ -120,10 +134,12 @@ def state_of(
     conditions = (
         (STALLED, is_publishing_stalled(snapshot, now)),
         (STOPPED, any(worker.get("stopped") for worker in heartbeats)),
+        (STUCK, any(worker.get("stuck") for worker in heartbeats)),
         (UNDELIVERED, undelivered),
         (RETRYING, any(worker.get("held") for worker in heartbeats)),
         (HAS_DEAD_LETTERS, any(queue["dead"] for queue in snapshot["queues"])),
         (BACKLOGGED, max(waiting, snapshot["unsent"]) >= BACKLOG_THRESHOLD),
+        (WORKING, waiting or snapshot["unsent"]),
     )
     return next((state for state, applies in conditions if applies), HEALTHY)
 

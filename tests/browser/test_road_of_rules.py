@@ -132,9 +132,7 @@ def test_a_dead_letter_is_told_in_words_and_set_aside(
         expect(hours).to_contain_text(way.say("部分消息处理失败", "Some messages failed"))
         for name in ("volunteers", "activities", "notifications"):
             well = page.locator(f"section[aria-labelledby={name}]")
-            expect(well).to_contain_text(
-                way.say("消息均已送达", "All messages have been delivered")
-            )
+            expect(well).to_contain_text(way.say("没有等待的消息", "No messages are waiting"))
         assert hours.locator("form").count() == 0
         assert looking.layout(page) == []
     with visits.by(way, "administrator") as page:

@@ -1,17 +1,22 @@
-"""The system status page, /office/health. Each service supplies its own message queue status."""
+"""The system status page, /office/health, and the banner on every office page."""
 
-from flask import Response
+import time
+from functools import lru_cache
+
+from flask import Response, request
 
 from services.hours.store import Store
 from shared.clock import system_clock
-from shared.health.checks import BADGES
-from shared.health.store import load
+from shared.health.checks import BADGES, CONTACT, WATCH
+from shared.health.store import Report, load_report
 from shared.pages import Both, Pages, show, t
 from shared.pages.rendering import fragment
 from shared.version import VERSION
+from shared.watch.pages import is_root_administrator
 from shared.watch.pages import pages as health_pages
-from shared.web import allow
+from shared.web import allow, current
 
+_BANNER_CACHE_SECONDS = 15
 _HANDLER_LABELS = {
     "hours.end_access": Both("结束已失效的登录", "Revoking access tokens"),
     "hours.keep_volunteer": Both("更新志愿者资料", "Updating volunteers"),
@@ -39,18 +44,20 @@ def routes(store: Store) -> list[Pages]:
     """Build the status page and this service's fragment of it."""
     routes = Pages("whole_health", __name__)
 
+    @lru_cache(maxsize=1)
+    def load_for_period(_period: float) -> Report:
+        return load_report(store.database, system_clock())
+
     @routes.get("/office/health")
     @allow("coordinator")
     def show_system_status() -> Response:
+        load_for_period.cache_clear()
         return show(
             "hours/health.html",
             title=t("系统状态", "System status"),
             services=SERVICES,
-            checks=[
-                check
-                for check in load(store.database, system_clock())
-                if check.is_fault or check.name not in SERVICES
-            ],
+            report=load_report(store.database, system_clock()),
+            decides=is_root_administrator(current()),
             badges=BADGES,
             version=VERSION,
         )
@@ -58,9 +65,18 @@ def routes(store: Store) -> list[Pages]:
     @routes.get("/hours/parts/health-banner")
     @allow("coordinator")
     def show_banner() -> Response:
-        """Render a warning if a recorded check is at fault, or else ask each service."""
-        has_fault = any(check.is_fault for check in load(store.database, system_clock()))
-        return fragment("hours/health_banner.html", has_fault=has_fault, services=SERVICES)
+        """Warn of a fault. The ``home`` page also says if a fault would go unnoticed."""
+        report = load_for_period(time.monotonic() // _BANNER_CACHE_SECONDS)
+        return fragment(
+            "hours/health_banner.html",
+            report=report,
+            decides=is_root_administrator(current()),
+            is_home="home" in request.args,
+            is_unnoticed=any(
+                check.name in (CONTACT, WATCH) and check.status != "ok" for check in report.checks
+            ),
+            services=SERVICES,
+        )
 
     return [
         routes,

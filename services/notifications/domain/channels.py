@@ -35,6 +35,9 @@ Lane = Literal["alerts", "codes", "notices"]
 """A part of a channel's queue that is sent, and waits after a failure, by itself."""
 LANES: tuple[Lane, ...] = ("alerts", "codes", "notices")
 
+SYSTEM_STATUS = "system_status"
+"""The kind of the health messages to administrators, which stem from no event."""
+
 # SMS costs money and interrupts, so it is used only for schedule changes and alerts.
 SMS_KINDS = frozenset({"sign_up_cancelled", "sign_up_rescheduled", "sign_up_moved_up"})
 # Someone is in danger: these use every personal channel, ignore preferences and have their own

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from services.notifications.domain.channels import SYSTEM_STATUS
 from shared.pages import Both
 
 
@@ -178,6 +179,8 @@ KINDS: Mapping[str, Kind] = {
 
 def related_link(kind: str, about: Mapping[str, Any]) -> tuple[str, Both] | None:
     """Return the URL and label of the page a message refers to, or None if there is none."""
+    if kind == SYSTEM_STATUS:
+        return "/office/health", Both("查看系统状态", "View system status")
     definition = KINDS.get(kind)
     try:
         return (definition.href.format_map(about), definition.label) if definition else None

@@ -80,6 +80,13 @@ class Deliveries:
         """Queue a delivery for each message, due immediately. Existing deliveries are unchanged."""
         insert_new(self._deliveries, [_to_document(message, self._channel) for message in messages])
 
+    def record_sent(self, messages: Sequence[Message]) -> None:
+        """Record messages that were sent outside the queue, so that the allowance counts them."""
+        documents = [_to_document(message, self._channel) for message in messages]
+        for document in documents:
+            document |= {"state": "sent", "settled_at": document.pop("due_at")}
+        insert_new(self._deliveries, documents)
+
     def add_alert(self, message: Message, case_number: str, session: ClientSession) -> None:
         """Queue an alert, unless its delivery exists."""
         document = _to_document(message, self._channel) | {"case_number": case_number}

@@ -12,14 +12,10 @@ import yaml
 from deploy.local.service_environment import ROOT
 
 RULES = ROOT / "deploy/prometheus/kindhours.rules.yml"
-HANDLER = 'handler="hours.credit_attendance"'
 TROUBLE = {
     "KindhoursUnhealthy": {'kindhours_health_fault{check="disk"}': "1x30"},
-    "KindhoursConsumerStopped": {f"kindhours_consumer_stopped{{{HANDLER}}}": "1x30"},
-    "KindhoursBatchHeld": {f"kindhours_batch_holds{{{HANDLER}}}": "9x30"},
-    "KindhoursDeadLetters": {
-        f'kindhours_events_settled_total{{{HANDLER},outcome="poison"}}': "0+1x30"
-    },
+    "KindhoursWarning": {'kindhours_health_warning{check="disk"}': "1x30"},
+    "KindhoursNotWatched": {"up": "1x30"},
     "KindhoursErrors": {
         'kindhours_request_seconds_count{status="200"}': "0+95x30",
         'kindhours_request_seconds_count{status="500"}': "0+5x30",
@@ -70,9 +66,9 @@ def test_each_rule_fires_in_its_trouble(tmp_path: Path) -> None:
 
 
 def _trouble(name: str, rule: dict[str, Any]) -> dict[str, Any]:
-    whose = {"handler": "hours.credit_attendance"} if "{{" in rule["annotations"]["summary"] else {}
+    whose = {"check": "disk"} if "{{" in rule["annotations"]["summary"] else {}
     said = {
-        key: text.replace("{{ $labels.handler }}", whose.get("handler", ""))
+        key: text.replace("{{ $labels.check }}", whose.get("check", ""))
         for key, text in rule["annotations"].items()
     }
     fires = [{"exp_labels": {**rule["labels"], **whose}, "exp_annotations": said}]

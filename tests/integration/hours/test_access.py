@@ -22,6 +22,7 @@ from tests.unit.hours.attendances import attendance
 SUBJECTS: tuple[ModuleType, ...] = (certificates, findings, late, ledger, rewards, rules, notice)
 MONTHS = "from=2026-05&to=2026-05"
 OWN = {
+    "system status": Route("GET", "/api/v1/health", [401, 403, 403, 403, 403, 200, 200, 200, 200]),
     "my hours": Route("GET", "/api/v1/hours/me", [401, 200, 200, 200, 200, 200, 200, 200, 200]),
     "my statement": Route(
         "GET",

@@ -76,8 +76,12 @@ def test_every_kind_of_work_has_a_name(told: Any) -> None:
 def test_each_state_has_its_words(coordinator: Any, database: Db) -> None:
     assert "后台程序无响应" in coordinator.get(HERE).text
     see(database)
-    assert "消息均已送达" in coordinator.get(HERE).text
-    see(database, queue={"waiting": 5000})
+    assert "没有等待的消息" in coordinator.get(HERE).text
+    see(database, queue={"waiting": 1})
+    assert "正常" not in coordinator.get(HERE).text
+    see(database, stuck=[HANDLER])
+    assert "没有进展" in coordinator.get(HERE).text
+    see(database, stuck=[], queue={"waiting": 5000})
     assert "消息有积压" in coordinator.get(HERE).text
     see(database, queue={"dead": 1, "letters": [LETTER]})
     assert "需人工处理" in coordinator.get(HERE).text
@@ -195,12 +199,12 @@ def test_coordinator_is_warned_of_an_event_that_stays_unsent(
     database["bus_seen"].update_one({"oldest.id": "e"}, {"$set": {"oldest.since": earlier}})
     QueueMonitor(database, (), ("data_replies",), Connection)()
     assert "未能发出" in coordinator.get(HERE).text
-    assert "系统出现故障" in coordinator.get(HERE + "?banner=1").text
+    assert "系统有问题" in coordinator.get(HERE + "?banner=1").text
     ready = app.test_client().get("/notifications/readyz")
     assert (ready.status_code, ready.json["publishing_stalled"]) == (200, True)
     database["data_replies"].delete_many({})
     QueueMonitor(database, (), ("data_replies",), Connection)()
-    assert "消息均已送达" in coordinator.get(HERE).text
+    assert "没有等待的消息" in coordinator.get(HERE).text
 
 
 def test_coordinator_is_warned_until_a_failed_sms_is_sent(coordinator: Any, database: Db) -> None:
@@ -210,7 +214,7 @@ def test_coordinator_is_warned_until_a_failed_sms_is_sent(coordinator: Any, data
     database["deliveries_sms"].insert_one(failed | {"at": now, "due_at": now})
     assert "短信余额" in coordinator.get(HERE).text
     database["deliveries_sms"].update_one({}, {"$set": {"state": "sent", "settled_at": now}})
-    assert "消息均已送达" in coordinator.get(HERE).text
+    assert "没有等待的消息" in coordinator.get(HERE).text
 
 
 def test_results_of_a_silent_watcher_become_unknown(database: Db) -> None:

@@ -1,9 +1,16 @@
 """/office/health: all services, each told by itself; one that does not answer is seen."""
 
+from datetime import timedelta
 from typing import Any
 
+from shared.clock import system_clock
+from shared.health import store
+from shared.health.checks import Check, Status
+from shared.pages import Both
 from shared.version import VERSION
 from tests.integration.hours.matrix import HER
+
+BANNER = "/hours/parts/health-banner"
 
 
 def test_it_puts_all_together(desk: Any) -> None:
@@ -28,3 +35,58 @@ def test_only_coordinators_see_it(desk: Any) -> None:
     desk.open().get("/office/health", status=403)
     desk.open(HER, [("organiser", "/a/")]).get("/office/health", status=403)
     assert desk.open(None).get("/office/health").status_int == 303
+
+
+def record_round(desk: Any, *checks: Check, minutes_ago: int = 0) -> None:
+    at = system_clock() - timedelta(minutes=minutes_ago)
+    for check in (make_check("watch", "ok"), *checks):
+        store.record(desk.store.database, check, at, timedelta(minutes=5))
+
+
+def make_check(name: str, status: Status) -> Check:
+    return Check(name, Both(name, name), status, Both("建议", "advice"))
+
+
+def open_status(desk: Any) -> Any:
+    return desk.open(grants=[("coordinator", "/a/")]).get("/office/health?lang=en").html
+
+
+def test_the_verdict_and_the_failing_checks_come_first(desk: Any) -> None:
+    record_round(desk, make_check("holidays", "warning"), make_check("disk", "failing"))
+    page = open_status(desk)
+    assert "1 fault needs attention" in page.select_one("#verdict").text
+    assert [row["id"] for row in page.select("#problems > li")] == ["check-disk", "check-holidays"]
+    assert not page.select_one("#technical").has_attr("open")
+
+
+def test_the_page_says_that_watch_never_ran_or_has_stopped(desk: Any) -> None:
+    assert "never run" in open_status(desk).select_one("#check-watch").text
+    record_round(desk, make_check("disk", "ok"), minutes_ago=6)
+    [problem] = open_status(desk).select("#problems > li")
+    assert "They have stopped" in problem.text
+
+
+def test_every_office_page_has_the_banner_for_coordinators(desk: Any) -> None:
+    coordinator = desk.open(grants=[("coordinator", "/a/")])
+    for path in ("/office", "/office/hours"):
+        assert coordinator.get(path).text.count(BANNER) == 1
+    assert BANNER not in coordinator.get("/hours").text
+    record_round(desk, make_check("disk", "failing"))
+    open_status(desk)
+    assert "急事请打电话" in coordinator.get(BANNER).text
+
+
+def test_administrator_is_warned_at_home_that_no_message_would_reach_her(desk: Any) -> None:
+    record_round(desk, make_check("contact", "warning"))
+    open_status(desk)
+    administrator = desk.open(grants=[("administrator", "/a/")])
+    assert "可能收不到通知" in administrator.get(f"{BANNER}?home=1").text
+    assert administrator.get(BANNER).text.strip() == ""
+
+
+def test_the_api_lists_the_checks_in_the_callers_language(desk: Any, bearer: Any) -> None:
+    record_round(desk, make_check("disk", "failing"))
+    headers = bearer(HER, [("coordinator", "/a/")]) | {"Accept-Language": "en"}
+    report = desk.open(None).get("/api/v1/health", headers=headers).json
+    disk = {"name": "disk", "title": "disk", "status": "failing", "text": "advice"}
+    assert (report["has_fault"], report["checks"][0]) == (True, disk)

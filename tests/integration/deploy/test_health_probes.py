@@ -1,0 +1,103 @@
+"""The probes of the broker, the certificate and the database, and the heartbeat."""
+
+import ssl
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import timedelta
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from threading import Thread
+
+import pytest
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric import ec
+
+from deploy.health import probes
+from deploy.health.broker import BrokerProbe
+from deploy.health.probes import Installation, Probe, run_checks
+from deploy.health.watcher import check_health
+from shared.pages import Both
+from tests.integration.notifications.conftest import free_port
+from tests.moments import START
+
+
+@contextmanager
+def serve(tls: ssl.SSLContext | None = None) -> Iterator[tuple[int, list[str]]]:
+    """Yield a web server's port and the paths requested from it."""
+    paths = []
+
+    class Handler(BaseHTTPRequestHandler):
+        def do_GET(self):
+            paths.append(self.path)
+            self.send_response(204)
+            self.end_headers()
+
+    with HTTPServer(("127.0.0.1", 0), Handler) as server:
+        if tls:
+            server.socket = tls.wrap_socket(server.socket, server_side=True)
+        Thread(target=server.serve_forever, kwargs={"poll_interval": 0.02}, daemon=True).start()
+        yield server.server_port, paths
+        server.shutdown()
+
+
+def tls_expiring_in(days, folder):
+    key, name = ec.generate_private_key(ec.SECP256R1()), x509.Name.from_rfc4514_string("CN=test")
+    certificate = (
+        x509.CertificateBuilder(name, name, key.public_key(), 1)
+        .not_valid_before(START - timedelta(days=90))
+        .not_valid_after(START + timedelta(days=days))
+        .sign(key, hashes.SHA256())
+    )
+    pem, form = serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8
+    private = key.private_bytes(pem, form, serialization.NoEncryption())
+    (folder / "server.pem").write_bytes(certificate.public_bytes(pem) + private)
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(folder / "server.pem")
+    return context
+
+
+def statuses(folder, broker=None):
+    """Run the checks of an installation whose database is down."""
+
+    def database_of(_service):
+        raise ConnectionRefusedError
+
+    checks = run_checks(Installation(database_of, START, folder, broker))
+    return {check.name: check.status for check in checks}
+
+
+@pytest.mark.parametrize(
+    ("days", "status"), [(60, "ok"), (10, "warning"), (2, "failing"), (-1, "failing")]
+)
+def test_the_served_certificate_is_judged_by_its_expiry(days, status, tmp_path, monkeypatch):
+    with serve(tls_expiring_in(days, tmp_path)) as (port, _):
+        monkeypatch.setenv("PUBLIC_URL", f"https://127.0.0.1:{port}")
+        assert statuses(tmp_path)["certificate"] == status
+
+
+def test_a_server_that_cannot_reach_its_public_address_is_not_at_fault(tmp_path, monkeypatch):
+    monkeypatch.setenv("PUBLIC_URL", f"https://127.0.0.1:{free_port()}")
+    assert statuses(tmp_path)["certificate"] == "warning"
+
+
+def test_a_database_outage_is_one_fault(tmp_path):
+    results = statuses(tmp_path)
+    assert results["database"] == "failing"
+    assert "unknown" not in results.values()
+
+
+def test_the_broker_is_probed_without_a_worker(tmp_path, amqp_uri):
+    assert statuses(tmp_path, BrokerProbe(lambda: amqp_uri))["broker"] == "ok"
+    stopped = BrokerProbe(lambda: f"amqp://127.0.0.1:{free_port()}//")
+    assert statuses(tmp_path, stopped)["broker"] == "failing"
+
+
+def test_the_heartbeat_stops_during_a_fault(make_database, monkeypatch):
+    database, results = make_database("hours"), iter(["ok", "failing", "warning"])
+    probe = Probe("disk", Both("", ""), lambda _: (next(results), Both("", "")))
+    monkeypatch.setattr(probes, "PROBES", [probe])
+    with serve() as (port, paths):
+        for number in range(3):
+            monkeypatch.setenv("HEARTBEAT_URL", f"http://127.0.0.1:{port}/{number}")
+            check_health(Installation(lambda _: database, START))
+    assert paths == ["/0", "/2"]
