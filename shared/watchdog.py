@@ -21,6 +21,8 @@ from pymongo import monitoring
 from shared.logs import logger
 
 CHECK_SECONDS = 10.0
+STALLED_SECONDS, LONG_TASK_SECONDS = 60.0, 900.0
+"""The silence and the running time after which the health checks report a task."""
 STUCK_SECONDS = 300.0
 MAX_TASK_SECONDS = 6 * 3600.0
 """The limit for one batch or job run. It ends an endless loop that keeps querying the database."""
@@ -62,6 +64,15 @@ def report_progress() -> None:
     """Record that the calling task is not stuck. Database commands do this by themselves."""
     if task := _current.get():
         task.silent_seconds = 0.0
+
+
+def stalled_tasks() -> set[str]:
+    """Return the names of the tasks that have been silent, or have run, for unusually long."""
+    return {
+        task.name
+        for task in _tasks
+        if task.silent_seconds > STALLED_SECONDS or task.running_seconds > LONG_TASK_SECONDS
+    }
 
 
 class _DatabaseActivity(monitoring.CommandListener):

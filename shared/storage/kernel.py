@@ -34,7 +34,8 @@ INDEXES: Indexes = {
 def record_heartbeat(database: Db, owner: str, state: dict[str, Any]) -> None:
     """Record a worker's heartbeat. The write need not be durable, as the next one replaces it.
 
-    ``state`` holds ``broker`` (connected or not) and the ``stopped`` and ``held`` handler names.
+    ``state`` holds ``broker`` (connected or not) and the names of the ``stopped``, ``held`` and
+    ``stuck`` handlers.
     """
     rows, now = database.get_collection(HEARTBEATS, write_concern=WriteConcern(1)), system_clock()
     change = {"$set": {"at": now, **state}, "$setOnInsert": {"since": now}}

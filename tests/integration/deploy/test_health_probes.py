@@ -86,7 +86,7 @@ def test_a_database_outage_is_one_fault(tmp_path):
     assert "unknown" not in results.values()
 
 
-def test_the_broker_is_probed_without_a_worker(tmp_path, amqp_uri):
+def test_the_broker_is_probed_without_a_worker(tmp_path, amqp_uri: str):
     assert statuses(tmp_path, BrokerProbe(lambda: amqp_uri))["broker"] == "ok"
     stopped = BrokerProbe(lambda: f"amqp://127.0.0.1:{free_port()}//")
     assert statuses(tmp_path, stopped)["broker"] == "failing"

@@ -51,3 +51,16 @@ def test_one_stuck_thread_ends_the_process_although_others_work(mongo_uri: str) 
 @pytest.mark.parametrize("code", ["query(100)", "time.sleep(2)"], ids=["long job", "no database"])
 def test_a_job_may_outlast_the_limit(mongo_uri: str, code: str) -> None:
     assert run_job(mongo_uri, code).returncode == 0
+
+
+def test_a_silent_task_is_reported_before_the_process_ends(mongo_uri: str) -> None:
+    code = """
+watchdog.STALLED_SECONDS, watchdog.STUCK_SECONDS = 0.2, 30
+print(watchdog.stalled_tasks())
+other_work()
+while not watchdog.stalled_tasks():
+    time.sleep(0.02)
+print(watchdog.stalled_tasks(), flush=True)
+__import__("os")._exit(0)
+"""
+    assert run_job(mongo_uri, code).stdout.split("\n")[:2] == ["set()", "{'the job'}"]

@@ -40,7 +40,7 @@ def test_only_coordinators_see_it(desk: Any) -> None:
 def record_round(desk: Any, *checks: Check, minutes_ago: int = 0) -> None:
     at = system_clock() - timedelta(minutes=minutes_ago)
     for check in (make_check("watch", "ok"), *checks):
-        store.record(desk.store.database, check, at, timedelta(minutes=5))
+        store.record(desk.bank.store.database, check, at, timedelta(minutes=5))
 
 
 def make_check(name: str, status: Status) -> Check:
