@@ -6,20 +6,19 @@ result in one ``ClockRecord``: the document "clock" of the collection ``bus_seen
 
 import socket
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import cache
 from pathlib import Path
 from typing import TypedDict, cast
 
-from shared.clock import Clock, system_clock
+from shared.clock import TOLERANCE, Clock, system_clock
+from shared.json_types import JsonDict
 from shared.logs import logger
 from shared.storage.kernel import BUS_STATUS
 from shared.storage.mongo import Db
 
-TOLERANCE = timedelta(minutes=15)
-"""The largest step of a running clock that counts as a correction."""
 MAX_DOWNTIME = timedelta(days=21)
 """The longest time that a machine may be off without a confirmation."""
 _SETTLING_SECONDS = 3600  # after booting, a machine may still have to fetch the time
@@ -43,6 +42,7 @@ class Hold(TypedDict):
     seen: Reading  # the first reading after the latest jump
     expected: datetime  # the right time then or, after a restart, the last trusted time
     after_restart: bool
+    too_late: datetime | None  # the earliest time during this hold that was too far ahead
 
 
 class ClockState(TypedDict):
@@ -103,15 +103,24 @@ def assess(state: ClockState | None, now: Reading, confirmed: datetime | None = 
     if expected is None:
         limit: datetime | None = last + MAX_DOWNTIME
         latest = last + MAX_DOWNTIME
-        if hold and hold["seen"]["time"] > last:  # restarting must not clear a fast clock
-            latest = min(latest, hold["seen"]["time"] - TOLERANCE)
+        if hold and hold["too_late"]:  # restarting must not clear a fast clock
+            latest = min(latest, hold["too_late"] - TOLERANCE)
     else:
         limit = state["latest_plausible"] if now["uptime"] < _SETTLING_SECONDS else None
         latest = max(expected + TOLERANCE, limit or expected)
     if last - TOLERANCE <= now["time"] <= latest:
         return _trust(now, limit)
     if hold is None or _has_jumped(hold["seen"], now):
-        hold = {"seen": now, "expected": expected or last, "after_restart": expected is None}
+        fast_times = (
+            hold["too_late"] if hold else None,
+            now["time"] if now["time"] > last else None,
+        )
+        hold = {
+            "seen": now,
+            "expected": expected or last,
+            "after_restart": expected is None,
+            "too_late": min(filter(None, fast_times), default=None),
+        }
     if confirmed and hold["seen"]["time"] - TOLERANCE <= confirmed <= now["time"] + TOLERANCE:
         return _trust(now)
     return {**state, "hold": hold, "is_simulated": False}
@@ -134,13 +143,15 @@ def is_trusted(database: Db, now: datetime) -> bool:
     return find_hold(database, now) is None
 
 
-def save_confirmation(database: Db, confirmation_id: str, confirmed: datetime) -> None:
-    """Pass a confirmation to the service's guard, unless it has been passed before."""
-    remembered = {"$each": [confirmation_id], "$slice": -_REMEMBERED_CONFIRMATIONS}
-    database[BUS_STATUS].update_one(
-        {"_id": _ID, "confirmation_ids": {"$ne": confirmation_id}},
-        {"$set": {"confirmed": confirmed}, "$push": {"confirmation_ids": remembered}},
-    )
+def save_confirmations(database: Db, confirmations: Iterable[JsonDict]) -> None:
+    """Pass the data of ``ClockConfirmed`` events to the service's guard, ignoring duplicates."""
+    for confirmation in confirmations:
+        key, confirmed = confirmation["confirmation_id"], confirmation["time"]
+        change = {
+            "$set": {"confirmed": datetime.fromisoformat(confirmed)},
+            "$push": {"confirmation_ids": {"$each": [key], "$slice": -_REMEMBERED_CONFIRMATIONS}},
+        }
+        database[BUS_STATUS].update_one({"_id": _ID, "confirmation_ids": {"$ne": key}}, change)
 
 
 @dataclass

@@ -6,7 +6,11 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from shared import watchdog
+from shared.clock import jump_check
+from shared.clock_guard import ClockGuard
 from shared.logs import logger
+
+_HELD_RETRY_SECONDS = 5.0
 
 
 @dataclass(frozen=True, slots=True)
@@ -15,19 +19,24 @@ class Job:
 
     It runs every ``seconds`` while the service writes records, otherwise every ``rest`` seconds.
     Work triggered by time alone can therefore be up to ``rest`` seconds late.
+
+    A job is held while the clock is in doubt (docs/clock.md). Set ``on_any_clock`` only if it must
+    not wait, and closes and deletes nothing by time without asking ``clock_guard.is_trusted``.
     """
 
     name: str
     seconds: float
     work: Callable[[], object]
     rest: float = 15.0
+    on_any_clock: bool = False
 
 
 class JobRunner:
     """The scheduling loop of one job. ``leads`` returns whether this worker is the leader."""
 
-    def __init__(self, job: Job, leads: Callable[[], bool]) -> None:
-        self.job, self._leads = job, leads
+    def __init__(self, job: Job, leads: Callable[[], bool], guard: ClockGuard) -> None:
+        self.job, self._leads, self._guard = job, leads, guard
+        self._is_held = False
         self.idle = True
         self._last_start = time.monotonic()
         self._has_writes = True
@@ -54,17 +63,35 @@ class JobRunner:
                 continue
             self._last_start, self._has_writes, self.idle = time.monotonic(), False, False
             with watchdog.watch(self.job.name):
-                self._run_once()
+                self.run_once()
             self.idle = True
 
     def _seconds_until_due(self) -> float:
         """Return the seconds until the next run."""
         seconds = self.job.seconds if self._has_writes else max(self.job.seconds, self.job.rest)
+        if self._is_held:
+            seconds = min(seconds, _HELD_RETRY_SECONDS)
         return self._last_start + seconds - time.monotonic()
 
-    def _run_once(self) -> None:
+    def run_once(self) -> None:
+        """Run the job now, unless another worker leads or the job is held."""
+        self._is_held = False
         try:
-            if self._leads():
+            if not self._leads():
+                return
+            if self.job.on_any_clock:
                 self.job.work()
+            else:
+                self._run_guarded()
         except Exception as error:
             self._log.warning("job failed, comes again", reason=error)
+
+    def _run_guarded(self) -> None:
+        check = self._guard.check()
+        self._is_held = check is None
+        if check:
+            token = jump_check.set(check)
+            try:
+                self.job.work()
+            finally:
+                jump_check.reset(token)

@@ -30,6 +30,7 @@ class Settings:
     batch_events: int = 400
     tour_file: str | None = None
     is_example: bool = False
+    guard_clock_file: bool = False
 
 
 def environment() -> Env:
@@ -73,6 +74,7 @@ def read(service: str) -> Settings:
         batch_events=env.int("BATCH_EVENTS", 400),
         tour_file=env.str("KINDHOURS_TOUR_FILE", None),
         is_example=env.bool("KINDHOURS_IS_EXAMPLE", False),
+        guard_clock_file=env.bool("KINDHOURS_GUARD_CLOCK_FILE", False),
     )
     env.seal()
     return settings

@@ -27,6 +27,7 @@ _RAW = -15  # deflated, without zlib's own header
 _MAX_PAYLOAD_BYTES = 64 * 1024
 _MAX_NAME_LENGTH = 20  # the token must fit a cookie
 _MAX_COOKIE_LENGTH = 4_080  # 4,096 bytes less the cookie's name
+_MAX_AHEAD = timedelta(hours=1)
 _MAX_VERIFIED = 50_000
 _HEADER = "eyJhbGciOiJFZERTQSIsInR5cCI6IkpXVCJ9"  # {"alg":"EdDSA","typ":"JWT"}
 
@@ -81,7 +82,8 @@ def verify(token: str, public_keys: str, at: datetime) -> Identity:
         identity, expires = _decode_token(token, public_keys)
     except (jwt.InvalidTokenError, LookupError, TypeError, ValueError, zlib.error):
         raise NotSignedIn from None
-    if at.timestamp() >= expires:
+    is_from_fast_clock = (at + _MAX_AHEAD).timestamp() < identity.since < expires
+    if at.timestamp() >= expires or is_from_fast_clock:
         raise NotSignedIn
     return identity
 

@@ -18,13 +18,15 @@ import socket  # noqa: E402
 import time  # noqa: E402
 from collections.abc import Callable  # noqa: E402
 from dataclasses import dataclass, field  # noqa: E402
+from functools import partial  # noqa: E402
 from typing import Any  # noqa: E402
 
 from kombu import Connection  # noqa: E402
 from nameko.runners import ServiceRunner  # noqa: E402
 from prometheus_client import start_http_server  # noqa: E402
 
-from shared import logs, settings, watchdog  # noqa: E402
+from shared import clock, logs, settings, watchdog  # noqa: E402
+from shared.clock_guard import ClockGuard, Hold  # noqa: E402
 from shared.jobs import Job, JobRunner  # noqa: E402
 from shared.memory import release_free_memory  # noqa: E402
 from shared.messaging.batch import Handler  # noqa: E402
@@ -32,7 +34,8 @@ from shared.messaging.batch_handler import BackgroundLoop, LoopEntrypoint, consu
 from shared.messaging.connection import connection_to  # noqa: E402
 from shared.relay import Relay  # noqa: E402
 from shared.settings import Settings  # noqa: E402
-from shared.storage import kernel, leases  # noqa: E402
+from shared.storage import kernel, leases, revocations  # noqa: E402
+from shared.storage.expiry import delete_expired  # noqa: E402
 from shared.storage.format import Format, find_incompatibility  # noqa: E402
 from shared.storage.mongo import Db, connect  # noqa: E402
 from shared.watch.monitor import QueueMonitor  # noqa: E402
@@ -42,6 +45,7 @@ FIRST_HEARTBEAT_SECONDS = 0.2
 WATCH_SECONDS = 3.0
 WATCH_REST_SECONDS = 40.0
 FORMAT_SECONDS = 1.0
+EXPIRY_SECONDS = 60.0
 
 
 def owner() -> str:
@@ -55,7 +59,8 @@ class WorkerConfig:
 
     ``outboxes`` are the collections with embedded events, busiest first. Set ``urgent`` if other
     processes write to the first one and its latency matters. ``can_continue`` is called at each
-    heartbeat; if it returns False, the process exits immediately.
+    heartbeat; if it returns False, the process exits immediately. ``on_clock_change`` is called
+    when a hold begins or ends.
     """
 
     database: Db
@@ -64,6 +69,7 @@ class WorkerConfig:
     urgent: bool = False
     jobs: tuple[Job, ...] = ()
     can_continue: Callable[[], bool] = lambda: True
+    on_clock_change: Callable[[Hold | None], None] = lambda _: None
 
 
 class Heartbeat:
@@ -113,6 +119,27 @@ class Heartbeat:
             os._exit(1)
 
 
+def _start_guard(config: Settings, parts: WorkerConfig) -> ClockGuard:
+    """Check the clock before consuming events, so that a waiting confirmation finds its hold."""
+    now, is_simulated = partial(clock.read_time, config), partial(clock.is_simulated, config)
+    guard = ClockGuard(parts.database, now, is_simulated, parts.on_clock_change)
+    guard.check()
+    return guard
+
+
+def _expiry_job(config: Settings, database: Db, required_format: Format) -> Job:
+    """Build the job that deletes expired documents. A simulation mixes two clocks, so keeps all."""
+    now = clock.create_clock(config)
+
+    def work() -> None:
+        if not clock.is_simulated(config):
+            moment = now()
+            delete_expired(database, required_format.indexes, moment)
+            revocations.redate_future(database, moment)
+
+    return Job("delete_expired_documents", EXPIRY_SECONDS, work)
+
+
 def service_class(
     config: Settings, parts: WorkerConfig, owner: str, required_format: Format
 ) -> type:
@@ -129,8 +156,10 @@ def service_class(
 
     heartbeat = Heartbeat(parts, owner, required_format)
     watch = QueueMonitor(parts.database, tuple(parts.handlers), parts.outboxes, connect)
-    monitor_job = Job("watch_bus", WATCH_SECONDS, watch, rest=WATCH_REST_SECONDS)
-    jobs = [JobRunner(job, leads) for job in (*parts.jobs, monitor_job)]
+    monitor_job = Job("watch_bus", WATCH_SECONDS, watch, rest=WATCH_REST_SECONDS, on_any_clock=True)
+    guard = _start_guard(config, parts)
+    expiry_job = _expiry_job(config, parts.database, required_format)
+    jobs = [JobRunner(job, leads, guard) for job in (*parts.jobs, monitor_job, expiry_job)]
 
     def notify_jobs() -> None:
         for job in jobs:

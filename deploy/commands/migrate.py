@@ -100,14 +100,13 @@ def _migrate_service(service: str, database: Db, dry_run: bool, console: Console
     if dry_run:
         for step in plan(database, target):
             console.print(f"{service}: {step}")
-        changes = sync_indexes(database, target.indexes, expiries=False, dry_run=True)
+        changes = sync_indexes(database, target.indexes, dry_run=True)
     else:
         with Progress(console=console, disable=not console.is_terminal) as bars:
             task = bars.add_task(service, total=None)
             changes = migrate(
                 database,
                 target,
-                expiries=False,
                 tell=lambda line: console.print(f"{service}: {line}"),
                 progress=lambda done, total: bars.update(task, completed=done, total=total),
             )

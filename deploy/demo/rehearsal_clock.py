@@ -36,9 +36,9 @@ class RehearsalClock:
     def catch_up(self) -> None:
         """Return to the time that the clock would show if it had never been moved."""
         self._offset = self._first_offset
-        self._write()
+        self._write(is_simulated=bool(self._offset))
 
-    def _write(self) -> None:
+    def _write(self, *, is_simulated: bool = True) -> None:
         fresh = self.path.with_suffix(".new")
-        fresh.write_text(json.dumps({"offset_seconds": self._offset}))
+        fresh.write_text(json.dumps({"offset_seconds": self._offset, "simulated": is_simulated}))
         fresh.replace(self.path)  # atomic for readers

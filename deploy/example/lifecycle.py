@@ -59,7 +59,9 @@ class ExampleLifecycle:
         manifest_file.write(self._folder, ExampleManifest())
         clock_file = self._folder / CLOCK_FILE
         self._builder = ExampleBuilder(clock_file, self._language, self._at)
-        return {"KINDHOURS_CLOCK_FILE": str(clock_file), **self._settings()}
+        # Once the example has caught up, the file stands for the machine's clock.
+        guarded = {} if self._at else {"KINDHOURS_GUARD_CLOCK_FILE": "yes"}
+        return {"KINDHOURS_CLOCK_FILE": str(clock_file), **guarded, **self._settings()}
 
     def _settings(self) -> dict[str, str]:
         return {"KINDHOURS_IS_EXAMPLE": "yes", **tour.settings(self._folder)}

@@ -25,6 +25,7 @@ from services.activities.operations.sign_ups.reschedule_sign_ups import reschedu
 from services.activities.store import OUTBOXES
 from services.activities.store.inventory import INVENTORY
 from shared import site
+from shared.clock_guard import save_confirmations
 from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler
 from shared.messaging.outcomes import Outcome
@@ -73,6 +74,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "activities.handle_data_request": data_request_handler(
             ServiceData("activities", context.store.database, INVENTORY, OUTBOXES, amqp_uri),
             context.clock,
+        ),
+        "activities.confirm_clock": replication_handler(
+            partial(save_confirmations, context.store.database)
         ),
         "activities.end_access": replication_handler(
             partial(revocations.save_revocations, context.store.database)

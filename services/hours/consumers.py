@@ -28,6 +28,7 @@ from services.hours.operations.rewards.keep_training import keep_training
 from services.hours.store import OUTBOXES
 from services.hours.store.inventory import INVENTORY
 from shared import site
+from shared.clock_guard import save_confirmations
 from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler
 from shared.messaging.outcomes import Outcome
@@ -66,6 +67,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "hours.handle_data_request": data_request_handler(
             ServiceData("hours", context.store.database, INVENTORY, OUTBOXES, amqp_uri),
             context.clock,
+        ),
+        "hours.confirm_clock": replication_handler(
+            partial(save_confirmations, context.store.database)
         ),
         "hours.end_access": replication_handler(
             partial(revocations.save_revocations, context.store.database)

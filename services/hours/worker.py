@@ -3,6 +3,8 @@
 from shared.worker import WorkerConfig, owner, run  # isort: skip  (first: it prepares for eventlet)
 
 
+from functools import partial
+
 from services.hours import settings
 from services.hours.cases.record_imports import import_records
 from services.hours.consumers import handlers
@@ -10,6 +12,7 @@ from services.hours.context import Context
 from services.hours.operations.amendments.clear_proofs import clear_proofs
 from services.hours.operations.amendments.encrypt_proofs import encrypt_proofs
 from services.hours.operations.certificates.renew_signing_keys import renew_signing_keys
+from services.hours.operations.confirm_clock import report_hold
 from services.hours.operations.findings.detect import detect
 from services.hours.operations.ledger.expire_minutes import expire_minutes
 from services.hours.operations.ledger.seal_books import seal_books
@@ -45,6 +48,7 @@ def build(general: Settings) -> WorkerConfig:
         handlers=handlers(context, amqp_uri=general.amqp_uri),
         outboxes=OUTBOXES,
         jobs=_jobs(context),
+        on_clock_change=partial(report_hold, database),
         can_continue=lambda: (
             bool(hours_settings.partition) or partitions.renew_lease(database, partition, owner())
         ),
@@ -53,16 +57,21 @@ def build(general: Settings) -> WorkerConfig:
 
 def _jobs(context: Context) -> tuple[Job, ...]:
     return (
-        Job("list_credits", 5, lambda: open_new_notices(context=context)),
+        Job("list_credits", 5, lambda: open_new_notices(context=context), on_any_clock=True),
         Job("settle_notices", 5, lambda: finalise_notices(context=context)),
         Job("remind_of_duties", 600, lambda: remind_of_duties(context=context)),
         Job("detect", 60, lambda: detect(context=context, limits=context.settings.limits)),
         Job("clear_proofs", 600, lambda: clear_proofs(context=context)),
-        Job("seal_proofs", 60, lambda: encrypt_proofs(context=context)),
+        Job("seal_proofs", 60, lambda: encrypt_proofs(context=context), on_any_clock=True),
         Job("expire_reservations", 60, lambda: expire_reservations(context=context)),
         Job("recount_by_rules", 1, lambda: recount_by_rules(context=context)),
-        Job("renew_signing_keys", 300, lambda: renew_signing_keys(store=context.store)),
-        Job("move_leftovers", 600, lambda: move_leftovers(context=context)),
+        Job(
+            "renew_signing_keys",
+            300,
+            lambda: renew_signing_keys(store=context.store),
+            on_any_clock=True,
+        ),
+        Job("move_leftovers", 600, lambda: move_leftovers(context=context), on_any_clock=True),
         Job("import_records", 2, lambda: import_records(context=context), rest=60),
         Job("seal_books", 300, lambda: seal_books(context=context)),
         Job("expire_minutes", 1_800, lambda: expire_minutes(context=context)),

@@ -19,6 +19,7 @@ from services.notifications.operations.tell_volunteer import tell_volunteer
 from services.notifications.store import OUTBOXES
 from services.notifications.store.inventory import INVENTORY
 from shared import site
+from shared.clock_guard import save_confirmations
 from shared.copies import State, replication_handler
 from shared.messaging.batch import Batch, Handler
 from shared.privacy.erasure import ServiceData
@@ -54,6 +55,9 @@ def handlers(
         "notifications.handle_data_request": data_request_handler(
             ServiceData("notifications", context.store.database, INVENTORY, OUTBOXES, amqp_uri),
             context.clock,
+        ),
+        "notifications.confirm_clock": replication_handler(
+            partial(save_confirmations, context.store.database)
         ),
         "notifications.end_access": replication_handler(
             partial(revocations.save_revocations, context.store.database)

@@ -40,18 +40,18 @@ def build(general: Settings) -> WorkerConfig:
         create_sender(service_settings.sms)  # fail at start-up if the SMS library is missing
     jobs = [
         Job("forget_old", 3600, lambda: delete_expired(context=context)),
-        Job("renew_secrets", 300, lambda: renew_secrets(store=context.store)),
+        Job("renew_secrets", 300, lambda: renew_secrets(store=context.store), on_any_clock=True),
     ]
     for channel in CHANNELS:
         name = "send_deliveries" if channel is EMAIL else f"send_deliveries_{channel.name}"
         seconds = GROUP_SECONDS if channel is GROUP else 1
         state = ChannelState(channel, context, lanes=("codes", "notices"))
-        jobs.append(Job(name, seconds, partial(run_channel, state)))
+        jobs.append(Job(name, seconds, partial(run_channel, state), on_any_clock=True))
     first_alerts_at = time.monotonic() + _CATCH_UP_SECONDS
     for channel in (SMS, EMAIL):
         state = ChannelState(channel, context, lanes=("alerts",))
         work = partial(_run_not_before, first_alerts_at, state)
-        jobs.append(Job(f"send_alerts_{channel.name}", 1, work))
+        jobs.append(Job(f"send_alerts_{channel.name}", 1, work, on_any_clock=True))
     return WorkerConfig(
         database=context.store.database,
         handlers=handlers(context, by=context.store.sending.channels, amqp_uri=general.amqp_uri),

@@ -33,6 +33,7 @@ from services.registers.operations.follow_moves import follow_moves
 from services.registers.store import OUTBOXES
 from services.registers.store.inventory import INVENTORY
 from shared import site
+from shared.clock_guard import save_confirmations
 from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler
 from shared.privacy.erasure import ServiceData
@@ -86,6 +87,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "registers.handle_data_request": data_request_handler(
             ServiceData("registers", context.store.database, INVENTORY, OUTBOXES, amqp_uri),
             context.clock,
+        ),
+        "registers.confirm_clock": replication_handler(
+            partial(save_confirmations, context.store.database)
         ),
         "registers.end_access": replication_handler(
             partial(revocations.save_revocations, context.store.database)

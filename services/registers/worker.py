@@ -39,13 +39,33 @@ def build(general: Settings) -> WorkerConfig:
         outboxes=OUTBOXES,
         jobs=(
             Job("remind_of_quiet", 600, lambda: send_reminders(context=context), rest=3600),
-            Job("process_deadlines", 5, deadlines.run),
-            Job("maintain_desks", 30, lambda: maintain_desks(context=context), rest=300),
-            Job("maintain_pauses", 30, lambda: maintain_pauses(context=context), rest=300),
-            Job("follow_moves", 30, lambda: follow_moves(context=context), rest=60),
+            Job("process_deadlines", 5, deadlines.run, on_any_clock=True),
+            Job(
+                "maintain_desks",
+                30,
+                lambda: maintain_desks(context=context),
+                rest=300,
+                on_any_clock=True,
+            ),
+            Job(
+                "maintain_pauses",
+                30,
+                lambda: maintain_pauses(context=context),
+                rest=300,
+                on_any_clock=True,
+            ),
+            Job(
+                "follow_moves",
+                30,
+                lambda: follow_moves(context=context),
+                rest=60,
+                on_any_clock=True,
+            ),
             Job("review_ages", 1, AgeReview(context).run, rest=5),
             Job("review_confirmations", 60, lambda: review_all_confirmations(context), rest=3600),
-            Job("renew_case_keys", 300, context.store.data_keys.renew, rest=3600),
+            Job(
+                "renew_case_keys", 300, context.store.data_keys.renew, rest=3600, on_any_clock=True
+            ),
             Job("import_places", 2, lambda: run_imports(context=context), rest=60),
             Job("enforce_retention", 60, lambda: enforce_retention(context=context), rest=600),
             Job("count_cases", 3600, lambda: count_cases(context=context)),

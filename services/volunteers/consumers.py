@@ -4,12 +4,15 @@ They create profiles for people whom an organiser entered by name, log staff vie
 hours, and replicate credits, course passes and the email and SMS settings.
 """
 
+from functools import partial
+
 from services.volunteers.context import Context
 from services.volunteers.operations.directory.replicate_service import replicate_service
 from services.volunteers.operations.organisations.merge_organisation import merge_organisation
 from services.volunteers.operations.people.log_hours_read import log_hours_read
 from services.volunteers.operations.people.register_entered import register_entered
 from services.volunteers.operations.privacy.collect_replies import collect_replies
+from shared.clock_guard import save_confirmations
 from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler
 
@@ -26,6 +29,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
 
     return {
         "volunteers.register_entered": Handler(register_batch),
+        "volunteers.confirm_clock": replication_handler(
+            partial(save_confirmations, context.store.database)
+        ),
         "volunteers.log_hours_read": Handler(
             lambda batch: log_hours_read(batch.events, context=context)
         ),

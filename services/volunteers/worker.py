@@ -13,7 +13,7 @@ from services.volunteers.operations.organisations.set_up_office import issue_set
 from services.volunteers.operations.people.renew_identity_keys import renew_identity_keys
 from services.volunteers.operations.privacy.hash_deleted_accounts import hash_deleted_accounts
 from services.volunteers.store import OUTBOXES, Store
-from services.volunteers.store.format import FORMAT
+from services.volunteers.store.format import build_format
 from shared.jobs import Job
 from shared.logs import logger
 from shared.settings import Settings
@@ -32,10 +32,17 @@ def build(general: Settings) -> WorkerConfig:
         handlers=handlers(context, amqp_uri=general.amqp_uri),
         outboxes=OUTBOXES,
         jobs=(
-            Job("follow_moves", 1, lambda: follow_moves(context=context), rest=60),
+            Job(
+                "follow_moves", 1, lambda: follow_moves(context=context), rest=60, on_any_clock=True
+            ),
             Job("import_volunteers", 1, lambda: run_imports(context=context)),
             Job("import_hours", 1, lambda: import_hours(context=context)),
-            Job("renew_identity_keys", 300, lambda: renew_identity_keys(store=context.store)),
+            Job(
+                "renew_identity_keys",
+                300,
+                lambda: renew_identity_keys(store=context.store),
+                on_any_clock=True,
+            ),
             Job(
                 "hash_deleted_accounts",
                 10,
@@ -48,4 +55,4 @@ def build(general: Settings) -> WorkerConfig:
 
 
 if __name__ == "__main__":
-    run("volunteers", build, FORMAT)
+    run("volunteers", build, build_format(settings.read().accesses_days))

@@ -12,6 +12,8 @@ from shared.cases.context import CaseContext, Filter, Record
 from shared.cases.deadlines import Deadline, update_deadlines
 from shared.cases.principals import SYSTEM
 from shared.cases.repository import CaseRepository
+from shared.clock import TOLERANCE
+from shared.clock_guard import is_trusted
 from shared.logs import logger
 from shared.office_calendar import Calendar
 
@@ -37,8 +39,8 @@ class DeadlineJob:
     def run(self) -> None:
         for case_type in self._types:
             for deadline in case_type.deadlines:
-                if deadline.on_due:
-                    self._apply_due(case_type, deadline)
+                for due in self._find_due(deadline) if deadline.on_due else ():
+                    self._apply_due(case_type, deadline, due)
         for case_type in self._types:
             if case_type.name in self._cursors:
                 self._recompute_batch(case_type)
@@ -47,10 +49,19 @@ class DeadlineJob:
             self._fingerprint = fingerprint
             self._cursors = {case_type.name: None for case_type in self._types}
 
-    def _apply_due(self, case_type: CaseType, deadline: Deadline) -> None:
-        state, expired = f"deadlines.{deadline.name}", {"$lte": self._context.clock()}
-        due: Filter = {f"{state}.met_at": None, f"{state}.due": expired, "next_due": expired}
+    def _find_due(self, deadline: Deadline) -> list[Filter]:
+        """Return the filters for the cases whose time is up."""
+        state, now = f"deadlines.{deadline.name}", self._context.clock()
+        running, expired = {f"{state}.met_at": None}, {"$lte": now}
+        filters: list[Filter] = [{**running, f"{state}.due": expired, "next_due": expired}]
+        if not deadline.is_urgent:
+            return filters if is_trusted(self._context.store.database, now) else []
+        if deadline.counted_from:
+            ahead = {"$gt": now + TOLERANCE}  # started by a clock that has been set back since
+            filters.append({**running, f"{state}.due": ahead, deadline.counted_from: ahead})
+        return filters
 
+    def _apply_due(self, case_type: CaseType, deadline: Deadline, due: Filter) -> None:
         def apply(case_id: str, session: ClientSession) -> None:
             cases = CaseRepository(case_type, self._context, session)
             if cases.count({"_id": case_id, **due}, by=SYSTEM):  # someone may have just acted

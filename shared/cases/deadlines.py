@@ -46,6 +46,8 @@ class Deadline:
     max_extension_days: int = 0
     on_due: str = ""
     """A system transition that ``DeadlineJob`` applies when time is up. It must end the wait."""
+    is_urgent: bool = False
+    """Apply ``on_due`` even while the clock is in doubt, and if ``counted_from`` lies ahead."""
 
 
 def calendar_days(length: Length) -> Period:

@@ -6,6 +6,7 @@ from shared.cases.facts import FACTS
 from shared.cases.retention import RETENTION
 from shared.storage import attachments
 from shared.storage.audit import RETENTION_SECONDS
+from shared.storage.expiry import ExpiryIndex
 from shared.storage.indexes import Indexes
 from shared.storage.outbox import outbox_index
 
@@ -22,7 +23,7 @@ SHARED_INDEXES: Indexes = {
     ACCESS_LOG: [
         IndexModel([("case_id", 1), ("_id", -1)], name="case"),
         # An entry is evidence for as long as its case exists, so it expires only afterwards.
-        IndexModel("destroyed_at", name="expiry", expireAfterSeconds=RETENTION_SECONDS),
+        ExpiryIndex("destroyed_at", RETENTION_SECONDS, name="expiry"),
     ],
     **attachments.indexes(FILES),
 }

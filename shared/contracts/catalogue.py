@@ -124,6 +124,7 @@ _OFFICE_EVENTS: tuple[type[Contract], ...] = (
 
 SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "volunteers.register_entered": (activities.PersonEntered,),
+    "volunteers.confirm_clock": (hours.ClockConfirmed,),
     "volunteers.log_hours_read": (hours_people.HoursViewed,),
     "volunteers.collect_data_replies": tuple(privacy.REPLIES.values()),
     "volunteers.merge_organisation": (hours_mergers.SuccessorChanged,),
@@ -140,6 +141,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     ),
     "activities.keep_volunteer": _VOLUNTEER_EVENTS,
     "activities.handle_data_request": privacy.REQUESTS,
+    "activities.confirm_clock": (hours.ClockConfirmed,),
     "activities.end_access": (volunteers.AccessEnded,),
     "activities.keep_organisation": (volunteers.OrganisationChanged,),
     "activities.keep_site": (volunteers.SiteChanged,),
@@ -153,6 +155,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "activities.keep_credit": (hours.HoursCredited, hours.HoursCorrected),
     "hours.keep_volunteer": _VOLUNTEER_EVENTS,
     "hours.handle_data_request": privacy.REQUESTS,
+    "hours.confirm_clock": (hours.ClockConfirmed,),
     "hours.end_access": (volunteers.AccessEnded,),
     "hours.keep_organisation": (volunteers.OrganisationChanged,),
     "hours.keep_site": (volunteers.SiteChanged,),
@@ -177,6 +180,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     ),
     "notifications.send_code": (volunteers.PasswordCodeRequested,),
     "notifications.handle_data_request": privacy.REQUESTS,
+    "notifications.confirm_clock": (hours.ClockConfirmed,),
     "notifications.end_access": (volunteers.AccessEnded,),
     "notifications.tell_group": (
         activities.ActivityPublished,
@@ -196,6 +200,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         activities_invitations.InvitationSent,
     ),
     "registers.handle_data_request": privacy.REQUESTS,
+    "registers.confirm_clock": (hours.ClockConfirmed,),
     "registers.end_access": (volunteers.AccessEnded,),
     "registers.watch_desk_accounts": (volunteers.SignInCodeIssued, volunteers.SignInChanged),
     "registers.record_alert_delivery": (notifications.AlertDeliveryChanged,),

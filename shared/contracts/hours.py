@@ -102,3 +102,11 @@ class HoursDataProcessed(DataReply):
     """The hours service completed its part of a data download or erasure."""
 
     type = "hours.hours_data_processed"
+
+
+class ClockConfirmed(Contract):
+    """An administrator confirmed that the server's clock was right when it read ``time``."""
+
+    type = "hours.clock_confirmed"
+    confirmation_id = text()
+    time = Instant(required=True)

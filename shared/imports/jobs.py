@@ -41,6 +41,7 @@ from shared.imports.importer import Importer, is_confidential, row_limit
 from shared.imports.mapping import ColumnsMissing
 from shared.memory import release_free_memory
 from shared.refusal import Conflict, Forbidden, NotFound
+from shared.storage.expiry import ExpiryIndex
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 
@@ -52,7 +53,7 @@ _WITHOUT_FILES = {"file": 0, "mapping": 0}
 INDEXES: Indexes = {
     COLLECTION: [
         IndexModel([("name", ASCENDING), ("state", ASCENDING), ("_id", ASCENDING)]),
-        IndexModel([("created_at", ASCENDING)], expireAfterSeconds=_RETENTION_SECONDS),
+        ExpiryIndex("created_at", _RETENTION_SECONDS),
         IndexModel([("kept_until", ASCENDING)], sparse=True),
     ],
     STAGED: [IndexModel([("job_id", ASCENDING), ("_id", ASCENDING)])],

@@ -17,6 +17,7 @@ from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
 from shared import paging
+from shared.clock_guard import is_trusted
 from shared.storage import attachments
 from shared.storage.mongo import Db, Document, transaction
 
@@ -212,7 +213,8 @@ class ArchiveStore:
 
     def clean_up(self, now: datetime) -> None:
         """Delete the files of expired and withdrawn packages, and those that a crash left."""
-        self._withdraw({"state": "ready", "expires_at": {"$lte": now}}, "expired")
+        if is_trusted(self.database, now):
+            self._withdraw({"state": "ready", "expires_at": {"$lte": now}}, "expired")
         for file_id in self._files.pending_since(now, 0):
             self._files.discard(file_id)
         self._delete_unused_parts()

@@ -12,6 +12,7 @@ from gridfs import GridFSBucket
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
+from shared.clock_guard import is_trusted
 from shared.keyring import KeyRing, decrypt, encrypt, generate_key
 from shared.storage.mongo import Db, Document
 
@@ -59,8 +60,10 @@ class Attachments:
 
     def discard_abandoned(self, now: datetime) -> None:
         """Delete a few of the files that a crash left pending over a day ago."""
-        for file_id in self.pending_since(now - timedelta(days=1), 10):
-            self.discard(file_id)
+        file_ids = self.pending_since(now - timedelta(days=1), 10)
+        if file_ids and is_trusted(self._database, now):
+            for file_id in file_ids:
+                self.discard(file_id)
 
     def pending_since(self, at: datetime, limit: int) -> list[ObjectId]:
         """Return the ids of files pending since ``at`` or earlier, oldest first."""

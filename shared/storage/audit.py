@@ -18,7 +18,7 @@ RETENTION_SECONDS = 1100 * 24 * 3600  # just over three years: 个人信息保�
 
 
 class AuditLog:
-    """The log in one collection, whose TTL index removes old entries."""
+    """The log in one collection, whose expiry index removes old entries."""
 
     def __init__(self, database: Db, collection: str) -> None:
         self.collection = database[collection]

@@ -20,12 +20,13 @@ from nacl.secret import SecretBox
 from pymongo import DESCENDING, IndexModel
 
 from shared.clock import system_clock
+from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db
 
 COLLECTION = "downloads"
 INDEXES = [
     IndexModel(["file", "part"], name="file"),
-    IndexModel("gone_at", name="gone", expireAfterSeconds=0),
+    ExpiryIndex("gone_at", name="gone"),
 ]
 LINK_MINUTES = 5
 MAX_FILES_PER_PERSON = 5

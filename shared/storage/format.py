@@ -118,14 +118,13 @@ def migrate(
     database: Db,
     target: Format,
     *,
-    expiries: bool = True,
     tell: Report = lambda _: None,
     progress: Progress = lambda _, __: None,
 ) -> list[str]:
     """Migrate the data and indexes, and return the index changes. Idempotent.
 
-    ``tell`` is called before each migration. With ``expiries=False`` existing indexes keep their
-    TTL. Raises Unfit if the data is from a newer release or an earlier release is still running.
+    ``tell`` is called before each migration. Raises Unfit if the data is from a newer release or an
+    earlier release is still running.
     """
     version, towards, restoring = _read_state(database)
     if blocker := _find_blocker(database, towards, restoring, target):
@@ -135,7 +134,7 @@ def migrate(
             _run_migrations(database, target, tell, progress)
     else:
         _write_state(database, target.version, target.version)
-    return sync_indexes(database, target.indexes, expiries=expiries)
+    return sync_indexes(database, target.indexes)
 
 
 def _run_migrations(database: Db, target: Format, tell: Report, progress: Progress) -> None:

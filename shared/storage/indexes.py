@@ -13,9 +13,8 @@ Indexes = Mapping[str, Sequence[IndexModel]]
 """The indexes of each collection."""
 
 _EXPIRY = "expireAfterSeconds"
-_MAX_EXPIRY = 2**31 - 1
 _ADDED_BY_THE_SERVER = {"v", "ns", "background", "2dsphereIndexVersion"}
-_NOT_AUTHORIZED, _NOT_FOUND = 13, 27
+_NOT_FOUND = 27
 
 
 def merge_indexes(*parts: Indexes) -> Indexes:
@@ -24,23 +23,15 @@ def merge_indexes(*parts: Indexes) -> Indexes:
     return {name: [*chain.from_iterable(part.get(name, ()) for part in parts)] for name in names}
 
 
-def expiry(days: int) -> int:
-    """Convert days to ``expireAfterSeconds``, capped at MongoDB's maximum of 68 years."""
-    return min(days * 24 * 3600, _MAX_EXPIRY)
-
-
-def sync_indexes(
-    database: Db, declared: Indexes, *, expiries: bool = True, dry_run: bool = False
-) -> list[str]:
+def sync_indexes(database: Db, declared: Indexes, *, dry_run: bool = False) -> list[str]:
     """Create or update the ``declared`` indexes and describe the changes. Idempotent.
 
-    Undeclared indexes are left alone. With ``expiries=False`` an existing index keeps its TTL,
-    which may depend on a setting that only the service knows.
+    Undeclared indexes are left alone.
     """
     return [
         f"{collection}.{change}"
         for collection, models in declared.items()
-        for change in _sync_collection(database, collection, models, expiries, dry_run)
+        for change in _sync_collection(database, collection, models, dry_run)
     ]
 
 
@@ -55,19 +46,17 @@ def undeclared(database: Db, declared: Indexes) -> list[str]:
 
 
 def _sync_collection(
-    database: Db, collection: str, models: Sequence[IndexModel], expiries: bool, dry_run: bool
+    database: Db, collection: str, models: Sequence[IndexModel], dry_run: bool
 ) -> Iterator[str]:
     present, missing = _existing_indexes(database, collection), []
     for index in models:
         name, new = index.document["name"], _options(index.document)
         old = present.get(name, {})
-        if not expiries and _EXPIRY in old and _EXPIRY in new:
-            new[_EXPIRY] = old[_EXPIRY]
         if new == old:
             continue
         conflicts = [name] if old else _find_conflicts(present, new, _names(models))
-        yield _describe_change(name, old, new, conflicts)
-        if dry_run or (_same_but_expiry(old, new) and _update_ttl(database, collection, name, new)):
+        yield _describe_change(name, old, conflicts)
+        if dry_run:
             continue
         for conflict in conflicts:
             _drop(database, collection, conflict)
@@ -90,10 +79,6 @@ def _options(index: Mapping[str, Any]) -> Document:
     return {**options, "key": [*index["key"].items()]}
 
 
-def _same_but_expiry(old: Document, new: Document) -> bool:
-    return _EXPIRY in old and _EXPIRY in new and {**old, _EXPIRY: 0} == {**new, _EXPIRY: 0}
-
-
 def _find_conflicts(present: Mapping[str, Document], new: Document, names: set[str]) -> list[str]:
     """Return the differently named indexes that conflict with ``new``."""
     return [
@@ -101,18 +86,6 @@ def _find_conflicts(present: Mapping[str, Document], new: Document, names: set[s
         for name, index in present.items()
         if name not in names and {**index, _EXPIRY: 0} == {**new, _EXPIRY: 0}
     ]
-
-
-def _update_ttl(database: Db, collection: str, name: str, new: Document) -> bool:
-    """Change the TTL in place. Return False if not authorised, so the index must be rebuilt."""
-    change = {"name": name, _EXPIRY: new[_EXPIRY]}
-    try:
-        database.command("collMod", collection, index=change)
-    except OperationFailure as error:
-        if error.code != _NOT_AUTHORIZED:
-            raise
-        return False
-    return True
 
 
 def _drop(database: Db, collection: str, name: str) -> None:
@@ -124,9 +97,7 @@ def _drop(database: Db, collection: str, name: str) -> None:
             raise
 
 
-def _describe_change(name: str, old: Document, new: Document, conflicts: Sequence[str]) -> str:
-    if _same_but_expiry(old, new):
-        return f"{name}: expires after {new[_EXPIRY]} s instead of {old[_EXPIRY]}"
+def _describe_change(name: str, old: Document, conflicts: Sequence[str]) -> str:
     if old:
         return f"{name}: rebuilt with new options"
     if conflicts:

@@ -4,11 +4,12 @@ from collections.abc import Mapping
 from datetime import datetime, timedelta
 from typing import Any
 
-from pymongo import ASCENDING, IndexModel, WriteConcern
+from pymongo import WriteConcern
 from pymongo.errors import PyMongoError
 
 from shared.clock import system_clock
 from shared.storage import downloads, revocations
+from shared.storage.expiry import ExpiryIndex
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import outbox_index
@@ -27,7 +28,7 @@ INDEXES: Indexes = {
     downloads.COLLECTION: downloads.INDEXES,
     revocations.COLLECTION: revocations.INDEXES,
     DATA_REPLIES: [outbox_index()],
-    RESPONSES: [IndexModel([("at", ASCENDING)], expireAfterSeconds=RESPONSE_TTL_SECONDS)],
+    RESPONSES: [ExpiryIndex("at", RESPONSE_TTL_SECONDS)],
 }
 
 

@@ -12,14 +12,17 @@ from shared.clock import system_clock
 from shared.storage.mongo import Db
 
 COLLECTION = "leases"
+_MAX_SKEW = timedelta(minutes=1)
 
 
 def acquire(database: Db, name: str, owner: str, seconds: float) -> bool:
     """Acquire or renew the lease for ``seconds``. Return False if another owner holds it."""
     now = system_clock()
+    too_late = now + timedelta(seconds=seconds) + _MAX_SKEW  # written by a clock that was fast
+    is_free = {"until": {"$not": {"$gt": now, "$lte": too_late}}}
     try:
         database[COLLECTION].update_one(
-            {"_id": name, "$or": [{"owner": owner}, {"until": {"$lte": now}}]},
+            {"_id": name, "$or": [{"owner": owner}, is_free]},
             {"$set": {"owner": owner, "until": now + timedelta(seconds=seconds)}},
             upsert=True,
         )

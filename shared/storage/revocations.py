@@ -3,7 +3,7 @@
 _id       a volunteer id or a session id
 before    tokens issued before this time are revoked
 until     when the last revoked token expires
-gone_at   the same by the system clock, for the TTL index
+gone_at   the same by the system clock, for the expiry index
 command   id of the revoking command, if any; a revoked token may still retry that command
 """
 
@@ -13,15 +13,16 @@ from datetime import datetime
 from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
-from shared.clock import system_clock
+from shared.clock import TOLERANCE, system_clock
 from shared.context import command_key
 from shared.json_types import JsonDict
+from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db
 
 COLLECTION = "endings"
 INDEXES = [
     IndexModel([("until", ASCENDING)], name="until"),
-    IndexModel([("gone_at", ASCENDING)], name="gone", expireAfterSeconds=0),
+    ExpiryIndex("gone_at", name="gone"),
 ]
 
 
@@ -38,6 +39,16 @@ def save_revocations(
         writes.append(UpdateOne({"_id": subject_id}, change, upsert=True))
     if writes:
         database[COLLECTION].bulk_write(writes, session=session)
+
+
+def redate_future(database: Db, now: datetime) -> None:
+    """Move revocations made by a fast clock to now, as they would reject every new token."""
+    until = {"$add": [now, {"$subtract": ["$until", "$before"]}]}
+    future = {"$gt": now + TOLERANCE}
+    database[COLLECTION].update_many(
+        {"until": future, "before": future},
+        [{"$set": {"before": now, "until": until, "gone_at": until}}],
+    )
 
 
 def load_active(database: Db, now: datetime) -> dict[str, tuple[float, str]]:

@@ -28,5 +28,5 @@ def delete_in_batches(
     """Delete matching documents in batches, so as not to block other operations."""
     deleted = 0
     while ids := [row["_id"] for row in collection.find(query, {"_id": 1}, limit=batch_size)]:
-        deleted += collection.delete_many({"_id": {"$in": ids}}).deleted_count
+        deleted += collection.delete_many({"$and": [{"_id": {"$in": ids}}, query]}).deleted_count
     return deleted

@@ -21,10 +21,11 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from pymongo import ASCENDING, DESCENDING, IndexModel
+from pymongo import ASCENDING, DESCENDING
 
 from shared.auth import Identity
 from shared.ids import command_id
+from shared.storage.expiry import ExpiryIndex
 from shared.storage.indexes import Indexes
 from shared.storage.kernel import BUS_STATUS
 from shared.storage.mongo import Db, Document
@@ -36,8 +37,8 @@ KEEP_ASIDE_SECONDS = 90 * 24 * 3600
 _KEEP_REQUESTS_SECONDS = 1100 * 24 * 3600  # as long as the other audit logs
 _WITHOUT_BODY = {"body": 0}
 INDEXES: Indexes = {
-    REQUESTS: [IndexModel([("at", ASCENDING)], expireAfterSeconds=_KEEP_REQUESTS_SECONDS)],
-    ASIDE: [IndexModel([("at", ASCENDING)], expireAfterSeconds=KEEP_ASIDE_SECONDS)],
+    REQUESTS: [ExpiryIndex("at", _KEEP_REQUESTS_SECONDS)],
+    ASIDE: [ExpiryIndex("at", KEEP_ASIDE_SECONDS)],
 }
 
 

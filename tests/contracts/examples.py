@@ -167,6 +167,7 @@ EXAMPLES: dict[str, dict[str, Any]] = {
     "hours.credit_held": {**_CREDIT, "minutes": 120},
     "hours.held_credit_decided": {**_CREDIT, "verdict": "dismissed"},
     "hours.hours_viewed": {"reader_id": "v2", "volunteer_ids": ["v1"]},
+    "hours.clock_confirmed": {"confirmation_id": "c1", "time": "2026-11-21T01:00:00.000Z"},
     "hours.calendar_changed": {
         "calendar_id": "published_calendar",
         "overrides": {"2027-02-08": False},

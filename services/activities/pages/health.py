@@ -5,6 +5,7 @@ from shared.pages import Both, Pages
 from shared.watch.pages import pages as health_pages
 
 _HANDLER_LABELS = {
+    "activities.confirm_clock": Both("接收服务器时间确认", "Receiving clock confirmations"),
     "activities.end_access": Both("结束已失效的登录", "Revoking access"),
     "activities.keep_volunteer": Both("更新志愿者资料", "Updating volunteers"),
     "activities.keep_organisation": Both("更新组织资料", "Updating organisations"),

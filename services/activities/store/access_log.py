@@ -16,11 +16,12 @@ from typing import Any
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
 from shared.storage.audit import RETENTION_SECONDS, AuditLog
+from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "looks"
 INDEXES = [
-    IndexModel([("at", ASCENDING)], expireAfterSeconds=RETENTION_SECONDS),
+    ExpiryIndex("at", RETENTION_SECONDS),
     IndexModel([("by", ASCENDING), ("_id", DESCENDING)]),
     IndexModel(
         [("filter.shift_id", ASCENDING), ("_id", ASCENDING)],

@@ -4,6 +4,7 @@ from services.hours.context import Context
 from services.hours.pages import (
     account,
     check_certificate,
+    clock,
     corrections,
     health,
     honours,
@@ -40,6 +41,7 @@ def blueprints(context: Context) -> list[Pages]:
         *moving.blueprints(context),
         account.pages(context),
         *health.routes(context.store),
+        clock.routes(context),
         *office.routes(
             OfficeContext(context.store, context.clock, context.settings, context.zone, context.url)
         ),

@@ -18,6 +18,7 @@ from shared.web import allow, current
 
 _BANNER_CACHE_SECONDS = 15
 _HANDLER_LABELS = {
+    "hours.confirm_clock": Both("接收服务器时间确认", "Receiving clock confirmations"),
     "hours.end_access": Both("结束已失效的登录", "Revoking access tokens"),
     "hours.keep_volunteer": Both("更新志愿者资料", "Updating volunteers"),
     "hours.keep_organisation": Both("更新组织资料", "Updating organisations"),

@@ -6,7 +6,16 @@ from typing import TypeVar
 from pymongo.client_session import ClientSession
 
 from services.hours.domain.rules import Rules
-from services.hours.store import access_log, amendments, cases, journals, ledger, notice, rewards
+from services.hours.store import (
+    access_log,
+    amendments,
+    cases,
+    clock_confirmations,
+    journals,
+    ledger,
+    notice,
+    rewards,
+)
 from services.hours.store.accounts import Accounts
 from services.hours.store.amendments.proofs import Proofs
 from services.hours.store.amendments.submissions import BACK_ENTRIES, CORRECTIONS, Submissions
@@ -58,6 +67,7 @@ OUTBOXES = (
     *cases.OUTBOXES,
     issued.COLLECTION,
     access_log.COLLECTION,
+    clock_confirmations.COLLECTION,
     DATA_REPLIES,
 )
 

@@ -3,24 +3,23 @@
 Each is published to the volunteers service, which shows it in the person's access log.
 
 _id       derived from the reader, the people and the minute
-gone_at   when MongoDB removes the row, by the machine's clock
+gone_at   when the row is deleted, by the machine's clock
 outbox    the hours_viewed event
 """
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
-from pymongo import ASCENDING, IndexModel
-
 from shared.clock import system_clock
 from shared.contracts.hours_people import HoursViewed
 from shared.ids import id_from
 from shared.storage.audit import AuditLog
+from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db
 from shared.storage.outbox import FIELD, outbox_entry, outbox_index
 
 COLLECTION = "reads"
-INDEXES = [outbox_index(), IndexModel([("gone_at", ASCENDING)], name="gone", expireAfterSeconds=0)]
+INDEXES = [outbox_index(), ExpiryIndex("gone_at", name="gone")]
 _RETENTION = timedelta(days=90)  # far longer than any broker outage
 
 

@@ -9,6 +9,7 @@ from services.hours.store import (
     amendments,
     cases,
     certificates,
+    clock_confirmations,
     findings,
     journals,
     ledger,
@@ -40,6 +41,7 @@ FORMAT = Format(
             module.COLLECTION: module.INDEXES
             for module in (journals, accounts, rows, approvals, access_log, unidentified)
         },
+        {clock_confirmations.COLLECTION: clock_confirmations.INDEXES},
         trials.INDEXES,
         certificates.INDEXES,
         cases.INDEXES,

@@ -94,6 +94,6 @@ INVENTORY = Inventory(
     exempt=(
         *("calendar", "followed", "issuers", "knocks", "looks", "seals", "signing_keys"),
         *("proofs", "proofs.chunks", "proofs.files", "proofs.pending"),
-        "published_calendar",
+        *("clock_confirmations", "published_calendar"),
     ),
 )

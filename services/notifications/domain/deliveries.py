@@ -78,7 +78,8 @@ class Backoff:
     until: datetime | None = None
 
     def is_active(self, now: datetime) -> bool:
-        return self.until is not None and now < self.until
+        """Return whether to wait. A pause that is too long was set by a fast clock."""
+        return self.until is not None and now < self.until <= now + LONGEST_PAUSE
 
     def record_failure(self, now: datetime) -> None:
         """Record another consecutive failure and pause for 5, 10, 20 … 300 seconds."""
@@ -108,8 +109,12 @@ def render_delivery(delivery: Delivery, to: str, language: str, url: str | None)
 
 def next_retry_at(delivery: Delivery, now: datetime) -> datetime | None:
     """Return the next retry time (in 1, 2, 4 … 60 minutes), or None to give up."""
-    wait = min(FIRST_WAIT * 2 ** min(delivery.tries, _MAX_DOUBLINGS), LONGEST_WAIT)
-    return None if is_stale(delivery, now + wait) else now + wait
+    retry_at = now + retry_wait(delivery)
+    return None if is_stale(delivery, retry_at) else retry_at
+
+
+def retry_wait(delivery: Delivery) -> timedelta:
+    return min(FIRST_WAIT * (1 << min(delivery.tries, _MAX_DOUBLINGS)), LONGEST_WAIT)
 
 
 def is_stale(delivery: Delivery, now: datetime) -> bool:

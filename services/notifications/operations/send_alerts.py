@@ -7,7 +7,7 @@ person's are sent in a thread of their own, so that a slow call holds up nobody 
 from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from services.notifications.context import Context
 from services.notifications.domain.alerts import (
@@ -24,6 +24,7 @@ from services.notifications.domain.people import can_mail, language_of
 from services.notifications.senders import Refused, Sender, ServerDown, TemporaryFailure, TooSoon
 from services.notifications.store.alerts import AlertsChange
 from services.notifications.store.deliveries import Deliveries
+from shared.clock_guard import is_trusted
 from shared.logs import logger
 
 _LEASE = timedelta(minutes=1)  # a crash delays the claimed alerts by this much
@@ -59,8 +60,11 @@ class AlertSender:
 
     def _process(self, delivery: Delivery) -> None:
         """Send an alert, unless it has ended or is a repeat for which the number has no room."""
-        now, alerts = self.context.clock(), self._alerts_of(delivery)
-        if not alerts and is_stale(delivery, now):
+        now = self.context.clock()
+        # While the clock is in doubt, an alert does not age.
+        as_of = now if is_trusted(self.context.store.database, now) else delivery.at
+        alerts = self._alerts_of(delivery, as_of)
+        if not alerts and is_stale(delivery, as_of):
             self._queue.finish(delivery, "expired", now)
         elif not alerts and delivery.case_number:
             self._queue.finish(delivery, "cancelled", now)
@@ -72,9 +76,9 @@ class AlertSender:
             if outcome == "sent":
                 self._queue.finish(delivery, "sent", self.context.clock())
 
-    def _alerts_of(self, delivery: Delivery) -> list[Alert]:
+    def _alerts_of(self, delivery: Delivery, now: datetime) -> list[Alert]:
         """Return the open alerts that a delivery stands for: none if release 0.3 queued it."""
-        now, alerts = self.context.clock(), self.context.store.alerts.get(delivery.volunteer_id)
+        alerts = self.context.store.alerts.get(delivery.volunteer_id)
         if self.channel is SMS:
             return due_by_sms(alerts, now)
         alert = alerts.get(delivery.case_number or "")

@@ -19,6 +19,7 @@ from services.notifications.domain.deliveries import (
     is_stale,
     next_retry_at,
     render_delivery,
+    retry_wait,
 )
 from services.notifications.domain.people import (
     Person,
@@ -31,6 +32,7 @@ from services.notifications.domain.people import (
 from services.notifications.operations.send_alerts import AlertSender
 from services.notifications.senders import Connection, Refused, Sender, ServerDown, TemporaryFailure
 from services.notifications.store.deliveries import Deliveries
+from shared.clock_guard import is_trusted
 from shared.logs import logger
 
 # Long enough to send a batch to a slow server. A crash delays claimed deliveries by this much.
@@ -130,7 +132,7 @@ def _process_delivery(
 ) -> None:
     """Send a delivery, unless it has expired, is unwanted or its recipient is still unknown."""
     now = send_context.context.clock()
-    if is_stale(delivery, now):
+    if is_stale(delivery, now) and is_trusted(send_context.context.store.database, now):
         send_context.deliveries.finish(delivery, "expired", now)
     elif person and person.closed:
         send_context.deliveries.finish(delivery, "unwanted", now)
@@ -211,8 +213,8 @@ def _yield_to_alerts(delivery: Delivery, send_context: SendContext) -> bool:
 
 def _schedule_retry(delivery: Delivery, error: str, send_context: SendContext) -> None:
     now = send_context.context.clock()
-    retry_at = next_retry_at(delivery, now)
-    if retry_at is None:
+    is_last_try = next_retry_at(delivery, now) is None
+    if is_last_try and is_trusted(send_context.context.store.database, now):
         send_context.deliveries.finish(delivery, "expired", now, error)
     else:
-        send_context.deliveries.postpone(delivery, retry_at, error)
+        send_context.deliveries.postpone(delivery, now + retry_wait(delivery), error)

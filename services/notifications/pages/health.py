@@ -7,6 +7,7 @@ from shared.pages import Both, Pages
 from shared.watch.pages import pages as health_pages
 
 _HANDLER_LABELS = {
+    "notifications.confirm_clock": Both("接收服务器时间确认", "Receiving clock confirmations"),
     "notifications.end_access": Both("撤销已失效的登录", "Revoking access"),
     "notifications.keep_phone": Both("更新手机号码", "Updating phone numbers"),
     "notifications.keep_site": Both("更新网站名称和标志", "Updating the site name and logo"),

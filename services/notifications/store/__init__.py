@@ -14,6 +14,7 @@ from services.notifications.store.inbox import Inbox
 from services.notifications.store.inventory import INVENTORY
 from services.notifications.store.people import People
 from services.notifications.store.phones import Phones
+from shared.clock import TOLERANCE
 from shared.merges import Merges
 from shared.storage.format import migrate
 from shared.storage.kernel import DATA_REPLIES
@@ -39,7 +40,8 @@ class Store:
     def sms_allowance(self, volunteer_id: str, limit: int, now: datetime) -> Allowance:
         """Return the day's use of a person's number, which others may share."""
         holders = self.phones.sharing_number(volunteer_id)
-        return Allowance(limit, self.queues[SMS.name].sent_times(holders, usage_start(now)), now)
+        sent = self.queues[SMS.name].sent_times(holders, usage_start(now))
+        return Allowance(limit, [at for at in sent if at <= now + TOLERANCE], now)
 
     def purge_erased(self) -> None:
         """Delete messages that were being written while their recipient was erased."""

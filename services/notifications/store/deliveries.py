@@ -13,14 +13,15 @@ to: a previous address; the current address is looked up at sending time.
 """
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.notifications.domain.channels import ALERT_KINDS, EMAIL, Channel, Lane
-from services.notifications.domain.deliveries import Delivery
+from services.notifications.domain.deliveries import LONGEST_WAIT, Delivery
 from services.notifications.domain.messages import CodeMessage, Message, Text
+from shared.clock import TOLERANCE
 from shared.ids import id_from, new_id
 from shared.storage.mongo import Db, Document
 from shared.storage.writes import delete_in_batches, insert_new
@@ -172,7 +173,9 @@ class Deliveries:
 
 
 def _due_query(now: datetime, lane: Lane) -> Document:
-    return {"state": "waiting", "due_at": {"$lte": now}, **_LANES[lane]}
+    """Also match deliveries that are due later than any retry, as a fast clock scheduled them."""
+    latest = now + TOLERANCE + (timedelta() if lane == "alerts" else LONGEST_WAIT)
+    return {"state": "waiting", "due_at": {"$not": {"$gt": now, "$lte": latest}}, **_LANES[lane]}
 
 
 def _sent_query(volunteer_ids: Sequence[str], since: datetime) -> Document:

@@ -433,4 +433,5 @@ ALERT_DEADLINE = Deadline(
     applies=lambda record: bool(record.get("alerted_at")),
     met_by=(),
     on_due="escalate",
+    is_urgent=True,
 )

@@ -24,6 +24,7 @@ from services.registers.views.confidential_types import REGISTERED
 from shared.auth import Grant, Identity
 from shared.cases import SYSTEM, CaseRepository, CaseType
 from shared.cases.context import Filter
+from shared.clock_guard import is_trusted
 from shared.contracts.envelope import Event
 from shared.contracts.registers import DeskAccountChanged, DeskWorkDue
 from shared.storage.outbox import outbox_entry
@@ -37,7 +38,8 @@ def maintain_desks(*, context: Context) -> None:
     for case_type in desk_types():
         _move_unattended(CaseRepository(case_type, context), tree)
     announce_waiting_work(context=context)
-    if context.clock().astimezone(context.zone).hour >= DIGEST_HOUR:
+    now = context.clock()
+    if now.astimezone(context.zone).hour >= DIGEST_HOUR and is_trusted(context.store.database, now):
         _send_digests(tree, context)
 
 

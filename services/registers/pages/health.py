@@ -10,6 +10,7 @@ _HANDLER_LABELS = {
     "registers.update_nominations": Both("更新评选推荐", "Updating nominations"),
     "registers.count_honour": Both("统计荣誉", "Counting honours"),
     "registers.count_hours": Both("统计服务时长", "Counting hours"),
+    "registers.confirm_clock": Both("接收服务器时间确认", "Receiving clock confirmations"),
     "registers.end_access": Both("撤销已失效的登录", "Revoking access"),
     "registers.keep_organisation": Both("更新组织资料", "Updating organisations"),
     "registers.keep_site": Both("更新网站名称和标志", "Updating the site name and logo"),

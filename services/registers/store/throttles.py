@@ -6,13 +6,15 @@ throttles  _id = a desk or a keyed hash, never an IP address; count, since, expi
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from pymongo import IndexModel, ReturnDocument
+from pymongo import ReturnDocument
 from pymongo.client_session import ClientSession
 
+from shared.clock import TOLERANCE
+from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db
 
 _COLLECTION = "throttles"
-INDEXES = {_COLLECTION: [IndexModel("expires_at", name="expiry", expireAfterSeconds=0)]}
+INDEXES = {_COLLECTION: [ExpiryIndex("expires_at", name="expiry")]}
 
 
 class Usage(NamedTuple):
@@ -21,7 +23,7 @@ class Usage(NamedTuple):
 
 
 class Throttles:
-    """Counters whose window opens with their first hit."""
+    """Counters whose window opens with their first hit. One opened by a fast clock is closed."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[_COLLECTION]
@@ -30,7 +32,9 @@ class Throttles:
         self, key: str, now: datetime, window: timedelta, session: ClientSession | None = None
     ) -> Usage:
         """Count one attempt, and return the attempts in the current time window."""
-        is_open = {"$gt": ["$since", now - window]}
+        is_open = {
+            "$and": [{"$gt": ["$since", now - window]}, {"$lte": ["$since", now + TOLERANCE]}]
+        }
         change = {
             "count": {"$cond": [is_open, {"$add": ["$count", 1]}, 1]},
             "since": {"$cond": [is_open, "$since", now]},
@@ -47,7 +51,8 @@ class Throttles:
 
     def has_hit(self, key: str, now: datetime, window: timedelta) -> bool:
         """Return whether an attempt was counted in the current time window."""
-        return self._rows.find_one({"_id": key, "since": {"$gt": now - window}}) is not None
+        current = {"$gt": now - window, "$lte": now + TOLERANCE}
+        return self._rows.find_one({"_id": key, "since": current}) is not None
 
     def refund(self, key: str) -> None:
         """Take back one attempt that should not count towards the limit."""

@@ -6,6 +6,7 @@ from shared.watch.pages import pages as health_pages
 
 _HANDLER_LABELS = {
     "volunteers.register_entered": Both("登记现场录入人员", "Registering people entered by name"),
+    "volunteers.confirm_clock": Both("接收服务器时间确认", "Receiving clock confirmations"),
     "volunteers.log_hours_read": Both("记录时长查阅日志", "Logging who viewed hours"),
     "volunteers.keep_sending": Both("更新邮件与短信设置", "Updating email and SMS settings"),
     "volunteers.collect_data_replies": Both(

@@ -13,18 +13,18 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.domain.records import Volunteer
 from shared.storage.audit import AuditLog
-from shared.storage.indexes import expiry
+from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "accesses"
 
 
 def indexes(days: int) -> list[IndexModel]:
-    """Return the indexes by subject and by actor, and a TTL index of ``days``."""
+    """Return the indexes by subject and by actor, and an expiry index of ``days``."""
     return [
         IndexModel([("about", ASCENDING), ("_id", DESCENDING)], name="about"),
         IndexModel([("by", ASCENDING), ("_id", DESCENDING)], name="by"),
-        IndexModel([("at", ASCENDING)], name="kept", expireAfterSeconds=expiry(days)),
+        ExpiryIndex("at", days * 24 * 3600, name="kept"),
     ]
 
 

@@ -7,12 +7,13 @@ from pymongo import IndexModel, ReturnDocument
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 
+from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db
 
 COLLECTION = "data_requests"
 INDEXES = [
     IndexModel("record_ids", name="person"),
-    IndexModel("gone_at", name="gone", expireAfterSeconds=0),
+    ExpiryIndex("gone_at", name="gone"),
 ]
 RequestKind = Literal["download", "erasure"]
 

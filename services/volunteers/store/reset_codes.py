@@ -11,12 +11,13 @@ from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from shared.ids import new_id
+from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "own_codes"
 INDEXES = [
     IndexModel([("volunteer_ids", ASCENDING)], name="whose"),
-    IndexModel([("expires_at", ASCENDING)], name="over", expireAfterSeconds=0),
+    ExpiryIndex("expires_at", name="over"),
 ]
 
 

@@ -12,12 +12,13 @@ from pymongo.client_session import ClientSession
 from services.volunteers.store.token_revocations import TokenRevocations
 from shared.context import command_key
 from shared.ids import new_id
+from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "sessions"
 INDEXES = [
     IndexModel([("volunteer_id", ASCENDING)], name="volunteer"),
-    IndexModel([("expires_at", ASCENDING)], name="over", expireAfterSeconds=0),
+    ExpiryIndex("expires_at", name="over"),
 ]
 _RETRY_WINDOW = timedelta(seconds=30)
 _PART_BYTES = 16  # bytes

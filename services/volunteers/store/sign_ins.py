@@ -10,6 +10,7 @@ from datetime import datetime
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
 from shared.ids import new_id
+from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "sign_ins"
@@ -17,7 +18,7 @@ _RETENTION_SECONDS = 183 * 24 * 3600
 INDEXES = [
     IndexModel([("volunteer_id", ASCENDING), ("_id", DESCENDING)], name="volunteer"),
     IndexModel([("volunteer_id", ASCENDING), ("place", ASCENDING)], name="place"),
-    IndexModel([("at", ASCENDING)], name="kept", expireAfterSeconds=_RETENTION_SECONDS),
+    ExpiryIndex("at", _RETENTION_SECONDS, name="kept"),
 ]
 
 

@@ -3,7 +3,7 @@
 import hashlib
 from datetime import datetime, timedelta
 
-from pymongo import ASCENDING, IndexModel, ReturnDocument
+from pymongo import ReturnDocument
 from pymongo.errors import DuplicateKeyError
 
 from services.volunteers.domain.backoff import (
@@ -12,11 +12,13 @@ from services.volunteers.domain.backoff import (
     MAX_DELAY_SECONDS,
     delay_after,
 )
+from shared.clock import TOLERANCE
 from shared.refusal import TooMany
+from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db
 
 COLLECTION = "throttles"
-INDEXES = [IndexModel([("expires_at", ASCENDING)], name="forgotten", expireAfterSeconds=0)]
+INDEXES = [ExpiryIndex("expires_at", name="forgotten")]
 _MAX_CONFLICT_RETRIES = 5
 
 
@@ -87,7 +89,9 @@ class Throttles:
         counter = self.collection.find_one({"_id": key_hash})
         if counter is None:
             return 0
-        if counter["next_at"] > at:
+        latest = at + timedelta(seconds=COUNTER_TTL_SECONDS) + TOLERANCE
+        by_fast_clock = counter.get("expires_at", at) > latest
+        if counter["next_at"] > at and not by_fast_clock:
             remaining = (counter["next_at"] - at).total_seconds()
             raise TooManyTries(seconds=int(remaining) + 1)
         return int(counter["tries"])

@@ -147,14 +147,14 @@ def test_after_a_stop_nothing_is_left_and_a_new_start_has_the_data(
     _forget(stack, "notifications")
     stack.stop()
     assert not any(map(_lives, everybody))
-    monkeypatch.setenv("ACCESSES_DAYS", "365")
+    monkeypatch.setenv("SESSION_DAYS", "7")
     stack.start()
     assert stack.url == url
     sign_in(stack, first)
     assert green(stack)
     with MongoClient[Any](stack.run.mongo_uri) as client:
-        kept = client.kindhours_volunteers.accesses.index_information()
-    assert 365 * 24 * 3600 in [one.get("expireAfterSeconds") for one in kept.values()]
+        sessions = client.kindhours_volunteers.sessions.find().to_list()
+    assert 7 in [(row["expires_at"] - row["began_at"]).days for row in sessions]
     assert [stack.restarts(f"{one}.worker") for one in SERVICES] == [0] * len(SERVICES)
 
 

@@ -19,6 +19,7 @@ from shared.ids import new_id
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.storage import outbox
+from tests.clock_holds import jump
 from tests.contexts import context_of
 from tests.integration.notifications.conftest import PostOffice, free_port
 from tests.integration.notifications.vendors import vendors
@@ -281,3 +282,21 @@ def test_member_acknowledges_a_dangerous_request_at_the_top_of_its_page(site, ap
     assert "has not acknowledged this request" in form.parent.text
     next(form for form in page.forms.values() if form.action.endswith("/acknowledge")).submit()
     member.get(url + key).mustcontain(no=["has not acknowledged this request"])
+
+
+def test_alerts_go_out_and_escalate_while_the_clock_is_wrong_and_after_it_returns(site):
+    def alerted_names():
+        return {name for name in NAMES if site.texts(name)}
+
+    refer(site)
+    jump(site.clock, site.database, site.messaging, days=400)
+    site.settle()
+    first = alerted_names()
+    assert first
+    assert site.mailed() == first
+    site.run(30)
+    second = alerted_names()
+    assert second > first
+    site.clock.advance(days=-400)
+    site.run(30)
+    assert site.database.help_requests.find_one()["alerted_at"] == site.clock.now

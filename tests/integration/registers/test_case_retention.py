@@ -5,9 +5,11 @@ from datetime import timedelta
 
 import pytest
 
+from services.registers.store.format import FORMAT
 from shared.cases import SYSTEM
 from shared.cases.refusals import ActionNotAllowed, CaseLocked, NoSuchCase, OwnCase, StepTaken
 from shared.cases.retention import CaseNotClosed, CaseOnHold, ChildTooYoung, RetentionRunning
+from shared.storage.expiry import ExpiryIndex
 from tests.integration.registers.test_case_repository import (
     ABOVE,
     ADMINISTRATOR,
@@ -90,8 +92,7 @@ def test_destruction_needs_the_retention_period_and_two_people(cases, context, c
 
 def test_the_access_log_expires_only_after_the_case_is_destroyed(cases, context, clock, approved):
     log = context.store.database.case_accesses
-    [expiry] = [index for index in log.list_indexes() if "expireAfterSeconds" in index]
-    [field] = expiry["key"]
+    [field] = [index.field for index in FORMAT.indexes[log.name] if isinstance(index, ExpiryIndex)]
     cases.get(close(cases), by=MEMBER)
     assert log.count_documents({"case_id": approved})
     assert not log.count_documents({field: {"$ne": None}})

@@ -5,9 +5,7 @@ from typing import Any
 
 import pytest
 from pymongo import IndexModel
-from pymongo.errors import OperationFailure
 
-from shared.storage import indexes
 from shared.storage.indexes import sync_indexes, undeclared
 from shared.storage.mongo import Db
 
@@ -56,25 +54,6 @@ def test_an_option_that_changed_is_followed(
     assert options.items() <= present(database)["ours"].items()
 
 
-def test_an_expiry_changes_also_for_who_may_only_read_and_write(
-    database: Db, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    def command(*_: Any, **__: Any) -> None:
-        raise OperationFailure("not authorized", 13)
-
-    sync_indexes(database, declared(expireAfterSeconds=100))
-    monkeypatch.setattr(database, "command", command)
-    sync_indexes(database, declared(expireAfterSeconds=5))
-    assert present(database)["ours"]["expireAfterSeconds"] == 5
-
-
-def test_an_expiry_that_hangs_on_a_setting_is_left_to_who_knows_it(database: Db) -> None:
-    sync_indexes(database, declared(expireAfterSeconds=100))
-    assert sync_indexes(database, declared(expireAfterSeconds=5), expiries=False) == []
-    sync_indexes(database, declared("by", expireAfterSeconds=5), expiries=False)
-    assert present(database)["ours"] == {"v": 2, "key": [("by", 1)], "expireAfterSeconds": 100}
-
-
 def test_what_an_operator_made_stays_and_is_named(database: Db) -> None:
     database["rows"].create_index("color", name="theirs")
     database["others"].create_index("color")
@@ -88,8 +67,3 @@ def test_an_index_takes_the_place_of_the_same_one_under_another_name(database: D
     database["rows"].create_index("at", name="theirs")
     assert sync_indexes(database, declared()) == ["rows.ours: replaces theirs"]
     assert present(database).keys() == {"_id_", "ours"}
-
-
-def test_for_ever_is_as_long_as_mongodb_can_count(database: Db) -> None:
-    assert indexes.expiry(365) == 365 * 24 * 3600
-    sync_indexes(database, declared(expireAfterSeconds=indexes.expiry(100 * 365)))

@@ -1,9 +1,13 @@
 """Coordinators find people of their scope, page by page, and every look leaves a trace."""
 
+from datetime import timedelta
 from urllib.parse import quote
 
 import pytest
 
+from services.volunteers.store.format import FORMAT
+from shared.storage.expiry import delete_expired
+from tests.conftest import NOW
 from tests.integration.volunteers.conftest import House
 
 PEOPLE = (
@@ -137,8 +141,11 @@ def test_who_looked_is_shown_to_the_volunteer(house: House) -> None:
 
 
 def test_looks_are_kept_for_three_years(house: House) -> None:
-    kept = house.store.accesses.collection.index_information()["kept"]
-    assert kept["expireAfterSeconds"] == 1095 * 86400
+    log = house.store.accesses
+    log.append("reader", NOW, {})
+    for days, count in ((1094, 1), (1095, 0)):
+        delete_expired(log.collection.database, FORMAT.indexes, NOW + timedelta(days=days))
+        assert log.collection.count_documents({"by": "reader"}) == count
 
 
 def test_every_condition_of_a_search_has_an_index(town: House) -> None:

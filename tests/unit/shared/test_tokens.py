@@ -33,6 +33,12 @@ def test_a_token_says_who_until_its_end(token_keys: tuple[str, str]) -> None:
         verify(token, public, NOW + timedelta(minutes=10))
 
 
+def test_token_issued_by_a_fast_clock_is_refused_when_it_returns(token_keys):
+    private, public = token_keys
+    token = sign(HER, private, at=NOW + timedelta(days=400), minutes=10)
+    assert refused(token, public)
+
+
 def test_two_keys_hold_while_one_takes_the_others_place(token_keys: tuple[str, str]) -> None:
     private, public = token_keys
     new_private, new_public = token_pair()

@@ -8,12 +8,13 @@ seen   last attempt by the database's clock, never simulated; the row expires an
 import hashlib
 from datetime import datetime
 
-from pymongo import ASCENDING, IndexModel, ReturnDocument
+from pymongo import ReturnDocument
 
+from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db
 
 COLLECTION = "knocks"
-INDEXES = [IndexModel([("seen", ASCENDING)], name="forgotten", expireAfterSeconds=3600)]
+INDEXES = [ExpiryIndex("seen", 3600, name="forgotten")]
 
 
 class Attempts:

@@ -9,15 +9,14 @@ at         the check-in time
 from collections.abc import Iterable
 from datetime import datetime
 
-from pymongo import ASCENDING, IndexModel
-
+from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 from shared.storage.writes import insert_new
 
 COLLECTION = "traces"
 RETENTION_DAYS = 90
 INDEXES = [
-    IndexModel([("at", ASCENDING)], name="at", expireAfterSeconds=RETENTION_DAYS * 24 * 3600),
+    ExpiryIndex("at", RETENTION_DAYS * 24 * 3600, name="at"),
 ]
 
 

@@ -29,6 +29,7 @@ from typing import Any
 from pymongo import ASCENDING, DESCENDING, IndexModel, ReplaceOne, ReturnDocument
 from pymongo.client_session import ClientSession
 
+from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 
 COLLECTION, LINES = "trials", "trial_lines"
@@ -41,13 +42,13 @@ INDEXES = {
             name="work",
             partialFilterExpression={"working": True},
         ),
-        IndexModel([("expires_at", ASCENDING)], expireAfterSeconds=0),
+        ExpiryIndex("expires_at"),
     ],
     LINES: [
         IndexModel(
             [("trial_id", ASCENDING), ("difference", ASCENDING), ("_id", ASCENDING)], name="trial"
         ),
-        IndexModel([("expires_at", ASCENDING)], expireAfterSeconds=0),
+        ExpiryIndex("expires_at"),
     ],
 }
 

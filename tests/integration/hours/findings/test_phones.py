@@ -1,14 +1,17 @@
 """What phones told at check-in, kept for a while beside the ledger and held against it."""
 
+from datetime import timedelta
 from typing import Any
 
 from services.hours.domain.findings.thresholds import Thresholds
 from services.hours.operations.findings.detect import detect
 from services.hours.operations.keep_activity import keep_activity
+from services.hours.store.format import FORMAT
 from shared.contracts.activities import ActivityPublished
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import format_instant, new_event
 from shared.ids import id_from, new_id
+from shared.storage.expiry import delete_expired
 from tests.integration.hours.conftest import Bank
 from tests.unit.hours.attendances import ORGANISATION, at, attendance
 
@@ -84,5 +87,7 @@ def test_what_says_nothing_of_a_phone_writes_nothing(bank: Bank) -> None:
 
 
 def test_traces_are_gone_after_a_while(bank: Bank) -> None:
-    indexes = bank.database["traces"].index_information()
-    assert indexes["at"]["expireAfterSeconds"] == 90 * 24 * 3600
+    bank.database["traces"].insert_one({"at": bank.clock()})
+    for days, count in ((89, 1), (90, 0)):
+        delete_expired(bank.database, FORMAT.indexes, bank.clock() + timedelta(days=days))
+        assert bank.database["traces"].count_documents({}) == count

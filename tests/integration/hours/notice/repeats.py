@@ -53,6 +53,10 @@ def forget_day(bank: Bank) -> Call:
     return Call("/calendar/days?day=2035-02-08", None, "/", "administrator")
 
 
+def confirm_clock(bank: Bank) -> Call:
+    return Call("/clock/confirmations", {"time": bank.clock().isoformat()}, "/", "administrator")
+
+
 FROM_TO = {"from_organisation_id": TOWN, "to_organisation_id": COUNTY}
 
 
@@ -92,6 +96,7 @@ COMMANDS: Commands = {
     "POST /successions": ("id", [name_successor]),
     "POST /hours/volunteers/<volunteer_id>/freeze": ("mark", [freeze_wallet]),
     "POST /hours/volunteers/<volunteer_id>/unfreeze": ("mark", [unfreeze_wallet]),
+    "POST /clock/confirmations": ("id", [confirm_clock]),
     "PUT /calendar/days": ("itself: the last word on a day stands", [say_day]),
     "DELETE /calendar/days": ("itself: what is taken back stays so", [forget_day]),
     "POST /objections": ("id", [raise_objection]),

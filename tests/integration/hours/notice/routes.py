@@ -97,6 +97,13 @@ ROUTES = {
         f"/api/v1/duties?organisation_id={TOWN}",
         [401, 403, 403, 200, 403, 200, 403, 200, 200],
     ),
+    "the clock": Route("GET", "/api/v1/clock", [401, 403, 403, 403, 403, 200, 200, 200, 200]),
+    "confirming the clock": Route(
+        "POST",
+        "/api/v1/clock/confirmations",
+        [401, 403, 403, 403, 403, 403, 403, 409, 403],
+        {"time": "2020-01-01T00:00:00Z"},
+    ),
     "the calendar": Route(
         "GET", "/api/v1/calendar/2026", [401, 200, 200, 200, 200, 200, 200, 200, 200]
     ),
