@@ -21,7 +21,8 @@ from deploy.health.alerter import Alerter
 from deploy.health.broker import BrokerProbe
 from deploy.local.discovery import STATE
 from services.notifications.store.delivery_faults import has_failed_deliveries
-from shared.health import store
+from shared.clock_guard import find_hold
+from shared.health import clock, store
 from shared.health.checks import TIMEOUT_SECONDS, Check, Status, worst_first
 from shared.office_calendar import Calendar
 from shared.pages import Both
@@ -151,6 +152,11 @@ def _certificate(site: Installation) -> Finding | None:
     )
 
 
+def _clock(site: Installation) -> Finding:
+    check = clock.check_clock(find_hold(site.database_of(name), site.now) for name in _SERVICES)
+    return check.status, check.text
+
+
 def _holidays(site: Installation) -> Finding:
     days = Calendar(site.database_of("hours")).days()
     years = days.unscheduled_years(site.now.date(), (site.now + _HOLIDAYS_NOTICE).date())
@@ -185,6 +191,7 @@ PROBES = [
         needs_database=True,
     ),
     Probe("certificate", Both("HTTPS 证书", "HTTPS certificate"), _certificate),
+    Probe(clock.NAME, clock.TITLE, _clock, needs_database=True),
     Probe("holidays", Both("节假日", "Holidays"), _holidays, needs_database=True),
     Probe(
         "servers",

@@ -3,8 +3,6 @@
 from datetime import timedelta
 from functools import partial
 
-from bs4 import BeautifulSoup
-
 from services.hours.consumers import handlers
 from services.hours.operations.confirm_clock import report_hold
 from shared.clock_guard import ClockGuard
@@ -44,17 +42,11 @@ def test_confirmation_is_logged_and_ends_the_hold(bank, api, bearer):
     assert not api.get("/api/v1/clock", headers=headers).json["held"]
 
 
-def test_form_from_before_another_jump_is_refused(bank, api, bearer):
-    def headers():
-        return bearer(OTHER, ADMINISTRATOR)
-
-    page = BeautifulSoup(api.get("/hours/parts/clock", headers=headers()).text, "html.parser")
-    form = {field["name"]: field["value"] for field in page.select("input")}
-
-    def submit():
-        return api.post(page.form["action"], data=form, headers=headers()).status_code
-
-    assert submit() == 303
+def test_form_from_before_another_jump_is_refused(bank, api, visitor):
+    form = visitor(api.application, OTHER, ADMINISTRATOR).get("/hours/parts/clock").forms[0]
     bank.clock.advance(days=1)
-    assert submit() == 409
-    assert bank.database.clock_confirmations.count_documents({}) == 1
+    form.submit(status=409)
+    assert bank.database.clock_confirmations.count_documents({}) == 0
+    bank.clock.advance(days=-1)
+    form.submit(status=303)
+    assert bank.database.clock_confirmations.distinct("by") == [OTHER]
