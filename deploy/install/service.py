@@ -73,9 +73,9 @@ def stop() -> None:
     elif _background is not None and _background.poll() is None:
         _background.terminate()
         _background.wait()
-    elif is_running():
-        with suppress(ProcessLookupError):  # only its children are left, and they are exiting
-            os.kill(int((layout.DATA / "lock").read_text()), signal.SIGTERM)
+    elif pid := run_file.launcher_pid(layout.DATA):  # without one, its children are exiting
+        with suppress(ProcessLookupError):
+            os.kill(pid, signal.SIGTERM)
     deadline = time.monotonic() + _STOP_SECONDS
     while is_running():
         if time.monotonic() > deadline:
@@ -87,10 +87,7 @@ def is_serving() -> bool:
     """Check whether every service answers through nginx and consumes its queues."""
     if not is_running():
         return False
-    try:
-        run = run_file.read(layout.DATA)
-    except ValueError:  # it is being written
-        return False
+    run = run_file.read(layout.DATA)
     return bool(run.url) and all(
         readiness.is_ready(f"{run.url}/{service}/readyz")
         and not readiness.queues_without_consumer(run.amqp_uri, service)
