@@ -163,9 +163,18 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
                 deliveries[-1].message.ack(multiple=True)
         except Exception as error:  # redelivered after reconnecting; handlers are idempotent
             self._log.warning("batch not acknowledged", reason=str(error)[:300])
+            if dead:
+                self._wait_while_blocked()
             self._must_reconnect = True
         self._current_batch = []
         self._start_next_batch()
+
+    def _wait_while_blocked(self) -> None:
+        """Keep the batch until the broker can store dead letters, to save its deliveries."""
+        while not self._finishing and dead_letters.is_publishing_blocked(
+            self.connection.clone(), self.handler
+        ):
+            watchdog.report_progress()
 
     @property
     def has_backlog(self) -> bool:

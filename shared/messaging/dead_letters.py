@@ -48,6 +48,20 @@ def publish_dead_letters(
         Publisher(connection).publish([_dead_letter_message(handler, *entry, at) for entry in dead])
 
 
+def is_publishing_blocked(connection: Connection, handler: str) -> bool:
+    """Return whether the broker leaves a message unanswered, as it does when its disk is full.
+
+    The probe matches no queue, so nothing is stored if it arrives late.
+    """
+    probe = (dead_exchange(handler.split(".", 1)[0]).name, "probe", b"", {"handler": handler})
+    try:
+        with connection:
+            Publisher(connection).publish([probe])
+    except Exception as error:
+        return isinstance(error, TimeoutError)
+    return False
+
+
 def _dead_letter_message(
     handler: str, body: bytes | str, reason: str, at: str
 ) -> tuple[str, str, bytes, dict[str, Any]]:

@@ -8,6 +8,7 @@ import socket
 import socketserver
 import threading
 from contextlib import suppress
+from types import SimpleNamespace
 from urllib.parse import urlsplit
 
 import pytest
@@ -99,6 +100,26 @@ def test_a_publisher_leaves_a_frozen_node_and_avoids_it(nodes, cluster_uri, monk
             publisher.publish([("hours.dead", HANDLER, b"[]", {})])
     assert HANDLER in dead_letters.count(connection_to(cluster_uri))
     assert [node.connections for node in nodes] == [1, 1, 0]
+
+
+def test_a_consumer_keeps_its_batch_until_the_broker_stores_dead_letters(amqp_uri, monkeypatch):
+    declare(amqp_uri)
+    publish, attempts = Publisher.publish, []
+
+    def publish_after_an_alarm(publisher, messages):
+        attempts.append(consumer.idle)
+        if len(attempts) <= 3:
+            raise TimeoutError
+        publish(publisher, messages)
+
+    monkeypatch.setattr(Publisher, "publish", publish_after_an_alarm)
+    before = dead_letters.count(connection_to(amqp_uri))
+    consumer = BatchConsumer(connection_to(amqp_uri), HANDLER, dict, list, max_events=1)
+    consumer._on_message(SimpleNamespace(body=b"{no json"))
+    consumer.acknowledge([])
+    assert attempts == [False] * 4
+    assert consumer.idle
+    assert dead_letters.count(connection_to(amqp_uri)) == before
 
 
 def test_a_consumer_leaves_a_frozen_node(nodes, cluster_uri, amqp_uri):
