@@ -199,7 +199,7 @@ def test_coordinator_is_warned_of_an_event_that_stays_unsent(
     database["bus_seen"].update_one({"oldest.id": "e"}, {"$set": {"oldest.since": earlier}})
     QueueMonitor(database, (), ("data_replies",), Connection)()
     assert "未能发出" in coordinator.get(HERE).text
-    assert "系统有问题" in coordinator.get(HERE + "?banner=1").text
+    assert "系统出现故障" in coordinator.get(HERE + "?banner=1").text
     ready = app.test_client().get("/notifications/readyz")
     assert (ready.status_code, ready.json["publishing_stalled"]) == (200, True)
     database["data_replies"].delete_many({})
