@@ -110,6 +110,7 @@ class Heartbeat:
             return
         stopped, held, connected = health()
         state = {"broker": connected and self.relay.connected, "stopped": stopped, "held": held}
+        state["stuck"] = sorted(watchdog.stalled_tasks() & self._parts.handlers.keys())
         kernel.record_heartbeat(
             database, self._owner, state | {"relayed_at": self.relay.relayed_at}
         )
