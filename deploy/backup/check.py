@@ -61,7 +61,8 @@ def _judge(state: BackupStatus, now: datetime) -> tuple[Status, list[Both]]:
         is_minor = cause == INTERRUPTED and attempts <= 2 and age <= _MAX_AGE
         failed = Both("最近一次尝试失败：", "The latest attempt failed.")
         return "warning" if is_minor else "failing", [failed, cause, _RETRY]
-    is_starting = attempts == 1 and abs(now - state["attempted_at"]) < _USUAL_DURATION
+    # A restored status includes the attempt that wrote the backup.
+    is_starting = attempts in (1, 2) and abs(now - state["attempted_at"]) < _USUAL_DURATION
     if age > _MAX_AGE and not is_starting:
         return "failing", [_OVERDUE]
     if failures := state.get("later_failures"):

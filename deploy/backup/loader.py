@@ -17,6 +17,7 @@ from deploy.backup.snapshot import Client
 from deploy.backup.writer import DATABASES, Progress
 from services.volunteers.store import setup
 from shared.contracts.catalogue import SERVICES
+from shared.health import stored_secrets
 from shared.storage import kernel, leases
 from shared.storage.format import Format
 
@@ -27,6 +28,7 @@ _SYSTEM_COLLECTIONS = {
     leases.COLLECTION,
     kernel.BUS_STATUS,
     setup.COLLECTION,
+    stored_secrets.COLLECTION,
 }
 """Collections that the services write to even in an unused installation."""
 _TIMEOUT_SECONDS = 20.0

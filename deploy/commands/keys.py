@@ -16,6 +16,7 @@ from deploy.keys.rotation import (
     is_rotating,
     next_step,
 )
+from deploy.keys.secrets_file import quote
 from deploy.local.discovery import database_of
 from shared.keyring import KeyMissing
 
@@ -73,11 +74,14 @@ def rotate(key: str) -> None:
     except RotationBlocked as error:
         raise click.ClickException(str(error)) from None
     if secret_store.save_changes(step.secrets):
-        click.echo("The secrets have changed: keep a copy of them elsewhere.", err=True)
+        click.echo(
+            "The secrets have changed: keep a copy of them elsewhere (`kindhours secrets export`).",
+            err=True,
+        )
     else:
         click.echo("Change these lines in your secrets file, and keep a copy elsewhere:", err=True)
         for name, value in step.secrets.items():
-            click.echo(f"{name}={_quote(value)}")
+            click.echo(f"{name}={quote(value)}")
     click.echo(f"Restart all services. {step.then}", err=True)
 
 
@@ -133,9 +137,3 @@ def _is_version_missing(setting: str, secrets: dict[str, str], usage: KeyUsage) 
     """Check whether records need a missing key version. Blind indexes can be rebuilt without."""
     keys = secret_store.get_keys(setting, secrets)
     return setting != "BLIND_INDEX_KEYS" and not usage.under.keys() <= keys.keys()
-
-
-def _quote(value: str | None) -> str:
-    """Quote a value for an .env file."""
-    lines = (value or "").replace("\n", "\\n")
-    return f'"{lines}"' if "\\n" in lines else lines

@@ -10,7 +10,9 @@ from pymongo.errors import PyMongoError
 
 from deploy.backup.schedule import Schedule
 from deploy.health.probes import PROBES, Installation, database_fault, run_checks
-from shared.health import store
+from deploy.keys import secret_store
+from deploy.keys.secrets_file import how_to_export
+from shared.health import store, stored_secrets
 from shared.health.checks import CONTACT, TIMEOUT_SECONDS, WATCH, Check, export_metrics
 from shared.logs import logger
 from shared.pages import Both
@@ -62,7 +64,14 @@ def back_up(site: Installation) -> None:
         _BACKUPS.advance(site.database_of(store.SERVICE), site.now)
 
 
-TASKS: list[Callable[[Installation], None]] = [back_up, check_health]
+def remind_of_secrets(site: Installation) -> None:
+    """Ask for the secrets in use to be stored, unless an administrator has confirmed that."""
+    digest = secret_store.digest(secret_store.load_secrets())
+    with pymongo.timeout(TIMEOUT_SECONDS):
+        stored_secrets.remind(site.database_of(store.SERVICE), digest, how_to_export(), site.now)
+
+
+TASKS: list[Callable[[Installation], None]] = [back_up, remind_of_secrets, check_health]
 """Each runs once a round and must return quickly: long work belongs in a child process."""
 
 

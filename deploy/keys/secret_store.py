@@ -3,6 +3,7 @@
 import hashlib
 import os
 from collections.abc import Mapping
+from pathlib import Path
 
 import click
 from environs import ValidationError
@@ -13,7 +14,7 @@ from shared.settings import Keys, parse_keys
 
 _FILE = STATE / "secrets.json"
 DATA_KEYS = keys.DATA_KEYS
-_SECRET_NAMES = (
+SECRET_NAMES = (
     *(*DATA_KEYS, "BACKUP_KEYS", "CODE_SECRET", "CODE_SECRET_BEFORE"),
     *("TOKEN_PRIVATE_KEY", "TOKEN_PUBLIC_KEY", "TOKEN_PRIVATE_KEY_NEXT"),
 )
@@ -22,7 +23,7 @@ _SECRET_NAMES = (
 def load_secrets() -> dict[str, str]:
     """Return all available secrets by name."""
     stored = keys.load_or_generate(STATE) if _FILE.exists() else {}
-    return stored | {name: os.environ[name] for name in _SECRET_NAMES if os.environ.get(name)}
+    return stored | {name: os.environ[name] for name in SECRET_NAMES if os.environ.get(name)}
 
 
 def save_changes(changes: Mapping[str, str | None]) -> bool:
@@ -35,6 +36,13 @@ def save_changes(changes: Mapping[str, str | None]) -> bool:
     stored = {**keys.load_or_generate(STATE), **changes}
     keys.save_secrets(STATE, {name: value for name, value in stored.items() if value is not None})
     return True
+
+
+def adopt(folder: Path, secrets: Mapping[str, str]) -> None:
+    """Take over another installation's secrets, keeping the passwords of this one's servers."""
+    own = keys.load_or_generate(folder)
+    kept = {name: value for name, value in own.items() if name not in SECRET_NAMES}
+    keys.save_secrets(folder, {**kept, **secrets})
 
 
 def require_services_restarted() -> None:
@@ -52,7 +60,7 @@ def get_keys(name: str, values: Mapping[str, str]) -> Keys:
         return parse_keys(values[name])
     except KeyError:
         advice = f"restore the installation's {_FILE}, or set {name}"
-        raise click.ClickException(f"{name} is missing: {advice} (docs/operate.md)") from None
+        raise click.ClickException(f"{name} is missing: {advice} (docs/backup.md)") from None
     except ValidationError as error:
         raise click.ClickException(f"{name}: {error}") from None
 

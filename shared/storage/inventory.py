@@ -67,6 +67,7 @@ INFRASTRUCTURE = (
     *("archive_files.pending", "archive_numbers"),
     *("bus_seen", "bus_wishes", "downloads", "endings", "format", "leases", "worker_beats"),
     *("data_keys", "data_replies", "move_outs", "organisations", "site"),
+    "secrets_confirmations",
     "inbox",  # event ids, left by the first release
 )
 

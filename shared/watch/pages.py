@@ -10,6 +10,8 @@ from flask import Response, request
 
 from shared.auth import Identity, OutOfScope
 from shared.clock import system_clock
+from shared.health import stored_secrets
+from shared.health.store import SERVICE as HEALTH_SERVICE
 from shared.pages import Both, Pages, done, fragment
 from shared.pages.rendering import empty_fragment
 from shared.refusal import Invalid
@@ -93,7 +95,28 @@ def pages(
         store.add_request(database, action, handler, key, current(), system_clock())
         return done(HEALTH, *_CONFIRMATIONS[action])
 
+    if service == HEALTH_SERVICE:
+        _add_secrets_reminder(routes, database)
     return routes
+
+
+def _add_secrets_reminder(routes: Pages, database: Db) -> None:
+    @routes.get("/parts/secrets")
+    @allow("administrator")
+    def show_secrets_reminder() -> Response:
+        """Render the confirmation button, or with ``banner`` a link to it, until it is pressed."""
+        is_pending = stored_secrets.load(database)["confirmed"] is False
+        if not is_pending or not is_root_administrator(current()):
+            return empty_fragment()
+        return fragment("watch/secrets_reminder.html", is_banner="banner" in request.args)
+
+    @routes.post("/secrets-confirmation")
+    @allow("administrator")
+    def confirm_secrets() -> Response:
+        if not is_root_administrator(current()):
+            raise OutOfScope
+        stored_secrets.confirm(database, current().volunteer_id, system_clock())
+        return done(HEALTH, "已确认密钥另有保存。", "Confirmed: the secrets are stored.")
 
 
 def _handlers_in_state(heartbeats: Iterable[Document], state: str) -> set[str]:

@@ -21,8 +21,13 @@ from tests.unit.hours.attendances import attendance
 
 SUBJECTS: tuple[ModuleType, ...] = (certificates, findings, late, ledger, rewards, rules, notice)
 MONTHS = "from=2026-05&to=2026-05"
+SECRETS = "/api/v1/health/secrets-confirmation"
 OWN = {
     "system status": Route("GET", "/api/v1/health", [401, 403, 403, 403, 403, 200, 200, 200, 200]),
+    "secrets status": Route("GET", SECRETS, [401, 403, 403, 403, 403, 403, 403, 200, 403]),
+    "confirming unchecked secrets": Route(
+        "POST", SECRETS, [401, 403, 403, 403, 403, 403, 403, 409, 403]
+    ),
     "my hours": Route("GET", "/api/v1/hours/me", [401, 200, 200, 200, 200, 200, 200, 200, 200]),
     "my statement": Route(
         "GET",

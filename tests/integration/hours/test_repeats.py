@@ -8,6 +8,8 @@ import pytest
 from flask.testing import FlaskClient
 
 from shared.contracts.volunteers import OrganisationChanged
+from shared.health import stored_secrets
+from shared.pages import Both
 from tests.integration.hours.certificates.test_repeats import COMMANDS as CERTIFICATES
 from tests.integration.hours.conftest import Bank, organisation
 from tests.integration.hours.findings import repeats as findings
@@ -38,7 +40,13 @@ def reverse_what_others_share(bank: Bank) -> Call:
     return Call(path, {"reason": "不在现场"}, f"/{ORGANISATION}/")
 
 
+def confirm_secrets(bank: Bank) -> Call:
+    stored_secrets.remind(bank.database, "digest", Both("导出", "Export"), bank.clock())
+    return Call("/health/secrets-confirmation", None, "/", "administrator")
+
+
 COMMANDS: Commands = {
+    "POST /health/secrets-confirmation": ("itself: the first one stands", [confirm_secrets]),
     "POST /journals/<journal_id>/reverse": ("mark", [reverse, reverse_what_others_share]),
 }
 for subject in SUBJECTS:

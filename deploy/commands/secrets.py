@@ -1,0 +1,55 @@
+"""``kindhours secrets``: export the secrets that backups need, and confirm that they are stored."""
+
+import os
+from pathlib import Path
+
+import click
+
+from deploy.backup.settings import backup_folder
+from deploy.backup.writer import open_atomic
+from deploy.keys import secret_store
+from deploy.keys.secrets_file import format_secrets
+from deploy.local.discovery import database_of
+from shared.clock import system_clock
+from shared.health import store, stored_secrets
+
+
+@click.group("secrets")
+def command() -> None:
+    """Store the secrets that a restore needs. See docs/backup.md."""
+
+
+@command.command("export")
+@click.argument("file", type=click.Path(path_type=Path, allow_dash=True, dir_okay=False))
+def export(file: Path) -> None:
+    """Write the secrets to a new FILE, or to standard output for -."""
+    folders = filter(None, (backup_folder(os.environ), os.environ.get("BACKUP_COPY_FOLDER")))
+    if str(file) != "-" and any(file.resolve().is_relative_to(Path(f).resolve()) for f in folders):
+        raise click.ClickException("the secrets must not be stored with the backups")
+    text = format_secrets(_load())
+    try:
+        with open_atomic(file) as out:
+            out.write(text.encode())
+    except OSError as error:
+        reason = f"cannot write {file}: {error.strerror}" if error.strerror else str(error)
+        raise click.ClickException(reason) from None
+    click.echo(
+        "Move the file to a safe place away from this server and the backups. Then confirm on the "
+        "status page, or run `kindhours secrets confirm`.",
+        err=True,
+    )
+
+
+@command.command("confirm")
+def confirm() -> None:
+    """Confirm that the current secrets are stored away from this server."""
+    digest = secret_store.digest(_load())
+    database = database_of(store.SERVICE)
+    stored_secrets.confirm(database, stored_secrets.OPERATOR, system_clock(), digest)
+    click.echo("Confirmed. The reminder returns when a key changes.")
+
+
+def _load() -> dict[str, str]:
+    secrets = secret_store.load_secrets()
+    secret_store.get_keys("BACKUP_KEYS", secrets)
+    return secrets

@@ -1,0 +1,60 @@
+"""The file in which an office stores its secrets away from the server."""
+
+import io
+import json
+import os
+from collections.abc import Mapping
+
+import click
+from dotenv import dotenv_values
+
+from deploy.install import layout
+from deploy.keys import secret_store
+from deploy.local.discovery import STATE
+from shared.pages import Both
+
+_HEADER = """\
+# Kindhours secrets. Keep this file away from the server and the backups, and show it to nobody.
+# 爱心计时密钥。请与服务器和备份分开存放，不要给他人查看。
+# kindhours restore --secrets THIS_FILE BACKUP
+"""
+
+
+def how_to_export() -> Both:
+    """Return the instruction that suits this installation."""
+    if os.environ.get("BACKUP_KEYS") or not (STATE / "secrets.json").exists():
+        return Both("请复制部署所用的 .env 文件。", "Copy the .env file of this deployment.")
+    command = "kindhours secrets export kindhours-secrets.env"
+    if STATE == layout.DATA:  # the command runs as a user who cannot write to her folder
+        command = "sudo kindhours secrets export - > kindhours-secrets.env"
+    return Both(f"请在服务器上运行“{command}”。", f"On the server, run “{command}”.")
+
+
+def format_secrets(secrets: Mapping[str, str]) -> str:
+    """Return the secrets that a restore needs, as .env lines."""
+    names = (name for name in secret_store.SECRET_NAMES if secrets.get(name))
+    return _HEADER + "".join(f"{name}={quote(secrets[name])}\n" for name in names)
+
+
+def parse_secrets(content: bytes) -> dict[str, str]:
+    """Read an exported file, a .env or a secrets.json. Raises ClickException."""
+    try:
+        text = content.decode("utf-8-sig")
+        is_json = text.lstrip().startswith("{")
+        values = (
+            json.loads(text)
+            if is_json
+            else dotenv_values(stream=io.StringIO(text), interpolate=False)
+        )
+    except ValueError:
+        values = {}
+    secrets = {name: str(values[name]) for name in secret_store.SECRET_NAMES if values.get(name)}
+    if "BACKUP_KEYS" not in secrets:
+        raise click.ClickException("--secrets: this is not a secrets file: it has no BACKUP_KEYS")
+    return secrets
+
+
+def quote(value: str | None) -> str:
+    """Quote a value for an .env file."""
+    lines = (value or "").replace("\n", "\\n")
+    return f'"{lines}"' if "\\n" in lines else lines

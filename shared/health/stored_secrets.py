@@ -1,0 +1,87 @@
+"""The reminder to store the secrets away from the server, and its confirmation.
+
+bus_seen               _id "secrets", digest: identifies the secrets in use, recorded by ``watch``
+secrets_confirmations  the audit log: _id, the digest; by, a volunteer id or "operator"; at
+"""
+
+from datetime import datetime
+from typing import TypedDict
+
+from shared.health import store
+from shared.health.checks import Check
+from shared.pages import Both
+from shared.refusal import Conflict
+from shared.storage.audit import AuditLog
+from shared.storage.kernel import BUS_STATUS
+from shared.storage.mongo import Db
+
+COLLECTION = "secrets_confirmations"
+OPERATOR = "operator"
+_NAME, _TITLE = "secrets", Both("密钥保管", "Stored secrets")
+_CONFIRMED = Both(
+    "管理员已确认密钥另有保存。",
+    "An administrator has confirmed that they are stored safely.",
+)
+_NEVER_STORED = Both(
+    "备份不含密钥，没有密钥就无法恢复。",
+    "Backups do not contain the secrets and cannot be restored without them.",
+)
+_CHANGED = Both(
+    "密钥已更换，请重新保存；旧的密钥文件再保留 30 天。",
+    "The keys have changed: store them again, and keep the old file for 30 more days.",
+)
+_WHERE = Both(
+    "将该文件存入 U 盘并锁好，与服务器和备份分开存放，然后在“系统状态”页确认，"
+    "或运行 kindhours secrets confirm。",
+    "Keep that file on a USB stick in a safe, away from the server and the backups. Then confirm "
+    "on the status page, or run kindhours secrets confirm.",
+)
+
+
+class SecretsNotChecked(Conflict):
+    """Raised when ``watch`` has not yet recorded which secrets are in use."""
+
+    zh = "尚未检查密钥，请先在服务器上运行 kindhours watch。"
+    en = "The secrets have not been checked yet. Run kindhours watch on the server first."
+
+
+class Confirmation(TypedDict):
+    """``confirmed`` is None until ``watch`` has run."""
+
+    confirmed: bool | None
+    by: str | None
+    at: datetime | None
+
+
+def remind(database: Db, digest: str, how_to_export: Both, now: datetime) -> None:
+    """Record the secrets in use, and the check that asks for them to be stored."""
+    database[BUS_STATUS].replace_one({"_id": _NAME}, {"digest": digest}, upsert=True)
+    check = Check(_NAME, _TITLE, "ok", _CONFIRMED)
+    if not load(database)["confirmed"]:
+        reason = _CHANGED if database[COLLECTION].find_one() else _NEVER_STORED
+        texts = (reason, how_to_export, _WHERE)
+        text = Both("".join(part.zh for part in texts), " ".join(part.en for part in texts))
+        check = Check(_NAME, _TITLE, "warning", text)
+    store.record(database, check, now, None)
+
+
+def confirm(database: Db, by: str, now: datetime, digest: str | None = None) -> None:
+    """Confirm ``digest``, or else the secrets in use. Idempotent. Raises SecretsNotChecked."""
+    if not (digest := digest or _digest_in_use(database)):
+        raise SecretsNotChecked
+    AuditLog(database, COLLECTION).append_once(digest, by, now, {})
+    if load(database)["confirmed"]:
+        store.record(database, Check(_NAME, _TITLE, "ok", _CONFIRMED), now, None)
+
+
+def load(database: Db) -> Confirmation:
+    """Return whether, by whom and when the secrets in use were confirmed."""
+    if not (digest := _digest_in_use(database)):
+        return Confirmation(confirmed=None, by=None, at=None)
+    entry = database[COLLECTION].find_one({"_id": digest}) or {}
+    return Confirmation(confirmed=bool(entry), by=entry.get("by"), at=entry.get("at"))
+
+
+def _digest_in_use(database: Db) -> str | None:
+    record = database[BUS_STATUS].find_one({"_id": _NAME})
+    return record["digest"] if record else None
