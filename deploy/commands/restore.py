@@ -1,16 +1,21 @@
 """``kindhours restore``: restore a backup into an empty installation."""
 
 import os
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from typing import BinaryIO
 
 import click
 from pymongo import MongoClient
 from rich.console import Console
 
+from deploy.admin.opened_file import InputFile
+from deploy.admin.own_office import mark_own_office
 from deploy.admin.signals import interruptible
+from deploy.backup import rehearsal, status
 from deploy.backup.contents import Document, DocumentBatch, Manifest, read
 from deploy.backup.encryption import Unreadable, decrypt_blocks
+from deploy.backup.failures import BackupFailed
+from deploy.backup.folders import newest_file
 from deploy.backup.loader import NotEmpty, load, require_empty, require_supported_format
 from deploy.backup.post_restore import (
     QueuesStalled,
@@ -19,9 +24,12 @@ from deploy.backup.post_restore import (
     wait_until_drained,
 )
 from deploy.backup.progress_bar import phase
+from deploy.backup.settings import backup_folder
 from deploy.commands import migrate
 from deploy.declare import delete_queues
+from deploy.install import layout
 from deploy.keys import secret_store
+from deploy.keys.secrets_file import parse_secrets
 from deploy.local.discovery import STATE
 from deploy.local.processes import StartFailed
 from deploy.local.run_file import AlreadyRunning
@@ -29,42 +37,83 @@ from deploy.local.stack import Stack
 from deploy.verify.main import print_verdict
 from deploy.verify.readers import open_databases
 from deploy.verify.verifier import Evidence
+from shared.clock import system_clock
+from shared.health.store import SERVICE
 
 _TIMEOUT_SECONDS = 600
+_MAX_SECRETS_BYTES = 2**20
+_INTERRUPTED = "interrupted: the services cannot start until you run this command again"
+_REHEARSAL_INTERRUPTED = "interrupted: the temporary servers are removed"
 
 
 @click.command("restore")
-@click.argument("file", type=click.File("rb"))
+@click.argument("file", type=InputFile(), required=False)
 @click.option("--check", is_flag=True, help="Check FILE's integrity without restoring it.")
+@click.option(
+    "--rehearse",
+    is_flag=True,
+    help="Restore FILE, or else the newest backup, on temporary servers that send no messages.",
+)
+@click.option(
+    "--secrets",
+    "secrets_file",
+    type=InputFile(),
+    help="Use the secrets in this file, which `kindhours secrets export` wrote.",
+)
 @click.option(
     "--other-secrets", is_flag=True, help=("Continue even if keys that the data needs are missing.")
 )
-def command(file: BinaryIO, check: bool, other_secrets: bool) -> None:
+def command(
+    file: BinaryIO | None,
+    check: bool,
+    rehearse: bool,
+    secrets_file: BinaryIO | None,
+    other_secrets: bool,
+) -> None:
     """Restore a backup into an empty installation and verify it.
 
     FILE may be - for standard input. Without MONGO_URI and AMQP_URI, this restores the local
     installation; stop it first. With them, stop all services and restart them when prompted. If the
-    restore is interrupted, run it again.
+    restore is interrupted, run it again. A rehearsal leaves the installation running and unchanged.
     """
     console = Console(highlight=False, emoji=False)
-    secrets = secret_store.load_secrets()
+    is_external = bool(os.environ.get("MONGO_URI")) and not (check or rehearse)
+    if (check and rehearse) or not (file or rehearse):
+        raise click.UsageError("give FILE, --check FILE or --rehearse [FILE]")
+    if secrets_file and is_external:
+        raise click.ClickException("with MONGO_URI, put the secrets in the services' settings")
+    given = parse_secrets(secrets_file.read(_MAX_SECRETS_BYTES)) if secrets_file else None
+    secrets = given or secret_store.load_secrets()
     try:
-        manifest, parts = read(decrypt_blocks(file, secret_store.get_keys("BACKUP_KEYS", secrets)))
+        keys = secret_store.get_keys("BACKUP_KEYS", secrets)
+        manifest, parts = read(decrypt_blocks(file or _open_newest(console), keys))
         require_supported_format(manifest)
         if check:
             _check(manifest, parts, console)
             return
         if (lost := secret_store.missing_keys(manifest.secrets, secrets)) and not other_secrets:
             raise click.ClickException(_missing_keys_message(lost))
-        with interruptible(
-            "interrupted: the services cannot start until you run this command again"
-        ):
-            restore = _restore_external if os.environ.get("MONGO_URI") else _restore_local
-            is_consistent = restore(manifest, parts, console)
-    except (Unreadable, NotEmpty, StartFailed, AlreadyRunning, OSError) as error:
+        with interruptible(_REHEARSAL_INTERRUPTED if rehearse else _INTERRUPTED):
+            if rehearse:
+                is_consistent = _rehearse(secrets, manifest, parts, console)
+            elif is_external:
+                is_consistent = _restore_external(manifest, parts, console)
+            else:
+                is_consistent = _restore_local(given, manifest, parts, console)
+    except AlreadyRunning as error:
+        raise click.ClickException(f"{error}: stop it first, or use --rehearse") from None
+    except (Unreadable, NotEmpty, StartFailed, BackupFailed, OSError) as error:
         raise click.ClickException(str(error)) from None
     if not is_consistent:
         raise SystemExit(1)
+
+
+def _open_newest(console: Console) -> BinaryIO:
+    folder = backup_folder(os.environ)
+    if not (path := newest_file(folder, system_clock())):
+        raise click.ClickException(f"there is no backup in {folder}: name a FILE")
+    console.print(f"rehearsing with {path}", soft_wrap=True, markup=False)
+    return click.get_current_context().with_resource(path.open("rb"))
 
 
 def _check(manifest: Manifest, parts: Iterator[DocumentBatch], console: Console) -> None:
@@ -76,16 +125,53 @@ def _check(manifest: Manifest, parts: Iterator[DocumentBatch], console: Console)
     console.print(f"the backup is intact: data as of {manifest.at:%Y-%m-%d %H:%M:%S} UTC")
 
 
-def _restore_local(manifest: Manifest, parts: Iterator[DocumentBatch], console: Console) -> bool:
-    """Restore into the local stack, running it until the data is verified."""
+def _rehearse(
+    secrets: Mapping[str, str], manifest: Manifest, parts: Iterator[DocumentBatch], console: Console
+) -> bool:
+    """Restore into a temporary stack that has no channel to send messages through."""
 
     def fill(mongo_uri: str) -> None:
         _load_databases(mongo_uri, stack.run.amqp_uri, manifest, parts, console)
+        rehearsal.remove_channels(mongo_uri)
 
-    stack = Stack(STATE, on_status=console.print, before_services=fill)
+    with rehearsal.temporary_folder(STATE, manifest, secrets) as folder:
+        stack = Stack(
+            folder, environment=rehearsal.ENVIRONMENT, on_status=console.print, before_services=fill
+        )
+        with stack:
+            is_consistent = _drain_and_verify(stack.run.mongo_uri, stack.run.amqp_uri, console)
+    console.print(
+        f"The rehearsal {'succeeded' if is_consistent else 'FAILED'}: data as of "
+        f"{manifest.at:%Y-%m-%d %H:%M:%S} UTC. The temporary servers are removed.",
+        soft_wrap=True,
+    )
+    return is_consistent
+
+
+def _restore_local(
+    new_secrets: Mapping[str, str] | None,
+    manifest: Manifest,
+    parts: Iterator[DocumentBatch],
+    console: Console,
+) -> bool:
+    """Restore into the local stack, running it until the data is verified."""
+
+    def fill(mongo_uri: str) -> None:
+        with MongoClient[Document](mongo_uri, appname="restore") as client:
+            if new_secrets:
+                require_empty(client)  # no data may still need the earlier secrets
+                secret_store.adopt(STATE, new_secrets)
+            _load_databases(mongo_uri, stack.run.amqp_uri, manifest, parts, console)
+            if status.load(client[f"kindhours_{SERVICE}"]):  # only an office runs `watch`
+                mark_own_office(STATE)
+
+    url = os.environ.get("PUBLIC_URL")  # for the links in messages
+    environment = {"PUBLIC_URL": url} if url else {}
+    stack = Stack(STATE, environment=environment, on_status=console.print, before_services=fill)
     with stack:
         is_consistent = _drain_and_verify(stack.run.mongo_uri, stack.run.amqp_uri, console)
-    console.print("Start the installation with `kindhours run`.")
+    start = "sudo systemctl start kindhours" if STATE == layout.DATA else "kindhours run"
+    console.print(f"Start the installation with `{start}`.")
     return is_consistent
 
 
@@ -134,5 +220,5 @@ def _missing_keys_message(lost: list[str]) -> str:
     return (
         f"the data needs keys that are missing: {', '.join(lost)}. Restore the secrets "
         "saved with this backup, or continue without them using --other-secrets "
-        "(docs/operate.md)"
+        "(docs/backup.md)"
     )

@@ -1,9 +1,11 @@
 """The installed ``kindhours`` command: load the settings, drop root and run the release."""
 
 import os
+import stat
 import sys
 from pathlib import Path
 
+from deploy.admin.opened_file import open_for_child
 from deploy.install import layout, settings_file
 from deploy.install.errors import InstallError
 
@@ -43,6 +45,10 @@ def main(arguments: list[str]) -> None:
     command = [str(Path(__file__).parents[2] / "kindhours"), *arguments]
     name = arguments[0] if arguments else ""
     if os.geteuid() == 0 and name not in layout.ROOT_COMMANDS:
+        if name == "restore":
+            command[2:] = map(open_for_child, command[2:])
+        if arguments[:3] == ["secrets", "export", "-"] and stat.S_ISREG(os.fstat(1).st_mode):
+            os.fchmod(1, 0o600)  # the shell created the file for all to read
         command = [*setpriv(can_bind=name == "run"), "--", *command]
         environment |= USER_VARIABLES
         os.umask(0o077)

@@ -190,6 +190,7 @@ class Stack:
         self.run.mongo_uri, self.run.amqp_uri = uris.mongo_uri, uris.amqp_uri
         run_file.write(self.folder, self.run)
         self._before_services(uris.mongo_uri)
+        secrets = keys.load_or_generate(self.folder)  # a restore may have brought its own
         self.on_status("starting the services")
         shutil.rmtree(self.folder / "tmp", ignore_errors=True)
         (self.folder / "tmp").mkdir()

@@ -1,7 +1,6 @@
 """A backup while people go home, the machine lost, and all of it on another one: exact."""
 
 import os
-import shutil
 import signal
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -13,12 +12,20 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
+from deploy.admin.own_office import is_own_office
+from deploy.backup.schedule import Schedule
 from deploy.cli import main
 from deploy.commands import restore
 from deploy.demo.temporary_stack import DemoStack
 from deploy.keys import secret_store
+from deploy.local.keys import load_or_generate
 from deploy.local.processes import Process
 from deploy.verify.verifier import Evidence
+from services.notifications.domain.channels import GROUP
+from services.notifications.settings import NotificationSettings
+from services.notifications.store.channel_settings import ChangeStamp, ChannelSettings
+from shared.clock import system_clock
+from tests.integration.notifications.vendors import ROBOT_KEY, vendors
 from tests.journeys.road import MINUTES, Road
 
 PEOPLE = 20
@@ -64,23 +71,65 @@ def standing_still(process: Process) -> Iterator[None]:
         os.kill(process.pid, signal.SIGCONT)
 
 
-def test_what_was_answered_before_the_backup_is_on_the_new_machine(
+@contextmanager
+def group_bot_configured(theatre: DemoStack) -> Iterator[None]:
+    """Store a WeCom bot as the settings page does. The notifications worker must be paused."""
+    database = theatre.stage.databases.notifications
+    keys = secret_store.get_keys("SENDING_KEYS", secret_store.load_secrets())
+    channels = ChannelSettings(database, NotificationSettings(keys=keys))
+    before, stamp = channels.get_record(GROUP), ChangeStamp("a" * 24, theatre.stage.clock.now())
+    channels.save(before, {"language": "zh"}, {"key": ROBOT_KEY}, stamp)
+    try:
+        yield
+    finally:
+        database["sending"].delete_one({"_id": GROUP.name})
+        if before["revision"]:
+            database["sending"].insert_one(before)
+
+
+def back_up_as_watch_does(theatre: DemoStack, monkeypatch: pytest.MonkeyPatch) -> None:
+    database, schedule = theatre.stage.databases.hours, Schedule()
+    with monkeypatch.context() as patch:
+        patch.setenv("KINDHOURS_DATA", str(theatre.stack.folder))
+        schedule.advance(database, system_clock())
+    assert schedule.child
+    assert schedule.child.wait() == 0
+    assert database["bus_seen"].delete_one({"_id": "nightly_backup"}).deleted_count
+
+
+def test_a_nightly_backup_is_rehearsed_silently_and_restored_on_a_new_machine(
     theatre: DemoStack, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    file = tmp_path / "night.kindhours"
+    backups, secrets, new = tmp_path / "backups", tmp_path / "secrets.env", tmp_path / "new"
+    backups.mkdir()
+    monkeypatch.setenv("BACKUP_FOLDER", str(backups))
     roads, shift_id = all_there(theatre)
     move_to(theatre.stack.folder, monkeypatch)
-    bank = theatre.stack.process("hours.worker")
-    with standing_still(bank), ThreadPoolExecutor(2) as hands:
+    typed("secrets", "export", str(secrets))
+    with (
+        standing_still(theatre.stack.process("hours.worker")),
+        standing_still(theatre.stack.process("notifications.worker")),
+        group_bot_configured(theatre),
+        ThreadPoolExecutor(2) as hands,
+    ):
+        roads[0].publish()  # the group has yet to be notified
         leaving = [hands.submit(road.check_out, shift_id) for road in roads]
         leaving[PEOPLE // 4].result()
         answered = {one.result()["attendance_id"] for one in leaving if one.done()}
-        run = theatre.stack.run
-        typed("backup", str(file), MONGO_URI=run.mongo_uri, AMQP_URI=run.amqp_uri)
-    new = tmp_path / "new"
-    new.mkdir()
-    shutil.copy(theatre.stack.folder / "secrets.json", new)
-    move_to(new, monkeypatch)
+        back_up_as_watch_does(theatre, monkeypatch)
     monkeypatch.setattr(restore, "Evidence", partial(Evidence, answered))
-    said = typed("restore", str(file), KINDHOURS_CLOCK_FILE=str(theatre.stage.clock.path))
-    assert said.count("✓") == 8, said
+    monkeypatch.setenv("KINDHOURS_CLOCK_FILE", str(theatre.stage.clock.path))
+    with vendors() as wecom:
+        monkeypatch.setenv("GROUP_ADDRESS", f"{wecom.address}/cgi-bin/webhook/send")
+        output = typed("restore", "--rehearse", GROUP_KEY=ROBOT_KEY)
+        assert output.count("✓") == 8, output
+        assert not (theatre.stack.folder / "rehearsal").exists()
+        assert wecom.asked == 0
+
+        passwords = load_or_generate(new)  # as a new installation does
+        move_to(new, monkeypatch)
+        output = typed("restore", "--secrets", str(secrets), str(*backups.glob("*.kindhours")))
+        assert output.count("✓") == 8, output
+        assert wecom.asked > 0, "the real restore decrypts the bot's key and sends"
+    assert load_or_generate(new)["MONGO_ROOT"] == passwords["MONGO_ROOT"]
+    assert is_own_office(new)
