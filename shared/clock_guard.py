@@ -5,9 +5,10 @@ result in one ``ClockRecord``: the document "clock" of the collection ``bus_seen
 """
 
 import socket
+import threading
 import time
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from functools import cache
 from pathlib import Path
@@ -164,14 +165,16 @@ class ClockGuard:
     on_change: Callable[[Hold | None], None] = lambda _: None
     _saved: Reading | None = None
     _state: ClockState | None = None
+    _lock: threading.Lock = field(default_factory=threading.Lock)
 
     def check(self) -> Callable[[], None] | None:
         """Return None during a hold, or else a function that raises ClockJumped after a jump."""
-        start, is_simulated = self._read()
-        if self._is_outdated(start, is_simulated):
-            self._save(start, is_simulated)
-        if self._state is None or self._state["hold"]:
-            return None
+        with self._lock:  # or a job's reading from before a jump could undo another's hold
+            start, is_simulated = self._read()
+            if self._is_outdated(start, is_simulated):
+                self._save(start, is_simulated)
+            if self._state is None or self._state["hold"]:
+                return None
 
         def raise_if_jumped() -> None:
             now, is_simulated = self._read()

@@ -18,7 +18,7 @@ from services.volunteers.store.accesses import AccessLog
 from services.volunteers.store.channels import ChannelReplica
 from services.volunteers.store.data_requests import DataRequests
 from services.volunteers.store.encryption import Vault
-from services.volunteers.store.format import build_format
+from services.volunteers.store.format import FORMAT
 from services.volunteers.store.former_identities import FormerIdentities
 from services.volunteers.store.import_lookups import ImportLookups
 from services.volunteers.store.inventory import INVENTORY
@@ -87,11 +87,10 @@ class Store:
         self.throttles = Throttles(database)
         self.reset_codes = ResetCodes(database)
         self.accesses = AccessLog(database)
-        self._accesses_days = settings.accesses_days
 
     def prepare(self) -> None:
         """Migrate the database to this release's schema. Idempotent."""
-        migrate(self.database, build_format(self._accesses_days))
+        migrate(self.database, FORMAT)
 
     def transaction(self, work: Callable[[ClientSession], Result]) -> Result:
         """Run ``work`` in a transaction. See shared.storage.mongo.transaction."""
