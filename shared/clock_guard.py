@@ -14,18 +14,20 @@ from functools import cache
 from pathlib import Path
 from typing import TypedDict, cast
 
+from pymongo.database import Database
+
 from shared.clock import TOLERANCE, Clock, system_clock
 from shared.json_types import JsonDict
 from shared.logs import logger
-from shared.storage.kernel import BUS_STATUS
-from shared.storage.mongo import Db
+
+Db = Database[JsonDict]  # shared.storage asks this module, which therefore must not import it
 
 MAX_DOWNTIME = timedelta(days=21)
 """The longest time that a machine may be off without a confirmation."""
 _SETTLING_SECONDS = 3600  # after booting, a machine may still have to fetch the time
 _SAVE_SECONDS = 50
 _HELD_POLL_SECONDS = 2
-_ID = "clock"
+_COLLECTION, _ID = "bus_seen", "clock"
 _REMEMBERED_CONFIRMATIONS = 100
 
 
@@ -128,7 +130,7 @@ def assess(state: ClockState | None, now: Reading, confirmed: datetime | None = 
 
 
 def _load(database: Db) -> ClockRecord:
-    return cast(ClockRecord, database[BUS_STATUS].find_one({"_id": _ID}) or {})
+    return cast(ClockRecord, database[_COLLECTION].find_one({"_id": _ID}) or {})
 
 
 def find_hold(database: Db, now: datetime) -> Hold | None:
@@ -152,7 +154,7 @@ def save_confirmations(database: Db, confirmations: Iterable[JsonDict]) -> None:
             "$set": {"confirmed": datetime.fromisoformat(confirmed)},
             "$push": {"confirmation_ids": {"$each": [key], "$slice": -_REMEMBERED_CONFIRMATIONS}},
         }
-        database[BUS_STATUS].update_one({"_id": _ID, "confirmation_ids": {"$ne": key}}, change)
+        database[_COLLECTION].update_one({"_id": _ID, "confirmation_ids": {"$ne": key}}, change)
 
 
 @dataclass
@@ -196,7 +198,7 @@ class ClockGuard:
         return now["uptime"] - self._saved["uptime"] > max_age or _has_jumped(self._saved, now)
 
     def _save(self, now: Reading, is_simulated: bool) -> None:
-        rows, record = self.database[BUS_STATUS], _load(self.database)
+        rows, record = self.database[_COLLECTION], _load(self.database)
         before, confirmed = record.get("state"), record.get("confirmed")
         state = assess(None if is_simulated else before, now, confirmed)
         state["is_simulated"] = is_simulated
