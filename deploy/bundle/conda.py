@@ -125,6 +125,8 @@ if __name__ == "__main__":
         else:
             asyncio.run(install(Path(arguments[0]), Path(arguments[1]), arguments[2:]))
     except (Exception, SystemExit) as error:
-        print(mirrors.without_password(" ".join(str(error).split())), file=sys.stderr, flush=True)
+        message, *causes = " ".join(str(error).split()).split(" Caused by: ")
+        reason = ": ".join([message, *causes[-1:]])
+        print(mirrors.without_password(reason), file=sys.stderr, flush=True)
         os._exit(1)
     os._exit(0)
