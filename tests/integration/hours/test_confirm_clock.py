@@ -43,7 +43,9 @@ def test_confirmation_is_logged_and_ends_the_hold(bank, api, bearer):
 
 
 def test_form_from_before_another_jump_is_refused(bank, api, visitor):
-    form = visitor(api.application, OTHER, ADMINISTRATOR).get("/hours/parts/clock").forms[0]
+    browser = visitor(api.application, OTHER, ADMINISTRATOR)
+    browser.get("/office/health")
+    form = browser.get("/hours/parts/clock").forms[0]
     bank.clock.advance(days=1)
     form.submit(status=409)
     assert bank.database.clock_confirmations.count_documents({}) == 0
