@@ -123,6 +123,6 @@ def _last_error() -> str:
 
 def error_in(output: str) -> str:
     """Return the last error message in a command's output, or else its last line."""
-    _, marker, error = output.strip().rpartition("Error: ")
+    _, marker, error = f"\n{output.strip()}".rpartition("\nError: ")
     lines = error.splitlines() or ["it printed nothing"]
     return f"{lines[0]} {lines[-1]}" if marker and len(lines) > 1 else lines[-1]

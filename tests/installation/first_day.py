@@ -72,6 +72,21 @@ def publish(page, start):
     return activity["shifts"][0]["shift_id"]
 
 
+def listed_shifts(page):
+    activities = api(page, "GET", "activities", token=access_token(page, VOLUNTEER))["items"]
+    return {shift["shift_id"] for activity in activities for shift in activity["shifts"]}
+
+
+def sign_in(page):
+    """Sign the volunteer in, in place of any earlier session."""
+    page.context.clear_cookies()
+    page.goto("/sign-in")
+    page.fill("main [name=phone]", VOLUNTEER)
+    page.fill("main [name=password]", PASSWORD)
+    page.press("main [name=password]", "Enter")
+    page.wait_for_url(lambda url: "/sign-in" not in url)
+
+
 def register_and_sign_up(page):
     page.goto("/register")
     number = identity_number("330481", date(1962, 5, 4), "female", Random(7))

@@ -50,6 +50,14 @@ class Host:
         run(*self.enter, "ip", "link", "set", "eth0", "up")
         return self
 
+    def take_address(self, other, address):
+        """Replace ``other`` on the network. Its neighbours remember its hardware address."""
+        hardware = run(*other.enter, "ip", "-brief", "link", "show", "eth0").stdout.split()[2]
+        run(*other.enter, "ip", "link", "delete", "eth0")
+        run(*self.enter, "ip", "address", "flush", "dev", "eth0")
+        run(*self.enter, "ip", "link", "set", "eth0", "address", hardware)
+        run(*self.enter, "ip", "address", "add", f"{address}/24", "dev", "eth0")
+
 
 def new_switch(cleanup):
     switch = Host(cleanup)
@@ -116,8 +124,18 @@ class Server(Host):
         """Return the path at which this machine sees the running host's file ``name``."""
         return Path(f"/proc/{self._init.pid}/root{name}")
 
-    def resize_disk(self, size):
-        run(*self.enter, "mount", "-o", f"remount,size={size}", self.folder / "disk")
+    def resize_disk(self, size, *, check=True):
+        options = f"remount,size={size}"
+        return run(*self.enter, "mount", "-o", options, self.folder / "disk", check=check)
+
+    def leave_free(self, free_bytes):
+        """Fill the disk by shrinking it, which takes no memory."""
+
+        def shrink():  # refused if the servers have written more meanwhile
+            size = shutil.disk_usage(self.path("/var/lib")).used + free_bytes
+            return self.resize_disk(size, check=False).returncode == 0
+
+        wait_for(shrink, "a smaller disk")
 
     def _new_group(self, kind, controller):
         """Create a control group below our own. Returns None if there is no such hierarchy."""

@@ -1,7 +1,8 @@
-"""One server's life, in order: refusals, installation, first day and a power cut."""
+"""One office's life, in order: installation, first day, faults, upgrades and a new server."""
 
 import os
 import re
+import shutil
 import subprocess
 import sys
 import time
@@ -12,16 +13,18 @@ import pytest
 from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.demo.waiting import wait_for
 from shared.contracts.catalogue import SERVICES
+from shared.version import VERSION
 from tests.browser.visits import until
-from tests.installation import first_day
+from tests.installation import first_day, releases
 from tests.installation.conftest import DOMAIN
-from tests.installation.hosts import run
+from tests.installation.hosts import PATH, run
 from tests.moments import START
 
 pytestmark = pytest.mark.timeout(1200)
 URL = f"https://{DOMAIN}"
 INSTALL = "/root/bundle/kindhours install"
 PEBBLE = "--acme-directory https://acme.test:14000/dir --acme-ca /media/office.pem"
+BACKUPS, SECRETS = "/var/backups/kindhours", "/var/lib/kindhours/secrets.json"
 TRACES = (
     "ls -d /opt/kindhours /var/lib/kindhours /var/backups/kindhours /etc/kindhours "
     "/usr/local/bin/kindhours /etc/systemd/system/kindhours.service "
@@ -37,7 +40,7 @@ def clock(lab):
 @pytest.fixture(scope="module")
 def state():
     """What earlier steps leave for later ones."""
-    return {}
+    return {"shifts": []}
 
 
 @pytest.fixture
@@ -81,6 +84,34 @@ def verify(server):
     deadline = time.monotonic() + 180
     while server.sh("kindhours verify", check=time.monotonic() > deadline).returncode:
         time.sleep(2)
+
+
+def publish(state, clock):
+    """Publish one more activity, which no later step may lose."""
+    start = clock.now() + timedelta(days=3 + len(state["shifts"]))
+    state["shifts"].append(first_day.publish(state["volunteer"], start))
+
+
+def assert_whole(server, state):
+    """The volunteer sees her hours and every published activity, and the data is consistent."""
+    until(state["volunteer"], "/hours", first_day.TITLE, seconds=60)
+    assert {*state["shifts"]} <= first_day.listed_shifts(state["volunteer"])
+    verify(server)
+
+
+def installed(server):
+    """Describe the release in use, the process that runs it and what an upgrade may leave."""
+    return server.sh(
+        "kindhours --version; systemctl show -p MainPID kindhours; "
+        f"ls /opt/kindhours /opt/kindhours/releases {BACKUPS}"
+    ).stdout
+
+
+def assert_old_release_is_back(lab, server, phone, state):
+    wait_until_serving(lab, phone)
+    assert server.sh("kindhours --version").stdout == f"kindhours {VERSION}\n"
+    assert not list(server.path("/var/lib/kindhours").glob("upgrade-*"))
+    assert_whole(server, state)
 
 
 def test_a_port_in_use_is_named(server):
@@ -164,3 +195,131 @@ def test_it_serves_again_after_a_power_cut(lab, server, phone, state, report):
     report("power cut to serving", started)
     until(state["volunteer"], "/hours", first_day.TITLE)
     verify(server)
+
+
+def test_it_serves_again_after_every_process_is_killed(lab, server, phone, clock, state, report):
+    publish(state, clock)
+    started = time.monotonic()
+    server.sh("systemctl kill --signal=KILL kindhours")
+    wait_until_serving(lab, phone)
+    report("killed to serving", started)
+    assert_whole(server, state)
+
+
+def test_it_serves_again_after_a_full_disk(lab, server, phone, clock, state, report):
+    mongod = server.sh("pgrep -x mongod").stdout
+    server.leave_free(0)
+    assert "No space left" in server.sh("echo x | cat > /var/lib/probe", check=False).stderr
+    server.sh(f"kill -KILL {mongod}")  # as at its next write to a new block
+    wait_for(lambda: fetch(lab, phone, f"{URL}/hours/readyz").returncode, "the outage")
+    assert server.sh("kindhours doctor", check=False).returncode == 1
+    server.resize_disk("8g")
+    started = time.monotonic()
+    wait_until_serving(lab, phone)
+    report("free disk to serving", started)
+    publish(state, clock)
+    assert_whole(server, state)
+
+
+def test_a_blocked_broker_is_reported_and_loses_no_event(server, clock, state):
+    def is_reported():
+        return "blocked" in server.sh("kindhours doctor", check=False).stdout
+
+    server.leave_free(45_000_000)  # below RabbitMQ's limit
+    log = server.path("/var/lib/kindhours/logs/rabbitmq.log")
+    alarms = log.read_text().count("alarm set")
+    wait_for(lambda: log.read_text().count("alarm set") > alarms, "the broker's alarm")
+    publish(state, clock)
+    wait_for(is_reported, "the doctor's report", seconds=180)
+    assert server.sh("kindhours verify", check=False).returncode == 1
+    server.resize_disk("8g")
+    assert_whole(server, state)
+
+
+def test_a_missing_nightly_backup_is_written_unasked(lab, server, state):
+    """The schedule follows the real clock, so the test removes the backup of this night."""
+    folder = server.path(BACKUPS)
+    wait_for(lambda: any(folder.glob("*.kindhours")), "the first backup", seconds=180)
+    server.sh(f"rm {BACKUPS}/*.kindhours")
+    wait_for(lambda: any(folder.glob("*.kindhours")), "the backup", seconds=180)
+    backup = max(folder.glob("*.kindhours"))
+    for file, name in ((backup, "last-night.kindhours"), (server.path(SECRETS), "secrets.json")):
+        shutil.copyfile(file, lab.media / name)
+    state["backed up"] = [*state["shifts"]]
+
+
+def test_an_upgrade_is_refused_before_anything_changes(server):
+    before = installed(server)
+    older = releases.derive(server, "older", "0.3.9")
+    assert f"older than the installed {VERSION}" in refusal(server, older)
+    damaged = releases.derive(server, "damaged", "98.0.0")
+    server.resize_disk("1g")
+    assert "too little disk space in /var/lib" in refusal(server, damaged)
+    server.resize_disk("8g")
+    releases.replace(server.path("/root/damaged/LICENSE"), "")
+    assert "the bundle is damaged: LICENSE" in refusal(server, damaged)
+    assert "could not reach the servers' channel" in refusal(server, "kindhours upgrade")
+    assert installed(server) == before
+
+
+def test_a_power_cut_in_a_migration_brings_the_old_release_back(lab, server, phone, clock, state):
+    state["faulty"] = releases.derive(server, "faulty", "98.0.0", releases.DELETE_JOURNALS)
+    publish(state, clock)
+    (lab.media / "hold").touch()
+    upgrade = server.spawn(*server.command(state["faulty"]), env={"PATH": PATH})
+    is_migrating = server.path(releases.MIGRATED).exists
+    wait_for(lambda: is_migrating() or upgrade.poll() is not None, "the migration", seconds=600)
+    assert "another installation or upgrade is in progress" in refusal(server, state["faulty"])
+    assert "an upgrade is in progress" in refusal(server, "kindhours verify")
+    server.cut_power()
+    (lab.media / "hold").unlink()
+    server.boot()
+    assert_old_release_is_back(lab, server, phone, state)
+
+
+def test_an_upgrade_that_loses_hours_is_undone(lab, server, phone, clock, state, report):
+    publish(state, clock)
+    options = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
+    upgrade = server.spawn(*server.command(state["faulty"]), env={"PATH": PATH}, **options)
+    assert any("stopping Kindhours" in line for line in upgrade.stdout), upgrade.stderr.read()
+    started = time.monotonic()
+    assert any("verifying the migrated" in line for line in upgrade.stdout), upgrade.stderr.read()
+    listeners = server.sh("ss -Hltn | awk '{print $4}'").stdout.split()
+    assert "127.0.0.2:443" in listeners
+    assert all(address.startswith(("127.", "[::1]")) for address in listeners)
+    assert fetch(lab, phone, URL).returncode
+    [line] = upgrade.communicate()[1].splitlines()
+    report("outage of a failed upgrade", started)
+    assert upgrade.returncode == 1
+    assert f"Kindhours {VERSION} is back with its data" in line
+    assert "the migrated data fails `kindhours verify`" in line
+    assert "98.0.0" not in installed(server)
+    assert_old_release_is_back(lab, server, phone, state)
+
+
+def test_an_upgrade_installs_the_release_and_patched_servers(server, clock, state, report):
+    newer = releases.derive(server, "newer", "99.0.0")
+    mirror, caddy = releases.make_channel(server, "caddy")
+    server.sh(f"echo CONDA_CHANNEL_ALIAS={mirror} >> /etc/kindhours/kindhours.env")
+    server.sh("mkdir /opt/kindhours/releases/0.0.1")
+    started = time.monotonic()
+    output = server.sh(newer).stdout
+    report("upgrade", started)
+    assert re.search(rf"updated caddy \S+ → {caddy}", output)
+    [backup] = re.findall(rf"{BACKUPS}/\S+\.kindhours", output)
+    server.sh(f"kindhours restore --check {backup}")
+    assert "/releases/99.0.0-" in server.sh("ps -o args= -C caddy").stdout
+    kept = server.sh("ls /opt/kindhours/releases").stdout.split()
+    assert [name.partition("-")[0] for name in kept] == [VERSION, "99.0.0"]
+    publish(state, clock)
+    assert_whole(server, state)
+    before = installed(server)
+    assert "the servers are current" in server.sh("kindhours upgrade").stdout
+    assert installed(server) == before
+
+
+def test_uninstalling_leaves_only_the_data(server):
+    server.sh("kindhours uninstall")
+    left = server.sh(TRACES, check=False).stdout.splitlines()[:-1]
+    assert left == ["/etc/kindhours", BACKUPS, "/var/lib/kindhours"]
+    assert "was not installed here" in refusal(server, "/root/bundle/kindhours upgrade")
