@@ -43,11 +43,12 @@ faults: setup ## kill and freeze processes and cluster nodes under load, then ve
 compose-test: ## build the containers, start them with HTTPS, use and remove them (needs Docker)
 	@sh deploy/docker/smoke_test.sh
 
-lint: setup ## check style, types and import rules
+lint: setup ## check style, types, import rules and the tests that the manual cites
 	@$(PYTHON) -m ruff check .
 	@$(PYTHON) -m ruff format --check .
 	@$(PYTHON) -m mypy
 	@.venv/bin/lint-imports
+	@$(PYTHON) -m deploy.documents.evidence
 
 bench: setup ## measure and write docs/benchmarks.md; make bench ONLY=rush EVENTS=5000 for a quick one
 	@sh deploy/setup.sh bench

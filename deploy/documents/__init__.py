@@ -1,1 +1,1 @@
-"""Generate docs/events.md and docs/asyncapi.json from the event contracts and catalogue."""
+"""Generate the event documentation, and check the code and tests that the manual cites."""

@@ -2,7 +2,6 @@
 
 import ast
 import sys
-from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
 
@@ -10,7 +9,6 @@ ROOT = Path(__file__).resolve().parents[2]
 SERVICES = tuple(
     sorted(path.name for path in (ROOT / "services").iterdir() if (path / "__init__.py").exists())
 )
-Function = ast.FunctionDef | ast.AsyncFunctionDef
 
 
 def files(*folders: str) -> list[Path]:
@@ -55,9 +53,3 @@ def imports_of(path: Path) -> set[str]:
 
 def is_standard(module: str) -> bool:
     return module.split(".")[0] in sys.stdlib_module_names
-
-
-def functions_of(path: Path) -> Iterator[Function]:
-    for node in ast.walk(tree_of(path)):
-        if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef):
-            yield node

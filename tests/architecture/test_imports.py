@@ -5,7 +5,6 @@ import sys
 from pathlib import Path
 
 import pytest
-from importlinter.cli import lint_imports
 
 from tests.architecture.sources import (
     ROOT,
@@ -32,12 +31,6 @@ DESCRIBED = (
 )
 PARSERS = ("shared.cells", "shared.numbers", "shared.text")
 BUS = ("nameko", "kombu", "eventlet", "amqp")
-
-
-def test_the_layers_hold(capsys: pytest.CaptureFixture[str]) -> None:
-    """The contracts stand in .importlinter."""
-    failed = lint_imports(config_filename=str(ROOT / ".importlinter"), no_cache=True)
-    assert not failed, capsys.readouterr().out
 
 
 @pytest.mark.parametrize("path", in_layer("domain"), ids=name_of)
