@@ -1,13 +1,14 @@
 # `make` alone lists the targets. Every target does the set-up it needs.
 .DEFAULT_GOAL := help
-.PHONY: help setup run demo test system browser faults compose-test lint bench bundle pictures clean
+.PHONY: help setup run demo test system coverage browser faults compose-test lint bench bundle pictures clean
 PYTHON := .venv/bin/python
 # Otherwise each of the many processes that commands and tests start would compile the source again.
 unexport PYTHONDONTWRITEBYTECODE
 ARGS ?=
 WITHOUT_BROWSER ?= skip
 PARALLEL := -n 2 --dist loadfile --no-loadscope-reorder
-SYSTEM_TESTS := $(addprefix tests/,browser faults journeys releases benchmarks installation integration/deploy)
+# tests/suites.py divides the tests between the quick suite and the system suite.
+QUICK := $(if $(ARGS),,SUITE=quick)
 VOLUNTEERS ?= 3000
 ONLY ?=
 EVENTS ?= 50000
@@ -27,11 +28,18 @@ demo: setup ## simulate a season and verify the hours; make demo VOLUNTEERS=300 
 
 test: setup ## run unit and integration tests; make test ARGS="tests/unit -k hours" for a subset
 	@sh deploy/setup.sh optional-browser
-	@WITHOUT_BROWSER=$(WITHOUT_BROWSER) $(PYTHON) -m pytest $(or $(ARGS),$(PARALLEL) $(SYSTEM_TESTS:%=--ignore=%))
+	@$(QUICK) WITHOUT_BROWSER=$(WITHOUT_BROWSER) $(PYTHON) -m pytest $(or $(ARGS),$(PARALLEL))
 
 system: setup ## run system tests: browser, fault injection, installation, upgrade, backup
 	@sh deploy/setup.sh browser
-	@$(PYTHON) -m pytest $(PARALLEL) $(SYSTEM_TESTS) $(ARGS)
+	@SUITE=system $(PYTHON) -m pytest $(PARALLEL) $(ARGS)
+
+coverage: setup ## report the line and branch coverage of make test for each feature; ARGS as for test
+	@$(PYTHON) -m coverage erase
+	@$(QUICK) $(PYTHON) -m coverage run -m pytest $(or $(ARGS),$(PARALLEL))
+	@$(PYTHON) -m coverage combine --quiet
+	@$(PYTHON) -m coverage json --quiet -o var/coverage/report.json
+	@$(PYTHON) -m tests.coverage_report var/coverage/report.json
 
 browser: setup ## run all browser scenarios: phone and desktop, both languages, JavaScript on and off
 	@sh deploy/setup.sh browser

@@ -8,12 +8,14 @@ import os
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack
 from datetime import datetime, timedelta
+from pathlib import Path
 from typing import Any
 
 import pytest
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from flask import Flask, request_finished
+from jinja2 import FileSystemBytecodeCache
 from playwright.sync_api import Browser
 from pymongo import MongoClient
 from rich.console import Console
@@ -31,19 +33,40 @@ from shared.web import revocation_cache
 from tests.answers import Listener
 from tests.chromium import opened_chromium
 from tests.contexts import NOW
+from tests.databases import drop_spare_databases
 from tests.moments import START
 from tests.pages import open_browser
 from tests.side_by_side import Pieces, astray, needs_whole, place_of
+from tests.suites import QUICK, SYSTEM_FOLDERS, is_selected
 
 revocation_cache.RELOAD_SECONDS = (
     0.0  # whose access ended is known at the next request, not after seconds
 )
 
 
+def pytest_ignore_collect(collection_path: Path) -> bool | None:
+    return True if QUICK and collection_path in SYSTEM_FOLDERS else None
+
+
+def pytest_collectstart() -> None:
+    """Collection creates millions of objects and hardly any garbage."""
+    gc.disable()
+
+
 def pytest_collection_finish() -> None:
     """Keep the garbage collector from rescanning the imported modules and collected tests."""
     gc.freeze()
     gc.set_threshold(20_000)
+    gc.enable()
+
+
+@pytest.fixture(scope="session", autouse=True)
+def compiled_templates(tmp_path_factory: pytest.TempPathFactory) -> None:
+    """Compile each template once per run instead of once per application and process."""
+    own = tmp_path_factory.getbasetemp()
+    folder = (own.parent if "PYTEST_XDIST_WORKER" in os.environ else own) / "templates"
+    folder.mkdir(exist_ok=True)
+    Flask.jinja_options = {"bytecode_cache": FileSystemBytecodeCache(str(folder))}
 
 
 class SettableClock:
@@ -66,6 +89,7 @@ def mongo_uri() -> Iterator[str]:
     """A replica set of one node."""
     if given := os.environ.get("KINDHOURS_TEST_MONGO_URI"):
         yield given
+        drop_spare_databases(given)
         return
     with temporary_mongo(durable=False) as uri:
         # The tests' clock is in the past. MongoDB would expire their sessions by the real one.
@@ -80,7 +104,7 @@ def amqp_uri() -> Iterator[str]:
     if given := os.environ.get("KINDHOURS_TEST_AMQP_URI"):
         yield given
         return
-    with temporary_rabbitmq() as uri:
+    with temporary_rabbitmq(durable=False) as uri:
         yield uri
 
 
@@ -111,9 +135,11 @@ def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> Pieces:
     return Pieces(config, log)
 
 
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """One process alone has the whole system last, so that it runs beside no others; of two,
     one begins with it."""
+    config.hook.pytest_deselected(items=[item for item in items if not is_selected(item)])
+    items[:] = filter(is_selected, items)
     if lost := [item.nodeid for item in items if astray(item)]:
         raise pytest.UsageError(f"tests/side_by_side.py does not see what they share: {lost}")
     if "PYTEST_XDIST_WORKER" in os.environ:

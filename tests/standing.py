@@ -9,6 +9,8 @@ from typing import Any
 import pytest
 from flask import Flask
 
+from tests.databases import filled_collections, restore
+
 Plain = dict[str, Any]
 
 
@@ -43,15 +45,13 @@ class Standing:
 
 def find_everywhere(database: Any, *stages: Plain) -> list[Plain]:
     """Run ``stages`` on all data collections, in one query, adding ``collection``."""
-    ours = {"name": {"$not": {"$regex": "^system|^format$"}}}
     unions = [
         {"$unionWith": {"coll": name, "pipeline": [*stages, {"$set": {"collection": name}}]}}
-        for name in database.list_collection_names(filter=ours)
+        for name in filled_collections(database)
     ]
     return list(database["none"].aggregate(unions))
 
 
 def emptied(database: Any) -> None:
     """Delete all documents but that of the format."""
-    for row in find_everywhere(database, {"$limit": 1}, {"$project": {"_id": 1}}):
-        database[row["collection"]].delete_many({})
+    restore(database, {})

@@ -35,9 +35,12 @@ def temporary_mongo(*, cache: str = "0.25", durable: bool = True) -> Iterator[st
 
 
 @contextmanager
-def temporary_rabbitmq() -> Iterator[str]:
-    """Yield the URI of a new broker, for a user with all permissions."""
-    with _folder() as folder:
+def temporary_rabbitmq(*, durable: bool = True) -> Iterator[str]:
+    """Yield the URI of a new broker, for a user with all permissions.
+
+    Unless ``durable``, data is kept in memory if there is room.
+    """
+    with _folder(None if durable else _ram_disk()) as folder:
         chosen = {name: ports.free_port() for name in ("amqp", "distribution", "epmd")}
         password = secrets.token_urlsafe(12)
         definitions = users.definitions([users.operator(password)])

@@ -24,6 +24,7 @@ from shared.settings import Settings
 from shared.storage import outbox
 from shared.storage.mongo import Document, connect
 from tests.contexts import context_of
+from tests.databases import build_once
 from tests.integration.activities.samples import (
     COUNTY,
     ORGANISER,
@@ -69,6 +70,9 @@ class Office:
         self.store = store or Store(connect(settings))
         app = app or wsgi.create(settings, clock=clock, own=self.own)
         self.client: FlaskClient = app.test_client()
+        build_once(self.store.database, f"county at {clock.now}", self._add_county)
+
+    def _add_county(self) -> None:
         for organisation_id in (COUNTY, TOWN, OTHER):
             self.organisation(organisation_id)
         self.volunteer(ORGANISER, name="王组织")

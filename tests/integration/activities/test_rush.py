@@ -21,6 +21,8 @@ from shared.storage.mongo import Document
 from tests.integration.activities.office import Office
 from tests.integration.activities.samples import ids, shift_fields
 
+pytestmark = pytest.mark.system
+
 CLAIMS = 200
 
 

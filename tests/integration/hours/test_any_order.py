@@ -5,6 +5,7 @@ import random
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, NamedTuple
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
@@ -16,6 +17,7 @@ from services.hours.operations.reverse_journal import reverse_journal
 from services.hours.store import accounts, journals
 from shared.auth import Grant, Identity
 from tests.integration.hours.conftest import Bank
+from tests.suites import examples
 from tests.unit.hours.attendances import ZONE, attendance
 
 Data = dict[str, Any]
@@ -87,8 +89,9 @@ def kept(bank: Bank) -> Kept:
     return Kept(standing_minutes(bank), sum(row["minutes"] for row in rows), ledger)
 
 
+@pytest.mark.sampled
 @settings(
-    max_examples=60, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
+    **examples(60), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
 )
 @given(season(), st.data())
 def test_order_repeats_and_batches_do_not_matter(
@@ -105,8 +108,9 @@ def test_order_repeats_and_batches_do_not_matter(
     assert kept(bank) == Kept(expected, volunteers=sum(expected.values()), ledger=0)
 
 
+@pytest.mark.sampled
 @settings(
-    max_examples=30, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
+    **examples(30), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
 )
 @given(season(), st.data())
 def test_reversals_between_deliveries_stay(

@@ -14,6 +14,7 @@ from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.conftest import Bank, organisation, person
 from tests.integration.hours.matrix import COUNTY, HER, PATH, TOWN, WHO
 from tests.integration.hours.test_access import ROUTES, SUBJECTS
+from tests.suites import sample
 from tests.unit.hours.attendances import attendance
 
 WRONG: tuple[Any, ...] = (
@@ -42,18 +43,18 @@ def caller(expected: list[int]) -> str:
     return next(served)
 
 
-def bodies(body: Mapping[str, Any]) -> Iterator[tuple[str, Any, dict[str, Any]]]:
+def bodies(route: str, body: Mapping[str, Any]) -> Iterator[tuple[str, Any, dict[str, Any]]]:
     for name in body:
-        for wrong in WRONG:
+        for wrong in sample(WRONG, f"{route} {name}"):
             yield name, wrong, {**body, name: wrong}
 
 
-def addresses(path: str) -> Iterator[str]:
+def addresses(route: str, path: str) -> Iterator[str]:
     """The path with each value of its query exchanged."""
     road, _, query = path.partition("?")
     pairs = parse_qsl(query)
     for index, (name, _) in enumerate(pairs):
-        for wrong in WRONG:
+        for wrong in sample(WRONG, f"{route} {name}"):
             changed = [*pairs[:index], (name, wrong), *pairs[index + 1 :]]
             yield f"{road}?{urlencode(changed)}"[:8000]
 
@@ -78,6 +79,7 @@ def prepared(route: str, town: Bank) -> tuple[str, dict[str, Any] | None]:
     return ROUTES[route].filled(prepare(town) if prepare else own)
 
 
+@pytest.mark.sampled
 @pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.parametrize("route", [name for name, one in ROUTES.items() if one.body])
 def test_a_wrong_field_is_refused_whole(
@@ -104,13 +106,16 @@ def test_a_wrong_field_is_refused_whole(
         assert answer.content_type == "application/problem+json", told
         return True
 
-    turned_away = [(name, sent) for name, _, sent in bodies(body or {}) if refused(name, sent)]
+    turned_away = [
+        (name, sent) for name, _, sent in bodies(route, body or {}) if refused(name, sent)
+    ]
     before = books(town)
     again = [refused(name, sent) for name, sent in turned_away]
     assert all(again)
     assert books(town) == before
 
 
+@pytest.mark.sampled
 @pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.parametrize("route", [name for name, one in ROUTES.items() if "?" in one.path])
 def test_a_wrong_query_is_refused(
@@ -118,7 +123,7 @@ def test_a_wrong_query_is_refused(
 ) -> None:
     who = WHO[caller(ROUTES[route].expected)]
     path, _ = prepared(route, town)
-    for address in addresses(path):
+    for address in addresses(route, path):
         headers = bearer(*who) if who else {}
         answer = api.open(address, method=ROUTES[route].method, headers=headers)
         assert answer.status_code < 500, (address[:300], answer.get_data(as_text=True))

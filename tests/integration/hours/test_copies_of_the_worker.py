@@ -23,6 +23,8 @@ from tests.integration.hours.conftest import Bank
 from tests.integration.volunteers.test_worker import until
 from tests.unit.hours.attendances import attendance, recorded
 
+pytestmark = pytest.mark.system
+
 QUEUE = "hours.credit_attendance"
 MESSAGES, EACH = 30, 20
 Copy = subprocess.Popen[bytes]

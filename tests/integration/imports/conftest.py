@@ -109,7 +109,6 @@ def _forget(database: Db) -> None:
 def volunteers(register: Standing, clock: Any, bearer: Callable[..., dict[str, str]]) -> Office:
     emptied(register.store.database)
     store = VolunteerStore(register.store.database, OWN)
-    store.prepare()
     town = new_node(TOWN, "幸福镇", "town", "310101001", None, clock())
     for node in (
         town,

@@ -69,7 +69,6 @@ class Installation:
         for context in self.contexts.values():
             emptied(context.store.database)
         context, self.root, self.user_id = self.contexts["volunteers"], new_id(), new_id()
-        context.store.prepare()
         root = new_node(self.root, "黄浦区妇联", "county", "310101", None, self.clock())
         context.store.organisations.insert(root, self.clock())
         user = {"volunteer_id": self.user_id, "name": "周雅静", "sex": "female", "phone": None}

@@ -7,10 +7,14 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
+import pytest
+
 from shared.storage.mongo import Busy
 from shared.tables import write_csv
 from tests.integration.imports.conftest import Office
 from tests.integration.imports.lists import HEAD, counts, line
+
+pytestmark = pytest.mark.system
 
 ROOT = Path(__file__).parents[3]
 PEOPLE, STEP = 300, 100

@@ -1,5 +1,6 @@
 """All five services in one process, with the events between them delivered by the test."""
 
+from contextlib import ExitStack
 from datetime import timedelta
 from importlib import import_module
 from random import Random
@@ -16,13 +17,14 @@ from services.hours.store import Store as HoursStore
 from services.notifications.store import Store as NotificationsStore
 from services.registers.store import Store as RegistersStore
 from shared.contracts.catalogue import SUBSCRIPTIONS
-from shared.ids import id_from, new_id
+from shared.ids import id_from
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done, Hold
 from shared.settings import Settings
 from shared.storage import outbox
 from shared.storage.mongo import connect
 from tests.contexts import context_of
+from tests.databases import borrowed_database
 from tests.integration.activities.office import OWN as ACTIVITY_SETTINGS
 from tests.integration.activities.samples import activity_fields, shift_fields
 from tests.integration.hours.conftest import OWN as HOURS_SETTINGS
@@ -40,12 +42,12 @@ STORES = {
 class System:
     """The services' contexts, API clients and handlers. Tests add their own people."""
 
-    def __init__(self, house, mongo_uri, token_keys):
+    def __init__(self, house, mongo_uri, token_keys, databases):
         self.house, self.clock, self.town = house, house.clock, house.org("东一镇")
         self.contexts, self.clients = {"volunteers": house.context}, {"volunteers": house.client}
         for name, (make_store, own) in STORES.items():
             settings = Settings(
-                name, mongo_uri, f"test_{new_id()}", "", token_keys[1], "http://k.test"
+                name, mongo_uri, databases[name], "", token_keys[1], "http://k.test"
             )
             store = make_store(connect(settings))
             store.prepare()
@@ -198,11 +200,12 @@ class System:
 @pytest.fixture(scope="module")
 def services(mongo_uri, token_keys):
     for house in open_house(mongo_uri, token_keys):
-        system = System(house, mongo_uri, token_keys)
-        yield system
-        for database in map(system.db.of, STORES):
-            database.client.drop_database(database.name)
-            database.client.close()
+        with ExitStack() as stack:
+            names = {key: stack.enter_context(borrowed_database(mongo_uri, key)) for key in STORES}
+            system = System(house, mongo_uri, token_keys, names)
+            yield system
+            for database in map(system.db.of, STORES):
+                database.client.close()
 
 
 @pytest.fixture

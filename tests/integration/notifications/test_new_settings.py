@@ -23,6 +23,8 @@ from tests.integration.notifications.conftest import OWN, SENDING_KEYS, PostOffi
 from tests.integration.notifications.test_worker import PEOPLE, TELL, until
 from tests.unit.notifications.events import event
 
+pytestmark = pytest.mark.system
+
 
 @pytest.fixture
 def worker(amqp_uri: str, settings: Settings, store: Store) -> Iterator[None]:

@@ -19,6 +19,8 @@ from tests.integration.notifications.test_worker import until
 from tests.integration.notifications.vendors import ROBOT_KEY, Vendors, vendors
 from tests.unit.notifications.events import event
 
+pytestmark = pytest.mark.system
+
 PHONES, PEOPLE = "notifications.keep_phone", "notifications.keep_volunteer"
 CODES, GROUP = "notifications.send_code", "notifications.tell_group"
 

@@ -14,6 +14,7 @@ from shared.contracts.envelope import Event
 from shared.ids import id_from
 from tests.integration.registers.conftest import Deliver, in_disorder
 from tests.steps import carried
+from tests.suites import quick_first
 from tests.unit.registers import heard
 from tests.unit.registers.heard import activity, attendance, credit, event, shift
 
@@ -125,7 +126,7 @@ def test_an_honour_that_was_revoked_counts_nothing(told: Store) -> None:
     assert [line["_id"] for line in counting(told, "honour")] == [id_from("honour")]
 
 
-@pytest.mark.parametrize("seed", range(8))
+@pytest.mark.parametrize("seed", quick_first(2, range(8)))
 @pytest.mark.parametrize("batch", [1, 5, 400])
 def test_any_order_any_number_of_times_leave_the_same(
     told: Store, deliver: Deliver, seed: int, batch: int

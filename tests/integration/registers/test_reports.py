@@ -8,7 +8,9 @@ import pytest
 from docx import Document
 from flask.testing import FlaskClient
 
+from services.registers.store import Store
 from shared.tables import read_sheets
+from tests.databases import build_once
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.test_lines import JULY, season
 from tests.unit.registers import heard
@@ -19,8 +21,12 @@ YEAR = "/api/v1/reports/2026"
 
 
 @pytest.fixture(autouse=True)
-def tree(deliver: Deliver) -> None:
+def tree(store: Store, deliver: Deliver) -> None:
     """A town with a village, and what was done in it."""
+    build_once(store.database, "town with a season", lambda: add_town(deliver))
+
+
+def add_town(deliver: Deliver) -> None:
     for key, path, level in ((TOWN, ABOVE, "town"), (VILLAGE, PATH, "village")):
         known = {"organisation_id": key, "path": path, "level": level, "name": level}
         deliver([event(heard.volunteers.OrganisationChanged, **known, status="active")])

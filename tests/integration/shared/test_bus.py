@@ -123,6 +123,7 @@ def test_what_is_written_is_heard_once_and_kept(worker: Any, database: Db) -> No
     assert len(published(database)) == 1000
 
 
+@pytest.mark.system
 def test_kills_and_restarts_lose_nothing(worker: Any, database: Db) -> None:
     ends = [signal.SIGKILL, signal.SIGTERM, signal.SIGKILL, signal.SIGTERM, signal.SIGKILL]
     for number, end in enumerate(ends):
@@ -162,6 +163,7 @@ def test_poison_never_takes_its_neighbours_and_can_be_sent_again(
     assert dead_letters.count(Connection(broker))[HANDLER] == 2
 
 
+@pytest.mark.system
 @pytest.mark.parametrize("deep", [300, 1000, 100_000])
 @pytest.mark.parametrize("where", ["type", "more", "nothing else"])
 def test_what_nests_too_deep_is_buried_and_told(
@@ -184,6 +186,7 @@ def test_what_nests_too_deep_is_buried_and_told(
     assert dead_letters.resend(Connection(broker), HANDLER) == 0
 
 
+@pytest.mark.system
 def test_trouble_with_mongodb_holds_the_batch(worker: Any, database: Db, broker: str) -> None:
     database["trouble"].insert_one({"_id": "now"})
     put(database, [star(number) for number in range(20)])
@@ -195,6 +198,7 @@ def test_trouble_with_mongodb_holds_the_batch(worker: Any, database: Db, broker:
     assert dead_letters.count(Connection(broker))[HANDLER] == 0
 
 
+@pytest.mark.system
 @pytest.mark.parametrize("part", ["handler", "job"])
 def test_a_stuck_worker_exits_and_its_successor_continues(
     worker: Any, database: Db, part: str, monkeypatch: pytest.MonkeyPatch, capfd: Any
@@ -251,6 +255,7 @@ def test_a_batch_that_fails_by_itself_goes_on_using_its_deliveries(broker: str) 
         consumer.acknowledge([Done()])
 
 
+@pytest.mark.system
 def test_too_many_dead_letters_stop_the_consumer(worker: Any, database: Db, broker: str) -> None:
     poison = [star(number) for number in range(250)]
     for event in poison:
@@ -263,6 +268,7 @@ def test_too_many_dead_letters_stop_the_consumer(worker: Any, database: Db, brok
     assert taken(database) == 0
 
 
+@pytest.mark.system
 def test_a_worker_writes_down_what_it_sees_and_does_what_is_wished(
     worker: Any, database: Db
 ) -> None:
@@ -339,6 +345,7 @@ def test_a_message_in_a_message_of_hundred(broker: str) -> None:
         assert parse_body(connection.channel().basic_get(HANDLER, no_ack=True).body) == events
 
 
+@pytest.mark.system
 def test_a_queue_is_filled_again_from_the_history(worker: Any, database: Db, broker: str) -> None:
     events = [star(number) for number in range(2345)]
     facts = outbox.pack_events(events[:2000])

@@ -20,6 +20,8 @@ from shared.messaging.connection import connection_to, node_uris
 from shared.messaging.consumer import BatchConsumer
 from shared.messaging.publisher import Publisher
 
+pytestmark = pytest.mark.system
+
 HANDLER = "hours.keep_volunteer"
 
 

@@ -22,6 +22,8 @@ from shared.storage.mongo import Db, Document
 from tests.architecture.sources import files, name_of
 from tests.integration.shared.members import Members, three_members
 
+pytestmark = pytest.mark.system
+
 HANDLER = "notifications.tell_volunteer"
 
 

@@ -7,6 +7,10 @@ import sys
 from pathlib import Path
 from shutil import copy, copytree, ignore_patterns
 
+import pytest
+
+pytestmark = pytest.mark.system
+
 ROOT = Path(__file__).parents[3]
 Edits = dict[str, tuple[str, str]]
 """By file: a line is put before the one that begins so."""
@@ -46,7 +50,7 @@ def test_a_text_costs_two_lines(tmp_path: Path, mongo_uri: str) -> None:
     done = subprocess.run(
         [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *walks],
         cwd=tmp_path,
-        env={**os.environ, "KINDHOURS_TEST_MONGO_URI": mongo_uri},
+        env={**os.environ, "KINDHOURS_TEST_MONGO_URI": mongo_uri, "SUITE": ""},
         capture_output=True,
         text=True,
         check=False,

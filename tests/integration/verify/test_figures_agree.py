@@ -35,6 +35,7 @@ from shared.messaging.outcomes import Done
 from shared.storage import outbox
 from tests.contexts import context_of
 from tests.standing import emptied
+from tests.suites import quick_first
 from tests.unit.registers import heard
 from tests.unit.registers.heard import HOUR, event
 
@@ -224,7 +225,7 @@ def office(databases, clock):
     return Office(databases, clock)
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", quick_first(1, range(3)))
 def test_all_views_agree_after_changes_in_random_order(office, seed):
     office.random.seed(seed)
     office.serve()

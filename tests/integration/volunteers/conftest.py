@@ -1,6 +1,7 @@
 """The service on its own database, with a small tree and one person for each role."""
 
 from collections.abc import Iterator
+from copy import deepcopy
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any
@@ -27,6 +28,7 @@ from shared.storage.mongo import Document, connect
 from shared.storage.outbox import unpack_events
 from tests.conftest import SettableClock
 from tests.contexts import context_of
+from tests.databases import Snapshot, borrowed_database, restore, take_snapshot
 from tests.standing import Standing, emptied
 from tests.unit.volunteers.samples import PASSWORD, card, typed
 
@@ -67,6 +69,7 @@ CAST = {
     "volunteer": ("王小芳", "东一镇", []),
     "stranger": ("赵倩", "西一镇", []),
 }
+_NUMBERS = {role: card(sequence=index + 400) for index, role in enumerate(CAST)}
 
 
 @dataclass
@@ -135,7 +138,7 @@ class House:
 
 
 def _surroundings(
-    mongo_uri: str, token_keys: tuple[str, str]
+    mongo_uri: str, database: str, token_keys: tuple[str, str]
 ) -> tuple[Settings, VolunteerSettings]:
     own = VolunteerSettings(
         token_private_key=token_keys[0],
@@ -147,7 +150,7 @@ def _surroundings(
     settings = Settings(
         service="volunteers",
         mongo_uri=mongo_uri,
-        mongo_database=f"test_volunteers_{new_id()}",
+        mongo_database=database,
         amqp_uri="",
         token_public_key=token_keys[1],
         public_url="http://kindhours.test",
@@ -157,26 +160,29 @@ def _surroundings(
 
 def open_house(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[House]:
     """The whole service on a fresh database, founded; quick passwords."""
-    settings, own = _surroundings(mongo_uri, token_keys)
-    store = Store(connect(settings), own)
-    store.prepare()
-    clock = _clock()
-    yield _founded(store, own, clock, create(settings, clock=clock, own=own))
-    store.database.client.drop_database(settings.mongo_database)
-    store.database.client.close()
+    with borrowed_database(mongo_uri, "volunteers") as name:
+        settings, own = _surroundings(mongo_uri, name, token_keys)
+        store = Store(connect(settings), own)
+        store.prepare()
+        clock = _clock()
+        app = create(settings, clock=clock, own=own)
+        yield _house(app, store, own, clock, _bootstrap(store, own))
+        store.database.client.close()
 
 
 def _clock() -> SettableClock:
     return SettableClock(datetime(2026, 11, 21, 1, 0, tzinfo=UTC))
 
 
-def _founded(store: Store, own: VolunteerSettings, clock: SettableClock, app: Flask) -> House:
-    numbers = {role: card(sequence=index + 400) for index, role in enumerate(CAST)}
-    plan = BootstrapPlan(TREE, [_first(role, numbers[role]) for role in CAST])
-    founded = bootstrap_installation(
-        plan, context=context_of(store=store, settings=own, clock=clock)
-    )
-    return House(app, app.test_client(), store, own, clock, founded, numbers=numbers)
+def _bootstrap(store: Store, own: VolunteerSettings) -> BootstrapResult:
+    plan = BootstrapPlan(TREE, [_first(role, _NUMBERS[role]) for role in CAST])
+    return bootstrap_installation(plan, context=context_of(store, _clock(), own))
+
+
+def _house(
+    app: Flask, store: Store, own: VolunteerSettings, clock: SettableClock, founded: BootstrapResult
+) -> House:
+    return House(app, app.test_client(), store, own, clock, founded, numbers=dict(_NUMBERS))
 
 
 def _first(role: str, number: str) -> InitialAccount:
@@ -190,7 +196,7 @@ def _first(role: str, number: str) -> InitialAccount:
 @pytest.fixture(scope="session")
 def standing(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[tuple[Standing, Any]]:
     """The web application for all houses of one's own, and its settings."""
-    settings, own = _surroundings(mongo_uri, token_keys)
+    settings, own = _surroundings(mongo_uri, f"test_volunteers_{new_id()}", token_keys)
     first = Store(connect(settings), own)
     first.prepare()
     yield Standing(wsgi, first, lambda clock: create(settings, clock=clock, own=own)), own
@@ -198,14 +204,25 @@ def standing(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[tuple[Stan
     first.database.client.close()
 
 
-@pytest.fixture
-def house(standing: tuple[Standing, VolunteerSettings]) -> House:
-    """A house of one's own, for tests that change what others would see."""
-    (stage, own), clock = standing, _clock()
+@pytest.fixture(scope="session")
+def bootstrapped(standing: tuple[Standing, VolunteerSettings]) -> tuple[BootstrapResult, Snapshot]:
+    """The records that every house starts with."""
+    stage, own = standing
     emptied(stage.store.database)
     store = Store(stage.store.database, own)
-    store.prepare()
-    return _founded(store, own, clock, stage.on(store, clock))
+    return _bootstrap(store, own), take_snapshot(store.database)
+
+
+@pytest.fixture
+def house(
+    standing: tuple[Standing, VolunteerSettings], bootstrapped: tuple[BootstrapResult, Snapshot]
+) -> House:
+    """A house of one's own, for tests that change what others would see."""
+    (stage, own), clock = standing, _clock()
+    founded, snapshot = bootstrapped
+    restore(stage.store.database, snapshot)
+    store = Store(stage.store.database, own)
+    return _house(stage.on(store, clock), store, own, clock, deepcopy(founded))
 
 
 @pytest.fixture(scope="module")

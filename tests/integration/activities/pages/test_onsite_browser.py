@@ -15,6 +15,8 @@ from tests.integration.activities.office import Office
 from tests.integration.activities.samples import COUNTY, PATHS
 from tests.integration.activities.site import CHIEF, Site
 
+pytestmark = pytest.mark.system
+
 expect.set_options(timeout=15_000)
 
 

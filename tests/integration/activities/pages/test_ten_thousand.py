@@ -15,6 +15,8 @@ from tests.integration.activities.pages.organising import organiser
 from tests.integration.activities.pages.reading import reader
 from tests.integration.activities.site import Site
 
+pytestmark = pytest.mark.system
+
 _MANY = 10_000
 _MOST_EXAMINED = 60
 _MOST_COMMANDS = 16

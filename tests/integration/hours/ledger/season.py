@@ -24,6 +24,7 @@ from shared.storage.mongo import Db, Document
 from tests.contexts import context_of
 from tests.integration.hours.conftest import Bank, organisation, person
 from tests.integration.hours.ledger.office import post
+from tests.standing import emptied
 from tests.unit.hours.attendances import ZONE, attendance
 
 EAST, WEST = id_from("east"), id_from("west")
@@ -42,9 +43,7 @@ class Season:
         self.heard: list[dict[str, Any]] = []
         self.purchases: list[tuple[str, str, int]] = []
         for database in (bank.database, activities):
-            for name in database.list_collection_names():
-                if not name.startswith("system"):
-                    database[name].delete_many({})
+            emptied(database)
         bank.clock.now = datetime(2026, 6, 20, tzinfo=ZONE)
         bank.store = Store(bank.database, {1: bytes(32)}, rules=bank.settings.rules)
         for key in (EAST, WEST):

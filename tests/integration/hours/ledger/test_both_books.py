@@ -24,6 +24,7 @@ from shared.storage.mongo import Db
 from tests.integration.hours.conftest import Bank
 from tests.integration.hours.ledger.office import post, wallets
 from tests.integration.hours.ledger.season import Season
+from tests.suites import examples
 
 CHECKS = (
     ledger.check_no_double_counting,
@@ -155,11 +156,12 @@ def machine(bank: Bank, make_database: Callable[[str], Db]) -> type[BothBooks]:
     return type("Machine", (BothBooks,), {"begin": begin})
 
 
+@pytest.mark.sampled
 def test_both_books_hold_whatever_happens(machine: type[BothBooks]) -> None:
     run_state_machine_as_test(
         machine,
         settings=settings(
-            max_examples=20,
+            **examples(20),
             stateful_step_count=25,
             deadline=None,
             suppress_health_check=list(HealthCheck),

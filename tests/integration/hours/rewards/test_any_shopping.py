@@ -4,6 +4,7 @@ agree with a plain model, and not a minute is made or lost."""
 from collections.abc import Callable
 from typing import Any
 
+import pytest
 from hypothesis import HealthCheck, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import (
@@ -27,6 +28,8 @@ from tests.integration.hours.conftest import Bank
 from tests.integration.hours.ledger.office import NUMBERS, THIRD, wallets
 from tests.integration.hours.matrix import COUNTY, HER, OTHER, TOWN
 from tests.integration.hours.rewards.office import OFFER, OFFICER, open_office
+from tests.standing import emptied
+from tests.suites import examples
 
 PEOPLE = (HER, OTHER, THIRD)
 PURSE, PRICE, STOCK = 200, 60, 4
@@ -141,18 +144,17 @@ class Shopping(RuleBasedStateMachine):
             return None
 
 
+@pytest.mark.sampled
 def test_any_shopping(bank: Bank) -> None:
     def begin(_: Shopping) -> Bank:
-        ours = {"name": {"$not": {"$regex": "^system"}}}
-        for name in bank.database.list_collection_names(filter=ours):
-            bank.database[name].delete_many({})
+        emptied(bank.database)
         return bank
 
     machine = type("Machine", (Shopping,), {"begin": begin})
     run_state_machine_as_test(
         machine,
         settings=settings(
-            max_examples=20,
+            **examples(20),
             stateful_step_count=25,
             deadline=None,
             suppress_health_check=list(HealthCheck),

@@ -4,6 +4,7 @@ from collections import Counter
 from datetime import date
 from typing import Any, NamedTuple
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
@@ -15,6 +16,7 @@ from services.hours.domain.rules import Row, RuleBook, Rules
 from services.hours.settings import HoursSettings
 from services.hours.store.rules.approvals import day_key
 from tests.integration.hours.conftest import Bank
+from tests.suites import examples
 from tests.unit.hours.attendances import VOLUNTEER, ZONE, at, attendance
 from tests.unit.hours.seasons import APPROVED, Data, attendances, books
 
@@ -78,8 +80,9 @@ def counts_of(bank: Bank) -> dict[str, Count]:
     return {one.attendance_id: one.count for one in unreversed_claims(bank.journals())}
 
 
+@pytest.mark.sampled
 @settings(
-    max_examples=80, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
+    **examples(80), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
 )
 @given(attendances(10), books(), APPROVED, st.data())
 def test_order_repeats_and_batches_do_not_matter(

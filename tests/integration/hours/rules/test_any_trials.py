@@ -8,6 +8,7 @@ from datetime import date, timedelta
 from typing import Any
 from unittest.mock import patch
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
@@ -26,6 +27,7 @@ from shared.contracts.volunteers import OrganisationChanged
 from shared.storage.mongo import Document
 from tests.integration.hours.conftest import Bank, organisation
 from tests.integration.hours.rules.test_any_rules import begin, counted_at_once, kept
+from tests.suites import examples
 from tests.unit.hours.attendances import ZONE, at, attendance
 from tests.unit.hours.seasons import APPROVED, KEYS, Data, attendances, books
 
@@ -98,8 +100,9 @@ def prepare(bank: Bank, rules: RuleBook, approved: dict[date, int]) -> Bank:
     return mine
 
 
+@pytest.mark.sampled
 @settings(
-    max_examples=25, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
+    **examples(25), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
 )
 @given(attendances(8), books(), APPROVED, TRIED, st.tuples(*[st.sampled_from(DAYS)] * 2), st.data())
 def test_it_is_as_if_the_rules_had_been_those_all_along(

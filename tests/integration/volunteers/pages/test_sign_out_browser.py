@@ -11,6 +11,8 @@ from werkzeug.serving import make_server
 from shared.pages import cookies
 from tests.integration.volunteers.conftest import House
 
+pytestmark = pytest.mark.system
+
 SENT, UNSENT = "a" * 24, "b" * 24
 KEPT = {
     f"onsite:{SENT}:roster": {"people": [{"name": "王小芳"}]},
