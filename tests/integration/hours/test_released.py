@@ -9,6 +9,8 @@ from tests.integration.hours.conftest import Bank
 from tests.integration.hours.released import Released, released
 from tests.releases.earlier import EARLIER
 
+pytestmark = pytest.mark.system
+
 DECISIONS = EARLIER[0] / "decisions.json.gz"
 _HELD_EN = "; 170 more are over the limit of 540 minutes a day and will count once approved"
 _HELD_ZH = "；另有 170 分钟超出每日 540 分钟的上限，经上级组织批准后计入"
