@@ -1,7 +1,7 @@
 """Serve static files (Bootstrap, styles, scripts and icons) under content-hashed URLs."""
 
 import hashlib
-from functools import lru_cache
+from functools import cache, lru_cache
 from pathlib import Path
 
 import flask_bootstrap
@@ -9,7 +9,7 @@ from flask import Blueprint, Response, abort, current_app
 
 from shared.site import load_logo
 
-_SHARED_FOLDER = Path(__file__).parent / "static"
+_SHARED_FOLDER = Path(__file__).parent
 _BOOTSTRAP = Path(flask_bootstrap.__file__).parent / "static/bootstrap5/css/bootstrap.min.css"
 _MIME_TYPES = {
     ".css": "text/css",
@@ -36,7 +36,7 @@ def blueprint(service: str, service_folder: Path) -> Blueprint:
 
     @routes.get(f"/{service}/assets/<string:version>/<string:name>")
     def particular(version: str, name: str) -> Response:
-        return _file_response(_find_file(service_folder, name), version)
+        return _file_response(_static_files(service_folder).get(name), version)
 
     return routes
 
@@ -44,7 +44,7 @@ def blueprint(service: str, service_folder: Path) -> Blueprint:
 def asset(name: str) -> str:
     """Return a static file's URL, preferring the service's own file to the shared one."""
     service, service_folder = current_app.extensions["pages"]
-    path = _find_file(service_folder, name)
+    path = _static_files(service_folder).get(name)
     if path:
         return f"/{service}/assets/{_hash(path)}/{name}"
     shared = _find_shared_file(name)
@@ -54,12 +54,14 @@ def asset(name: str) -> str:
 
 
 def _find_shared_file(name: str) -> Path | None:
-    return _BOOTSTRAP if name == _BOOTSTRAP.name else _find_file(_SHARED_FOLDER, name)
+    return _BOOTSTRAP if name == _BOOTSTRAP.name else _static_files(_SHARED_FOLDER).get(name)
 
 
-def _find_file(folder: Path, name: str) -> Path | None:
-    path = folder / name
-    return path if path.suffix in _MIME_TYPES and path.parent == folder and path.is_file() else None
+@cache
+def _static_files(package: Path) -> dict[str, Path]:
+    """Return the static files of a package and its features, which share one namespace."""
+    paths = (*package.glob("static/*"), *package.glob("*/static/*"))
+    return {path.name: path for path in paths if path.suffix in _MIME_TYPES}
 
 
 @lru_cache(maxsize=200)

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from flask import Blueprint, Flask
+from jinja2 import ChoiceLoader, FileSystemLoader, PrefixLoader
 from werkzeug.exceptions import HTTPException
 
 from shared.figure_definitions import DEFINITIONS
@@ -19,16 +20,21 @@ _HERE = Path(__file__).parent
 def register_pages(
     app: Flask, blueprints: Sequence[Blueprint], *, service: str, folder: Path
 ) -> None:
-    """Register ``blueprints`` with ``app``. ``folder`` holds the service's templates/ and static/.
+    """Register ``blueprints`` with ``app``. ``folder`` is the service's package.
 
+    A feature's template ``certificates/templates/list.html`` is named ``certificates/list.html``.
     Raises RuntimeError if a page has no access policy.
     """
-    app.extensions["pages"] = (service, folder / "static")
+    app.extensions["pages"] = (service, folder)
     common = Blueprint("pages_kernel", __name__, template_folder=str(_HERE / "templates"))
-    own = Blueprint("pages_own", __name__, template_folder=str(folder / "templates"))
+    own = Blueprint("pages_own", __name__)
+    by_feature = {path.parent.name: FileSystemLoader(path) for path in folder.glob("*/templates")}
+    own.jinja_loader = ChoiceLoader(
+        [FileSystemLoader(folder / "templates"), PrefixLoader(by_feature)]
+    )
     app.register_blueprint(own)
     app.register_blueprint(common)
-    app.register_blueprint(assets.blueprint(service, folder / "static"))
+    app.register_blueprint(assets.blueprint(service, folder))
     app.context_processor(rendering.template_globals)
     app.jinja_env.globals["figure_definitions"] = DEFINITIONS
     app.jinja_env.trim_blocks = app.jinja_env.lstrip_blocks = True

@@ -79,7 +79,7 @@ def app(bank: Bank, standing: Any) -> Iterator[Flask]:
     found = create_app(
         settings, title="Loans", blueprints=[made], database=bank.database, clock=bank.clock
     )
-    folder = standing.app.extensions["pages"][1].parent
+    folder = standing.app.extensions["pages"][1]
     register_pages(found, [pages(LOAN, context, "loans")], service="hours", folder=folder)
     yield found
     bank.database["loans"].drop()

@@ -141,7 +141,7 @@ def site(context, settings, standing, bearer, visitor, answers_as_documented):
         clock=context.clock,
     )
     blueprints = [pages(kind, context, path, under="desk") for path, kind in types.items()]
-    folder = standing.app.extensions["pages"][1].parent
+    folder = standing.app.extensions["pages"][1]
     register_pages(app, blueprints, service="registers", folder=folder)
 
     def credentials(user):
