@@ -172,6 +172,3 @@ def attendance_data(row: SignUp, interval: Interval) -> dict[str, Any]:
         "gives": get_credit_type(row),
         "team_ids": row["team_ids"],
     }
-
-
-closed = close_interval  # the name in earlier releases

@@ -5,7 +5,6 @@ from typing import Any
 
 from services.activities.domain.roster_rows import FLAG_LABELS
 from services.activities.operations.publishing.repeat_weekly import WeekOutcome
-from services.activities.pages.sign_up_labels import state
 from shared.pages import Both, t
 from shared.web.problems import language
 
@@ -28,7 +27,6 @@ SIGN_UPS: Mapping[str, Both] = {
     "no_show": Both("缺席", "No-show"),
 }
 MARKS: Mapping[str, Both] = {mark: Both(*label) for mark, label in FLAG_LABELS.items()}
-__all__ = ["MARKS", "SIGN_UPS", "STATUS", "lines_done", "outcome", "state"]
 _WEEK_BADGES: Mapping[str, tuple[Both, str]] = {
     "done": (Both("已创建", "Created"), "success"),
     "repeated": (Both("已存在，未重复创建", "Already exists"), "secondary"),
@@ -60,6 +58,3 @@ def summarise_bulk_action(verb: Both, number: int, refused: list[str]) -> tuple[
         details = "；".join(refused[:3]) + ("……" if len(refused) > 3 else "")
         zh, en = f"{zh}未完成{len(refused)}人：{details}", f"{en} {len(refused)} failed: {details}"
     return zh, en
-
-
-lines_done = summarise_bulk_action  # the name in earlier releases

@@ -123,6 +123,3 @@ class IntervalUpdate:
         commands = {"$each": [self.entry.command, self.check_out_command], "$slice": -8}
         pushed = {"intervals": dict(self.interval), "outbox": self.event, COMMANDS: commands}
         return {key: value for key, value in change.items() if value} | {"$push": pushed}
-
-
-Exit = CheckOutUpdate  # the name in earlier releases

@@ -158,6 +158,3 @@ def serialise_latest_attendance(row: SignUp) -> CheckInView | None:
     if row["open"]:
         return serialise_check_in(row, row["open"])
     return serialise_interval(row, row["intervals"][-1]) if row["intervals"] else None
-
-
-closing = build_check_out  # the name in earlier releases
