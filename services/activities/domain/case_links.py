@@ -3,13 +3,12 @@
 "Case" is the common term for these three kinds of record, which another service owns.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from typing import Any
 
-from services.activities.domain.records import Activity, GeoPoint
+from services.activities.domain.records import Activity, GeoPoint, Record
 from shared.refusal import Invalid
 
-Record = Mapping[str, Any]
 TASK, PROJECT, PLACE = "task", "project", "place"
 
 

@@ -4,13 +4,14 @@ A learner passes by attending a set share of the lessons and may then earn a qua
 held before the learner joined count towards the total but are not marked as absences.
 """
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from datetime import date, datetime, timedelta, tzinfo
 from operator import itemgetter
 from typing import Any
 
 from services.activities.domain.records import (
     Activity,
+    Record,
     Role,
     RoleView,
     Shift,
@@ -21,7 +22,6 @@ from services.activities.domain.records import (
 from services.activities.domain.role_credits import TRAINING, get_credit_type
 from shared.dates import add_months
 
-Record = Mapping[str, Any]
 DEFAULT_TERMS = {"qualification": None, "share": 80, "months": None}
 """``share`` is the percentage of lessons needed to pass. ``months`` is how long the qualification
 is valid; None means indefinitely.

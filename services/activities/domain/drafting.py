@@ -4,16 +4,14 @@ The fields are those of the stored activity (see ``records.Activity``). Shifts a
 have ids yet.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from datetime import timedelta
 from typing import Any, cast
 
 from services.activities.domain import role_credits
-from services.activities.domain.records import Activity, ActivityChanges, Shift
+from services.activities.domain.records import Activity, ActivityChanges, Record, Shift
 from shared.contracts.activity_fields import FIELDS_BY_NAME, with_defaults
 from shared.refusal import Invalid
-
-Record = Mapping[str, Any]
 
 
 class EndBeforeStart(Invalid):

@@ -5,17 +5,14 @@ Each role of a shift has a counter that holds its capacity (places) and sign-up 
 
 from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta
-from typing import Any
 
 from services.activities.domain import role_credits
 from services.activities.domain.drafting import normalise_activity
 from services.activities.domain.lifecycle import InThePast, check_complete
-from services.activities.domain.records import Activity, ActivityChanges, Role, Shift
+from services.activities.domain.records import Activity, ActivityChanges, Record, Role, Shift
 from services.activities.domain.sign_up_rules import count_active_sign_ups, counter_id
 from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.refusal import Conflict, Invalid
-
-Record = Mapping[str, Any]
 
 
 class PlacesTaken(Conflict):

@@ -1,13 +1,10 @@
 """Preconditions for an activity's status changes: publish, cancel, end and close."""
 
-from collections.abc import Mapping
 from datetime import datetime
-from typing import Any
 
-from services.activities.domain.records import Activity, Shift, required
+from services.activities.domain.records import Activity, Record, Shift, required
 from shared.refusal import Conflict, Invalid
 
-Record = Mapping[str, Any]
 REQUIRED_FIELDS = ("title", "kind", "description", "risks", "address")
 
 _STATUS_LABELS = {

@@ -1,14 +1,12 @@
 """Limits and event data for messages from an organiser to an activity's volunteers."""
 
-from collections.abc import Mapping
 from typing import Any, Final
 
 from services.activities.domain.lifecycle import check_status
 from services.activities.domain.payloads import format_timestamp
-from services.activities.domain.records import Activity, SignUp
+from services.activities.domain.records import Activity, Record, SignUp
 from shared.refusal import Conflict, Invalid, TooMany
 
-Record = Mapping[str, Any]
 MAX_MESSAGE_LENGTH = 500
 MAX_RECIPIENTS = 20_000
 AUDIENCES = ("accepted", "waitlisted", "applied")

@@ -1,12 +1,13 @@
 """Build event payloads and the fields that a sign-up copies from its activity and volunteer."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
 from typing import Any, Final, cast
 
 from services.activities.domain import courses, role_credits
 from services.activities.domain.records import (
     Activity,
+    Record,
     Role,
     Shift,
     SignUp,
@@ -17,8 +18,6 @@ from services.activities.domain.summaries import summary_excerpt
 from shared.contracts.activity_fields import ON_ROSTER as OF_ACTIVITY
 from shared.contracts.volunteer_fields import ON_ROSTER as OF_PERSON
 from shared.fields import Field, field_values
-
-Record = Mapping[str, Any]
 
 _SIGN_UP_FIELDS: Final = (
     "activity_id",

@@ -4,13 +4,15 @@
 hold only the changed ones. A stored document has every key that is not listed as optional.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from datetime import datetime
 from typing import Any, Generic, NotRequired, TypedDict, TypeVar, cast
 
 from shared.contracts.activity_fields import with_defaults
 
 T = TypeVar("T")
+Record = Mapping[str, Any]
+"""A document or input without a named type."""
 
 
 class Role(TypedDict):

@@ -1,13 +1,11 @@
 """A role's credit type (stored as ``gives``): service hours, training or nothing."""
 
-from collections.abc import Iterable, Mapping
-from typing import Any
+from collections.abc import Iterable
 
-from services.activities.domain.records import Shift, SignUpChanges
+from services.activities.domain.records import Record, Shift, SignUpChanges
 from shared.contracts.activity_fields import CREDIT_TYPES
 from shared.refusal import Conflict
 
-Record = Mapping[str, Any]
 SERVICE, TRAINING, NOTHING = CREDIT_TYPES
 
 

@@ -8,7 +8,7 @@ A "week" is one activity of a weekly series, and an "exception" is a value overr
 ``old`` and ``new`` are the edited week before and after; ``own`` is the later week's value.
 """
 
-from collections.abc import Callable, Hashable, Mapping, Sequence
+from collections.abc import Callable, Hashable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, time, timedelta, tzinfo
 from typing import Any, Final, TypeVar
@@ -19,6 +19,7 @@ from services.activities.domain.drafting import role_without_id
 from services.activities.domain.records import (
     Activity,
     ActivityChanges,
+    Record,
     Role,
     Shift,
     fill_defaults,
@@ -27,7 +28,6 @@ from services.activities.domain.records import (
 from services.activities.domain.role_credits import get_credit_type
 from shared.contracts.activity_fields import FIELDS_BY_NAME, with_defaults
 
-Record = Mapping[str, Any]
 Part = TypeVar("Part", Shift, Role)
 _LOCATION = ("address", "point", "place_id")  # merged together to keep them consistent
 _WINDOW: Final = ("opens_at", "closes_at")

@@ -7,15 +7,13 @@ from any of them    → withdrawn (by the volunteer) | cancelled (with the activ
 A volunteer's busy times are the periods of their accepted shifts, stored to detect clashes.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import datetime, timedelta, tzinfo
-from typing import Any
 
 from services.activities.domain.eligibility import format_local_time
-from services.activities.domain.records import Activity, BusyTime, SignUp
+from services.activities.domain.records import Activity, BusyTime, Record, SignUp
 from shared.refusal import Conflict
 
-Record = Mapping[str, Any]
 ACTIVE_STATUSES = ("applied", "accepted", "waitlisted")
 
 

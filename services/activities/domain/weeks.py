@@ -1,14 +1,13 @@
 """Date arithmetic for weekly repeats, preserving the local time of day."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import date, datetime, timedelta, tzinfo
 from typing import Any
 
 from services.activities.domain.drafting import role_without_id
-from services.activities.domain.records import Activity, Shift
+from services.activities.domain.records import Activity, Record, Shift
 from shared.refusal import Conflict
 
-Record = Mapping[str, Any]
 MAX_WEEKS = 26
 
 
