@@ -9,6 +9,7 @@ from operator import itemgetter
 from typing import cast
 
 from services.activities.domain.attendance import first_check_in_time
+from services.activities.domain.questions import FORM_FIELDS
 from services.activities.domain.records import SignUp
 
 Parts = dict[str, SignUp]
@@ -26,10 +27,9 @@ _PLACE_FIELDS = (
     "gives",
     "guardian_id",
     "signed_up_by",
-    "answers",
-    "emergency_contact",
+    *FORM_FIELDS,
 )
-_PRIVATE_FIELDS = ("answers", "emergency_contact", "guardian_id")
+_PRIVATE_FIELDS = (*FORM_FIELDS, "guardian_id")
 _DERIVED_FIELDS = ("merged_from", "attendance_origins", "displaced", "first_in_at")
 
 

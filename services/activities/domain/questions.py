@@ -20,6 +20,8 @@ MAX_QUESTIONS = 10
 MAX_OPTIONS = 20
 CONTACT_MODES = ("off", "optional", "required")
 CONTACT_RETENTION = timedelta(days=7)
+FORM_FIELDS = ("answers", "emergency_contact")
+"""The keys of a sign-up that hold responses. Erasure drops them; merges keep them private."""
 
 
 class AnswerMissing(Invalid):

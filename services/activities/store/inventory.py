@@ -2,17 +2,16 @@
 
 from collections.abc import Sequence
 
+from services.activities.domain.questions import FORM_FIELDS
 from shared.storage.inventory import Inventory, Personal, derived
 from shared.storage.mongo import Db
-
-_FORM_FIELDS = ("answers", "emergency_contact")
 
 
 def _erase_sign_up_texts(database: Db, record_ids: Sequence[str]) -> None:
     """Erase reasons for cancelling, and a guardian's answers on their children's sign-ups."""
     rows, person = database["sign_ups"], {"$in": record_ids}
     rows.update_many({"volunteer_id": person, "status": "withdrawn"}, {"$set": {"reason": None}})
-    rows.update_many({"guardian_id": person}, {"$unset": dict.fromkeys(_FORM_FIELDS, "")})
+    rows.update_many({"guardian_id": person}, {"$unset": dict.fromkeys(FORM_FIELDS, "")})
 
 
 INVENTORY = Inventory(
@@ -31,7 +30,7 @@ INVENTORY = Inventory(
             "Sign-ups and attendance",
             "retain",
             counts_if={"$or": [{"intervals.0": {"$exists": True}}, {"open": {"$ne": None}}]},
-            drop=("device", "distance", *_FORM_FIELDS),
+            drop=("device", "distance", *FORM_FIELDS),
             on_merge="custom",
             hidden=("pairs",),
         ),
