@@ -19,7 +19,7 @@ _READ = """async (address) => {
   canvas.height = picture.naturalHeight;
   const paper = canvas.getContext('2d');
   paper.drawImage(picture, 0, 0);
-  return QrSight(paper.getImageData(0, 0, canvas.width, canvas.height));
+  return readQrImage(paper.getImageData(0, 0, canvas.width, canvas.height));
 }"""
 
 

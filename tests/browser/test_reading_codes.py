@@ -57,7 +57,8 @@ def test_each_size_level_and_kind_of_text(page: Page) -> None:
                     rows[-2 - at][-2] ^= 1
                 asked.append((text, rows))
     told = page.evaluate(
-        "(all) => all.map(([, rows]) => QrText((x, y) => rows[y][x] ? 1 : 0, rows.length))", asked
+        "(all) => all.map(([, rows]) => decodeQrGrid((x, y) => rows[y][x] ? 1 : 0, rows.length))",
+        asked,
     )
     assert told == [text for text, _ in asked]
 

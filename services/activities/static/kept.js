@@ -2,8 +2,8 @@
 (function () {
   "use strict";
   var container = document.getElementById("kept");
-  if (!container || !window.Kept || !window.fetch || !window.Promise) { return; }
-  var store = window.Kept;
+  if (!container || !window.OfflineStore || !window.fetch || !window.Promise) { return; }
+  var store = window.OfflineStore;
   var shift = container.getAttribute("data-shift");
   var MAX_ROWS = 60;
   var CODE = /^KH1-[A-Za-z0-9_-]{36}$/;
@@ -280,7 +280,7 @@
       setSearch(person.number);
     });
   }
-  if (window.KeptScan) { window.KeptScan.found = handleScan; }
+  if (window.QrScanner) { window.QrScanner.onScan = handleScan; }
   container.addEventListener("click", function (event) {
     var what = event.target.getAttribute("data-do");
     if (what === "prepare") { prepare(); }

@@ -3,7 +3,7 @@
 (function () {
   "use strict";
   var box = document.querySelector("[data-scan-box]");
-  if (!box || !window.QrSight) { return; }
+  if (!box || !window.readQrImage) { return; }
   var MAX_SIZE = 800;  /* pixels: larger images are no clearer and are slow on old phones */
   var button = box.querySelector("button");
   var video = box.querySelector("video");
@@ -12,7 +12,7 @@
   var canvas = document.createElement("canvas");
   var stream = null;
   var last = "";
-  window.KeptScan = { found: function () { /* replaced by kept.js */ } };
+  window.QrScanner = { onScan: function () { /* replaced by kept.js */ } };
 
   function read(source, width, height, maxSize) {
     var scale = Math.min(1, maxSize / Math.max(width, height));
@@ -20,7 +20,7 @@
     canvas.height = Math.round(height * scale);
     var context = canvas.getContext("2d");
     context.drawImage(source, 0, 0, canvas.width, canvas.height);
-    return window.QrSight(context.getImageData(0, 0, canvas.width, canvas.height));
+    return window.readQrImage(context.getImageData(0, 0, canvas.width, canvas.height));
   }
   function stop() {
     if (stream) { stream.getTracks().forEach(function (track) { track.stop(); }); }
@@ -33,7 +33,7 @@
     var text = video.videoWidth ? read(video, video.videoWidth, video.videoHeight, MAX_SIZE) : null;
     if (text && text !== last) {
       last = text;
-      window.KeptScan.found(text);
+      window.QrScanner.onScan(text);
     }
     window.setTimeout(scanFrame, 200);
   }
@@ -62,7 +62,7 @@
     function done(text) {
       URL.revokeObjectURL(url);
       field.value = "";
-      if (text) { window.KeptScan.found(text); } else { statusLine.textContent = box.getAttribute("data-no-code"); }
+      if (text) { window.QrScanner.onScan(text); } else { statusLine.textContent = box.getAttribute("data-no-code"); }
     }
     picture.onload = function () {
       var width = picture.naturalWidth, height = picture.naturalHeight;

@@ -157,7 +157,7 @@
       }).join("").slice(0, 24);
     });
   }
-  window.Kept = {
+  window.OfflineStore = {
     roster: function (shift) { return read(key(shift, "roster")); },
     prepare: prepare,
     tap: tap,

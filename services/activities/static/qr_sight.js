@@ -159,7 +159,7 @@
     }
     function dark(x, y) { return modules[y * size + x]; }
     for (i = 8; i < size - 8; i += 1) { off += (dark(i, 6) === i % 2) + (dark(6, i) === i % 2); }
-    return off > (size - 16) / 2 ? null : window.QrText(dark, size);
+    return off > (size - 16) / 2 ? null : window.decodeQrGrid(dark, size);
   }
   function decodeCandidate(map, triple) {
     var a = triple.corner, b = triple.right, c = triple.below;
@@ -179,7 +179,7 @@
     return null;
   }
   /* Return the text of a QR code in an ImageData, or null. */
-  window.QrSight = function (picture) {
+  window.readQrImage = function (picture) {
     var map = binarise(picture);
     var text = null;
     corners(findPatterns(map)).some(function (triple) { text = decodeCandidate(map, triple); return text; });

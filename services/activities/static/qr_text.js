@@ -185,7 +185,7 @@
   }
 
   /* Return the decoded text, or null if unreadable. ``dark(x, y)`` returns 1 or 0. */
-  window.QrText = function (dark, size) {
+  window.decodeQrGrid = function (dark, size) {
     var version = (size - 17) / 4;
     var formatInfo = format(dark, size);
     var words = formatInfo && data(codewords(dark, size, version, formatInfo.mask), version, formatInfo.level);

@@ -24,9 +24,9 @@
     /* Offline: queue the tap on this device if the roster has been downloaded. */
     var action = form.elements.action && form.elements.action.value;
     var person = form.elements.sign_up_id.value;
-    if (action && window.Kept && window.Kept.roster(shift)) {
+    if (action && window.OfflineStore && window.OfflineStore.roster(shift)) {
       try {
-        window.Kept.tap(shift, { action: action, sign_up_id: person });
+        window.OfflineStore.tap(shift, { action: action, sign_up_id: person });
         var line = document.getElementById("p-" + person);
         if (line) { line.className += " kept"; }
         showNotice("kept");

@@ -123,14 +123,14 @@ def test_a_scanned_code_is_known_without_network(
     expect(page.get_by_text("共 2 人")).to_be_visible()
     today = office.clock.now.astimezone(office.own.zone).date()
     code = personal_codes(office.own).generate(site.people[1], today)
-    mark = page.evaluate("code => Kept.hash(code)", code)
-    roster = page.evaluate("shift => Kept.roster(shift)", site.shift_id)
+    mark = page.evaluate("code => OfflineStore.hash(code)", code)
+    roster = page.evaluate("shift => OfflineStore.roster(shift)", site.shift_id)
     assert [person["id"] for person in roster["people"] if mark in person["marks"]] == [
         site.sign_up_ids[1]
     ]
     server.stop()
     for _ in range(2):  # a code held before the camera is seen more than once
-        page.evaluate("code => KeptScan.found(code)", code)
+        page.evaluate("code => QrScanner.onScan(code)", code)
         expect(page.get_by_text("已扫：李001")).to_be_visible()
     expect(page.get_by_text("待发送：1")).to_be_visible()
     server.start()
@@ -138,7 +138,8 @@ def test_a_scanned_code_is_known_without_network(
     expect(page.get_by_text("全部已发送")).to_be_visible()
     assert site.row(1)["open"]["by"] == "offline"
     page.evaluate(
-        "shift => Kept.taps(shift).map(t => (t.state = 'waiting', Kept.put(shift, t)))",
+        "shift => OfflineStore.taps(shift)"
+        ".map(t => (t.state = 'waiting', OfflineStore.put(shift, t)))",
         site.shift_id,
     )  # as if the answer had been lost on the way
     page.get_by_role("button", name="立即发送").or_(page.locator("[data-do=send]")).first.evaluate(
