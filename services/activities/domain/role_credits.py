@@ -1,8 +1,9 @@
 """A role's credit type (stored as ``gives``): service hours, training or nothing."""
 
 from collections.abc import Iterable
+from typing import TypedDict
 
-from services.activities.domain.records import Record, Shift, SignUpChanges
+from services.activities.domain.records import Record, Shift
 from shared.contracts.activity_fields import CREDIT_TYPES
 from shared.refusal import Conflict
 
@@ -37,6 +38,12 @@ def credit_types_by_shift(shifts: Iterable[Shift]) -> dict[str, dict[str, list[s
     }
 
 
-def credit_type_field(record: Record) -> SignUpChanges:
+class CreditTypeField(TypedDict, total=False):
+    """The key that stores a credit type, on a role or a sign-up."""
+
+    gives: str
+
+
+def credit_type_field(record: Record) -> CreditTypeField:
     """Return the ``gives`` field to store, omitting the default."""
     return {} if get_credit_type(record) == SERVICE else {"gives": get_credit_type(record)}
