@@ -23,7 +23,7 @@ from services.activities.operations.sign_ups.decide_several import (
 )
 from services.activities.pages import organise_words as labels
 from services.activities.settings import ActivitySettings
-from services.activities.views.activities import serialise_activity as as_shown
+from services.activities.views.activities import serialise_activity
 from services.activities.views.double_bookings import find_double_bookings
 from services.activities.views.managed_activity import get_managed_activity
 from services.activities.views.messages import list_sent_messages
@@ -127,7 +127,7 @@ def render_page(activity_id: str, form: Form, context: Context) -> Response:
     """Render the activity and its sign-ups, with any errors in ``form``."""
     store, caller, now = context.store, current(), context.clock()
     record = get_managed_activity(activity_id, caller, store=store)
-    activity = as_shown(record, store)
+    activity = serialise_activity(record, store)
     roster: RosterPage = {"items": [], "next_cursor": None, "counts": {}, "counted_all": None}
     args: JsonDict = {}
     if record["status"] != "draft":

@@ -15,7 +15,7 @@ from services.activities.operations.publishing.edit_archive import describe_phot
 from services.activities.pages import closing
 from services.activities.pages import organise_words as labels
 from services.activities.views import archive as views
-from services.activities.views.activities import serialise_activity as as_shown
+from services.activities.views.activities import serialise_activity
 from services.activities.views.managed_activity import get_managed_activity
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.error_pages import status_of
@@ -45,7 +45,7 @@ def _add_read_routes(routes: Pages, context: Context) -> None:
             "activities/organise/archive.html",
             title=t("活动档案", "Activity archive"),
             back=(f"/organise/{activity_id}", record["title"]),
-            activity=as_shown(record, store),
+            activity=serialise_activity(record, store),
             archive=views.load_archive(record, store=store, now=context.clock()),
             labels=labels,
             manages=current().reaches("organiser", record["organisation_path"]),

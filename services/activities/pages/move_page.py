@@ -10,7 +10,7 @@ from services.activities.domain.sign_up_rules import ShiftFull
 from services.activities.http.inputs import MoveInput
 from services.activities.operations.rosters.shift_overview import get_shift_overview
 from services.activities.operations.sign_ups.move_sign_up import MoveSignUp, move_sign_up
-from services.activities.views.activities import serialise_activity as activity_shown
+from services.activities.views.activities import serialise_activity
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 
@@ -39,7 +39,7 @@ def pages(context: Context) -> Pages:
                 f"{row['name']} has been moved to {sign_up['role']}.",
             )
             return done(back, zh, en)
-        activity = activity_shown(
+        activity = serialise_activity(
             context.store.activities.require(row["activity_id"]), context.store
         )
         open_shifts = [

@@ -21,11 +21,11 @@ from services.activities.store import (
     photos,
     places,
     reminders,
+    replicas,
     rosters,
     series,
     sign_ups,
 )
-from services.activities.store import replicas as own_copies
 from shared import copies
 from shared.clock import system_clock
 from shared.contracts.activities import ActivityClosed
@@ -71,7 +71,7 @@ FORMAT = Format(
         store.INDEXES,
         jobs.INDEXES,
         copies.INDEXES,
-        own_copies.INDEXES,
+        replicas.INDEXES,
         {module.COLLECTION: module.INDEXES for module in _COLLECTIONS},
         {sign_ups.COLLECTION: attendance.INDEXES + rosters.INDEXES},
         {invitations.COLLECTION: invitations.INDEXES, "roster_views": saved_views.INDEXES},

@@ -2,8 +2,12 @@
 
 from services.activities.context import Context
 from services.activities.domain.attendance import attendance_data
-from services.activities.domain.corrections import Correction, NoSuchAttendance, apply_correction
-from services.activities.domain.corrections import find_interval as find
+from services.activities.domain.corrections import (
+    Correction,
+    NoSuchAttendance,
+    apply_correction,
+    find_interval,
+)
 from services.activities.domain.records import CheckOutView
 from services.activities.operations.permissions import require_activity_manager
 from services.activities.operations.presence.check_out import serialise_interval
@@ -29,11 +33,11 @@ def correct_attendance(
         raise NoSuchAttendance()
     require_activity_manager(identity, activity)
     if is_retry(row):
-        return serialise_interval(row, find(row, attendance_id))
+        return serialise_interval(row, find_interval(row, attendance_id))
     by = identity.volunteer_id
     interval = apply_correction(row, attendance_id, correction, by=by, now=now, zone=context.zone)
     if interval is None:
-        return serialise_interval(row, find(row, attendance_id))
+        return serialise_interval(row, find_interval(row, attendance_id))
     event = outbox_entry(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
     if not context.store.attendance.correct(row, interval, event):
         raise Changed()
