@@ -3,6 +3,7 @@
 This module uses only the standard library, so domain code may import it.
 """
 
+import re
 from typing import ClassVar
 
 
@@ -10,10 +11,17 @@ class Refusal(Exception):
     """A domain error. ``zh`` and ``en`` are message templates filled from the keyword arguments.
 
     ``field`` names the input at fault, as the caller sent it, or is None for the whole request.
+    ``problem_type`` is the error's name in the API: the class name in kebab case, unless the class
+    sets it to keep a published name.
     """
 
     zh: ClassVar[str] = "无法完成。"
     en: ClassVar[str] = "This action could not be completed."
+    problem_type: ClassVar[str] = "refusal"
+
+    def __init_subclass__(cls) -> None:
+        if "problem_type" not in vars(cls):
+            cls.problem_type = re.sub(r"(?<!^)(?=[A-Z])", "-", cls.__name__).lower()
 
     def __init__(self, *, field: str | None = None, **facts: object) -> None:
         self.field = field

@@ -71,13 +71,12 @@ def problem(
 
 
 def on_refusal(error: refusal.Refusal) -> Response:
-    """Convert a domain error. The problem type is derived from its class name."""
+    """Convert a domain error, with the status of its base class."""
     status = next((code for kind, code in STATUS if isinstance(error, kind)), 409)
     detail = error.text(language())
     errors = [{"field": error.field, "message": detail}] if error.field else None
-    slug = re.sub(r"(?<!^)(?=[A-Z])", "-", type(error).__name__).lower()
     wait = error.seconds if isinstance(error, refusal.TooMany) else 1 if status == 503 else None
-    return problem(status, slug, detail, errors, wait)
+    return problem(status, error.problem_type, detail, errors, wait)
 
 
 def on_http(error: HTTPException) -> Response:
