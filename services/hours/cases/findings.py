@@ -7,10 +7,10 @@ A finding is a stored anomaly: a suspicious pattern of hours that a coordinator 
 from services.hours.cases.freezes import FREEZES
 from services.hours.domain.findings.anomaly import MAX_PEOPLE
 from services.hours.domain.findings.refusals import (
-    ConcernedHerself,
     FindingSettled,
     NoSuchFinding,
     NotInFinding,
+    ReviewerInvolved,
 )
 from shared.cases import (
     SYSTEM,
@@ -63,7 +63,7 @@ _WALLET_OWNERS = CaseField(
     needed=False,
     blank=[],
 )
-_CONFLICTS_OF_INTEREST = {"people": ConcernedHerself, "recorders": ConcernedHerself}
+_CONFLICTS_OF_INTEREST = {"people": ReviewerInvolved, "recorders": ReviewerInvolved}
 FINDINGS = CaseType(
     "finding",
     ("异常线索", "Anomalies"),

@@ -8,7 +8,12 @@ A purse is a time-credit wallet.
 from typing import Any
 
 from services.hours.domain.ledger.currency import volunteer_wallet
-from services.hours.domain.notice.refusals import AlreadyFrozen, FrozeItHerself, NotFrozen, OwnPurse
+from services.hours.domain.notice.refusals import (
+    AlreadyFrozen,
+    NotFrozen,
+    OwnWallet,
+    UnfreezeNeedsSecondPerson,
+)
 from services.hours.domain.refusals import NoSuchVolunteer
 from shared.auth import Identity
 from shared.cases import (
@@ -29,7 +34,7 @@ from shared.storage.repeats import is_retry
 def _freeze(change: CaseChange) -> Record | None:
     """Freeze a wallet and notify its owner of the reason.
 
-    Raises NoSuchVolunteer, OutOfScope, OwnPurse, AlreadyFrozen.
+    Raises NoSuchVolunteer, OutOfScope, OwnWallet, AlreadyFrozen.
     """
     store, volunteer_id, reason = (
         change.context.store,
@@ -61,8 +66,8 @@ def _unfreeze(change: CaseChange) -> None:
 def unfreeze_wallet(volunteer_id: str, reason: str, *, by: Identity, context: Any) -> Document:
     """Unfreeze a volunteer's wallet.
 
-    Raises NoSuchVolunteer, OutOfScope, OwnPurse, FrozeItHerself (the caller froze the wallet),
-    NotFrozen.
+    Raises NoSuchVolunteer, OutOfScope, OwnWallet, UnfreezeNeedsSecondPerson (the caller froze the
+    wallet), NotFrozen.
     """
     person = _get_wallet_owner(volunteer_id, by, context)
     freezes = CaseRepository(FREEZES, context)
@@ -75,14 +80,14 @@ def unfreeze_wallet(volunteer_id: str, reason: str, *, by: Identity, context: An
 def _get_wallet_owner(volunteer_id: str, by: Identity, context: Any) -> Document:
     """Return the wallet's owner, who must be in scope and not the caller.
 
-    Raises NoSuchVolunteer, OutOfScope, OwnPurse.
+    Raises NoSuchVolunteer, OutOfScope, OwnWallet.
     """
     person: Document | None = context.store.copies.person(volunteer_id)
     if person is None:
         raise NoSuchVolunteer(field="volunteer_id")
     by.must_reach("coordinator", person["organisation_path"])
     if by.volunteer_id == volunteer_id:
-        raise OwnPurse(field="volunteer_id")
+        raise OwnWallet(field="volunteer_id")
     return person
 
 
@@ -113,7 +118,7 @@ FREEZES: CaseType = CaseType(
             target="lifted",
             inputs=(REASON,),
             on_apply=_unfreeze,
-            barred={"volunteer_id": OwnPurse, "by": FrozeItHerself},
+            barred={"volunteer_id": OwnWallet, "by": UnfreezeNeedsSecondPerson},
         ),
     ),
     policy=RolePolicy(owner_field="volunteer_id"),

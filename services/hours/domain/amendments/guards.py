@@ -6,7 +6,7 @@ A back-entry records hours after the event, with proof, for a volunteer who did 
 from collections.abc import Mapping
 from typing import Any
 
-from services.hours.domain.amendments.refusals import NeedsSecondPerson, NotHersToWithdraw, Settled
+from services.hours.domain.amendments.refusals import NeedsSecondPerson, NotTheSubmitter, Settled
 from services.hours.domain.refusals import OwnHours
 
 Submission = Mapping[str, Any]
@@ -26,9 +26,9 @@ def must_be_second_person(
 
 
 def must_be_submitter(caller_id: str, record: Submission) -> None:
-    """Raise NotHersToWithdraw unless the caller submitted the record."""
+    """Raise NotTheSubmitter unless the caller submitted the record."""
     if caller_id != record["filed_by"]:
-        raise NotHersToWithdraw
+        raise NotTheSubmitter
 
 
 def must_be_open(record: Submission, *states: str) -> None:

@@ -93,9 +93,10 @@ class NeedsSecondPerson(Forbidden):
     en = "Someone else must do this. The person who submits or checks a request cannot approve it."
 
 
-class NotHersToWithdraw(Forbidden):
+class NotTheSubmitter(Forbidden):
     """Raised when anyone but the submitter withdraws a request or attaches proof to it."""
 
+    problem_type = "not-hers-to-withdraw"
     zh = "仅提交人本人可以执行此操作。"
     en = "Only the person who submitted this can do that."
 
@@ -151,9 +152,10 @@ class NoSuchCorrection(NotFound):
     en = "Correction request not found."
 
 
-class SomethingStands(Conflict):
+class ShiftAlreadyCredited(Conflict):
     """Raised when a request reports a missing entry for a shift that already has one."""
 
+    problem_type = "something-stands"
     zh = "该场次已有您的记录，请注明要更正哪一条（journal_id）。"
     en = "You already have an entry for this shift. Select the entry to correct (journal_id)."
 

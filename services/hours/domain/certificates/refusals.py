@@ -40,8 +40,10 @@ class IssuerUnprepared(Conflict):
     )
 
 
-class IssuerOnItsWay(NotYet):
+class IssuerNotReplicated(NotYet):
     """Raised while the volunteer or organisation has not been replicated to this service."""
+
+    problem_type = "issuer-on-its-way"
 
 
 class NoSuchCertificate(NotFound):
@@ -51,9 +53,10 @@ class NoSuchCertificate(NotFound):
     en = "Certificate not found."
 
 
-class CertificateStandsNoMore(Conflict):
+class CertificateNoLongerValid(Conflict):
     """Raised when the PDF of a superseded or revoked certificate is requested."""
 
+    problem_type = "certificate-stands-no-more"
     zh = "这份证明已不再有效，请重新开具。"
     en = "This certificate is no longer valid. Create a new one."
 

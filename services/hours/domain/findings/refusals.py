@@ -20,9 +20,10 @@ class FindingSettled(Conflict):
     en = "This anomaly has already been resolved."
 
 
-class ConcernedHerself(Forbidden):
+class ReviewerInvolved(Forbidden):
     """Raised when the caller reviews a finding about their own hours or hours they recorded."""
 
+    problem_type = "concerned-herself"
     zh = "该异常线索与您有关，请由另一位管理员处理。"
     en = "This anomaly involves you or hours you recorded. Ask another coordinator to review it."
 

@@ -6,16 +6,18 @@ A purse is a time-credit wallet.
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound, TooMany
 
 
-class PurseTooLow(Conflict):
+class InsufficientBalance(Conflict):
     """Raised when a debit exceeds the wallet's balance, given in ``minutes``."""
 
+    problem_type = "purse-too-low"
     zh = "时间币不足：现有 {minutes} 分钟，需要 {asked} 分钟。"
     en = "Not enough time credits: {minutes} min available, {asked} min needed."
 
 
-class PurseFrozen(Conflict):
+class WalletFrozen(Conflict):
     """Raised when spending from a frozen wallet."""
 
+    problem_type = "purse-frozen"
     zh = "时间币账户已冻结：{reason}"
     en = "This wallet is frozen: {reason}"
 
@@ -55,9 +57,10 @@ class TooManyReceivers(TooMany):
     en = "Too many searches. Please wait {seconds} seconds."
 
 
-class PurseFull(Conflict):
+class WalletFull(Conflict):
     """Raised when the recipient's wallet would exceed its cap; ``minutes`` is the room left."""
 
+    problem_type = "purse-full"
     zh = "对方的时间币将超过上限，最多还能接收 {minutes} 分钟。"
     en = "This would exceed the recipient's wallet limit. They can receive up to {minutes} min."
 

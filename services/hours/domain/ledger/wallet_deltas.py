@@ -20,7 +20,11 @@ from services.hours.domain.ledger.currency import (
     CurrencyJournal,
     build_currency_journal,
 )
-from services.hours.domain.ledger.refusals import PurseFrozen, PurseTooLow, TeamMayOnlyDonate
+from services.hours.domain.ledger.refusals import (
+    InsufficientBalance,
+    TeamMayOnlyDonate,
+    WalletFrozen,
+)
 
 _OWNER_INITIATED_KINDS = {DONATE, TRANSFER, REDEEM}
 _TEAM_DEBIT_KINDS = {DONATE, EXPIRE}
@@ -85,7 +89,7 @@ def validated_deltas(
     """Validate the journals in order against the current wallets and return the changes.
 
     Only minting, merges and reversed earnings may take a wallet below zero; nothing can be spent
-    until the deficit is covered. Raises PurseTooLow, PurseFrozen, TeamMayOnlyDonate.
+    until the deficit is covered. Raises InsufficientBalance, WalletFrozen, TeamMayOnlyDonate.
     """
     deltas: defaultdict[str, WalletDelta] = defaultdict(WalletDelta)
     for journal in journals:
@@ -98,7 +102,7 @@ def validated_deltas(
                 balance = wallet.get("minutes", 0) + deltas[name].minutes
                 may_overdraw = kind in (EARN_REVERSAL, MERGE) or name.startswith("minted:")
                 if not may_overdraw and balance < -minutes:
-                    raise PurseTooLow(minutes=balance, asked=-minutes)
+                    raise InsufficientBalance(minutes=balance, asked=-minutes)
             deltas[name].add(kind, minutes)
     return dict(deltas)
 
@@ -107,4 +111,4 @@ def _must_allow_debit(kind: str, name: str, wallet: Mapping[str, Any]) -> None:
     if name.startswith("team:") and kind not in _TEAM_DEBIT_KINDS:
         raise TeamMayOnlyDonate
     if kind in _OWNER_INITIATED_KINDS and (frozen := wallet.get("frozen")):
-        raise PurseFrozen(reason=frozen["reason"])
+        raise WalletFrozen(reason=frozen["reason"])

@@ -52,9 +52,10 @@ class NeedsAnotherPerson(Forbidden):
     )
 
 
-class OwnPurse(Forbidden):
+class OwnWallet(Forbidden):
     """Raised when the caller freezes or unfreezes their own wallet."""
 
+    problem_type = "own-purse"
     zh = "不能冻结或解冻自己的时间币账户。"
     en = "You cannot freeze or unfreeze your own wallet."
 
@@ -73,9 +74,10 @@ class NotFrozen(Conflict):
     en = "This wallet is not frozen."
 
 
-class FrozeItHerself(Forbidden):
+class UnfreezeNeedsSecondPerson(Forbidden):
     """Raised when the coordinator who froze a wallet tries to unfreeze it."""
 
+    problem_type = "froze-it-herself"
     zh = "解冻须由冻结人以外的另一位管理员操作。"
     en = "You froze this wallet, so another coordinator must unfreeze it."
 

@@ -46,9 +46,10 @@ class SoldOut(Conflict):
     en = "There is not enough stock."
 
 
-class NotForHer(Forbidden):
+class OfferNotForVolunteer(Forbidden):
     """Raised when the offer is not from the volunteer's organisation or one of its ancestors."""
 
+    problem_type = "not-for-her"
     zh = "只有该组织及其下级组织的志愿者可以兑换。"
     en = "Only volunteers of this organisation and its sub-organisations can redeem this reward."
 

@@ -129,9 +129,10 @@ class TrialTooOld(Conflict):
     en = "This simulation is more than {days} days old. Run it again before you apply it."
 
 
-class GainsByIt(Forbidden):
+class ApproverWouldGain(Forbidden):
     """Raised when the rules being applied would increase the caller's own hours."""
 
+    problem_type = "gains-by-it"
     zh = "应用后您本人的时长会增加，请由另一位管理员应用。"
     en = "This change would increase your own hours. Ask another coordinator to apply it."
 

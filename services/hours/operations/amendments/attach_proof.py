@@ -40,7 +40,7 @@ def attach_proof(
     The file is stored first and then linked in a transaction; ``clear_proofs`` deletes unlinked
     files.
 
-    Raises NoSuchBackEntry, NoSuchCorrection, NotHersToWithdraw (the caller is not the submitter),
+    Raises NoSuchBackEntry, NoSuchCorrection, NotTheSubmitter (the caller is not the submitter),
     Settled (already decided or withdrawn), ProofKindWrong, ProofTooLarge.
     """
     record = _get_own_record(key, by, repository)

@@ -39,9 +39,9 @@ def decide_correction(key: str, verdict: Verdict, *, by: Identity, context: Cont
     """Record the decision and its effects in one transaction, and return the request.
 
     Raises NoSuchCorrection, OutOfScope, OwnHours (the hours are the caller's), NeedsSecondPerson,
-    NotCheckedYet, Settled (already decided or withdrawn), NothingToCorrect, SomethingStands (the
-    shift is already credited), BackEntryWaits (an identical back-entry is pending) and the errors
-    of domain/amendments/presence.py.
+    NotCheckedYet, Settled (already decided or withdrawn), NothingToCorrect, ShiftAlreadyCredited,
+    BackEntryWaits (an identical back-entry is pending) and the errors of
+    domain/amendments/presence.py.
     """
 
     def write(session: ClientSession) -> Document:

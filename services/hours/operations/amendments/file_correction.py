@@ -22,7 +22,11 @@ from services.hours.domain.amendments.presence import (
     must_be_within_shift,
     must_not_exceed_shift,
 )
-from services.hours.domain.amendments.refusals import CorrectionWaits, NoSuchShift, SomethingStands
+from services.hours.domain.amendments.refusals import (
+    CorrectionWaits,
+    NoSuchShift,
+    ShiftAlreadyCredited,
+)
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import entry_number, unreversed_claims
 from services.hours.domain.refusals import NoSuchJournal
@@ -42,7 +46,7 @@ def file_correction(correction: CorrectionInput, *, by: Identity, context: Conte
 
     A duplicate returns the first request.
 
-    Raises NoSuchJournal, NoSuchShift, SomethingStands (the shift is already credited),
+    Raises NoSuchJournal, NoSuchShift, ShiftAlreadyCredited (the shift is already credited),
     NothingToCorrect, CorrectionWaits (another request is pending) and the errors of
     domain/amendments/presence.py.
     """
@@ -81,9 +85,9 @@ def last_journal(attendance_id: str, store: Store, session: ClientSession) -> Jo
 
 
 def must_have_no_credit(record: Document, store: Store, session: ClientSession) -> None:
-    """Raise SomethingStands if the volunteer has an active credit for the shift."""
+    """Raise ShiftAlreadyCredited if the volunteer has an active credit for the shift."""
     if unreversed_claims(store.journals.at_shift(record, session)):
-        raise SomethingStands
+        raise ShiftAlreadyCredited
 
 
 def _record_for_entry(

@@ -17,7 +17,7 @@ def withdraw_submission(
 ) -> Document:
     """Withdraw and return the record. Idempotent.
 
-    Raises NoSuchBackEntry, NoSuchCorrection, NotHersToWithdraw (the caller is not the submitter),
+    Raises NoSuchBackEntry, NoSuchCorrection, NotTheSubmitter (the caller is not the submitter),
     Settled (already decided or withdrawn).
     """
 

@@ -1,7 +1,7 @@
 """Find the organisation and signatories that certify a service record (民发〔2015〕149号)."""
 
 from services.hours.domain.certificates.certificate import Issuer
-from services.hours.domain.certificates.refusals import IssuerOnItsWay, IssuerUnprepared
+from services.hours.domain.certificates.refusals import IssuerNotReplicated, IssuerUnprepared
 from services.hours.store import Store
 from shared.storage.mongo import Document
 
@@ -9,13 +9,13 @@ from shared.storage.mongo import Document
 def find_issuer(organisation_id: str, volunteer_id: str, *, store: Store) -> Document:
     """Return the organisation that holds the record after any transfers and mergers.
 
-    If it has closed, its nearest active ancestor certifies instead. Raises IssuerOnItsWay if the
-    organisation has not been replicated yet.
+    If it has closed, its nearest active ancestor certifies instead. Raises IssuerNotReplicated if
+    the organisation has not been replicated yet.
     """
     custodian_id = store.cases.custodian(volunteer_id, organisation_id)
     recorder = store.copies.organisation(custodian_id)
     if recorder is None:
-        raise IssuerOnItsWay
+        raise IssuerNotReplicated
     candidate_ids = ids_to_root(recorder["path"])
     organisations = store.certificates.names.organisations(candidate_ids)
     for candidate_id in candidate_ids:

@@ -43,7 +43,7 @@ def gather_services(
 ) -> dict[Issuer, CertifiableServices]:
     """Return the active credits that match the request as service lines, by issuer.
 
-    Raises IssuerUnprepared (no signatories are set), IssuerOnItsWay (not replicated yet).
+    Raises IssuerUnprepared (no signatories are set), IssuerNotReplicated (not replicated yet).
     """
     days = DateRange(request.first, request.last)
     journals = context.store.certificates.credits.between(volunteer_id, *days.around(context.zone))

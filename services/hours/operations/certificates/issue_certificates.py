@@ -27,7 +27,7 @@ from services.hours.domain.certificates.numbers import (
 from services.hours.domain.certificates.period import DateRange
 from services.hours.domain.certificates.rate_limits import ISSUE_LIMIT
 from services.hours.domain.certificates.refusals import (
-    IssuerOnItsWay,
+    IssuerNotReplicated,
     NothingToCertify,
     TooManyServices,
 )
@@ -46,7 +46,7 @@ def issue_certificates(
     """Issue all certificates atomically; retrying the command returns the same ones.
 
     Raises CertificatePeriodInvalid, NothingToCertify, TooManyServices, IssuerUnprepared (no
-    signatories are set), IssuerOnItsWay (not replicated yet), TooManyCertificates, NotActive.
+    signatories are set), IssuerNotReplicated (not replicated yet), TooManyCertificates, NotActive.
     """
     command, at = command_id(), context.clock()
     if existing := context.store.certificates.issued.list_for_command(command, by.volunteer_id):
@@ -57,7 +57,7 @@ def issue_certificates(
     count_attempt(ISSUE_LIMIT, by.volunteer_id, store=context.store, at=at)
     person = context.store.copies.person(by.volunteer_id)
     if person is None:
-        raise IssuerOnItsWay
+        raise IssuerNotReplicated
     certificates = []
     for issuer, services in gather_services(request, by.volunteer_id, context=context).items():
         if (count := len(services.lines) + len(services.imported)) > MAX_SERVICES:

@@ -3,7 +3,7 @@
 from services.hours.context import Context
 from services.hours.domain.certificates.certificate import Certificate
 from services.hours.domain.certificates.rate_limits import ISSUE_LIMIT
-from services.hours.domain.certificates.refusals import CertificateStandsNoMore, NoSuchCertificate
+from services.hours.domain.certificates.refusals import CertificateNoLongerValid, NoSuchCertificate
 from services.hours.operations.certificates.check_certificate import current_state
 from services.hours.operations.certificates.count_attempt import count_attempt
 from services.hours.store.certificates.keys import Signer
@@ -15,12 +15,12 @@ def prepare_download(number: str, *, by: Identity, context: Context) -> tuple[Ce
 
     Only the holder may download it (order 67, article 17).
 
-    Raises NoSuchCertificate, CertificateStandsNoMore (superseded or revoked), TooManyCertificates.
+    Raises NoSuchCertificate, CertificateNoLongerValid (superseded or revoked), TooManyCertificates.
     """
     certificate = context.store.certificates.issued.find(number)
     if certificate is None or certificate["volunteer_id"] != by.volunteer_id:
         raise NoSuchCertificate
     count_attempt(ISSUE_LIMIT, by.volunteer_id, store=context.store, at=context.clock())
     if current_state(certificate, store=context.store)[0] != "stands":
-        raise CertificateStandsNoMore
+        raise CertificateNoLongerValid
     return certificate, context.store.keys.signer(certificate["issuer_id"])

@@ -32,8 +32,8 @@ def donate_minutes(
 
     Irreversible.
 
-    Raises NotYet (the caller's data has not been replicated), NoSuchTeam, NotAMember, PurseTooLow,
-    PurseFrozen.
+    Raises NotYet (the caller's data has not been replicated), NoSuchTeam, NotAMember,
+    InsufficientBalance, WalletFrozen.
     """
     person = context.store.copies.person(by.volunteer_id)
     if person is None:
@@ -53,7 +53,7 @@ def donate_for_team(
 ) -> CurrencyJournal:
     """Donate a team's time credits to its organisation's pool; the caller must be a leader.
 
-    Raises NoSuchTeam, NotTheLeader, PurseTooLow, PurseFrozen.
+    Raises NoSuchTeam, NotTheLeader, InsufficientBalance, WalletFrozen.
     """
     team = _get_active_team(team_id, context.store)
     if by.volunteer_id not in team["leader_ids"]:

@@ -29,7 +29,7 @@ def move_minutes(
     """Write and return one journal; a retried command returns the existing one.
 
     ``check`` runs inside the transaction and may raise. ``build_events`` returns the events to
-    publish. Raises NotActive, PurseTooLow, PurseFrozen, TeamMayOnlyDonate.
+    publish. Raises NotActive, InsufficientBalance, WalletFrozen, TeamMayOnlyDonate.
     """
     at = context.clock()
     key = f"{kind}:{command_id()}"

@@ -29,7 +29,7 @@ def post_currency(
 
     Takes four round trips. Duplicates are skipped by ``_id``; ``events`` are published only if
     something is written. Debits are checked within the transaction, so concurrent debits of a
-    wallet conflict and the later one is retried. Raises PurseTooLow, PurseFrozen,
+    wallet conflict and the later one is retried. Raises InsufficientBalance, WalletFrozen,
     TeamMayOnlyDonate, or ValueError if the batch is too large.
     """
     if len(journals) > MAX_BATCH_SIZE:

@@ -10,7 +10,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.domain.ledger.currency import TRANSFER, CurrencyJournal, volunteer_wallet
-from services.hours.domain.ledger.refusals import NoSuchReceiver, PurseFull, ToOneself
+from services.hours.domain.ledger.refusals import NoSuchReceiver, ToOneself, WalletFull
 from services.hours.operations.ledger.move_minutes import move_minutes
 from services.hours.operations.tell import minutes_received_event
 from shared.auth import Identity
@@ -22,7 +22,7 @@ def transfer_minutes(
 ) -> CurrencyJournal:
     """Transfer minutes (at least 1) to the volunteer with this number and notify them.
 
-    Irreversible. Raises ToOneself, NoSuchReceiver, PurseFull, PurseTooLow, PurseFrozen.
+    Irreversible. Raises ToOneself, NoSuchReceiver, WalletFull, InsufficientBalance, WalletFrozen.
     """
     receiver = context.store.copies.numbered(number)
     if receiver is None or receiver["status"] != "active":
@@ -36,7 +36,7 @@ def transfer_minutes(
     def must_fit(session: ClientSession) -> None:
         room = cap - context.store.wallets.find(target_wallet, session)["minutes"]
         if cap and minutes > room:
-            raise PurseFull(minutes=max(0, room))
+            raise WalletFull(minutes=max(0, room))
 
     def build_events(journal: CurrencyJournal) -> Sequence[Event]:
         data = {"number": by.number, "minutes": minutes, "reason": reason}

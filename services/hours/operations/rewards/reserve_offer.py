@@ -18,7 +18,7 @@ from services.hours.domain.ledger.currency import (
 from services.hours.domain.rewards.shop import (
     RESERVED,
     NotEnoughService,
-    NotForHer,
+    OfferNotForVolunteer,
     PriceChanged,
     SoldOut,
     collection_deadline,
@@ -43,9 +43,9 @@ def reserve_offer(
     Stock, wallet and reservation change in one transaction, which prevents overselling and
     overdrafts. ``minutes`` is the price the volunteer saw.
 
-    Raises NotYet (the caller's data has not been replicated), NotActive, NoSuchOffer, NotForHer
-    (another organisation's reward), NotOnOffer, PriceChanged, NotEnoughService, SoldOut,
-    PurseTooLow, PurseFrozen.
+    Raises NotYet (the caller's data has not been replicated), NotActive, NoSuchOffer,
+    OfferNotForVolunteer (another organisation's reward), NotOnOffer, PriceChanged,
+    NotEnoughService, SoldOut, InsufficientBalance, WalletFrozen.
     """
     key, code = command_id(), new_code()
     person = context.store.copies.person(by.volunteer_id)
@@ -73,7 +73,7 @@ def reserve_offer(
 
 def _must_be_eligible(offer: Document, person: Document, store: Store) -> None:
     if not person["organisation_path"].startswith(store.copies.path_of(offer)):
-        raise NotForHer
+        raise OfferNotForVolunteer
 
 
 def _must_have_enough_hours(

@@ -9,7 +9,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.domain.rules.refusals import (
-    GainsByIt,
+    ApproverWouldGain,
     NoSuchTrial,
     SamePersonTwice,
     TrialNotCounted,
@@ -35,8 +35,8 @@ def apply_rules(trial_id: str, reason: str, *, by: Identity, context: Context) -
     The worker posts reversals and new credits with ``reason`` (recount_by_rules). An already
     applied simulation is returned unchanged.
 
-    Raises NoSuchTrial, OutOfScope, SamePersonTwice (a second person is required), GainsByIt (the
-    caller would gain hours), TrialNotCounted (the simulation is unfinished), TrialTooOld.
+    Raises NoSuchTrial, OutOfScope, SamePersonTwice (a second person is required), ApproverWouldGain
+    (the caller would gain hours), TrialNotCounted (the simulation is unfinished), TrialTooOld.
     """
 
     def write(session: ClientSession) -> Document:
@@ -73,7 +73,7 @@ def apply_rules(trial_id: str, reason: str, *, by: Identity, context: Context) -
 def authorise_apply(trial: Document, by: Identity, store: Store) -> None:
     """Check that the caller may apply the simulation.
 
-    Raises SamePersonTwice, TrialNotCounted, GainsByIt.
+    Raises SamePersonTwice, TrialNotCounted, ApproverWouldGain.
     """
     if by.volunteer_id == trial["by"]:
         raise SamePersonTwice
@@ -81,4 +81,4 @@ def authorise_apply(trial: Document, by: Identity, store: Store) -> None:
         raise TrialNotCounted
     own_result = store.trials.line(trial["_id"], by.volunteer_id)
     if own_result and own_result["difference"] > 0:
-        raise GainsByIt
+        raise ApproverWouldGain

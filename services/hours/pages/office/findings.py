@@ -9,7 +9,7 @@ from typing import Any
 from flask import Response
 
 from services.hours.cases.findings import FINDINGS
-from services.hours.domain.findings.refusals import ConcernedHerself
+from services.hours.domain.findings.refusals import ReviewerInvolved
 from services.hours.http.findings_schemas import FindingArgs
 from services.hours.operations.findings.request_scan import request_scan
 from services.hours.pages.office.common import OfficeContext, redirect_to_next
@@ -115,7 +115,7 @@ def _denial_reason(finding: Any, by: Identity) -> str | None:
     involved_ids = {
         person["volunteer_id"] for person in (*finding["people"], *finding["recorders"])
     }
-    return ConcernedHerself().text(language()) if by.volunteer_id in involved_ids else None
+    return ReviewerInvolved().text(language()) if by.volunteer_id in involved_ids else None
 
 
 def _person_label(person: Any) -> str:

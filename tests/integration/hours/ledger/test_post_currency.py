@@ -9,7 +9,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.domain.ledger.blocks import block_journal_ids
 from services.hours.domain.ledger.currency import CurrencyJournal, build_currency_journal
-from services.hours.domain.ledger.refusals import PurseFrozen, PurseTooLow
+from services.hours.domain.ledger.refusals import InsufficientBalance, WalletFrozen
 from services.hours.operations.ledger.post_currency import post_currency
 from tests.integration.hours.conftest import AT, Bank
 
@@ -84,7 +84,7 @@ def test_repeats_are_harmless(bank: Bank) -> None:
 
 def test_a_refusal_leaves_nothing_half_done(bank: Bank) -> None:
     post(bank, earn("1", 90))
-    with pytest.raises(PurseTooLow):
+    with pytest.raises(InsufficientBalance):
         post(bank, donate("1", 60), earn("9", 5, WANG), donate("2", 60))
     assert minutes(bank) == {LI: 90, MINTED: -90}
     assert len(blocks(bank)) == 1
@@ -97,7 +97,7 @@ def test_a_frozen_wallet_gives_nothing_until_it_is_opened(bank: Bank) -> None:
             LI, by="auditor", at=AT, reason="核查", session=session
         )
     )
-    with pytest.raises(PurseFrozen):
+    with pytest.raises(WalletFrozen):
         post(bank, donate("1", 30))
     post(bank, earn("2", 10))
     assert bank.store.wallets.find(LI)["frozen"] == {"by": "auditor", "at": AT, "reason": "核查"}
@@ -113,7 +113,7 @@ def test_a_wallet_may_be_frozen_before_anything_is_in_it(bank: Bank) -> None:
         )
     )
     post(bank, earn("1", 90))
-    with pytest.raises(PurseFrozen):
+    with pytest.raises(WalletFrozen):
         post(bank, donate("1", 30))
 
 
@@ -124,7 +124,7 @@ def test_a_spend_never_overdraws(bank: Bank) -> None:
     def spend(number: int) -> str:
         try:
             return f"written {post(bank, donate(f'{number}', 30))}"
-        except PurseTooLow:
+        except InsufficientBalance:
             return "too low"
 
     with ThreadPoolExecutor(60) as threads:
@@ -142,7 +142,7 @@ def test_parallel_spends_of_different_sizes_repeats_and_a_freeze(bank: Bank) -> 
     def spend(number: int) -> None:
         if number == 50:
             freeze(bank)
-        with contextlib.suppress(PurseTooLow, PurseFrozen):
+        with contextlib.suppress(InsufficientBalance, WalletFrozen):
             post(bank, donate(f"{number % 60}", amounts[number % 5]))
 
     with ThreadPoolExecutor(24) as threads:

@@ -18,7 +18,11 @@ from services.hours.domain.ledger.earning import (
     minutes_over_cap,
     minutes_to_expire,
 )
-from services.hours.domain.ledger.refusals import PurseFrozen, PurseTooLow, TeamMayOnlyDonate
+from services.hours.domain.ledger.refusals import (
+    InsufficientBalance,
+    TeamMayOnlyDonate,
+    WalletFrozen,
+)
 from services.hours.domain.ledger.wallet_deltas import WalletDelta, sum_by_wallet, validated_deltas
 
 AT = datetime(2026, 5, 3, tzinfo=UTC)
@@ -65,17 +69,17 @@ def test_lines_of_nothing_are_left_out() -> None:
 def test_nothing_is_drawn_that_is_not_there(kind: str) -> None:
     drawn = journal(kind, li=-60, pool__a=60)
     assert validated_deltas([drawn], {"volunteer:li": {"minutes": 60}})["volunteer:li"].spent == 60
-    with pytest.raises(PurseTooLow) as refused:
+    with pytest.raises(InsufficientBalance) as refused:
         validated_deltas([drawn], {"volunteer:li": {"minutes": 59}})
     assert refused.value.facts == {"minutes": 59, "asked": 60}
-    with pytest.raises(PurseTooLow):
+    with pytest.raises(InsufficientBalance):
         validated_deltas([drawn], {})
 
 
 def test_a_lot_is_drawn_in_its_order() -> None:
     earned, spent = journal("earn", li=60, minted__a=-60), journal("donate", li=-60, pool__a=60)
     assert validated_deltas([earned, spent], {})["volunteer:li"].minutes == 0
-    with pytest.raises(PurseTooLow):
+    with pytest.raises(InsufficientBalance):
         validated_deltas([spent, earned], {})
 
 
@@ -83,14 +87,14 @@ def test_only_a_reversal_of_what_was_earned_goes_below_zero() -> None:
     back = journal("earn_reversal", li=-60, minted__a=60)
     below = validated_deltas([back], {"volunteer:li": {"minutes": 10}})["volunteer:li"]
     assert (below.minutes, below.earned, below.spent) == (-60, -60, 0)
-    with pytest.raises(PurseTooLow):
+    with pytest.raises(InsufficientBalance):
         validated_deltas([journal("donate", li=-1, pool__a=1)], {"volunteer:li": {"minutes": -50}})
 
 
 @pytest.mark.parametrize("kind", ["donate", "transfer", "redeem"])
 def test_a_frozen_wallet_gives_nothing_of_its_owners_will(kind: str) -> None:
     frozen = {"volunteer:li": {"minutes": 60, "frozen": {"reason": "核查中"}}}
-    with pytest.raises(PurseFrozen) as refused:
+    with pytest.raises(WalletFrozen) as refused:
         validated_deltas([journal(kind, li=-1, pool__a=1)], frozen)
     assert "核查中" in refused.value.text("zh")
     validated_deltas([journal("earn", li=5, minted__a=-5), journal("transfer", wang=-1, li=1)],
