@@ -17,7 +17,7 @@ from shared.web import current
 
 
 def _on_save(change: CaseChange) -> None:
-    """Validate the months, default the owner and publish the change. Raises MonthsTurned."""
+    """Validate the months, default the owner and publish the change. Raises EndMonthBeforeStart."""
     record = change.record
     validate_months(record["first_month"], record["last_month"])
     record["owner_id"] = record["owner_id"] or record["by"]

@@ -10,9 +10,10 @@ from shared.refusal import Conflict, Invalid
 _NUMERAL_ORDER = str.maketrans("一二三四五六七八九十、", "abcdefghij ")
 
 
-class MonthsTurned(Invalid):
+class EndMonthBeforeStart(Invalid):
     """Raised when an item would end before it begins."""
 
+    problem_type = "months-turned"
     zh = "完成月份早于开始月份。"
     en = "The end month cannot be before the start month."
 
@@ -100,9 +101,9 @@ def chapter_sort_key(chapter: str) -> str:
 
 
 def validate_months(first_month: int, last_month: int) -> None:
-    """Require the end month not to precede the start month. Raises MonthsTurned."""
+    """Require the end month not to precede the start month. Raises EndMonthBeforeStart."""
     if last_month < first_month:
-        raise MonthsTurned(field="last_month")
+        raise EndMonthBeforeStart(field="last_month")
 
 
 def last_day(item: Mapping[str, Any]) -> date:
