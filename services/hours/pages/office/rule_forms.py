@@ -1,4 +1,4 @@
-"""Convert between rule form input and stored rule values."""
+"""Parse rule form input into stored rule values."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -45,20 +45,6 @@ def parse_rule_form(form_data: Mapping[str, str], keys: Iterable[str]) -> dict[s
     return values
 
 
-def format_rule_input(key: str, value: Any) -> str:
-    """Format a rule value as form input."""
-    unit = RULES[key].unit
-    if unit == YES:
-        return "yes" if value else "no"
-    if unit == HOURS:
-        return _format_hours(value)
-    if unit == STARS:
-        return ", ".join(_format_hours(minutes) for minutes in value)
-    if unit == WEIGHTS:
-        return "\n".join(f"{kind} = {share}" for kind, share in sorted(value.items()))
-    return str(value)
-
-
 def _parse_value(unit: str, text: str) -> Any:
     if unit == YES:
         return {"yes": True, "no": False}.get(text, text)
@@ -70,11 +56,6 @@ def _parse_value(unit: str, text: str) -> Any:
     if unit == WEIGHTS:
         return _parse_weights(text)
     return _parse_integer(text, unit)
-
-
-def _format_hours(minutes: int) -> str:
-    hours, rest = divmod(minutes, 60)
-    return f"{hours}h{rest}min" if rest else str(hours)
 
 
 def _parse_integer(text: str, unit: str) -> int | str:
