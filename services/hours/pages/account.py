@@ -76,9 +76,7 @@ def _account_summary(volunteer_id: str, context: Context) -> dict[str, Any]:
     statement = read_statement(
         volunteer_id, None, _PREVIEW_ROWS, context=context, language=language()
     )
-    corrections = context.store.corrections.list(
-        {"volunteer_id": volunteer_id}, None, _PREVIEW_ROWS
-    )
+    corrections = context.store.corrections.list_for_volunteer(volunteer_id, None, _PREVIEW_ROWS)
     return {
         "volunteer_id": volunteer_id,
         "of_another": volunteer_id != by.volunteer_id,

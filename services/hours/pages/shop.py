@@ -79,8 +79,10 @@ def _render_rewards(form: Form, context: Context) -> Response:
     page = list_available_offers(by, cursor(), PAGE_SIZE, context=context)
     wallet = read_wallet(by.volunteer_id, today, store=context.store)
     total_minutes = get_balance(by.volunteer_id, today, store=context.store)["minutes"]
-    query = {"volunteer_id": by.volunteer_id, "status": RESERVED}
-    uncollected = context.store.reservations.page(query, None, PAGE_SIZE)["items"]
+    reservations = context.store.reservations
+    uncollected = reservations.page_for_volunteer(by.volunteer_id, RESERVED, None, PAGE_SIZE)[
+        "items"
+    ]
     return show(
         "hours/shop.html",
         title=t("兑换", "Rewards"),

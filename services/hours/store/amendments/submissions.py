@@ -142,10 +142,26 @@ class Submissions:
         query = {"volunteer_id": volunteer_id, "attendance_id": attendance_id}
         return list(self._rows.find(query, _PROJECTION).sort(_NEWEST_FIRST))
 
-    def list(
+    def list_for_volunteer(
+        self, volunteer_id: str, after: tuple[datetime, str] | None, limit: int
+    ) -> Sequence[Document]:
+        """List a volunteer's records, newest first, after the cursor ``after``."""
+        return self._list({"volunteer_id": volunteer_id}, after, limit)
+
+    def list_for_review(
+        self,
+        paths: Sequence[str],
+        status: str | None,
+        reviewer_id: str | None,
+        after: tuple[datetime, str] | None,
+        limit: int,
+    ) -> Sequence[Document]:
+        """List the records that ``review_query`` matches, newest first, after ``after``."""
+        return self._list(review_query(paths, status, reviewer_id), after, limit)
+
+    def _list(
         self, query: Document, after: tuple[datetime, str] | None, limit: int
     ) -> Sequence[Document]:
-        """List matching records, newest first, after the cursor ``after``."""
         if after:
             moment, key = after
             earlier = [{"filed_at": {"$lt": moment}}, {"filed_at": moment, "_id": {"$lt": key}}]

@@ -58,8 +58,11 @@ class Offers:
             return offer
         return self.get(offer["_id"])
 
-    def page(self, query: Document, cursor: str | None, limit: int) -> Document:
-        return page_newest(self._rows, query, cursor, limit)
+    def page_for_organisation(
+        self, organisation_id: str, cursor: str | None, limit: int
+    ) -> Document:
+        """Return a page of all the organisation's rewards, newest first."""
+        return page_newest(self._rows, {"organisation_id": organisation_id}, cursor, limit)
 
     def page_available(
         self, organisation_ids: Sequence[str], now: datetime, cursor: str | None, limit: int
@@ -71,7 +74,7 @@ class Offers:
             "opens_at": {"$lte": now},
             "$or": [{"closes_at": None}, {"closes_at": {"$gt": now}}],
         }
-        return self.page(query, cursor, limit)
+        return page_newest(self._rows, query, cursor, limit)
 
     def edit(
         self, offer_id: str, changes: Mapping[str, Any], stock_delta: int, session: ClientSession
@@ -110,7 +113,18 @@ class Reservations:
         self._rows.insert_one(reservation, session=session)
         return {name: value for name, value in reservation.items() if name != FIELD}
 
-    def page(self, query: Document, cursor: str | None, limit: int) -> Document:
+    def page_for_volunteer(
+        self, volunteer_id: str, status: str | None, cursor: str | None, limit: int
+    ) -> Document:
+        """Return a page of a volunteer's reservations, newest first; of any status if None."""
+        query = {"volunteer_id": volunteer_id} | ({"status": status} if status else {})
+        return page_newest(self._rows, query, cursor, limit)
+
+    def page_for_organisation(
+        self, organisation_id: str, status: str | None, cursor: str | None, limit: int
+    ) -> Document:
+        """Return a page of an organisation's reservations, newest first; of any status if None."""
+        query = {"organisation_id": organisation_id} | ({"status": status} if status else {})
         return page_newest(self._rows, query, cursor, limit)
 
     def close(

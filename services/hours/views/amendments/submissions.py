@@ -10,7 +10,7 @@ from services.hours.context import Context
 from services.hours.domain.amendments.proofs import STATEMENT, extension_for
 from services.hours.domain.amendments.refusals import NoProof
 from services.hours.store import Store
-from services.hours.store.amendments.submissions import Submissions, review_query
+from services.hours.store.amendments.submissions import Submissions
 from services.hours.views.access import log_read
 from shared import paging
 from shared.auth import Identity
@@ -48,15 +48,18 @@ def list_submissions(
 
     Raises NoSuchOrganisation, OutOfScope, CursorInvalid.
     """
-    query = _build_query(filters, by, store)
-    return _page(query, cursor, limit, repository, store)
+    paths, after = _paths_in_scope(filters, by, store), paging.decode_time_cursor(cursor)
+    reviewer_id = by.volunteer_id if filters.waiting else None
+    rows = repository.list_for_review(paths, filters.status, reviewer_id, after, limit + 1)
+    return _page(rows, limit, store)
 
 
 def list_own_submissions(
     cursor: str | None, limit: int, *, by: Identity, repository: Submissions, store: Store
 ) -> dict[str, Any]:
     """Return a page of the caller's own requests, newest first. Raises CursorInvalid."""
-    return _page({"volunteer_id": by.volunteer_id}, cursor, limit, repository, store)
+    after = paging.decode_time_cursor(cursor)
+    return _page(repository.list_for_volunteer(by.volunteer_id, after, limit + 1), limit, store)
 
 
 def read_submission(
@@ -96,20 +99,17 @@ def serialise_submission(record: Document, *, store: Store) -> dict[str, Any]:
     return next(_with_names([record], store))
 
 
-def _build_query(filters: SubmissionFilter, by: Identity, store: Store) -> Document:
+def _paths_in_scope(filters: SubmissionFilter, by: Identity, store: Store) -> Sequence[str]:
     role = "coordinator" if filters.waiting else READER
     paths = by.paths(role)
     if filters.organisation_id:
         organisation = store.copies.known_organisation(filters.organisation_id)
         by.must_reach(role, organisation["path"])
         paths = [organisation["path"]]
-    return review_query(paths, filters.status, by.volunteer_id if filters.waiting else None)
+    return paths
 
 
-def _page(
-    query: Document, cursor: str | None, limit: int, repository: Submissions, store: Store
-) -> dict[str, Any]:
-    rows = repository.list(query, paging.decode_time_cursor(cursor), limit + 1)
+def _page(rows: Sequence[Document], limit: int, store: Store) -> dict[str, Any]:
     page = rows[:limit]
     next_cursor = None
     if len(rows) > limit:

@@ -25,14 +25,14 @@ def list_organisation_offers(
 ) -> dict[str, Any]:
     """Return a page of all of an organisation's rewards. Raises NoSuchOrganisation, OutOfScope."""
     get_authorised_organisation(organisation_id, "organiser", by, store=store)
-    return store.offers.page({"organisation_id": organisation_id}, cursor, limit)
+    return store.offers.page_for_organisation(organisation_id, cursor, limit)
 
 
 def list_own_reservations(
     by: Identity, cursor: str | None, limit: int, *, store: Store
 ) -> dict[str, Any]:
     """Return a page of the caller's reservations, with their collection codes."""
-    return store.reservations.page({"volunteer_id": by.volunteer_id}, cursor, limit)
+    return store.reservations.page_for_volunteer(by.volunteer_id, None, cursor, limit)
 
 
 def list_organisation_reservations(
@@ -49,8 +49,7 @@ def list_organisation_reservations(
     Callers must not reveal the collection codes. Raises NoSuchOrganisation, OutOfScope.
     """
     get_authorised_organisation(organisation_id, "organiser", by, store=store)
-    query = {"organisation_id": organisation_id} | ({"status": status} if status else {})
-    page = store.reservations.page(query, cursor, limit)
+    page = store.reservations.page_for_organisation(organisation_id, status, cursor, limit)
     people = store.copies.people({row["volunteer_id"] for row in page["items"]})
     page["items"] = [
         {
