@@ -79,7 +79,10 @@ def _prepare_application(change: CaseChange) -> Record | None:
     account = store.accounts.get_many([name], change.session).get(name, {"minutes": 0})
     star = star_for_minutes(account["minutes"], rules.stars)
     if star <= current_star(
-        account, star, store.cases.granted_star(volunteer_id, change.session), on_application=True
+        account,
+        star,
+        store.star_applications.granted_star(volunteer_id, change.session),
+        on_application=True,
     ):
         raise NoStarToApplyFor
     organisation = {name: person[name] for name in ("organisation_id", "organisation_path")}

@@ -48,7 +48,10 @@ def _prepare_transfer(change: CaseChange) -> Record | None:
     """
     copies, volunteer_id = change.context.store.copies, change.by.volunteer_id
     from_id, to_id = change.record["from_id"], change.record["to_id"]
-    if from_id == to_id and change.context.store.cases.custodian(volunteer_id, from_id) == from_id:
+    if (
+        from_id == to_id
+        and change.context.store.custody.custodian(volunteer_id, from_id) == from_id
+    ):
         raise ToItself(field="to_organisation_id")
     copies.known_organisation(from_id, field="from_organisation_id")
     receiver = copies.known_organisation(to_id, field="to_organisation_id")
@@ -177,7 +180,7 @@ def _prepare_succession(change: CaseChange) -> None:
         change.by.must_reach("administrator", organisation["path"])
         if key == to_id and organisation["status"] != "active":
             raise ReceiverClosed
-    successors = store.cases.successors(change.session)
+    successors = store.custody.successors(change.session)
     if from_id in successors:
         raise HasSuccessor
     if final_successor(to_id, successors) == from_id:
@@ -200,7 +203,7 @@ def _publish_successor(change: CaseChange, successor_id: str | None = None) -> N
     """Have the other services hand members, activities and figures over or, for None, back."""
     if change.record.get("hands_over"):
         key = change.record["from_id"]
-        revision = change.context.store.cases.count_succession_changes(key, change.session) + 1
+        revision = change.context.store.custody.count_succession_changes(key, change.session) + 1
         change.publish(
             SuccessorChanged, organisation_id=key, successor_id=successor_id, revision=revision
         )

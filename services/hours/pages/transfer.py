@@ -58,10 +58,10 @@ def _render_page(form: Form, context: Context) -> Response:
     recorded = {
         row["_id"]: row["minutes"] for row in store.volunteer_totals.organisations(volunteer_id)
     }
-    custodians = {key: store.cases.custodian(volunteer_id, key) for key in recorded}
+    custodians = {key: store.custody.custodian(volunteer_id, key) for key in recorded}
     # Records of a merged organisation cannot return to it, and a pending request comes first.
     blocked = {
-        *store.cases.successors(),
+        *store.custody.successors(),
         *(row["from_id"] for row in rows if row["status"] == "asked"),
     }
     ids = {

@@ -9,19 +9,21 @@ from services.hours.domain.rules import Rules
 from services.hours.store import (
     access_log,
     amendments,
-    cases,
-    clock_confirmations,
+    custody,
+    freezes,
     journals,
     ledger,
     notice,
+    objections,
     rewards,
+    star_applications,
 )
 from services.hours.store.accounts import Accounts
 from services.hours.store.amendments.proofs import Proofs
 from services.hours.store.amendments.submissions import BACK_ENTRIES, CORRECTIONS, Submissions
-from services.hours.store.cases import Cases
 from services.hours.store.certificates import Certificates, issued
 from services.hours.store.certificates.keys import Keys
+from services.hours.store.custody import CustodyChanges
 from services.hours.store.figures import Figures
 from services.hours.store.findings.credits import DetectorQueries
 from services.hours.store.findings.rows import Findings
@@ -37,6 +39,7 @@ from services.hours.store.ledger.wallets import Wallets
 from services.hours.store.notice.batches import Notices
 from services.hours.store.notice.calendar import Calendar
 from services.hours.store.notice.pending_tasks import PendingTasks
+from services.hours.store.objections import Objections
 from services.hours.store.replicas import Replicas
 from services.hours.store.rewards.credits import ServiceQueries
 from services.hours.store.rewards.memberships import Memberships
@@ -47,6 +50,7 @@ from services.hours.store.rules.approvals import Approvals
 from services.hours.store.rules.recount_queries import RecountQueries
 from services.hours.store.rules.rows import RuleRows
 from services.hours.store.rules.trials import Trials
+from services.hours.store.star_applications import StarApplications
 from services.hours.store.unidentified import Unidentified
 from services.hours.store.volunteer_totals import VolunteerTotals
 from shared.merges import Merges
@@ -64,7 +68,10 @@ OUTBOXES = (
     *notice.OUTBOXES,
     *amendments.OUTBOXES,
     *rewards.OUTBOXES,
-    *cases.OUTBOXES,
+    star_applications.COLLECTION,
+    custody.COLLECTION,
+    objections.COLLECTION,
+    freezes.COLLECTION,
     issued.COLLECTION,
     access_log.COLLECTION,
     clock_confirmations.COLLECTION,
@@ -105,7 +112,9 @@ class Store:
         self.trials = Trials(database)
         self.keys = Keys(database, master or {})
         self.certificates = Certificates(database)
-        self.cases = Cases(database)
+        self.star_applications = StarApplications(database)
+        self.custody = CustodyChanges(database)
+        self.objections = Objections(database)
         self.calendar = Calendar(database)
         self.notices = Notices(database)
         self.findings = Findings(database)

@@ -7,15 +7,17 @@ from services.hours.store import (
     access_log,
     accounts,
     amendments,
-    cases,
     certificates,
-    clock_confirmations,
+    custody,
     findings,
+    freezes,
     journals,
     ledger,
     notice,
+    objections,
     replicas,
     rewards,
+    star_applications,
     unidentified,
 )
 from services.hours.store.rewards.memberships import record_initial_memberships
@@ -39,12 +41,22 @@ FORMAT = Format(
         replicas.INDEXES,
         {
             module.COLLECTION: module.INDEXES
-            for module in (journals, accounts, rows, approvals, access_log, unidentified)
+            for module in (
+                journals,
+                accounts,
+                rows,
+                approvals,
+                access_log,
+                unidentified,
+                star_applications,
+                custody,
+                objections,
+                freezes,
+            )
         },
         {clock_confirmations.COLLECTION: clock_confirmations.INDEXES},
         trials.INDEXES,
         certificates.INDEXES,
-        cases.INDEXES,
         findings.INDEXES,
         amendments.INDEXES,
         ledger.INDEXES,

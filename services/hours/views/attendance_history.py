@@ -47,7 +47,7 @@ def get_attendance_history(
         serialise_entry(row, context.zone, language, notice_states.get(row["_id"])) for row in chain
     ]
     last = steps[-1]
-    objections = context.store.cases.objections_to([row["_id"] for row in chain])
+    objections = context.store.objections.objections_to([row["_id"] for row in chain])
     organisation = context.store.copies.organisation(last["organisation_id"]) or {}
     return {
         "volunteer_id": volunteer_id,

@@ -28,7 +28,7 @@ def get_star_rating(
     rules = book.rules_for(person["organisation_path"], today)
     reached = star_for_minutes(account["minutes"], rules.stars)
     on_application = rules.stars_on_application
-    granted = store.cases.granted_star(volunteer_id) if on_application else 0
+    granted = store.star_applications.granted_star(volunteer_id) if on_application else 0
     return StarRating(
         current_star(account, reached, granted, on_application=on_application), reached, rules.stars
     )

@@ -12,7 +12,7 @@ def find_issuer(organisation_id: str, volunteer_id: str, *, store: Store) -> Doc
     If it has closed, its nearest active ancestor certifies instead. Raises IssuerNotReplicated if
     the organisation has not been replicated yet.
     """
-    custodian_id = store.cases.custodian(volunteer_id, organisation_id)
+    custodian_id = store.custody.custodian(volunteer_id, organisation_id)
     recorder = store.copies.organisation(custodian_id)
     if recorder is None:
         raise IssuerNotReplicated

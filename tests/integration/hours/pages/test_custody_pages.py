@@ -35,7 +35,7 @@ def test_a_transfer_is_answered(counter: Counter) -> None:
     assert page.html.select_one("#e-reason")
     page = sent(form_of(page, "verdict"), verdict="accepted", reason="欢迎")
     assert told(page) == "Decision saved. There are no more pending items."
-    assert counter.bank.store.cases.custodian(HER, ELSEWHERE) == TOWN
+    assert counter.bank.store.custody.custodian(HER, ELSEWHERE) == TOWN
 
 
 def test_nobody_answers_her_own_transfer(counter: Counter) -> None:
@@ -56,7 +56,7 @@ def test_an_administrator_names_a_successor(counter: Counter) -> None:
     assert told(page) == "Record saved."
     assert "合并" in page.html.select_one("dl").text
     sent(form_of(page, "reason"), reason="选错了")
-    assert counter.bank.store.cases.successors() == {}
+    assert counter.bank.store.custody.successors() == {}
 
 
 def test_a_volunteer_requests_the_return_of_a_record(counter: Counter) -> None:
@@ -85,7 +85,7 @@ def test_a_star_is_granted_on_application(counter: Counter, fresh_rules: None) -
     assert "cannot review your own" in own.text
     page = sent(form_of(page, "verdict"), verdict="granted")
     assert told(page) == "Decision saved. There are no more pending items."
-    assert counter.bank.store.cases.granted_star(HER) == 1
+    assert counter.bank.store.star_applications.granted_star(HER) == 1
 
 
 def test_who_signs_is_inherited_until_it_is_said(counter: Counter) -> None:

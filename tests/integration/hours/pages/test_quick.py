@@ -38,7 +38,7 @@ def test_a_picture_of_her_months_reads_her_months_only(bank: Bank) -> None:
 @pytest.mark.parametrize(
     ("collection", "read"),
     [
-        ("objections", lambda bank: bank.store.cases.objections_to(["x-000"])),
+        ("objections", lambda bank: bank.store.objections.objections_to(["x-000"])),
         ("corrections", lambda bank: bank.store.corrections.list_for_attendance(VOLUNTEER, "x")),
         ("organisations", lambda bank: bank.store.copies.organisations_named("湖", 20)),
         ("people", lambda bank: bank.store.figures.count_volunteers()),
