@@ -8,14 +8,10 @@ from pymongo.client_session import ClientSession
 from services.hours.domain.rules import Rules
 from services.hours.store import (
     access_log,
-    amendments,
     custody,
     freezes,
     journals,
-    ledger,
-    notice,
     objections,
-    rewards,
     star_applications,
 )
 from services.hours.store.accounts import Accounts
@@ -32,20 +28,22 @@ from services.hours.store.format import FORMAT
 from services.hours.store.imported import ImportedJournals
 from services.hours.store.inventory import INVENTORY
 from services.hours.store.journals import Journals
+from services.hours.store.ledger import currency_journals
 from services.hours.store.ledger.chains import CURRENCY, RECORD, Chain
 from services.hours.store.ledger.currency_journals import CurrencyJournals
 from services.hours.store.ledger.seals import Seals
 from services.hours.store.ledger.wallets import Wallets
+from services.hours.store.notice import pending_tasks
 from services.hours.store.notice.batches import Notices
 from services.hours.store.notice.calendar import Calendar
 from services.hours.store.notice.pending_tasks import PendingTasks
 from services.hours.store.objections import Objections
-from services.hours.store.replicas import Replicas
+from services.hours.store.replicas import TRAININGS, Replicas
 from services.hours.store.rewards.credits import ServiceQueries
 from services.hours.store.rewards.memberships import Memberships
 from services.hours.store.rewards.people import People
-from services.hours.store.rewards.records import EVALUATIONS, HONOURS, TRAININGS, Records
-from services.hours.store.rewards.shop import Offers, Reservations
+from services.hours.store.rewards.records import EVALUATIONS, HONOURS, Records
+from services.hours.store.rewards.shop import RESERVATIONS, Offers, Reservations
 from services.hours.store.rules.approvals import Approvals
 from services.hours.store.rules.recount_queries import RecountQueries
 from services.hours.store.rules.rows import RuleRows
@@ -54,6 +52,7 @@ from services.hours.store.star_applications import StarApplications
 from services.hours.store.unidentified import Unidentified
 from services.hours.store.volunteer_totals import VolunteerTotals
 from shared.merges import Merges
+from shared.office_calendar import PUBLISHED
 from shared.settings import Keys as MasterKeys
 from shared.storage.format import migrate
 from shared.storage.kernel import DATA_REPLIES
@@ -64,10 +63,14 @@ Result = TypeVar("Result")
 
 OUTBOXES = (
     journals.COLLECTION,
-    *ledger.OUTBOXES,
-    *notice.OUTBOXES,
-    *amendments.OUTBOXES,
-    *rewards.OUTBOXES,
+    currency_journals.COLLECTION,
+    pending_tasks.COLLECTION,
+    PUBLISHED,
+    BACK_ENTRIES,
+    CORRECTIONS,
+    RESERVATIONS,
+    HONOURS,
+    TRAININGS,
     star_applications.COLLECTION,
     custody.COLLECTION,
     objections.COLLECTION,

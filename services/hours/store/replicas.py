@@ -20,7 +20,6 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.hours.domain.refusals import NoSuchOrganisation, NotActive
-from services.hours.store.rewards.records import TRAININGS
 from shared import copies
 from shared.copies import Replica, subtree_conditions
 from shared.storage.mongo import Db, Document
@@ -73,6 +72,7 @@ _KEEP_REVOCATION = {
 }
 _REVOKED = {"$cond": [_KEEP_REVOCATION, "$revoked", "$lapsed"]}
 _TRAINING_STATE = {"revoked": _REVOKED, "status": {"$cond": [_REVOKED, "revoked", "stands"]}}
+TRAININGS = "trainings"
 INDEXES = {
     **copies.INDEXES,
     "people": [

@@ -1,12 +1,10 @@
 """Storage for certificates, signatories, signing keys and rate limits."""
 
-from services.hours.store.certificates import attempts, issued, keys
 from services.hours.store.certificates.attempts import Attempts
 from services.hours.store.certificates.credits import Credits
 from services.hours.store.certificates.issued import IssuedCertificates
 from services.hours.store.certificates.issuers import Issuers
 from services.hours.store.certificates.names import Names
-from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db
 
 
@@ -19,6 +17,3 @@ class Certificates:
         self.issuers = Issuers(database)
         self.attempts = Attempts(database)
         self.names = Names(database)
-
-
-INDEXES: Indexes = {module.COLLECTION: module.INDEXES for module in (issued, keys, attempts)}

@@ -20,13 +20,14 @@ from datetime import datetime
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
+from services.hours.store.replicas import TRAININGS
 from shared.contracts.hours_rewards import TrainingRevoked
 from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import outbox_entry
 from shared.storage.rows import find_newest, indexes_by, unique_active_index
 
-HONOURS, TRAININGS, EVALUATIONS = "honours", "trainings", "evaluations"
+HONOURS, EVALUATIONS = "honours", "evaluations"
 _BY_DAY = IndexModel([("organisation_id", ASCENDING), ("date", ASCENDING)], name="days")
 INDEXES = {
     HONOURS: [*indexes_by("volunteer_id", outbox=True), _BY_DAY],
