@@ -97,13 +97,13 @@ class Store:
         partition: str = "0",
         rules: Rules | None = None,
     ) -> None:
-        record, currency = Chain(RECORD, partition), Chain(CURRENCY, partition)
+        record, time_credits = Chain(RECORD, partition), Chain(CURRENCY, partition)
         self.database = database
         self.journals = Journals(database, record)
         self.imported = ImportedJournals(database)
         self.accounts = Accounts(database, record)
-        self.currency_journals = CurrencyJournals(database, currency)
-        self.wallets = Wallets(database, currency)
+        self.time_credit_journals = CurrencyJournals(database, time_credits)
+        self.wallets = Wallets(database, time_credits)
         self.seals = Seals(database)
         self.copies = Replicas(database)
         self.merges = Merges(database, INVENTORY)

@@ -134,7 +134,7 @@ def test_a_confirmed_visit_counts_once_for_the_town_without_public_notice(pairin
     assert [entry["state"] for entry in pairing.statement()] == ["final"]
     assert finalise_notices(context=pairing.hours) == 1
     earning = f"earn:{pairing.statement()[0]['journal_id']}"
-    assert pairing.hours.store.currency_journals.existing_ids([earning])
+    assert pairing.hours.store.time_credit_journals.existing_ids([earning])
     assert pairing.minutes() == 50
     annual = annual_statistics(TOWN, 2026, village.county, context=pairing.hours)
     assert [annual[name] for name in ("minutes", "attendances", "activities")] == [50, 1, 0]

@@ -31,7 +31,7 @@ def earning_journals(
     book, today = store.rules.book(), now.astimezone(context.zone).date()
     people = store.copies.people({credit["volunteer_id"] for credit, _ in amounts}, session)
     wallets = store.wallets.get_many([volunteer_wallet(key) for key in people], session)
-    earned_ids = store.currency_journals.existing_ids(
+    earned_ids = store.time_credit_journals.existing_ids(
         [f"earn:{credit['_id']}" for credit, _ in amounts], session
     )
     balances = {name: wallet.get("minutes", 0) for name, wallet in wallets.items()}
@@ -55,7 +55,7 @@ def reversal_journals(
 ) -> list[CurrencyJournal]:
     """Reclaim the time credits of reversed hours. ``reasons`` is keyed by hours entry id."""
     keys = [f"{kind}:{key}" for key in reasons for kind in ("earn", "cap")]
-    stored = context.store.currency_journals.get_many(keys, session)
+    stored = context.store.time_credit_journals.get_many(keys, session)
     return [
         build_earning_reversal(earn, reason, now, stored.get(f"cap:{key}"))
         for key, reason in reasons.items()

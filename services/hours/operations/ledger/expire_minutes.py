@@ -63,7 +63,7 @@ def _expiry_journals(
     first = month_start_before(now.astimezone(context.zone).date(), months)
     names = [volunteer_wallet(owner["_id"]) for owner in owners]
     cutoff = datetime.combine(first, time(), context.zone)
-    income = context.store.currency_journals.income_before(names, cutoff, session)
+    income = context.store.time_credit_journals.income_before(names, cutoff, session)
     journals = []
     for owner, name in zip(owners, names, strict=True):
         wallet = wallets.get(name, {})

@@ -37,7 +37,7 @@ def move_minutes(
     events = build_events(journal)
 
     def write(session: ClientSession) -> CurrencyJournal:
-        if existing := context.store.currency_journals.find(key, session):
+        if existing := context.store.time_credit_journals.find(key, session):
             return existing
         context.store.copies.must_be_active(by.volunteer_id, session)
         check(session)

@@ -37,7 +37,7 @@ def post_currency(
     batch: dict[str, CurrencyJournal] = {}
     for journal in journals:
         batch.setdefault(journal["_id"], journal)
-    existing_ids = store.currency_journals.existing_ids(list(batch), session) if batch else set()
+    existing_ids = store.time_credit_journals.existing_ids(list(batch), session) if batch else set()
     fresh = [journal for key, journal in batch.items() if key not in existing_ids]
     if not fresh:
         return []
@@ -45,6 +45,6 @@ def post_currency(
     wallets = store.wallets.get_many(sorted(names), session)
     fresh += forwarding_journals(fresh, wallets)
     deltas = validated_deltas(fresh, wallets)
-    block = store.currency_journals.append(fresh, wallets, events, at, session)
+    block = store.time_credit_journals.append(fresh, wallets, events, at, session)
     store.wallets.add(deltas, block, session)
     return fresh

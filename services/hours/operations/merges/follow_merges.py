@@ -121,7 +121,9 @@ def _move_wallet(origin: str, context: Context, session: ClientSession) -> None:
     wallet = store.wallets.find(name, session)
     own_minutes = wallet["minutes"]
     lines: defaultdict[str, int] = defaultdict(int)
-    for journal in store.currency_journals.merges_of(map(volunteer_wallet, merge.holders), session):
+    for journal in store.time_credit_journals.merges_of(
+        map(volunteer_wallet, merge.holders), session
+    ):
         for line in journal["lines"]:
             if line["purse"] == name:
                 own_minutes -= line["minutes"]

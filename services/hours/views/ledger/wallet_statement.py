@@ -22,7 +22,7 @@ def wallet_statement(
 ) -> dict[str, Any]:
     """Return a page of the statement, newest first. Raises CursorInvalid."""
     after = paging.decode_time_cursor(cursor)
-    rows = context.store.currency_journals.statement(wallet, after, limit + 1)
+    rows = context.store.time_credit_journals.statement(wallet, after, limit + 1)
     page = rows[:limit]
     next_cursor = paging.encode([page[-1]["at"], page[-1]["_id"]]) if len(rows) > limit else None
     lines = serialise_wallet_entries(page, wallet, context=context, language=language)

@@ -46,7 +46,7 @@ def get_notice_states(journals: Sequence[Journal], *, context: Context) -> dict[
             states[line["journal_id"]] = NoticeState(state, batch["due"])
     unlisted = [key for key in credit_ids if key not in states]
     earned = (
-        context.store.currency_journals.existing_ids([f"earn:{key}" for key in unlisted])
+        context.store.time_credit_journals.existing_ids([f"earn:{key}" for key in unlisted])
         if unlisted
         else set()
     )

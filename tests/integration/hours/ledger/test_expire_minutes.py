@@ -50,7 +50,7 @@ def test_what_came_in_too_long_ago_expires_once(yearly: Bank, clock: SettableClo
     clock.now = datetime(2026, 12, 1, tzinfo=UTC)
     assert expire(yearly) == 1
     assert wallets(yearly)[HERS] == 0
-    lines = yearly.store.currency_journals.statement(HERS, None, 10)
+    lines = yearly.store.time_credit_journals.statement(HERS, None, 10)
     assert {one["refers"] for one in lines if one["kind"] == "expire"} == {"2025-11", "2025-12"}
 
 
