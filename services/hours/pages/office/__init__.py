@@ -22,25 +22,25 @@ from services.hours.pages.office.common import OfficeContext
 from shared.cases.pages import pages
 from shared.pages import Pages
 
-_PAGE_MODULES = (
-    dashboard,
-    search,
-    approvals,
-    back_entries,
-    corrections,
-    findings,
-    entries,
-    rules,
-    trials,
-    reports,
-    reward_collection,
-    offers,
-    certificates,
-    calendar_days,
-)
-
 
 def routes(context: OfficeContext) -> list[Pages]:
     """Return all office page blueprints."""
     kinds = [pages(kind, context, path) for path, kind in cases.PAGES.items()]
-    return [*kinds, *records.pages(context), *(module.pages(context) for module in _PAGE_MODULES)]
+    return [
+        *kinds,
+        *records.pages(context),
+        dashboard.pages(context),
+        search.pages(context),
+        approvals.pages(context),
+        back_entries.pages(context),
+        corrections.pages(context),
+        findings.pages(context),
+        entries.pages(context),
+        rules.pages(context),
+        trials.pages(context),
+        reports.pages(context),
+        reward_collection.pages(context),
+        offers.pages(context),
+        certificates.pages(context),
+        calendar_days.pages(context),
+    ]
