@@ -39,10 +39,10 @@ from shared.cases import (
     CaseView,
     Deadline,
     DetailRow,
+    Record,
     Transition,
     minutes,
 )
-from shared.cases.context import Record
 from shared.cases.deadlines import update_deadlines
 from shared.cases.policy import Caller
 from shared.cases.principals import actor_id

@@ -15,10 +15,10 @@ from shared.cases import (
     CaseField,
     CaseRepository,
     CaseType,
+    Record,
     RolePolicy,
     Transition,
 )
-from shared.cases.context import Record
 from shared.cases.principals import actor_id
 from shared.cases.refusals import EncryptionNotConfigured, OwnCase
 from shared.contracts.registers import DeskChanged

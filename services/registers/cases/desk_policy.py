@@ -13,8 +13,8 @@ from typing import ClassVar
 from services.registers.context import Context
 from services.registers.domain.desks import Desk, DeskTree, Person
 from shared.auth import Identity
-from shared.cases import AccessRules, Policy
-from shared.cases.context import Filter, Record
+from shared.cases import AccessRules, Policy, Record
+from shared.cases.context import Filter
 from shared.cases.policy import Caller, id_filters
 from shared.cases.refusals import ActionNotAllowed
 

@@ -25,10 +25,10 @@ from shared.cases import (
     CaseField,
     CaseRepository,
     CaseType,
+    Record,
     Sensitivity,
     Transition,
 )
-from shared.cases.context import Record
 from shared.cases.fields import MAX_MEMBERS, Options
 from shared.cases.refusals import FieldMissing
 from shared.contracts.registers import AdviserInvited, CaseAlert, CaseOpened

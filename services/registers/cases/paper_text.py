@@ -6,8 +6,7 @@ from typing import Any
 
 from services.registers.context import Context
 from shared.auth import Identity
-from shared.cases import CaseField, CaseRepository, CaseType, CaseView
-from shared.cases.context import Record
+from shared.cases import CaseField, CaseRepository, CaseType, CaseView, Record
 from shared.cases.display import Names, format_value
 from shared.cases.refusals import ActionNotAllowed
 from shared.cases.views import HistoryEntry

@@ -26,9 +26,12 @@ from shared.cases.routes import routes
 def blueprints(context: Context) -> list[Blueprint]:
     """Build the service's API blueprints."""
     case_routes = (routes(kind, context, path) for path, kind in KINDS.items())
-    modules = (form_fields, figures, plan, registers, register_layouts)
     return [
-        *(module.blueprint(context) for module in modules),
+        form_fields.blueprint(context, KINDS),
+        figures.blueprint(context),
+        plan.blueprint(context),
+        registers.blueprint(context),
+        register_layouts.blueprint(context),
         case_statistics.blueprint(context),
         plan.annual_plan_blueprint(context),
         *care.blueprints(context),

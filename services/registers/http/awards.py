@@ -12,15 +12,14 @@ from services.registers.cases.awards.notices import Notice, list_notices
 from services.registers.cases.awards.objections import OBJECTIONS, submit_objection
 from services.registers.cases.awards.rounds import ROUNDS
 from services.registers.context import Context
-from services.registers.views.papers import FILE_FORMATS
-from services.registers.views.papers.downloads import download
+from services.registers.views.papers.downloads import MIME_TYPES, download
 from services.registers.views.papers.sheets import sheet_as_docx, sheet_as_xlsx
 from shared.cases import CaseView, schemas
 from shared.cases.routes import CaseRoutes, routes
 from shared.web import allow, current, sends
 from shared.web.schemas import Input
 
-_WORD, _EXCEL = (FILE_FORMATS[kind].mime for kind in ("docx", "xlsx"))
+_WORD, _EXCEL = MIME_TYPES["docx"], MIME_TYPES["xlsx"]
 
 
 class AwardPaperArgs(Input):

@@ -1,14 +1,16 @@
 """API for an organisation's hidden and custom form fields (/api/v1/forms)."""
 
+from collections.abc import Mapping
+
 from flask import request
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
-from services.registers.cases import KINDS
 from services.registers.cases.form_fields import change_form
 from services.registers.context import Context
 from services.registers.domain.custom_fields import TYPES
 from services.registers.views.organisations import resolve_organisation
+from shared.cases import CaseType
 from shared.cases.refusals import NoSuchCase
 from shared.storage import repeats
 from shared.storage.mongo import Document
@@ -53,12 +55,12 @@ class FormInput(Input):
     own = fields.List(fields.Nested(NewField()), validate=validate.Length(max=100))
 
 
-def blueprint(context: Context) -> Blueprint:
+def blueprint(context: Context, case_types: Mapping[str, CaseType]) -> Blueprint:
     """Build the form settings routes."""
     routes = Blueprint("forms", __name__, url_prefix="/api/v1/forms")
 
     def selected_organisation(name: str) -> Document:
-        if name not in KINDS:
+        if name not in case_types:
             raise NoSuchCase
         role = "coordinator" if request.method == "PATCH" else "organiser"
         key = FormArgs().load(request.args)["organisation_id"]
@@ -66,8 +68,10 @@ def blueprint(context: Context) -> Blueprint:
 
     def load(name: str) -> Document:
         home = selected_organisation(name)
-        settings = KINDS[name].form_settings(home["path"], context)
-        stored = context.store.forms.by_organisation(KINDS[name].collection).get(home["_id"], {})
+        settings = case_types[name].form_settings(home["path"], context)
+        stored = context.store.forms.by_organisation(case_types[name].collection).get(
+            home["_id"], {}
+        )
         return {
             **FormAnswer().dump({"without": settings.hidden, "own": settings.custom}),
             repeats.FIELD: stored.get(repeats.FIELD, []),
@@ -101,7 +105,9 @@ def blueprint(context: Context) -> Blueprint:
 
         Values entered in a removed field are kept. Fields of parent organisations always apply.
         """
-        change_form(KINDS[name], selected_organisation(name), body, by=current(), context=context)
+        change_form(
+            case_types[name], selected_organisation(name), body, by=current(), context=context
+        )
         form = load(name)
         return form, etag(form)
 

@@ -15,8 +15,7 @@ from services.registers.cases.help_requests.progress import Referral, passed_on_
 from services.registers.context import Context
 from services.registers.http.alerts import response_with_alerts
 from services.registers.views.alerts import Notification
-from services.registers.views.papers import FILE_FORMATS
-from services.registers.views.papers.downloads import download
+from services.registers.views.papers.downloads import MIME_TYPES, download
 from shared.cases.repository import PAGE_SIZE
 from shared.cases.routes import routes
 from shared.cases.schemas import input_schema, page_schema, paging_schema
@@ -50,7 +49,7 @@ def blueprints(context: Context) -> list[Blueprint]:
     @requests.post("/register")
     @allow("coordinator", secret=True)
     @requests.arguments(input_schema("help_register_export", exports.REGISTER_INPUTS))
-    @sends(requests, *(kind.mime for kind in FILE_FORMATS.values()))
+    @sends(requests, *MIME_TYPES.values())
     def post_register(body: JsonDict) -> Response:
         """Export your desks' requests of a period (来访登记表). This is logged."""
         return download(
@@ -60,7 +59,7 @@ def blueprints(context: Context) -> list[Blueprint]:
     @requests.post("/<string:key>/record")
     @allow("coordinator", secret=True)
     @requests.arguments(input_schema("help_record_export", exports.RECORD_INPUTS))
-    @sends(requests, FILE_FORMATS["docx"].mime)
+    @sends(requests, MIME_TYPES["docx"])
     def post_record(body: JsonDict, key: str) -> Response:
         """Export a request's dated record as a Word file. This is logged."""
         record = exports.export_record(key, body["reason"], current(), context)

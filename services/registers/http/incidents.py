@@ -12,8 +12,7 @@ from services.registers.cases.incidents.progress import Progress, reported_by
 from services.registers.cases.incidents.written_report import write_report
 from services.registers.context import Context
 from services.registers.http.alerts import AlertProgress, response_with_alerts
-from services.registers.views.papers import FILE_FORMATS
-from services.registers.views.papers.downloads import download
+from services.registers.views.papers.downloads import MIME_TYPES, download
 from shared.cases import schemas
 from shared.cases.repository import PAGE_SIZE
 from shared.cases.routes import routes
@@ -23,7 +22,7 @@ from shared.web import allow, current, sends
 from shared.web.schemas import Instant
 
 REPORT_REQUEST = schemas.input_schema("incident_report_request", [schemas.REASON])
-_WORD = FILE_FORMATS["docx"].mime
+_WORD = MIME_TYPES["docx"]
 
 
 class AlertedDesk(AlertProgress):

@@ -49,9 +49,9 @@ from shared.cases import (
     CaseRepository,
     CaseType,
     CaseView,
+    Record,
     Transition,
 )
-from shared.cases.context import Record
 from shared.cases.fields import Options
 from shared.cases.refusals import UnknownPerson
 from shared.cases.schemas import REASON

@@ -20,11 +20,11 @@ from shared.cases import (
     CaseType,
     CaseView,
     Policy,
+    Record,
     Retention,
     Sensitivity,
     Transition,
 )
-from shared.cases.context import Record
 from shared.cases.fields import Options
 from shared.cases.policy import id_filters
 from shared.cases.refusals import ActionNotAllowed, UnknownLinkedCase

@@ -9,7 +9,8 @@ from services.registers.cases.care.pauses import is_paused
 from services.registers.cases.care.screening import is_screened
 from services.registers.context import Context
 from services.registers.domain.families import ADULT_AGE, is_within_years
-from shared.cases.context import Filter, Record
+from shared.cases import Record
+from shared.cases.context import Filter
 from shared.refusal import Conflict
 
 

@@ -43,8 +43,7 @@ from services.registers.domain.help_requests import (
     must_report_by_law,
 )
 from services.registers.store import cases
-from shared.cases import CaseChange, CaseType, Fact, Retention
-from shared.cases.context import Record
+from shared.cases import CaseChange, CaseType, Fact, Record, Retention
 from shared.cases.principals import actor_id
 
 URL = "/desk/requests"

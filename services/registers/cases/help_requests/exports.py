@@ -26,8 +26,7 @@ from services.registers.views.papers.sheets import sheet_as_docx, sheet_as_xlsx
 from services.registers.views.papers.tables import Cell, Table
 from services.registers.views.papers.word import OfficialDocument
 from shared.auth import Identity
-from shared.cases import CaseField, CaseRepository, CaseView
-from shared.cases.context import Record
+from shared.cases import CaseField, CaseRepository, CaseView, Record
 from shared.cases.display import Names, entry_fields, format_state
 from shared.cases.views import HistoryEntry
 from shared.pages import t

@@ -17,8 +17,7 @@ from services.registers.domain.alerts import is_below_county
 from services.registers.domain.desks import Desk, NoDesk
 from services.registers.domain.help_requests import last_arrival
 from services.registers.views.alerts import Notification, notification_of
-from shared.cases import SYSTEM, Anonymous, CaseRepository
-from shared.cases.context import Record
+from shared.cases import SYSTEM, Anonymous, CaseRepository, Record
 from shared.cases.refusals import StepTaken
 from shared.cases.views import CaseView, HistoryEntry
 from shared.fields import Words

@@ -32,12 +32,12 @@ from shared.cases import (
     CaseChange,
     CaseField,
     Deadline,
+    Record,
     Transition,
     calendar_days,
     minutes,
     working_days,
 )
-from shared.cases.context import Record
 from shared.cases.refusals import FieldMissing, OwnCase
 
 EARLIEST_DAY = "2000-01-01"

@@ -40,12 +40,12 @@ from shared.cases import (
     CaseType,
     Deadline,
     Fact,
+    Record,
     Retention,
     Sensitivity,
     Transition,
     minutes,
 )
-from shared.cases.context import Record
 from shared.cases.policy import Caller
 from shared.refusal import Invalid
 

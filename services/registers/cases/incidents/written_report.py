@@ -20,8 +20,7 @@ from services.registers.domain.help_requests import needs_police_report
 from services.registers.views.alerts import alert_statuses
 from services.registers.views.papers.word import OfficialDocument
 from shared.auth import Identity
-from shared.cases import CaseRepository
-from shared.cases.context import Record
+from shared.cases import CaseRepository, Record
 from shared.cases.display import Names, entry_fields
 from shared.cases.views import HistoryEntry
 from shared.pages import t

@@ -3,11 +3,10 @@
 from collections.abc import Callable
 from typing import NamedTuple
 
+from services.registers.views.papers.downloads import MIME_TYPES
 from services.registers.views.papers.excel import as_xlsx
 from services.registers.views.papers.report_word import as_docx
 from services.registers.views.report import Report
-
-_OFFICE = "application/vnd.openxmlformats-officedocument"
 
 
 class FileFormat(NamedTuple):
@@ -18,6 +17,6 @@ class FileFormat(NamedTuple):
 
 
 FILE_FORMATS = {
-    "docx": FileFormat(f"{_OFFICE}.wordprocessingml.document", as_docx),
-    "xlsx": FileFormat(f"{_OFFICE}.spreadsheetml.sheet", as_xlsx),
+    "docx": FileFormat(MIME_TYPES["docx"], as_docx),
+    "xlsx": FileFormat(MIME_TYPES["xlsx"], as_xlsx),
 }

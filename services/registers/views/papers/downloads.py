@@ -2,12 +2,16 @@
 
 from flask import Response
 
-from services.registers.views.papers import FILE_FORMATS
+_OFFICE = "application/vnd.openxmlformats-officedocument"
+MIME_TYPES = {
+    "docx": f"{_OFFICE}.wordprocessingml.document",
+    "xlsx": f"{_OFFICE}.spreadsheetml.sheet",
+}
 
 
 def download(content: bytes, name: str, kind: str) -> Response:
     """Return an uncacheable file download."""
-    response = Response(content, mimetype=FILE_FORMATS[kind].mime)
+    response = Response(content, mimetype=MIME_TYPES[kind])
     response.headers["Content-Disposition"] = f'attachment; filename="{name}.{kind}"'
     response.headers["Cache-Control"] = "no-store"
     return response
