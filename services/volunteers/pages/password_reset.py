@@ -41,8 +41,8 @@ def pages(context: Context) -> Pages:
             request_reset_code(phone, address=client_network(), context=context)
 
         if form.sent and form.attempt(send):
-            return _render_page("forgotten_code", form)
-        return _render_page("forgotten", form)
+            return _render_page("volunteers/forgotten_code.html", form)
+        return _render_page("volunteers/forgotten.html", form)
 
     @routes.route("/sign-in/forgotten/code", methods=["GET", "POST"])
     @allow("public", secret=True)
@@ -57,7 +57,7 @@ def pages(context: Context) -> Pages:
                     "Your password has been set. You can now sign in.",
                 )
             return redirect_after_sign_in("/", form.result, context)
-        return _render_page("forgotten_code", form)
+        return _render_page("volunteers/forgotten_code.html", form)
 
     return routes
 
@@ -74,6 +74,6 @@ def _reset_password(form: Form, context: Context) -> SessionTokens | None:
         return None
 
 
-def _render_page(name: str, form: Form) -> Response:
+def _render_page(template: str, form: Form) -> Response:
     title = t("忘记密码", "Reset your password")
-    return show(f"volunteers/{name}.html", title=title, form=form, status=form.status)
+    return show(template, title=title, form=form, status=form.status)

@@ -66,7 +66,10 @@ def pages(context: Context) -> Pages:
                 context.settings,
             )
         return _render_page(
-            "register", t("注册成为志愿者", "Register as a volunteer"), form, context
+            "volunteers/register.html",
+            t("注册成为志愿者", "Register as a volunteer"),
+            form,
+            context,
         )
 
     def _register(form: Form) -> tuple[Volunteer, str]:
@@ -87,7 +90,9 @@ def pages(context: Context) -> Pages:
                 f"{form.result['name']} has been added. Issue a code if they need to sign in.",
             )
         paths = current().paths("coordinator")
-        return _render_page("enter", t("代为登记", "Add volunteer"), form, context, paths)
+        return _render_page(
+            "volunteers/enter.html", t("代为登记", "Add volunteer"), form, context, paths
+        )
 
     def _enter(form: Form) -> Volunteer:
         registration = Registration(
@@ -103,13 +108,13 @@ def _build_form() -> Form:
 
 
 def _render_page(
-    name: str, title: str, form: Form, context: Context, paths: list[str] | None = None
+    template: str, title: str, form: Form, context: Context, paths: list[str] | None = None
 ) -> Response:
     """Render the form. ``paths`` limits the organisations that a coordinator can select."""
     if "consent_version" in form.errors:
         form.errors["consent_version"] = [t("请阅读并勾选同意。", "Tick the box to agree.")]
     return show(
-        f"volunteers/{name}.html",
+        template,
         title=title,
         status=form.status,
         back=("/office/people", t("志愿者", "Volunteers")) if paths is not None else None,

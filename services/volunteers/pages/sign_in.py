@@ -60,7 +60,11 @@ def pages(context: Context) -> Pages:
         if form.sent and form.attempt(lambda: _authenticate(form.load(SignInInput()), context)):
             return redirect_after_sign_in(next_url, form.result, context)
         return _render_page(
-            "sign_in", t("登录", "Sign in"), form, next_url, codes=bool(available_channels(context))
+            "volunteers/sign_in.html",
+            t("登录", "Sign in"),
+            form,
+            next_url,
+            codes=bool(available_channels(context)),
         )
 
     @routes.route("/sign-in/code", methods=["GET", "POST"])
@@ -78,7 +82,7 @@ def pages(context: Context) -> Pages:
                 )
             return redirect_after_sign_in(next_url, form.result, context)
         title = t("用登录码设置密码", "Set a password with a code")
-        return _render_page("sign_in_code", title, form, next_url)
+        return _render_page("volunteers/sign_in_code.html", title, form, next_url)
 
     return routes
 
@@ -131,11 +135,11 @@ def _landing_page(requested: str, identity: Identity) -> str:
 
 
 def _render_page(
-    name: str, title: str, form: Form, next_url: str, *, codes: bool = False
+    template: str, title: str, form: Form, next_url: str, *, codes: bool = False
 ) -> Response:
     back = None if next_url == "/" else quote_local_url(next_url)
     return show(
-        f"volunteers/{name}.html",
+        template,
         title=title,
         form=form,
         status=form.status,
