@@ -14,7 +14,7 @@ from deploy.backup.contents import Document, Manifest
 from deploy.backup.folders import require_space
 from deploy.keys import secret_store
 from deploy.local import keys
-from services.notifications.store import channel_settings
+from services.notifications.channels.store import configuration
 
 ENVIRONMENT = {"SMTP_HOST": "", "SMS_APP_ID": "", "GROUP_KEY": "", "METRICS_PORT": "0"}
 """Switches off the channels and ports that the operator's settings would give the services."""
@@ -53,4 +53,4 @@ def temporary_folder(data: Path, manifest: Manifest, secrets: Mapping[str, str])
 def remove_channels(mongo_uri: str) -> None:
     """Delete the restored copy of the mail, SMS and group settings."""
     with MongoClient[Document](mongo_uri, appname="restore") as client:
-        client["kindhours_notifications"][channel_settings.COLLECTION].delete_many({})
+        client["kindhours_notifications"][configuration.COLLECTION].delete_many({})

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from deploy.health.alert_policy import Occasion
-from services.notifications.domain.messages import Text
+from services.notifications.messages.domain.builders import Text
 from shared.health.checks import Check
 from shared.pages import Both
 

@@ -18,10 +18,10 @@ from pymongo.errors import PyMongoError
 from deploy.health.alert_policy import AlertHistory, Occasion
 from deploy.health.alert_texts import build_texts
 from deploy.health.contacts import Contacts, Route, load_contacts
-from services.notifications.domain.channels import GROUP, SMS, SYSTEM_STATUS
-from services.notifications.domain.deliveries import OutgoingMessage
-from services.notifications.domain.messages import Message
-from services.notifications.senders.factory import create_sender
+from services.notifications.channels.domain.channels import GROUP, SMS, SYSTEM_STATUS
+from services.notifications.channels.domain.deliveries import OutgoingMessage
+from services.notifications.channels.senders.factory import create_sender
+from services.notifications.messages.domain.builders import Message
 from services.notifications.settings import NotificationSettings
 from services.notifications.store import Store
 from shared.health import store as health_store

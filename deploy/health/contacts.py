@@ -4,10 +4,12 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from services.notifications.domain.alerts import due_by_sms, needs_first_sms
-from services.notifications.domain.allowance import DESK_KINDS
-from services.notifications.domain.channels import CHANNELS, Channel
-from services.notifications.domain.people import can_mail, language_of
+from services.notifications.channels.domain.channels import CHANNELS, Channel, can_mail, language_of
+from services.notifications.channels.domain.deliveries import (
+    DESK_KINDS,
+    due_by_sms,
+    needs_first_sms,
+)
 from services.notifications.settings import ChannelConfig, Group, Mail, Sms
 from services.notifications.store import Store
 from shared.keyring import KeyMissing

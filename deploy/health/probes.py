@@ -20,7 +20,7 @@ from deploy.health import support
 from deploy.health.alerter import Alerter
 from deploy.health.broker import BrokerProbe
 from deploy.local.discovery import STATE
-from services.notifications.store.delivery_faults import has_failed_deliveries
+from services.notifications.channels.store.deliveries import has_failed_deliveries
 from shared.clock_guard import find_hold
 from shared.health import clock, store
 from shared.health.checks import TIMEOUT_SECONDS, Check, Status, worst_first

@@ -8,7 +8,7 @@ from typing import Any
 from deploy.verify.readers import Db, Document
 from services.hours.operations.certificates.renew_signing_keys import renew_signing_keys
 from services.hours.store import Store as HoursStore
-from services.notifications.operations.renew_secrets import renew_secrets
+from services.notifications.channels.operations.configure import renew_secrets
 from services.notifications.settings import NotificationSettings
 from services.notifications.store import Store as NotificationsStore
 from services.registers.store import Store as RegistersStore

@@ -10,7 +10,7 @@ from deploy.verify import bus
 from deploy.verify.messages import NOTIFIED_TYPES, PUBLISHERS
 from deploy.verify.readers import EARNS_HOURS, Databases, Db, Document
 from deploy.verify.verifier import Evidence, Verdict, verify
-from services.notifications.domain.channels import SYSTEM_STATUS
+from services.notifications.channels.domain.channels import SYSTEM_STATUS
 from shared.storage import outbox
 
 _POLL_SECONDS = 0.2

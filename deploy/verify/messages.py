@@ -19,7 +19,7 @@ from deploy.verify.readers import (
     merge_join,
     minutes_of,
 )
-from services.notifications.domain.channels import SYSTEM_STATUS
+from services.notifications.channels.domain.channels import SYSTEM_STATUS
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Event, format_instant
 from shared.ids import id_from

@@ -10,12 +10,10 @@ notification.
 from collections.abc import Callable, Collection, Sequence
 from functools import partial
 
+from services.notifications.channels.domain.channels import GROUP, Channel
+from services.notifications.channels.operations.queue import queue_alerts, send_code, tell_group
 from services.notifications.context import Context
-from services.notifications.domain.channels import GROUP, Channel
-from services.notifications.operations.queue_alerts import queue_alerts
-from services.notifications.operations.send_code import send_code
-from services.notifications.operations.tell_group import tell_group
-from services.notifications.operations.tell_volunteer import tell_volunteer
+from services.notifications.inbox.operations import notify_volunteers
 from services.notifications.store import OUTBOXES
 from services.notifications.store.inventory import INVENTORY
 from shared import site
@@ -39,7 +37,7 @@ def handlers(
     def handle_volunteer_events(batch: Batch) -> None:
         # A merge has one message of its own, not one for each credit that it moves.
         if events := [event for event in batch.events if "merged_ids" not in event["data"]]:
-            tell_volunteer(events, context=context, by=by())
+            notify_volunteers(events, context=context, by=by())
 
     def replicate_volunteers(states: Sequence[State]) -> None:
         context.store.people.keep(states)

@@ -5,8 +5,8 @@ from datetime import timedelta
 
 from environs import Env, validate
 
-from services.notifications.domain.allowance import DEFAULT_DAILY_LIMIT, MAX_DAILY_LIMIT
-from services.notifications.domain.channel_config import parse_bot_key
+from services.notifications.channels.domain.configuration import parse_bot_key
+from services.notifications.channels.domain.deliveries import DEFAULT_DAILY_LIMIT, MAX_DAILY_LIMIT
 from shared.settings import Keys, environment, read_keys
 
 # Duplicate events must be ignored for at least 30 days, so their messages are kept that long.

@@ -7,13 +7,19 @@ import time
 from functools import partial
 
 from services.notifications import settings
+from services.notifications.channels.domain.channels import (
+    CHANNELS,
+    EMAIL,
+    GROUP,
+    GROUP_SECONDS,
+    SMS,
+)
+from services.notifications.channels.operations.configure import renew_secrets
+from services.notifications.channels.operations.send import ChannelState, run_channel
+from services.notifications.channels.senders.factory import create_sender
 from services.notifications.consumers import handlers
 from services.notifications.context import Context
-from services.notifications.domain.channels import CHANNELS, EMAIL, GROUP, GROUP_SECONDS, SMS
-from services.notifications.operations.delete_expired import delete_expired
-from services.notifications.operations.renew_secrets import renew_secrets
-from services.notifications.operations.run_channel import ChannelState, run_channel
-from services.notifications.senders.factory import create_sender
+from services.notifications.inbox.operations import delete_expired
 from services.notifications.store import OUTBOXES, Store
 from services.notifications.store.format import FORMAT
 from shared.jobs import Job

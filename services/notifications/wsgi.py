@@ -4,8 +4,9 @@ from pathlib import Path
 
 from flask import Flask
 
-from services.notifications import http, pages
+from services.notifications import routes
 from services.notifications.context import Context
+from services.notifications.inbox import api as inbox_api
 from services.notifications.settings import NotificationSettings
 from services.notifications.settings import read as read_own
 from services.notifications.store import Store
@@ -28,11 +29,11 @@ def create(
     app = create_app(
         settings,
         title="Notifications",
-        blueprints=http.blueprints(context),
+        blueprints=inbox_api.blueprints(context),
         database=context.store.database,
         clock=context.clock,
     )
-    register_pages(app, pages.blueprints(context), service="notifications", folder=_FOLDER)
+    register_pages(app, routes.blueprints(context), service="notifications", folder=_FOLDER)
     return app
 
 

@@ -21,7 +21,7 @@ ROAD = (
     "services/hours/operations/credit_attendance.py",
     "services/hours/domain/",
     "shared/contracts/hours.py",
-    "services/notifications/operations/tell_volunteer.py",
+    "services/notifications/inbox/operations.py",
 )
 
 

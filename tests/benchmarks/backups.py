@@ -21,7 +21,7 @@ from deploy.local import keys
 from deploy.local.embedded import temporary_mongo
 from deploy.verify.messages import NOTIFIED_TYPES
 from deploy.verify.readers import open_databases
-from services.notifications.operations.tell_volunteer import tell_volunteer
+from services.notifications.inbox.operations import notify_volunteers
 from services.notifications.store import Store
 from shared.clock import system_clock
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
@@ -53,7 +53,7 @@ def fill(uri: str, journals: int) -> None:
         lots = outbox.build_messages(records)
         for number, lot in enumerate(lots, first):
             told = parse_body(lot["body"]) if lot["type"] in NOTIFIED_TYPES else []
-            tell_volunteer(told, context=context_of(store=messages, zone=UTC), by=())
+            notify_volunteers(told, context=context_of(store=messages, zone=UTC), by=())
             lot["_id"] = growing("0d", number)
         outbox.archive_messages(found.hours, lots)
         outbox.clear(found.hours, "journals", records)

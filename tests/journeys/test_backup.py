@@ -21,9 +21,9 @@ from deploy.keys import secret_store
 from deploy.local.keys import load_or_generate
 from deploy.local.processes import Process
 from deploy.verify.verifier import Evidence
-from services.notifications.domain.channels import GROUP
+from services.notifications.channels.domain.channels import GROUP
+from services.notifications.channels.store.configuration import ChangeStamp, ChannelSettings
 from services.notifications.settings import NotificationSettings
-from services.notifications.store.channel_settings import ChangeStamp, ChannelSettings
 from shared.clock import system_clock
 from tests.integration.notifications.vendors import ROBOT_KEY, vendors
 from tests.journeys.road import MINUTES, Road

@@ -2,25 +2,24 @@
 
 from datetime import datetime
 
-from services.notifications.domain.allowance import Allowance, usage_start
-from services.notifications.domain.channels import CHANNELS, EMAIL, SMS
+from services.notifications.channels.domain.channels import CHANNELS, EMAIL, SMS
+from services.notifications.channels.domain.deliveries import Allowance, usage_start
+from services.notifications.channels.store import alerts, configuration
+from services.notifications.channels.store.alerts import Alerts
+from services.notifications.channels.store.configuration import ChannelSettings
+from services.notifications.channels.store.deliveries import Deliveries
+from services.notifications.channels.store.recipients import People, Phones
+from services.notifications.inbox.store import Inbox
 from services.notifications.settings import NotificationSettings
-from services.notifications.store import alerts, channel_settings
-from services.notifications.store.alerts import Alerts
-from services.notifications.store.channel_settings import ChannelSettings
-from services.notifications.store.deliveries import Deliveries
 from services.notifications.store.format import FORMAT
-from services.notifications.store.inbox import Inbox
 from services.notifications.store.inventory import INVENTORY
-from services.notifications.store.people import People
-from services.notifications.store.phones import Phones
 from shared.clock import TOLERANCE
 from shared.merges import Merges
 from shared.storage.format import migrate
 from shared.storage.kernel import DATA_REPLIES
 from shared.storage.mongo import Db
 
-OUTBOXES = (alerts.COLLECTION, channel_settings.COLLECTION, DATA_REPLIES)
+OUTBOXES = (alerts.COLLECTION, configuration.COLLECTION, DATA_REPLIES)
 
 
 class Store:

@@ -3,8 +3,9 @@
 See CONTRIBUTING.md for how to add a migration.
 """
 
-from services.notifications.domain.channels import CHANNELS, SMS
-from services.notifications.store import alerts, channel_settings, deliveries, inbox, phones
+from services.notifications.channels.domain.channels import CHANNELS, SMS
+from services.notifications.channels.store import alerts, configuration, deliveries, recipients
+from services.notifications.inbox import store as inbox_store
 from shared.storage import kernel
 from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
@@ -15,10 +16,13 @@ FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,
         store.INDEXES,
-        {inbox.COLLECTION: inbox.INDEXES, channel_settings.COLLECTION: channel_settings.INDEXES},
+        {
+            inbox_store.COLLECTION: inbox_store.INDEXES,
+            configuration.COLLECTION: configuration.INDEXES,
+        },
         {deliveries.collection_of(channel): deliveries.INDEXES for channel in CHANNELS},
         {deliveries.collection_of(SMS): deliveries.SMS_INDEXES},
-        {alerts.COLLECTION: alerts.INDEXES, phones.COLLECTION: phones.INDEXES},
+        {alerts.COLLECTION: alerts.INDEXES, recipients.COLLECTION: recipients.INDEXES},
     ),
     STEPS,
 )

@@ -3,7 +3,7 @@
 import pytest
 
 from services.activities.operations.sign_ups.waitlist import sweep_waitlists
-from services.notifications.domain.messages import build_message
+from services.notifications.messages.domain.builders import build_message
 from shared.contracts import hours_rewards
 from shared.ids import id_from
 from tests.integration.activities.office import COUNTY, PATHS, TOWN, ids, shift_fields

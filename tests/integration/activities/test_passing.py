@@ -8,7 +8,7 @@ import pytest
 from services.activities.domain.courses import DEFAULT_TERMS, required_lesson_count
 from services.activities.operations.courses.expiry_reminders import remind_of_end
 from services.activities.operations.publishing.end_activities import end_activities
-from services.notifications.domain.messages import build_message
+from services.notifications.messages.domain.builders import build_message
 from shared.contracts.envelope import Event
 from shared.dates import add_months
 from shared.ids import id_from

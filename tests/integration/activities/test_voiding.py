@@ -8,7 +8,7 @@ from services.activities.operations.presence.mark_no_shows import mark_no_shows
 from services.activities.operations.publishing.end_activities import end_activities
 from services.activities.operations.sign_ups import apply_voiding
 from services.activities.store.sign_ups import Change
-from services.notifications.domain.group_messages import build_group_message
+from services.notifications.messages.domain.builders import build_group_message
 from services.registers.domain.lines.activities import activity_rows
 from tests.integration.activities.pages.organising import organiser
 from tests.integration.activities.samples import COUNTY, PATHS, problem, shift_fields

@@ -9,7 +9,7 @@ import csv
 import io
 from typing import Any
 
-from services.notifications.domain.messages import build_message
+from services.notifications.messages.domain.builders import build_message
 from tests.integration.activities.office import Office, ids
 from tests.integration.activities.pages.organising import USUAL, fill, organiser
 from tests.integration.activities.site import Site

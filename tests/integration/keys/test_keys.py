@@ -16,9 +16,9 @@ from deploy.cli import main
 from deploy.keys import secret_store
 from deploy.local import keys, run_file
 from services.hours.store.certificates.keys import Keys as SigningKeys
-from services.notifications.domain.channels import EMAIL
+from services.notifications.channels.domain.channels import EMAIL
+from services.notifications.channels.store.configuration import ChangeStamp, ChannelSettings
 from services.notifications.settings import Mail, NotificationSettings
-from services.notifications.store.channel_settings import ChangeStamp, ChannelSettings
 from services.registers.store import Store as RegistersStore
 from services.volunteers.domain.documents import IdentityDocument
 from services.volunteers.store.encryption import Vault

@@ -16,11 +16,11 @@ from flask import Flask
 from flask.testing import FlaskClient
 
 from services.notifications import wsgi
+from services.notifications.channels.domain.channels import EMAIL, Channel
+from services.notifications.channels.domain.deliveries import Backoff
+from services.notifications.channels.operations.send import SendContext, send_deliveries
+from services.notifications.channels.senders.mail import SmtpSender
 from services.notifications.consumers import handlers
-from services.notifications.domain.channels import EMAIL, Channel
-from services.notifications.domain.deliveries import Backoff
-from services.notifications.operations.send_deliveries import SendContext, send_deliveries
-from services.notifications.senders.mail import SmtpSender
 from services.notifications.settings import Mail, NotificationSettings
 from services.notifications.store import Store
 from shared.contracts import hours, volunteers

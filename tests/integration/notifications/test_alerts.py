@@ -8,15 +8,19 @@ from threading import Event
 
 import pytest
 
-from services.notifications.domain.channels import EMAIL, SMS
-from services.notifications.domain.deliveries import Backoff
-from services.notifications.domain.messages import build_message
-from services.notifications.operations.run_channel import ChannelState, run_channel
-from services.notifications.operations.send_deliveries import SendContext, send_deliveries
-from services.notifications.senders.sms import SmsSender
+from services.notifications.channels.domain.channels import EMAIL, SMS
+from services.notifications.channels.domain.deliveries import Backoff
+from services.notifications.channels.operations.send import (
+    ChannelState,
+    SendContext,
+    run_channel,
+    send_deliveries,
+)
+from services.notifications.channels.senders.sms import SmsSender
+from services.notifications.channels.store.configuration import ChangeStamp
+from services.notifications.messages.domain.builders import build_message
 from services.notifications.settings import NotificationSettings, Sms
 from services.notifications.store import Store
-from services.notifications.store.channel_settings import ChangeStamp
 from shared.contracts.activities_sign_ups import SignUpCancelled
 from shared.contracts.registers import AlertEnded, DangerReported, DeskChanged
 from shared.contracts.volunteers import PasswordCodeRequested

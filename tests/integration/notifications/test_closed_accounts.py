@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from services.notifications.operations.delete_expired import delete_expired
+from services.notifications.inbox.operations import delete_expired
 from services.notifications.settings import NotificationSettings
 from shared.contracts.hours import HoursCredited
 from tests.unit.notifications.events import event

@@ -6,7 +6,7 @@ import pytest
 from environs import EnvValidationError
 
 from services.notifications import settings as own_settings
-from services.notifications.operations.delete_expired import delete_expired
+from services.notifications.inbox.operations import delete_expired
 from services.notifications.settings import NotificationSettings
 from services.notifications.store import Store
 from shared.contracts import hours

@@ -7,10 +7,10 @@ from typing import Any
 import pytest
 from structlog.testing import capture_logs
 
-from services.notifications.domain.channels import GROUP
-from services.notifications.domain.deliveries import Backoff
-from services.notifications.operations.send_deliveries import SendContext, send_deliveries
-from services.notifications.senders.group import WeComSender
+from services.notifications.channels.domain.channels import GROUP
+from services.notifications.channels.domain.deliveries import Backoff
+from services.notifications.channels.operations.send import SendContext, send_deliveries
+from services.notifications.channels.senders.group import WeComSender
 from services.notifications.settings import Group
 from services.notifications.store import Store
 from shared.contracts import activities

@@ -6,8 +6,8 @@ from threading import Thread
 
 import pytest
 
-from services.notifications.senders import ServerDown
-from services.notifications.senders.mail import SmtpSender
+from services.notifications.channels.senders import ServerDown
+from services.notifications.channels.senders.mail import SmtpSender
 from services.notifications.settings import Mail
 from tests.integration.notifications.test_secure_mail import LETTER
 

@@ -4,9 +4,9 @@ from datetime import timedelta
 
 import pytest
 
-from services.notifications.domain.deliveries import Backoff
-from services.notifications.senders import ServerDown
-from services.notifications.senders.mail import SmtpSender
+from services.notifications.channels.domain.deliveries import Backoff
+from services.notifications.channels.senders import ServerDown
+from services.notifications.channels.senders.mail import SmtpSender
 from services.notifications.settings import Mail
 from tests.integration.notifications.conftest import Desk, PostOffice
 

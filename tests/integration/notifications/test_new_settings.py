@@ -10,8 +10,8 @@ from datetime import UTC, datetime
 import pytest
 from kombu import Connection
 
-from services.notifications.domain.channels import EMAIL
-from services.notifications.operations.configure_channel import configure_channel
+from services.notifications.channels.domain.channels import EMAIL
+from services.notifications.channels.operations.configure import configure_channel
 from services.notifications.store import Store
 from shared.contracts import hours, volunteers
 from shared.messaging import topology

@@ -13,8 +13,7 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
-from services.notifications.domain.deliveries import OutgoingMessage
-from services.notifications.domain.sending_errors import (
+from services.notifications.channels.domain.configuration import (
     CertificateUnknown,
     HostUnknown,
     NoAnswer,
@@ -22,8 +21,9 @@ from services.notifications.domain.sending_errors import (
     PortClosed,
     WrongSecurity,
 )
-from services.notifications.senders import ServerDown
-from services.notifications.senders.mail import SmtpSender
+from services.notifications.channels.domain.deliveries import OutgoingMessage
+from services.notifications.channels.senders import ServerDown
+from services.notifications.channels.senders.mail import SmtpSender
 from services.notifications.settings import Mail
 from tests.integration.notifications.conftest import PostOffice, free_port
 

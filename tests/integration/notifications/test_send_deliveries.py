@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from services.notifications.operations.send_deliveries import LEASE
+from services.notifications.channels.operations.send import LEASE
 from shared.contracts import activities_sign_ups, volunteers
 from tests.integration.notifications.conftest import Desk
 from tests.unit.notifications.events import event

@@ -8,12 +8,12 @@ from typing import Any
 import pytest
 from structlog.testing import capture_logs
 
-from services.notifications.domain.channels import EMAIL, SMS
-from services.notifications.domain.deliveries import Backoff, OutgoingMessage
-from services.notifications.operations.send_deliveries import SendContext, send_deliveries
-from services.notifications.senders import ServerDown
-from services.notifications.senders.group import WeComSender
-from services.notifications.senders.sms import SmsSender
+from services.notifications.channels.domain.channels import EMAIL, SMS
+from services.notifications.channels.domain.deliveries import Backoff, OutgoingMessage
+from services.notifications.channels.operations.send import SendContext, send_deliveries
+from services.notifications.channels.senders import ServerDown
+from services.notifications.channels.senders.group import WeComSender
+from services.notifications.channels.senders.sms import SmsSender
 from services.notifications.settings import Group, Sms
 from services.notifications.store import Store
 from shared.contracts import activities_sign_ups, hours, registers, volunteers

@@ -6,9 +6,9 @@ from typing import Any
 import pytest
 from pymongo import MongoClient, monitoring
 
+from services.notifications.channels.domain.channels import EMAIL
+from services.notifications.channels.operations.queue import is_alert
 from services.notifications.consumers import handlers
-from services.notifications.domain.channels import EMAIL
-from services.notifications.operations.queue_alerts import is_alert
 from services.notifications.store import Store
 from shared.contracts import activities_sign_ups, hours, volunteers
 from shared.contracts.envelope import Event

@@ -7,8 +7,8 @@ import pytest
 
 from services.notifications import consumers as notifications
 from services.notifications import store as notifications_store
-from services.notifications.domain.channels import EMAIL, SMS
-from services.notifications.operations.run_channel import ChannelState, run_channel
+from services.notifications.channels.domain.channels import EMAIL, SMS
+from services.notifications.channels.operations.send import ChannelState, run_channel
 from services.notifications.settings import Mail, NotificationSettings, Sms
 from services.registers import consumers as registers
 from services.registers.cases.help_requests.receipts import Receipts

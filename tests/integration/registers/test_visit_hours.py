@@ -19,7 +19,7 @@ from services.hours.store import Store as HoursStore
 from services.hours.views.notice.public_notice import public_notice
 from services.hours.views.rewards.year import annual_statistics
 from services.hours.views.statement import read_statement
-from services.notifications.domain.messages import build_message
+from services.notifications.messages.domain.builders import build_message
 from services.registers import consumers as registers_consumers
 from services.registers.cases.care.confirmation import count_overdue
 from services.registers.cases.care.own_confirmations import review_all_confirmations

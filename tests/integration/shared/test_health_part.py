@@ -11,7 +11,7 @@ from deploy.health.probes import Installation
 from deploy.health.watcher import check_health
 from services.activities.pages import health as activities
 from services.hours.pages import health as hours
-from services.notifications.pages import health as notifications
+from services.notifications import routes as notifications
 from services.notifications.wsgi import create
 from shared.clock import system_clock
 from shared.contracts.catalogue import handlers_of

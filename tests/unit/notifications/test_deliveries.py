@@ -3,22 +3,22 @@ from datetime import timedelta
 from hypothesis import given
 from hypothesis import strategies as some
 
-from services.notifications.domain.channels import EMAIL
-from services.notifications.domain.deliveries import (
-    LONGEST_PAUSE,
-    Backoff,
-    Delivery,
-    next_retry_at,
-    render_delivery,
-)
-from services.notifications.domain.messages import Text
-from services.notifications.domain.people import (
+from services.notifications.channels.domain.channels import (
+    EMAIL,
     Person,
     Preferences,
     can_mail,
     language_of,
     wants_email,
 )
+from services.notifications.channels.domain.deliveries import (
+    LONGEST_PAUSE,
+    Backoff,
+    Delivery,
+    next_retry_at,
+    render_delivery,
+)
+from services.notifications.messages.domain.builders import Text
 from tests.unit.notifications.events import AT
 
 PERSON = Person(language="en", email="a@example.org", wants_email=True, status="active")

@@ -4,8 +4,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.notifications.domain.messages import build_message
-from services.notifications.domain.words import KINDS as KINDS_WITH_WORDS
+from services.notifications.messages.domain.builders import build_message
+from services.notifications.messages.domain.catalogue import KINDS as KINDS_WITH_WORDS
 from shared.contracts import activities_sign_ups, hours
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Contract

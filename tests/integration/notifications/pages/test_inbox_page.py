@@ -7,9 +7,9 @@ import pytest
 from flask.testing import FlaskClient
 
 from services.notifications import wsgi
-from services.notifications.domain.channels import ALERT_KINDS
-from services.notifications.domain.words import KINDS as TOLD
-from services.notifications.pages.kinds import KINDS, related_link
+from services.notifications.channels.domain.channels import ALERT_KINDS
+from services.notifications.inbox.pages.kinds import KINDS, related_link
+from services.notifications.messages.domain.catalogue import KINDS as TOLD
 from services.notifications.settings import NotificationSettings, Sms
 from services.notifications.store import Store
 from shared.contracts import activities_sign_ups, hours

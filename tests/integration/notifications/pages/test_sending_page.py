@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 
 from services.notifications import wsgi
-from services.notifications.domain.channels import EMAIL, GROUP, SMS
-from services.notifications.senders import factory
+from services.notifications.channels.domain.channels import EMAIL, GROUP, SMS
+from services.notifications.channels.senders import factory
 from services.notifications.settings import Group, Mail, Sms
 from services.notifications.store import Store
 from shared.keyring import KeyMissing

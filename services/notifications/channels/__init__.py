@@ -1,0 +1,5 @@
+"""Email, SMS and WeCom: their settings, and the queues that send through them.
+
+A *delivery* is one message on one channel. A *danger alert* goes out ahead of other deliveries,
+whatever the recipient's preferences.
+"""

@@ -1,0 +1,1 @@
+"""Rules for channels, deliveries and alerts."""

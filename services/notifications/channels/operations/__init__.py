@@ -1,0 +1,1 @@
+"""Configure channels and send what is due."""

@@ -1,0 +1,401 @@
+"""Send one channel's due alerts and deliveries, with retries and back-off.
+
+A delivery is one queued message to one recipient on one channel (email, SMS or the WeCom group
+chat).
+
+A delivery is one queued message to one recipient on one channel (email, SMS or the WeCom group
+chat). A worker claims deliveries by leasing them, so that no other worker sends them meanwhile. A
+notice is any notification other than a danger alert or a password reset code.
+
+Alerts share nothing with other deliveries: not the connection, the batch or the back-off. Each
+person's are sent in a thread of their own, so that a slow call holds up nobody else's.
+"""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import AbstractContextManager
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
+
+from services.notifications.channels.domain.channels import (
+    EMAIL,
+    LANES,
+    SMS,
+    Channel,
+    Lane,
+    Person,
+    Preferences,
+    can_mail,
+    language_of,
+    wants_email,
+    wants_sms,
+)
+from services.notifications.channels.domain.deliveries import (
+    DEFAULT_DAILY_LIMIT,
+    DESK_KINDS,
+    Alert,
+    Backoff,
+    Delivery,
+    Outcome,
+    due_by_sms,
+    is_open,
+    is_stale,
+    needs_first_sms,
+    next_retry_at,
+    render_delivery,
+    retry_delay,
+    retry_wait,
+)
+from services.notifications.channels.senders import (
+    Connection,
+    Refused,
+    Sender,
+    ServerDown,
+    TemporaryFailure,
+    TooSoon,
+)
+from services.notifications.channels.senders.factory import create_sender
+from services.notifications.channels.store.alerts import AlertsChange
+from services.notifications.channels.store.deliveries import Deliveries
+from services.notifications.context import Context
+from services.notifications.settings import ChannelConfig, Group, Sms
+from shared.clock_guard import is_trusted
+from shared.keyring import KeyMissing
+from shared.logs import logger
+
+# Long enough to send a batch to a slow server. A crash delays claimed deliveries by this much.
+LEASE = timedelta(minutes=5)
+
+_LEASE = timedelta(minutes=1)  # a crash delays the claimed alerts by this much
+_MAX_THREADS = 20
+
+
+@dataclass(frozen=True)
+class SendContext:
+    """A channel's sender and back-off state. ``language`` is set only for the WeCom group."""
+
+    context: Context
+    sender: Sender
+    backoff: Backoff
+    channel: Channel = EMAIL
+    language: str | None = None
+    code_backoff: Backoff = field(default_factory=Backoff)
+    """The back-off for password codes; ``backoff`` is that for notices."""
+    daily_limit: int = DEFAULT_DAILY_LIMIT
+    """The SMS provider's limit per number."""
+
+    @property
+    def deliveries(self) -> Deliveries:
+        """Return this channel's delivery queue."""
+        return self.context.store.queues[self.channel.name]
+
+
+@dataclass
+class ChannelState:
+    """State kept between a channel's runs: its last settings and the sender built from them."""
+
+    channel: Channel
+    context: Context
+    config: ChannelConfig | None = None
+    send_context: SendContext | None = None
+    lanes: tuple[Lane, ...] = LANES
+
+
+class _UnusableSender:
+    """The sender of a channel whose settings cannot be used."""
+
+    def connect(self) -> AbstractContextManager[Connection]:
+        raise ServerDown("the channel's settings cannot be used")
+
+
+def run_channel(state: ChannelState) -> None:
+    """Send the channel's due deliveries. Changed settings rebuild the sender and reset back-off."""
+    try:
+        _load_settings(state)
+    except (KeyMissing, ImportError):
+        if "alerts" in state.lanes:  # let them fail, so that their desks know
+            unusable = SendContext(state.context, _UnusableSender(), Backoff(), state.channel)
+            send_deliveries(unusable, ["alerts"])
+        raise
+    if state.send_context:
+        send_deliveries(state.send_context, state.lanes)
+
+
+def _load_settings(state: ChannelState) -> None:
+    config = state.context.store.sending.get_config(state.channel)
+    if config != state.config:
+        state.send_context = _build_send_context(config, state) if config else None
+        state.config = config
+
+
+def _build_send_context(config: ChannelConfig, state: ChannelState) -> SendContext:
+    language = config.language if isinstance(config, Group) else None
+    built = SendContext(state.context, create_sender(config), Backoff(), state.channel, language)
+    return replace(built, daily_limit=config.daily_limit) if isinstance(config, Sms) else built
+
+
+def send_deliveries(send_context: SendContext, lanes: Sequence[Lane] = LANES) -> None:
+    """Send the due deliveries of these lanes, in order.
+
+    Lanes wait separately after a failure, so a refused SMS template holds up only its own messages.
+    """
+    for lane in lanes:
+        if lane == "alerts":
+            AlertSender(
+                send_context.context,
+                send_context.sender,
+                send_context.channel,
+                send_context.daily_limit,
+            ).send_due()
+        else:
+            _send_lane(send_context, lane)
+
+
+def _backoff_of(send_context: SendContext, lane: Lane) -> Backoff:
+    return send_context.code_backoff if lane == "codes" else send_context.backoff
+
+
+def _is_ready(send_context: SendContext, lane: Lane) -> bool:
+    now, backoff = send_context.context.clock(), _backoff_of(send_context, lane)
+    return not backoff.is_active(now) and send_context.deliveries.any_due(now, lane=lane)
+
+
+def _send_lane(send_context: SendContext, lane: Lane) -> None:
+    """Send one lane over one connection. Notices yield to a new code after each batch."""
+    if not _is_ready(send_context, lane):
+        return
+    channel, backoff = send_context.channel, _backoff_of(send_context, lane)
+    try:
+        with send_context.sender.connect() as connection:
+            for _ in range(channel.rounds):
+                now = send_context.context.clock()
+                claimed = send_context.deliveries.claim(
+                    now, now + LEASE, channel.batch_size, lane=lane
+                )
+                if not claimed:
+                    break
+                _send_all(claimed, connection, send_context)
+                if lane == "notices" and _is_ready(send_context, "codes"):
+                    break
+    except ServerDown as error:
+        backoff.record_failure(send_context.context.clock())
+        until = str(backoff.until)
+        logger().warning("mail_server_down", by=channel.name, reason=str(error), until=until)
+    else:
+        backoff.reset()
+
+
+def _send_all(claimed: list[Delivery], connection: Connection, send_context: SendContext) -> None:
+    """Process a claimed batch. On ServerDown, release the deliveries not yet tried."""
+    people = send_context.context.store.people.look_up(
+        delivery.volunteer_id for delivery in claimed
+    )
+    try:
+        for delivery in claimed:
+            _process_delivery(delivery, *people[delivery.volunteer_id], connection, send_context)
+    except ServerDown:
+        send_context.deliveries.release(claimed[0].claim, send_context.context.clock())
+        raise
+
+
+def _process_delivery(
+    delivery: Delivery,
+    person: Person | None,
+    preferences: Preferences,
+    connection: Connection,
+    send_context: SendContext,
+) -> None:
+    """Send a delivery, unless it has expired, is unwanted or its recipient is still unknown."""
+    now = send_context.context.clock()
+    if is_stale(delivery, now) and is_trusted(send_context.context.store.database, now):
+        send_context.deliveries.finish(delivery, "expired", now)
+    elif person and person.closed:
+        send_context.deliveries.finish(delivery, "unwanted", now)
+    elif delivery.to:
+        _send(delivery, delivery.to, language_of(person, preferences), connection, send_context)
+    elif person is None or not _phone_is_known(delivery, send_context):
+        _schedule_retry(delivery, "the person's details have not arrived", send_context)
+    elif to := _recipient_address(delivery, person, preferences, send_context):
+        _send(delivery, to, language_of(person, preferences), connection, send_context)
+    else:
+        send_context.deliveries.finish(delivery, "unwanted", now)
+
+
+def _phone_is_known(delivery: Delivery, send_context: SendContext) -> bool:
+    """Check that the phone replica has arrived (it may hold no number). True for other channels."""
+    return send_context.channel is not SMS or send_context.context.store.phones.is_replicated(
+        delivery.volunteer_id
+    )
+
+
+def _recipient_address(
+    delivery: Delivery, person: Person, preferences: Preferences, send_context: SendContext
+) -> str | None:
+    """Return the recipient's address on this channel, or None if they have none or opted out."""
+    if send_context.channel is SMS:
+        allowed = person.status != "left" and (
+            delivery.ignores_preferences or wants_sms(preferences)
+        )
+        return (
+            send_context.context.store.phones.get_number(delivery.volunteer_id) if allowed else None
+        )
+    allowed = can_mail(person) and (
+        delivery.ignores_preferences or wants_email(delivery.kind, person, preferences)
+    )
+    return person.email if allowed else None
+
+
+def _send(
+    delivery: Delivery, to: str, language: str, connection: Connection, send_context: SendContext
+) -> None:
+    if send_context.channel is SMS and _yield_to_alerts(delivery, send_context):
+        return
+    can_unsubscribe = send_context.channel is EMAIL and not delivery.ignores_preferences
+    url = send_context.context.url if can_unsubscribe else None
+    try:
+        connection.send(render_delivery(delivery, to, send_context.language or language, url))
+    except Refused as error:
+        send_context.deliveries.finish(
+            delivery, "refused", send_context.context.clock(), str(error)
+        )
+    except TemporaryFailure as error:
+        _schedule_retry(delivery, str(error), send_context)
+    except ServerDown as error:
+        # Requeue it last, so that one message that breaks the server cannot block the rest.
+        _schedule_retry(delivery, str(error), send_context)
+        raise
+    else:
+        send_context.deliveries.finish(delivery, "sent", send_context.context.clock())
+
+
+def _yield_to_alerts(delivery: Delivery, send_context: SendContext) -> bool:
+    """Withhold or postpone a desk member's SMS if an alert may need its place. True if so."""
+    store, now = send_context.context.store, send_context.context.clock()
+    if not store.inbox.has_any(store.phones.sharing_number(delivery.volunteer_id), DESK_KINDS):
+        return False
+    allowance = store.sms_allowance(delivery.volunteer_id, send_context.daily_limit, now)
+    alerts = due_by_sms(store.alerts.get(delivery.volunteer_id), now)
+    # An alerted member may need the code to sign in and acknowledge.
+    has_room = bool(alerts or allowance.allows_code) if delivery.code else allowance.allows_notice
+    if not has_room:
+        send_context.deliveries.finish(delivery, "withheld", now)
+        return True
+    if not delivery.code and (allowance.is_too_soon or any(map(needs_first_sms, alerts))):
+        _schedule_retry(delivery, "alerts have priority", send_context)
+        return True
+    return False
+
+
+def _schedule_retry(delivery: Delivery, error: str, send_context: SendContext) -> None:
+    now = send_context.context.clock()
+    is_last_try = next_retry_at(delivery, now) is None
+    if is_last_try and is_trusted(send_context.context.store.database, now):
+        send_context.deliveries.finish(delivery, "expired", now, error)
+    else:
+        send_context.deliveries.postpone(delivery, now + retry_wait(delivery), error)
+
+
+@dataclass(frozen=True)
+class AlertSender:
+    """The sender of one channel's alerts. ``daily_limit`` is the SMS provider's, per number."""
+
+    context: Context
+    sender: Sender
+    channel: Channel
+    daily_limit: int
+
+    @property
+    def _queue(self) -> Deliveries:
+        return self.context.store.queues[self.channel.name]
+
+    def send_due(self) -> None:
+        for _ in range(self.channel.rounds):
+            now, by_person = self.context.clock(), defaultdict(list)
+            for delivery in self._queue.claim(now, now + _LEASE, _MAX_THREADS, lane="alerts"):
+                by_person[delivery.volunteer_id].append(delivery)
+            if not by_person:
+                return
+            with ThreadPoolExecutor(len(by_person)) as threads:
+                list(threads.map(self._process_all, by_person.values()))
+
+    def _process_all(self, deliveries: list[Delivery]) -> None:
+        for delivery in deliveries:
+            self._process(delivery)
+
+    def _process(self, delivery: Delivery) -> None:
+        """Send an alert, unless it has ended or is a repeat for which the number has no room."""
+        now = self.context.clock()
+        # While the clock is in doubt, an alert does not age.
+        as_of = now if is_trusted(self.context.store.database, now) else delivery.at
+        alerts = self._alerts_of(delivery, as_of)
+        if not alerts and is_stale(delivery, as_of):
+            self._queue.finish(delivery, "expired", now)
+        elif not alerts and delivery.case_number:
+            self._queue.finish(delivery, "cancelled", now)
+        elif self.channel is SMS and self._is_repeat_without_room(delivery, alerts):
+            self._queue.finish(delivery, "withheld", now)
+        elif outcome := self._attempt(delivery):
+            self._report(delivery.volunteer_id, alerts, outcome)
+            # Last, so that a crash repeats an alert rather than losing its report.
+            if outcome == "sent":
+                self._queue.finish(delivery, "sent", self.context.clock())
+
+    def _alerts_of(self, delivery: Delivery, now: datetime) -> list[Alert]:
+        """Return the open alerts that a delivery stands for: none if release 0.3 queued it."""
+        alerts = self.context.store.alerts.get(delivery.volunteer_id)
+        if self.channel is SMS:
+            return due_by_sms(alerts, now)
+        alert = alerts.get(delivery.case_number or "")
+        return [alert] if alert and is_open(alert) and not is_stale(delivery, now) else []
+
+    def _is_repeat_without_room(self, delivery: Delivery, alerts: list[Alert]) -> bool:
+        store, now = self.context.store, self.context.clock()
+        if any(map(needs_first_sms, alerts)):
+            return False
+        if not (alerts or self._queue.has_sent_alert(delivery.volunteer_id, delivery.at)):
+            return False
+        return not store.sms_allowance(delivery.volunteer_id, self.daily_limit, now).allows_repeat
+
+    def _attempt(self, delivery: Delivery) -> Outcome | None:
+        """Try to send. Return None if a short wait is likely to help."""
+        store, volunteer_id = self.context.store, delivery.volunteer_id
+        person, preferences = store.people.look_up([volunteer_id])[volunteer_id]
+        if person is None or (self.channel is SMS and not store.phones.is_replicated(volunteer_id)):
+            self._retry(delivery, "the person's details have not arrived")
+            return "failed" if delivery.tries else None
+        if self.channel is SMS:
+            to = store.phones.get_number(volunteer_id) if person.status != "left" else None
+        else:
+            to = person.email if can_mail(person) else None
+        if person.closed or not to:
+            self._queue.finish(delivery, "unwanted", self.context.clock())
+            return "failed"
+        outgoing = render_delivery(delivery, to, language_of(person, preferences), None)
+        try:
+            with self.sender.connect() as connection:
+                connection.send(outgoing)
+        except Refused as error:
+            self._queue.finish(delivery, "refused", self.context.clock(), str(error))
+        except (TemporaryFailure, ServerDown) as error:
+            self._retry(delivery, str(error))
+            if isinstance(error, TooSoon) and not delivery.tries:
+                return None
+        else:
+            return "sent"
+        logger().warning("alert_not_sent", by=self.channel.name, delivery=delivery.id)
+        return "failed"
+
+    def _retry(self, delivery: Delivery, error: str) -> None:
+        self._queue.postpone(delivery, self.context.clock() + retry_delay(delivery.tries), error)
+
+    def _report(self, volunteer_id: str, alerts: list[Alert], outcome: Outcome) -> None:
+        def record(change: AlertsChange) -> None:
+            for alert in alerts:
+                current = change.alerts.get(alert["number"])
+                # An alert that began during the attempt has a delivery of its own.
+                if current and is_open(current) and current["started"] == alert["started"]:
+                    change.record_outcome(current, self.channel.name, outcome, self.context.clock())
+
+        if alerts:
+            self.context.store.alerts.update(volunteer_id, record)

@@ -1,0 +1,216 @@
+"""The page for configuring and testing email, SMS and WeCom (/office/settings/sending).
+
+A channel is a way of sending notifications. Its stored record holds the non-secret settings under
+``said``. The URL parameter ``by`` is the channel's name.
+"""
+
+import re
+from email.headerregistry import Address
+from typing import Any
+
+from flask import Response, request
+from marshmallow import ValidationError, fields, validate
+
+from services.notifications.channels.domain.channels import CHANNELS, EMAIL, GROUP, SMS, Channel
+from services.notifications.channels.domain.configuration import parse_bot_key
+from services.notifications.channels.domain.deliveries import DEFAULT_DAILY_LIMIT, MAX_DAILY_LIMIT
+from services.notifications.channels.operations.configure import (
+    configure_channel,
+    disable_channel,
+    send_test,
+)
+from services.notifications.context import Context
+from shared.auth import OutOfScope
+from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.watch.pages import is_root_administrator
+from shared.web import allow, current
+from shared.web.problems import language
+from shared.web.revisions import lock_for_edit
+from shared.web.schemas import Input, Prose, Text, WholeNumber
+
+SECRET_FIELDS = {"email": ("password",), "sms": ("secret_id", "secret_key"), "group": ("key",)}
+"""Fields that are encrypted and never displayed. An empty one keeps its stored value."""
+_LABEL = "[A-Za-z0-9_]([A-Za-z0-9_-]{0,61}[A-Za-z0-9])?"
+
+HERE = "/office/settings/sending"
+_CHANNEL_PATH = f"{HERE}/<any('email','sms','group'):by>"
+_DEFAULTS: dict[Channel, dict[str, Any]] = {
+    EMAIL: {"port": 465, "security": "tls"},
+    SMS: {"daily_limit": DEFAULT_DAILY_LIMIT},
+    GROUP: {"language": "zh"},
+}
+_CHANNELS = {channel.name: channel for channel in CHANNELS}
+
+
+def _validate_host(value: str) -> None:
+    if not re.fullmatch(rf"{_LABEL}([.]{_LABEL})*", value):
+        raise ValidationError(
+            t(
+                "只填服务器地址，例如 smtp.example.com。",
+                "Enter only the host name, like smtp.example.com.",
+            )
+        )
+
+
+def _validate_ascii(value: str) -> None:
+    """Require printable ASCII, which is all that mail servers and SMS providers accept."""
+    if not (value.isascii() and (value.isprintable() or not value)):
+        raise ValidationError(
+            t("只能用英文字母、数字和符号。", "Use only letters A to Z, numbers and symbols.")
+        )
+
+
+def _validate_sender(value: str) -> None:
+    _validate_ascii(value)
+    try:
+        Address(addr_spec=value)
+    except ValueError:
+        raise ValidationError("Not a valid email address.") from None
+
+
+def _validate_digits(value: str) -> None:
+    if not re.fullmatch("[0-9]*", value):
+        raise ValidationError(t("只能填写数字。", "Enter numbers only."))
+
+
+def _validate_webhook(value: str) -> None:
+    if not re.fullmatch("[A-Za-z0-9-]*", parse_bot_key(value)):
+        raise ValidationError(
+            t(
+                "这不是企业微信群机器人的地址，请在群里重新复制。",
+                "This is not a WeCom bot's webhook URL. Copy it from the group again.",
+            )
+        )
+
+
+class MailPage(Input):
+    """The mail server form."""
+
+    host = Text(required=True, max=253, validate=_validate_host)
+    port = WholeNumber(required=True, min=1, max=65535)
+    security = fields.String(required=True, validate=validate.OneOf(("tls", "starttls", "none")))
+    sender = fields.Email(required=True, validate=[validate.Length(max=200), _validate_sender])
+    user = Text(load_default="", min=0, max=200, validate=_validate_ascii)
+    password = fields.String(load_default="", validate=[validate.Length(max=1000), _validate_ascii])
+
+
+class SmsPage(Input):
+    """The SMS account form."""
+
+    app_id = Text(required=True, max=20, validate=_validate_digits)
+    secret_id = Text(load_default="", min=0, validate=_validate_ascii)
+    secret_key = Text(load_default="", min=0, validate=_validate_ascii)
+    sign = Prose(required=True, max=40)
+    template = Text(required=True, max=20, validate=_validate_digits)
+    code_template = Text(load_default="", min=0, max=20, validate=_validate_digits)
+    alert_template = Text(load_default="", min=0, max=20, validate=_validate_digits)
+    daily_limit = WholeNumber(load_default=DEFAULT_DAILY_LIMIT, min=1, max=MAX_DAILY_LIMIT)
+
+
+class GroupPage(Input):
+    """The WeCom bot form; ``key`` may be the full webhook URL."""
+
+    key = fields.String(load_default="", validate=[validate.Length(max=1000), _validate_webhook])
+    language = fields.String(required=True, validate=validate.OneOf(("zh", "en")))
+
+
+_SCHEMAS = {EMAIL.name: MailPage(), SMS.name: SmsPage(), GROUP.name: GroupPage()}
+
+
+def pages(context: Context) -> Pages:
+    """Build the routes, for root administrators only. Secrets are never displayed."""
+    routes = Pages("sending", __name__)
+
+    @routes.route(HERE, methods=["GET", "POST"])
+    @allow("administrator", secret=True)
+    def edit_channels() -> Response:
+        """Show the channel forms and save the submitted one."""
+        _require_root_administrator()
+        lock_for_edit("sending")
+        forms = (_form(channel, context) for channel in _CHANNELS.values())
+        submitted = next((form for form in forms if form.sent), Form())
+        if submitted.name and submitted.attempt(lambda: _save(submitted, context)):
+            return done(
+                HERE,
+                "已保存。请发送测试消息，确认能否收到。",
+                "Settings saved. Send a test to check them.",
+            )
+        return _render_page(submitted, context)
+
+    @routes.post(_CHANNEL_PATH)
+    @allow("administrator")
+    def send_test_message(by: str) -> Response:
+        """Send a test message to the administrator or the group immediately."""
+        _require_root_administrator()
+        form, user_id = Form(), current().volunteer_id
+        channel, only = _CHANNELS[by], request.form.get("only", "")
+        if form.attempt(
+            lambda: send_test(channel, user_id, language(), context=context, only=only)
+        ):
+            to = form.result or t("企业微信群", "the WeCom group")
+            return done(HERE, f"已发往 {to}，请查收。", f"Sent to {to}. Check that it arrived.")
+        return _render_page(form, context)
+
+    @routes.post(f"{_CHANNEL_PATH}/off")
+    @allow("administrator")
+    def turn_off_channel(by: str) -> Response:
+        """Turn the channel off."""
+        _require_root_administrator()
+        form, user_id = Form(), current().volunteer_id
+        if form.attempt(lambda: disable_channel(_CHANNELS[by], by=user_id, context=context)):
+            return done(HERE, "已停用。", "The channel has been turned off.")
+        return _render_page(form, context)
+
+    return routes
+
+
+def _form(channel: Channel, context: Context) -> Form:
+    stored = context.store.sending.get_record(channel).get("said", {})
+    return EditForm(_DEFAULTS[channel] | stored, channel.name)
+
+
+def _save(form: Form, context: Context) -> None:
+    config = form.load(_SCHEMAS[form.name])
+    secrets = {name: config.pop(name) for name in SECRET_FIELDS[form.name]}
+    user_id = current().volunteer_id
+    configure_channel(_CHANNELS[form.name], config, secrets, by=user_id, context=context)
+
+
+def _require_root_administrator() -> None:
+    if not is_root_administrator(current()):
+        raise OutOfScope
+
+
+def _render_page(submitted: Form, context: Context) -> Response:
+    """Render the page, with any errors of the submitted form."""
+    return show(
+        "channels/sending.html",
+        title=t("邮件、短信和企业微信", "Email, SMS and WeCom"),
+        status=submitted.status,
+        back=("/office/settings", t("网站设置", "Site settings")),
+        form=submitted,
+        email=_channel_view(EMAIL, submitted, context),
+        sms=_channel_view(SMS, submitted, context),
+        group=_channel_view(GROUP, submitted, context),
+    )
+
+
+def _channel_view(channel: Channel, submitted: Form, context: Context) -> dict[str, Any]:
+    """Build a channel's view model.
+
+    ``env_config`` holds read-only settings from the environment. ``has_secrets`` means that secrets
+    are stored, so their fields may be left empty.
+    """
+    env_config = context.store.sending.from_environment(channel)
+    config = context.store.sending.get_record(channel).get("said")
+    form = submitted if submitted.name == channel.name else _form(channel, context)
+    return {
+        "env_config": env_config,
+        "on": bool(env_config or config),
+        "has_code_template": bool(
+            getattr(env_config, "code_template", config and config.get("code_template"))
+        ),
+        "is_configured": bool(config),
+        "has_secrets": bool(config and config.get("user", True)),
+        "form": form,
+    }

@@ -1,0 +1,1 @@
+"""Delivery queues, alerts, recipients and channel settings."""

@@ -1,0 +1,155 @@
+"""Channel settings, from the environment or the ``sending`` collection. Secrets are encrypted.
+
+_id              "email" | "sms" | "group"
+said             non-secret values, named as in settings.py; absent when the channel is off
+cipher, version  the encrypted secrets and the version of their key
+revision, commands, outbox
+"""
+
+import json
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Any, NamedTuple
+
+from cryptography.exceptions import InvalidTag
+from pymongo.errors import DuplicateKeyError
+
+from services.notifications.channels.domain.channels import CHANNELS, EMAIL, GROUP, SMS, Channel
+from services.notifications.channels.domain.configuration import Secrets
+from services.notifications.settings import ChannelConfig, Group, Mail, NotificationSettings, Sms
+from shared.contracts.notifications import SendingChanged
+from shared.keyring import KeyMissing, KeyRing
+from shared.refusal import Changed
+from shared.settings import Keys
+from shared.storage.mongo import Db, Document
+from shared.storage.outbox import outbox_entry, outbox_index
+from shared.storage.repeats import push_command_id
+
+COLLECTION = "sending"
+INDEXES = [outbox_index()]
+
+
+class ChangeStamp(NamedTuple):
+    """The author and time of a change."""
+
+    by: str
+    at: datetime
+
+
+class ChannelSettings:
+    """The settings of all channels. The environment takes precedence over the database."""
+
+    def __init__(self, database: Db, settings: NotificationSettings) -> None:
+        self._rows = database[COLLECTION]
+        self._vault = Vault(settings.keys)
+        self._settings = settings
+        self._env_configs: dict[Channel, ChannelConfig | None] = {
+            EMAIL: settings.mail,
+            SMS: settings.sms,
+            GROUP: settings.group,
+        }
+
+    def from_environment(self, channel: Channel) -> ChannelConfig | None:
+        """Return the channel's settings from the environment, if any."""
+        return self._env_configs[channel]
+
+    def get_record(self, channel: Channel) -> Document:
+        """Return the channel's stored record, or an empty one at revision 0."""
+        return self._rows.find_one({"_id": channel.name}) or {"_id": channel.name, "revision": 0}
+
+    def channels(self) -> set[Channel]:
+        """Return the configured channels."""
+        configured = {
+            row["_id"] for row in self._rows.find({"said": {"$exists": True}}, {"_id": 1})
+        }
+        return {
+            channel
+            for channel in CHANNELS
+            if self._env_configs[channel] or channel.name in configured
+        }
+
+    def get_config(self, channel: Channel) -> ChannelConfig | None:
+        """Return the channel's effective settings, or None if it is off. Raises KeyMissing."""
+        if env_config := self._env_configs[channel]:
+            return env_config
+        record = self.get_record(channel)
+        if "said" not in record:
+            return None
+        values: dict[str, Any] = {**record["said"], **self.secrets(record)}
+        if channel is EMAIL:
+            return Mail(**values, timeout_seconds=self._settings.mail_seconds)
+        if channel is SMS:
+            return Sms(**values, address=self._settings.sms_address)
+        return Group(**values, address=self._settings.group_address)
+
+    def secrets(self, record: Document) -> Secrets:
+        """Decrypt a record's secrets; empty if the channel is off. Raises KeyMissing."""
+        return self._vault.decrypt(record, record["_id"]) if "said" in record else {}
+
+    def save(
+        self, before: Document, config: Document, secrets: Secrets, stamp: ChangeStamp
+    ) -> None:
+        """Save settings and secrets. Raises KeyMissing, or Changed on a concurrent edit."""
+        encrypted = self._vault.encrypt(secrets, before["_id"])
+        codes = before["_id"] == EMAIL.name or bool(config.get("code_template"))
+        self._write(before, {"$set": {"said": config, **encrypted}}, codes, stamp)
+
+    def disable(self, before: Document, stamp: ChangeStamp) -> None:
+        """Turn the channel off and delete its secrets. Raises Changed."""
+        removed = dict.fromkeys(("said", "cipher", "version"), "")
+        self._write(before, {"$set": {}, "$unset": removed}, codes=False, stamp=stamp)
+
+    def renew(self) -> int:
+        """Re-encrypt records that use an older key and return their count. Raises KeyMissing."""
+        count = 0
+        for row in self._rows.find({"version": {"$exists": True}}):
+            if row["version"] != self._vault.version:
+                encrypted = self._vault.encrypt(self.secrets(row), row["_id"])
+                unchanged = {"_id": row["_id"], "cipher": row["cipher"]}
+                count += self._rows.update_one(unchanged, {"$set": encrypted}).modified_count
+        return count
+
+    def _write(self, before: Document, change: Document, codes: bool, stamp: ChangeStamp) -> None:
+        name, revision = before["_id"], before["revision"] + 1
+        data = {"channel": name, "codes": codes, "by": stamp.by, "revision": revision}
+        change["$set"]["revision"] = revision
+        change["$push"] = {
+            "outbox": outbox_entry(SendingChanged, name, data, at=stamp.at),
+            **push_command_id(),
+        }
+        unchanged = {"_id": before["_id"], "revision": before["revision"]}
+        try:
+            self._rows.update_one(unchanged, change, upsert=True)
+        except DuplicateKeyError:
+            raise Changed from None
+
+
+class Vault:
+    """Encrypts and decrypts the secrets of a channel's settings."""
+
+    def __init__(self, keys: Keys) -> None:
+        self._ring = KeyRing("SENDING_KEYS", keys)
+
+    @property
+    def version(self) -> int:
+        """Return the current key's version. Raises KeyMissing."""
+        return self._ring.version
+
+    def encrypt(self, secrets: Secrets, name: str) -> dict[str, Any]:
+        """Encrypt secrets into the ``cipher`` and ``version`` fields of the record ``name``."""
+        cipher = self._ring.encrypt(json.dumps(secrets).encode(), _label(name, self.version))
+        return {"cipher": cipher, "version": self.version}
+
+    def decrypt(self, record: Mapping[str, Any], name: str) -> Secrets:
+        """Decrypt a record's secrets. Raises KeyMissing."""
+        version = record["version"]
+        try:
+            text = self._ring.decrypt(record["cipher"], version, _label(name, version))
+        except InvalidTag:
+            raise KeyMissing(f"SENDING_KEYS has a different key for version {version}") from None
+        secrets: Secrets = json.loads(text)
+        return secrets
+
+
+def _label(name: str, version: int) -> str:
+    return f"sending/{name}/{version}"

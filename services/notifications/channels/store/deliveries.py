@@ -1,0 +1,240 @@
+"""Delivery queues: ``deliveries`` (email), ``deliveries_sms`` and ``deliveries_group``.
+
+A delivery is one queued message to one recipient on one channel (email, SMS or the WeCom group
+chat). A worker claims deliveries by leasing them, so that no other worker sends them meanwhile.
+
+_id = id_from(event, volunteer, channel), volunteer_id, kind, at, texts,
+state (see domain/deliveries), tries, error | None,
+due_at: when it can be claimed; a claim moves it to the lease's end, so a crash releases it,
+case_number: the case that an alert is about (alerts only, and not those of release 0.3),
+code, until: a reset code and its expiry (reset codes only),
+claim: the current lease's id | None, settled_at: set on reaching a final state,
+to: a previous address; the current address is looked up at sending time.
+"""
+
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+
+from pymongo import ASCENDING, IndexModel
+from pymongo.client_session import ClientSession
+
+from services.notifications.channels.domain.channels import (
+    ALERT_KINDS,
+    CHANNELS,
+    EMAIL,
+    Channel,
+    Lane,
+)
+from services.notifications.channels.domain.deliveries import LONGEST_WAIT, Delivery
+from services.notifications.messages.domain.builders import CodeMessage, Message, Text
+from shared.clock import TOLERANCE
+from shared.ids import id_from, new_id
+from shared.storage.mongo import Db, Document
+from shared.storage.writes import delete_in_batches, insert_new
+
+COLLECTION = "deliveries"
+_ALERTS = {"kind": {"$in": sorted(ALERT_KINDS)}}
+_LANES: dict[Lane, Document] = {
+    "alerts": _ALERTS,
+    "codes": {"until": {"$exists": True}},
+    "notices": {"until": {"$exists": False}, "kind": {"$nin": sorted(ALERT_KINDS)}},
+}
+SMS_INDEXES = [
+    IndexModel(
+        [("volunteer_id", ASCENDING), ("settled_at", ASCENDING)],
+        name="sent",
+        partialFilterExpression={"state": "sent"},
+    )
+]
+
+_REPORTED_FOR = timedelta(days=1)
+INDEXES = [
+    IndexModel([("due_at", ASCENDING)], name="due", partialFilterExpression={"state": "waiting"}),
+    IndexModel(
+        [("due_at", ASCENDING), ("until", ASCENDING)],
+        name="due_codes",
+        partialFilterExpression={"state": "waiting", "until": {"$exists": True}},
+    ),
+    IndexModel(
+        [("due_at", ASCENDING), ("kind", ASCENDING)],
+        name="due_alerts",
+        partialFilterExpression={"state": "waiting", **_ALERTS},
+    ),
+    IndexModel(
+        [("volunteer_id", ASCENDING)],
+        name="waiting_alerts",
+        partialFilterExpression={"state": "waiting", **_ALERTS},
+    ),
+    IndexModel(
+        [("settled_at", ASCENDING)],
+        name="age",
+        partialFilterExpression={"settled_at": {"$exists": True}},
+    ),
+]
+
+
+def collection_of(channel: Channel) -> str:
+    """Return the channel's collection name. Email has no suffix."""
+    return COLLECTION if channel is EMAIL else f"{COLLECTION}_{channel.name}"
+
+
+class Deliveries:
+    """One channel's delivery queue. Each method is one round trip, ``claim`` three."""
+
+    def __init__(self, database: Db, channel: Channel) -> None:
+        self._channel = channel
+        self._deliveries = database[collection_of(channel)]
+
+    def add(self, messages: Sequence[Message]) -> None:
+        """Queue a delivery for each message, due immediately. Existing deliveries are unchanged."""
+        insert_new(self._deliveries, [_to_document(message, self._channel) for message in messages])
+
+    def record_sent(self, messages: Sequence[Message]) -> None:
+        """Record messages that were sent outside the queue, so that the allowance counts them."""
+        documents = [_to_document(message, self._channel) for message in messages]
+        for document in documents:
+            document |= {"state": "sent", "settled_at": document.pop("due_at")}
+        insert_new(self._deliveries, documents)
+
+    def add_alert(self, message: Message, case_number: str, session: ClientSession) -> None:
+        """Queue an alert, unless its delivery exists."""
+        document = _to_document(message, self._channel) | {"case_number": case_number}
+        self._deliveries.update_one(
+            {"_id": document.pop("_id")}, {"$setOnInsert": document}, upsert=True, session=session
+        )
+
+    def cancel_alerts(
+        self, volunteer_id: str, now: datetime, session: ClientSession, case_number: str = ""
+    ) -> None:
+        """Cancel a person's waiting alerts, or those about one case.
+
+        A claim stays valid, so that an alert that is just being sent is recorded as sent.
+        """
+        query: Document = {"volunteer_id": volunteer_id, "state": "waiting", **_ALERTS}
+        if case_number:
+            query["case_number"] = case_number
+        change = {"$set": {"state": "cancelled", "settled_at": now}, "$unset": {"due_at": ""}}
+        self._deliveries.update_many(query, change, session=session)
+
+    def sent_times(self, volunteer_ids: Sequence[str], since: datetime) -> list[datetime]:
+        """Return when deliveries were sent to these people."""
+        rows = self._deliveries.find(_sent_query(volunteer_ids, since), ["settled_at"])
+        return [row["settled_at"] for row in rows]
+
+    def has_sent_alert(self, volunteer_id: str, since: datetime) -> bool:
+        return bool(self._deliveries.find_one(_sent_query([volunteer_id], since) | _ALERTS))
+
+    def any_due(self, now: datetime, *, lane: Lane = "notices") -> bool:
+        return self._deliveries.find_one(_due_query(now, lane), {"_id": 1}) is not None
+
+    def claim(
+        self, now: datetime, until: datetime, limit: int, *, lane: Lane = "notices"
+    ) -> list[Delivery]:
+        """Lease up to ``limit`` due deliveries of a lane, the oldest first."""
+        claim = new_id()
+        ids = [
+            row["_id"]
+            for row in self._deliveries.find(_due_query(now, lane), {"_id": 1}, limit=limit).sort(
+                "due_at"
+            )
+        ]
+        if not ids:
+            return []
+        self._deliveries.update_many(
+            {"_id": {"$in": ids}, **_due_query(now, lane)},
+            {"$set": {"claim": claim, "due_at": until}},
+        )
+        claimed = self._deliveries.find({"_id": {"$in": ids}, "claim": claim})
+        return [_from_document(row, claim, self._channel) for row in claimed]
+
+    def finish(
+        self, delivery: Delivery, state: str, now: datetime, error: str | None = None
+    ) -> None:
+        """Move a claimed delivery to a final state."""
+        self._deliveries.update_one(
+            {"_id": delivery.id, "claim": delivery.claim},
+            {
+                "$set": {"state": state, "settled_at": now, "error": error, "claim": None},
+                "$unset": {"due_at": ""},
+            },
+        )
+
+    def postpone(self, delivery: Delivery, until: datetime, error: str) -> None:
+        """Record a failed attempt and schedule a retry at ``until``."""
+        self._deliveries.update_one(
+            {"_id": delivery.id, "claim": delivery.claim},
+            {
+                "$set": {"due_at": until, "error": error, "claim": None},
+                "$inc": {"tries": 1},
+            },
+        )
+
+    def release(self, claim: str, now: datetime) -> None:
+        """Release a claim's untried deliveries."""
+        self._deliveries.update_many(
+            {"claim": claim, "state": "waiting"}, {"$set": {"due_at": now, "claim": None}}
+        )
+
+    def delete_before(self, before: datetime) -> int:
+        """Delete deliveries that finished before the given time, in batches."""
+        return delete_in_batches(self._deliveries, {"settled_at": {"$lt": before}})
+
+
+def _due_query(now: datetime, lane: Lane) -> Document:
+    """Also match deliveries that are due later than any retry, as a fast clock scheduled them."""
+    latest = now + TOLERANCE + (timedelta() if lane == "alerts" else LONGEST_WAIT)
+    return {"state": "waiting", "due_at": {"$not": {"$gt": now, "$lte": latest}}, **_LANES[lane]}
+
+
+def _sent_query(volunteer_ids: Sequence[str], since: datetime) -> Document:
+    return {"volunteer_id": {"$in": volunteer_ids}, "state": "sent", "settled_at": {"$gte": since}}
+
+
+def _to_document(message: Message, channel: Channel) -> Document:
+    code = isinstance(message, CodeMessage) and {"code": message.code, "until": message.until}
+    return {
+        **(code or {}),
+        "_id": id_from(message.event_id, message.volunteer_id, channel.name),
+        "volunteer_id": message.volunteer_id,
+        "kind": message.kind,
+        "at": message.at,
+        "texts": message.to_dict()["texts"],
+        "to": message.to,
+        "state": "waiting",
+        # Backdating makes an alert due even if the publisher's clock is ahead.
+        "due_at": message.at - channel.max_age if message.kind in ALERT_KINDS else message.at,
+        "tries": 0,
+        "claim": None,
+        "error": None,
+    }
+
+
+def _from_document(row: Document, claim: str, channel: Channel) -> Delivery:
+    texts = {language: Text(**text) for language, text in row["texts"].items()}
+    copied = {key: row[key] for key in ("volunteer_id", "kind", "at", "tries")}
+    max_age = row["until"] - row["at"] if "until" in row else channel.max_age
+    optional: Document = {key: row.get(key) for key in ("to", "code", "case_number")}
+    return Delivery(id=row["_id"], claim=claim, texts=texts, max_age=max_age, **optional, **copied)
+
+
+def has_failed_deliveries(database: Db, now: datetime) -> bool:
+    """Return whether an alert was not delivered, or a channel has sent nothing since a failure.
+
+    One unreachable recipient of an ordinary notice is no fault while other notices go out.
+    """
+    recently = {"$gte": now - _REPORTED_FOR}
+    alert: Document = {"kind": {"$in": list(ALERT_KINDS)}}
+    retrying: Document = {"state": "waiting", "due_at": {"$exists": True}, "error": {"$ne": None}}
+    for channel in CHANNELS:
+        rows = database[collection_of(channel)]
+        if rows.find_one(
+            alert | {"state": {"$in": ["refused", "expired"]}, "settled_at": recently}
+        ):
+            return True
+        if not rows.find_one(retrying):
+            continue
+        sent = rows.find_one({"state": "sent", "settled_at": recently}, sort=[("settled_at", -1)])
+        serious = {"$or": [alert, {"at": {"$gt": sent["settled_at"]}}]} if sent else {}
+        if rows.find_one(retrying | serious):
+            return True
+    return False

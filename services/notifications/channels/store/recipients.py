@@ -1,0 +1,88 @@
+"""Recipients: the ``people``, ``preferences`` and ``phones`` collections.
+
+people       _id = volunteer_id, language, email | None, wants_email, status, closed, revision:
+             replicated from the volunteers service; the highest revision wins
+preferences  _id = volunteer_id, language | None, email{kind: bool}, sms
+
+_id = volunteer_id, phone (E.164) | None, revision. Replicated from the volunteers service; the
+highest revision wins. It is separate from ``people`` because a different handler fills it.
+"""
+
+from collections.abc import Iterable
+
+from pymongo import IndexModel
+
+from services.notifications.channels.domain.channels import Person, Preferences
+from shared.contracts.volunteer_fields import MERGE_FIELDS
+from shared.copies import Replica
+from shared.storage.mongo import Db, Document
+
+_PERSON_FIELDS = ("language", "email", "wants_email", "status", "closed", *MERGE_FIELDS)
+
+COLLECTION = "phones"
+INDEXES = [IndexModel("phone", name="phone")]
+
+
+class People(Replica):
+    """The replica of recipients, with their preferences."""
+
+    def __init__(self, database: Db) -> None:
+        super().__init__(database, "people", "volunteer_id", _PERSON_FIELDS)
+        self._preferences = database["preferences"]
+
+    def look_up(self, ids: Iterable[str]) -> dict[str, tuple[Person | None, Preferences]]:
+        """Return (person, preferences) by id; the person is None if not yet replicated."""
+        unique_ids = list(set(ids))
+        people = self.get_many(unique_ids)
+        preferences = {
+            row["_id"]: row for row in self._preferences.find({"_id": {"$in": unique_ids}})
+        }
+        return {
+            key: (_person(people.get(key)), _preferences(preferences.get(key)))
+            for key in unique_ids
+        }
+
+    def save_preferences(self, volunteer_id: str, preferences: Preferences) -> None:
+        """Replace the volunteer's preferences."""
+        self._preferences.replace_one(
+            {"_id": volunteer_id},
+            {
+                "language": preferences.language,
+                "email": dict(preferences.email),
+                "sms": preferences.sms,
+            },
+            upsert=True,
+        )
+
+
+def _person(row: Document | None) -> Person | None:
+    if row is None:
+        return None
+    return Person(
+        row["language"], row["email"], row["wants_email"], row["status"], row.get("closed")
+    )
+
+
+def _preferences(row: Document | None) -> Preferences:
+    return Preferences(row["language"], row["email"], row.get("sms")) if row else Preferences()
+
+
+class Phones(Replica):
+    """The replica of volunteers' phone numbers."""
+
+    def __init__(self, database: Db) -> None:
+        super().__init__(database, COLLECTION, "volunteer_id", ("phone",))
+
+    def is_replicated(self, volunteer_id: str) -> bool:
+        """Check whether the volunteer has been replicated, with or without a number."""
+        return self.get(volunteer_id) is not None
+
+    def sharing_number(self, volunteer_id: str) -> list[str]:
+        """Return the volunteer and everyone else with the same number."""
+        number = self.get_number(volunteer_id)
+        return self.rows.distinct("_id", {"phone": number}) if number else [volunteer_id]
+
+    def get_number(self, volunteer_id: str) -> str | None:
+        """Return the volunteer's phone number, if known."""
+        row = self.get(volunteer_id)
+        return row["phone"] if row else None

@@ -1,0 +1,88 @@
+"""Notify volunteers, mark messages as read, save settings and delete expired data."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+
+from services.notifications.channels.domain.channels import (
+    EMAIL,
+    SMS,
+    SMS_KINDS,
+    Channel,
+    Person,
+    Preferences,
+    wants_email,
+)
+from services.notifications.channels.domain.configuration import MessageNotFound
+from services.notifications.channels.operations.queue import is_alert, queue_alerts
+from services.notifications.context import Context
+from services.notifications.messages.domain.builders import Message, build_message
+from services.notifications.store import Store
+from shared.contracts.envelope import Event
+from shared.logs import logger
+from shared.storage.mongo import Document
+
+
+def notify_volunteers(
+    events: Sequence[Event], *, context: Context, by: Collection[Channel]
+) -> None:
+    """Store a message and its deliveries for each event, unless the recipient's account is closed.
+
+    Duplicates are ignored, because ids are derived from event, recipient and channel. ``by`` holds
+    the configured channels.
+
+    Alerts normally arrive first through their own queue. This one may still hold alerts that were
+    published before that queue existed.
+    """
+    if alerts := [event for event in events if is_alert(event)]:
+        queue_alerts(alerts, context=context, by=by)
+    messages = [build_message(event, context.zone) for event in events if not is_alert(event)]
+    people = context.store.people.look_up(message.volunteer_id for message in messages)
+    closed = {key for key, (person, _) in people.items() if person and person.closed}
+    messages = [message for message in messages if message.volunteer_id not in closed]
+    if EMAIL in by:
+        context.store.deliveries.add(_select_for_email(messages, people))
+    if SMS in by:
+        urgent = [replace(message, to=None) for message in messages if message.kind in SMS_KINDS]
+        context.store.queues[SMS.name].add(urgent)
+    context.store.inbox.put(messages)
+
+
+def _select_for_email(
+    messages: Sequence[Message], people: Mapping[str, tuple[Person | None, Preferences]]
+) -> list[Message]:
+    """Select the messages to email. Recipients not yet replicated are checked at sending time."""
+    selected = []
+    for message in messages:
+        person, preferences = people[message.volunteer_id]
+        if message.to or person is None or wants_email(message.kind, person, preferences):
+            selected.append(message)
+    return selected
+
+
+def mark_read(message_id: str, volunteer_id: str, *, context: Context) -> Document:
+    """Mark the message as read and return it. Raises MessageNotFound, also for another user's."""
+    message = context.store.inbox.mark_read(message_id, volunteer_id, context.clock())
+    if message is None:
+        raise MessageNotFound()
+    return message
+
+
+def mark_all_read(volunteer_id: str, *, context: Context) -> int:
+    """Mark the messages as read and return how many were unread."""
+    return context.store.inbox.mark_all_read(volunteer_id, context.clock())
+
+
+def save_preferences(volunteer_id: str, preferences: Preferences, *, store: Store) -> None:
+    """Replace the stored settings. Unset values default to those given at registration."""
+    store.people.save_preferences(volunteer_id, preferences)
+
+
+def delete_expired(*, context: Context) -> None:
+    """Delete expired messages and finished deliveries. Recorded hours are unaffected."""
+    context.store.purge_erased()
+    now = context.clock()
+    messages = context.store.inbox.delete_before(now - context.settings.message_retention)
+    before = now - context.settings.delivery_retention
+    deliveries = sum(queue.delete_before(before) for queue in context.store.queues.values())
+    if messages or deliveries:
+        logger().info("forgotten", messages=messages, deliveries=deliveries)

@@ -1,0 +1,101 @@
+"""Inbox messages: the ``messages`` collection.
+
+_id = id_from(event, volunteer, "inbox"), event_id, volunteer_id, kind, at, read_at | None,
+about{activity_id, shift_id, sign_up_id, where the event has them},
+texts{zh: {title, body}, en: {title, body}},
+commands: the id of the "mark all as read" command, if it had an idempotency key
+"""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from pymongo import ASCENDING, DESCENDING, IndexModel, ReturnDocument
+from pymongo.errors import OperationFailure
+
+from services.notifications.messages.domain.builders import Message
+from shared.ids import id_from
+from shared.storage.mongo import Db, Document
+from shared.storage.repeats import command_id_field
+from shared.storage.writes import delete_in_batches, insert_new
+
+_NO_SUCH_INDEX = 2  # BadValue: the hinted index does not exist
+NEWEST = [("at", DESCENDING), ("_id", DESCENDING)]
+COLLECTION = "messages"
+_BY_VOLUNTEER = [("volunteer_id", ASCENDING), *NEWEST]
+INDEXES = [
+    IndexModel(_BY_VOLUNTEER, name="newest"),
+    IndexModel(_BY_VOLUNTEER, name="unread", partialFilterExpression={"read_at": None}),
+    IndexModel([("at", ASCENDING)], name="age"),
+]
+
+
+class Inbox:
+    """The messages of all volunteers."""
+
+    def __init__(self, database: Db) -> None:
+        self._messages = database[COLLECTION]
+
+    def put(self, messages: Sequence[Message]) -> None:
+        """Insert messages. Existing ones keep their read status."""
+        documents = [
+            {
+                "_id": id_from(message.event_id, message.volunteer_id, "inbox"),
+                **message.to_dict(),
+                "read_at": None,
+            }
+            for message in messages
+        ]
+        insert_new(self._messages, documents)
+
+    def page(
+        self, volunteer_id: str, *, unread: bool, after: tuple[datetime, str] | None, limit: int
+    ) -> list[Document]:
+        """Return up to ``limit`` messages, newest first, following the (at, id) in ``after``."""
+        query: Document = {"volunteer_id": volunteer_id}
+        if unread:
+            query["read_at"] = None
+        if after:
+            at, last = after
+            query["at"] = {"$lte": at}
+            query["$or"] = [{"at": {"$lt": at}}, {"_id": {"$lt": last}}]
+        return list(self._messages.find(query, limit=limit).sort(NEWEST))
+
+    def has_any(self, volunteer_ids: Sequence[str], kinds: Sequence[str]) -> bool:
+        """Check whether any of these people has a message of any of these kinds."""
+        query = {"volunteer_id": {"$in": volunteer_ids}, "kind": {"$in": kinds}}
+        return self._messages.find_one(query, {"_id": 1}) is not None
+
+    def count_unread(self, volunteer_id: str, limit: int = 1_000_000) -> int:
+        """Count unread messages, up to ``limit``, using the partial index."""
+        unread = {"volunteer_id": volunteer_id, "read_at": None}
+        try:
+            return self._messages.count_documents(unread, limit=limit, hint="unread")
+        except OperationFailure as error:
+            if error.code != _NO_SUCH_INDEX:
+                raise
+        return self._messages.count_documents(unread, limit=limit)  # the index is not built yet
+
+    def mark_read(self, message_id: str, volunteer_id: str, now: datetime) -> Document | None:
+        """Mark the volunteer's message as read and return it, keeping the first read time."""
+        return self._messages.find_one_and_update(
+            {"_id": message_id, "volunteer_id": volunteer_id},
+            [{"$set": {"read_at": {"$ifNull": ["$read_at", now]}}}],
+            return_document=ReturnDocument.AFTER,
+        )
+
+    def mark_all_read(self, volunteer_id: str, now: datetime) -> int:
+        """Mark all messages as read and return how many were unread.
+
+        A retry with the same idempotency key changes nothing and returns the same count.
+        """
+        query: Document = {"volunteer_id": volunteer_id}
+        if (command := command_id_field()) and (
+            before := self._messages.count_documents({**query, **command})
+        ):
+            return before
+        change = {"$set": {"read_at": now, **command}}
+        return self._messages.update_many({**query, "read_at": None}, change).modified_count
+
+    def delete_before(self, before: datetime) -> int:
+        """Delete messages about events older than ``before``, in batches."""
+        return delete_in_batches(self._messages, {"at": {"$lt": before}})

@@ -1,0 +1,89 @@
+"""Read queries for a volunteer's messages and notification settings."""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from services.notifications.channels.domain.channels import (
+    ALERT_KINDS,
+    language_of,
+    wants_email,
+    wants_sms,
+)
+from services.notifications.messages.domain.catalogue import KINDS
+from services.notifications.store import Store
+from shared import paging
+from shared.json_types import JsonDict
+from shared.storage.mongo import Document
+
+
+@dataclass(frozen=True)
+class InboxQuery:
+    """A request for one inbox page; ``cursor`` is None for the first page."""
+
+    unread: bool
+    cursor: str | None
+    limit: int
+
+
+def list_messages(
+    volunteer_id: str, query: InboxQuery, *, store: Store, language: str | None = None
+) -> JsonDict:
+    """Return {language, items, next_cursor}, newest first, by default in the user's language."""
+    after = _decode_cursor(query.cursor) if query.cursor else None
+    rows = store.inbox.page(volunteer_id, unread=query.unread, after=after, limit=query.limit + 1)
+    page, has_more = rows[: query.limit], len(rows) > query.limit
+    language = language or _language(volunteer_id, store)
+    return {
+        "language": language,
+        "items": [_serialise(row, language) for row in page],
+        "next_cursor": paging.encode([page[-1]["at"], page[-1]["_id"]]) if has_more else None,
+    }
+
+
+def serialise_message(row: Document, *, store: Store, language: str | None = None) -> JsonDict:
+    """Serialise one message."""
+    return _serialise(row, language or _language(row["volunteer_id"], store))
+
+
+def count_unread(volunteer_id: str, *, store: Store) -> JsonDict:
+    """Return {unread: count}."""
+    return {"unread": store.inbox.count_unread(volunteer_id)}
+
+
+def get_preferences(volunteer_id: str, *, store: Store) -> JsonDict:
+    """Return the effective settings, with the volunteer's explicit choices under ``chosen``.
+
+    ``address`` and ``usual_email`` (the default for email notifications) come from the
+    registration.
+    """
+    person, overrides = store.people.look_up([volunteer_id])[volunteer_id]
+    return {
+        "address": person and person.email,
+        "usual_email": person is not None and person.wants_email,
+        "language": language_of(person, overrides),
+        "email": {
+            kind: wants_email(kind, person, overrides) for kind in KINDS if kind not in ALERT_KINDS
+        },
+        "sms": wants_sms(overrides),
+        "chosen": {
+            "language": overrides.language,
+            "email": dict(overrides.email),
+            "sms": overrides.sms,
+        },
+    }
+
+
+def _language(volunteer_id: str, store: Store) -> str:
+    return language_of(*store.people.look_up([volunteer_id])[volunteer_id])
+
+
+def _decode_cursor(cursor: str) -> tuple[datetime, str]:
+    at, last = paging.decode(cursor, 2)
+    if not isinstance(at, datetime) or not isinstance(last, str) or not last.isalnum():
+        raise paging.CursorInvalid(field="cursor")
+    return at, last
+
+
+def _serialise(row: Document, language: str) -> JsonDict:
+    header = {"id": row["_id"], "kind": row["kind"], "at": row["at"], "read_at": row["read_at"]}
+    return {**header, **row["texts"][language], "about": row["about"]}

@@ -1,0 +1,1 @@
+"""Message templates by subject, and the code that fills them in."""

@@ -1,0 +1,229 @@
+"""Build the message for an event: to a volunteer, to the WeCom group, or with a reset code.
+
+Both languages are rendered when the event is consumed. The message depends only on the event, so
+event order and duplicates do not matter, and switching language applies to the whole inbox.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime, tzinfo
+from typing import Any
+
+from services.notifications.messages.domain.catalogue import TEMPLATES
+from services.notifications.messages.domain.courses import course_placeholders
+from services.notifications.messages.domain.formatting import (
+    CREDENTIAL_LABELS,
+    LANGUAGES,
+    field_names,
+    format_date_range,
+    format_duration,
+    format_time_range,
+    overdue_clause,
+    verdict_label,
+)
+from services.notifications.messages.domain.sign_ups import sign_up_placeholders, template_variant
+from shared.contracts.event import Event
+from shared.stored_texts import localise
+
+_TITLES = {
+    "activity_published": ("新活动：{title}", "New: {title}"),
+    "activity_changed": ("活动有变更（{changes}）：{title}", "Changed ({changes}): {title}"),
+    "activity_cancelled": ("活动取消：{title}", "Cancelled: {title}"),
+}
+_REINSTATED_TITLES = ("照常举行：{title}", "No longer cancelled: {title}")
+_ANNOUNCED_CHANGES = {"status", "shifts", "address"}
+_MAX_SHIFTS = 5
+_MORE_SHIFTS = ("……共{count}场", "… {count} shifts in total")
+
+_TEMPLATES = {
+    "zh": (
+        "验证码：{code}",
+        "您正在重设密码，验证码是 {code}，10分钟内有效。非本人操作请勿理会，也不要告诉任何人。",
+    ),
+    "en": (
+        "Your code: {code}",
+        "Use the code {code} to reset your password within 10 minutes. Do not share it.",
+    ),
+}
+
+_VERBATIM_FIELDS = (
+    "title",
+    "place",
+    "code",
+    "last_day",
+    "unit",
+    "date",
+    "message",
+    "sender",
+    "source",
+    "number",
+    "days",
+    "counts",
+)
+
+
+@dataclass(frozen=True)
+class Text:
+    """A message's single-line title and body in one language."""
+
+    title: str
+    body: str
+
+
+@dataclass(frozen=True)
+class Message:
+    """A notification. ``kind`` and ``at`` come from the event; ``texts`` is keyed by language."""
+
+    event_id: str
+    volunteer_id: str
+    kind: str
+    at: datetime
+    about: dict[str, str]
+    texts: dict[str, Text]
+    to: str | None = None
+    """A previous email address, no longer in the replica; notified regardless of preferences."""
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the fields as ``dataclasses.asdict`` does, without its slow deep copy."""
+        texts = {language: dict(vars(text)) for language, text in self.texts.items()}
+        return {**vars(self), "texts": texts}
+
+
+@dataclass(frozen=True, kw_only=True)
+class CodeMessage(Message):
+    """A message with a password reset code that expires at ``until``. It bypasses the inbox."""
+
+    code: str
+    until: datetime
+
+
+def build_message(event: Event, zone: tzinfo) -> Message:
+    """Build the message for the event's volunteer, showing times in ``zone``.
+
+    The event must conform to its contract, and its type must have a template.
+    """
+    kind, data = event["type"].split(".", 1)[-1], event["data"]
+    at, texts = datetime.fromisoformat(event["time"]), {}
+    templates = TEMPLATES.get(f"{kind}.{template_variant(kind, data)}", TEMPLATES[kind])
+    for language in LANGUAGES:
+        template, values = templates[language], _placeholders(data, language, zone)
+        if "sign_up_id" in data:
+            values |= sign_up_placeholders(data, at, language, zone)
+        if "qualification" in data:
+            values |= course_placeholders(data, language)
+        title = " ".join(template.title.format_map(values).split())
+        texts[language] = Text(title, template.body.format_map(values).strip())
+    about: dict[str, str] = {
+        name: data[name]
+        for name in ("activity_id", "shift_id", "sign_up_id", "case_url")
+        if name in data
+    }
+    previous_email = data.get("email_before")
+    return Message(event["id"], data["volunteer_id"], kind, at, about, texts, previous_email)
+
+
+def _placeholders(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[str, object]:
+    """Return the placeholder values that the event data provides."""
+    values: dict[str, object] = {
+        "activity": localise(data.get("activity_title", ""), language) or None,
+        "role": data.get("role"),
+        "address": data.get("address"),
+        "position": data.get("position"),
+        "star": data.get("star"),
+        "organisation": data.get("organisation"),
+        "what": CREDENTIAL_LABELS[language].get(data.get("what", "")),
+        "titles": ("、" if language == "zh" else ", ").join(data.get("titles", ())),
+        "because": _reason_sentence(data.get("reason"), language),
+        **{name: data[name] for name in _VERBATIM_FIELDS if name in data},
+    }
+    start = data.get("start", data.get("check_in_at"))
+    if start is not None:
+        end = data.get("end", data.get("check_out_at"))
+        moments = datetime.fromisoformat(start), datetime.fromisoformat(end)
+        values["when"] = format_time_range(*moments, language, zone)
+    for name, key in (("hours", "minutes"), ("before", "minutes_before")):
+        if key in data:
+            values[name] = format_duration(data[key], language)
+    if "changes" in data:
+        values["changes"] = field_names(data["changes"], language)
+    if "finding" in data:
+        values["finding"] = _with_full_stop(data["finding"], language)
+    if "due" in data:
+        values |= {"due": data["due"], "overdue": overdue_clause(data["late"], language)}
+    if "verdict" in data:
+        values["verdict"] = verdict_label(data["verdict"], language)
+    if "certificate_number" in data:
+        values |= {"certificate": data["certificate_number"], "issued": data["issued_on"]}
+        values |= {"period": format_date_range(data["first_day"], data["last_day"], language)}
+        values |= {"issuer": data["issuer"]}
+    if "explanation" in data:
+        values["explanation"] = data["explanation"][language]
+    return values
+
+
+def _with_full_stop(text: str, language: str) -> str:
+    """End user-entered text with exactly one full stop."""
+    return text.rstrip("。.！! ") + ("。" if language == "zh" else ".")
+
+
+def _reason_sentence(reason: str | None, language: str) -> str:
+    """Format the reason as a sentence, or return "" if there is none."""
+    if not reason:
+        return ""
+    text = localise(reason, language).rstrip("。.！! ")
+    return f"原因：{text}。" if language == "zh" else f" Reason: {text}."
+
+
+message_of = build_message  # the name in earlier releases
+
+
+def build_group_message(event: Event, zone: tzinfo, url: str) -> Message | None:
+    """Build the group message for an activity event.
+
+    Returns None if the activity has ended, or if a change leaves status, shifts and address alone.
+    """
+    kind, data = event["type"].split(".", 1)[-1], event["data"]
+    if "voided" in data:  # only a correction to the records
+        return None
+    at, changes = datetime.fromisoformat(event["time"]), data.get("changes", [])
+    ends = [datetime.fromisoformat(shift["end"]) for shift in data["shifts"]]
+    if max(ends, default=at) <= at or (changes and not _ANNOUNCED_CHANGES & set(changes)):
+        return None
+    titles = _REINSTATED_TITLES if "status" in changes else _TITLES[kind]
+    texts = {}
+    for number, language in enumerate(LANGUAGES):
+        placeholders = {"title": data["title"], "changes": field_names(changes, language)}
+        title = " ".join(titles[number].format_map(placeholders).split())
+        texts[language] = Text(title, _body(data, language, zone, url))
+    about = {"activity_id": data["activity_id"]}
+    return Message(event["id"], "", kind, at, about, texts, to="group")
+
+
+def _body(data: Mapping[str, Any], language: str, zone: tzinfo, url: str) -> str:
+    """Format the shift times, the address and the link to the public page."""
+    times = sorted((shift["start"], shift["end"]) for shift in data["shifts"])
+    lines = [
+        format_time_range(
+            datetime.fromisoformat(start), datetime.fromisoformat(end), language, zone
+        )
+        for start, end in times[:_MAX_SHIFTS]
+    ]
+    if len(times) > _MAX_SHIFTS:
+        lines.append(_MORE_SHIFTS[LANGUAGES.index(language)].format(count=len(times)))
+    return "\n".join(
+        (*lines, " ".join(data["address"].split()), f"{url}/activities/{data['activity_id']}")
+    )
+
+
+def build_code_message(event: Event) -> CodeMessage:
+    """Build the reset code message for the event's volunteer."""
+    data, at = event["data"], datetime.fromisoformat(event["time"])
+    texts = {
+        language: Text(*(template.format(code=data["code"]) for template in templates))
+        for language, templates in _TEMPLATES.items()
+    }
+    until = datetime.fromisoformat(data["until"])
+    volunteer_id = data["volunteer_id"]
+    return CodeMessage(
+        event["id"], volunteer_id, "password_code", at, {}, texts, code=data["code"], until=until
+    )

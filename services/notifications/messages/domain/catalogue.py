@@ -1,0 +1,136 @@
+"""All notification templates, by event and language.
+
+The key is the event type without its publisher, and is also the message's ``kind``. A variant
+follows a dot, as in ``sign_up_accepted.organiser``. ``messages/domain/builders.py`` fills in the
+placeholders.
+"""
+
+from services.notifications.messages.domain.courses import COURSE_TEMPLATES
+from services.notifications.messages.domain.hours import DECISION_TEMPLATES, REWARD_TEMPLATES
+from services.notifications.messages.domain.office import ACCOUNT_TEMPLATES, OFFICE_TEMPLATES
+from services.notifications.messages.domain.sign_ups import SIGN_UP_TEMPLATES
+from services.notifications.messages.domain.template import MessageTemplate
+
+TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
+    **ACCOUNT_TEMPLATES,
+    **COURSE_TEMPLATES,
+    **DECISION_TEMPLATES,
+    **OFFICE_TEMPLATES,
+    **REWARD_TEMPLATES,
+    **SIGN_UP_TEMPLATES,
+    "message_sent": {
+        "zh": MessageTemplate(
+            "负责人留言：{activity}",
+            "「{activity}」（{when}）的负责人{sender}：\n{message}",
+        ),
+        "en": MessageTemplate(
+            "From the organiser: {activity}",
+            "{sender}, organiser of “{activity}” ({when}):\n{message}",
+        ),
+    },
+    "office_message_sent": {
+        "zh": MessageTemplate("通知：{title}", "来自{organisation}：\n{message}"),
+        "en": MessageTemplate("From the office: {title}", "Sent by {organisation}:\n{message}"),
+    },
+    "invitation_sent": {
+        "zh": MessageTemplate(
+            "活动邀请：{activity}",
+            "邀请您参加「{activity}」（{when}），地点：{address}。可在“我的报名”中答复。\n{message}",
+        ),
+        "en": MessageTemplate(
+            "Invitation: {activity}",
+            "You are invited to “{activity}” ({when}) at {address}. You can reply under My "
+            "shifts.\n{message}",
+        ),
+    },
+    "hours_credited": {
+        "zh": MessageTemplate(
+            "爱心计时 {hours}：{activity}",
+            "「{activity}」（{when}）已记入您的爱心计时：{hours}。{explanation}",
+        ),
+        "en": MessageTemplate(
+            "{hours} credited: {activity}",
+            "You have been credited with {hours} for “{activity}” ({when}). {explanation}",
+        ),
+    },
+    "hours_corrected": {
+        "zh": MessageTemplate(
+            "爱心计时更正：{activity}",
+            "「{activity}」（{when}）的爱心计时由{before}更正为{hours}。{because}{explanation}",
+        ),
+        "en": MessageTemplate(
+            "Hours corrected: {activity}",
+            "Your hours for “{activity}” ({when}) were corrected from {before} to {hours}."
+            "{because} {explanation}",
+        ),
+    },
+    "earlier_hours_credited": {
+        "zh": MessageTemplate(
+            "历史时长已计入：{hours}",
+            "您在「{source}」的历史时长{hours}已计入服务时长。如有出入，请联系管理员。",
+        ),
+        "en": MessageTemplate(
+            "Earlier hours added: {hours}",
+            "Your record now includes {hours} from “{source}”. "
+            "Contact a coordinator if this is wrong.",
+        ),
+    },
+    "earlier_hours_credited.star": {
+        "zh": MessageTemplate(
+            "历史时长已计入：{hours}",
+            "您在「{source}」的历史时长{hours}已计入服务时长，您已达到{star}星级志愿者标准。"
+            "如有出入，请联系管理员。",
+        ),
+        "en": MessageTemplate(
+            "Earlier hours added: {hours}",
+            "Your record now includes {hours} from “{source}”, which makes you a {star}-star "
+            "volunteer. Contact a coordinator if this is wrong.",
+        ),
+    },
+    "earlier_hours_reversed": {
+        "zh": MessageTemplate(
+            "历史时长已冲销：{hours}", "从「{source}」导入的历史时长{hours}已冲销。{because}"
+        ),
+        "en": MessageTemplate(
+            "Earlier hours reversed: {hours}",
+            "The import of {hours} from “{source}” was reversed.{because}",
+        ),
+    },
+    "star_reached": {
+        "zh": MessageTemplate(
+            "恭喜您成为{star}星级志愿者",
+            "您的爱心计时累计{hours}，达到{star}星级志愿者标准。感谢您的付出！",
+        ),
+        "en": MessageTemplate(
+            "You are now a {star}-star volunteer",
+            "You have volunteered for {hours} and earned a {star}-star rating. Thank you!",
+        ),
+    },
+    "certificate_superseded": {
+        "zh": MessageTemplate(
+            "证明已失效：{certificate}",
+            "您于{issued}开具的志愿服务记录证明（编号 {certificate}，{period}）所依据的时长已更正，"
+            "该证明不再有效，您可以随时免费重新开具。{because}",
+        ),
+        "en": MessageTemplate(
+            "Certificate no longer valid: {certificate}",
+            "Your certificate {certificate}, issued on {issued} ({period}), is no "
+            "longer valid because the hours on it were corrected. You can get a new one "
+            "at any time, free of charge.{because}",
+        ),
+    },
+    "certificate_revoked": {
+        "zh": MessageTemplate(
+            "证明已被撤销：{certificate}",
+            "您于{issued}开具的志愿服务记录证明（编号 {certificate}，{period}）"
+            "已被{issuer}撤销。{because}",
+        ),
+        "en": MessageTemplate(
+            "Certificate revoked: {certificate}",
+            "{issuer} revoked your certificate {certificate}, issued on {issued} "
+            "({period}).{because}",
+        ),
+    },
+}
+
+KINDS = tuple(name for name in TEMPLATES if "." not in name)

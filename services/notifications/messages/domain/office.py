@@ -1,0 +1,227 @@
+"""Templates for reminders to office staff and for account security events."""
+
+from services.notifications.messages.domain.template import MessageTemplate
+
+OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
+    "danger_reported": {
+        "zh": MessageTemplate("紧急事项，请立即查看", "{number}：请立即登录查看，并点击“已知悉”。"),
+        "en": MessageTemplate(
+            "Urgent: please check now", "{number}: sign in now, read it and select Acknowledge."
+        ),
+    },
+    "incident_reported": {
+        "zh": MessageTemplate("有新的报告待确认", "{number}：请登录查看，并点击“已知悉”。"),
+        "en": MessageTemplate(
+            "New report to acknowledge", "{number}: sign in, read it and select Acknowledge."
+        ),
+    },
+    "alert_unanswered": {
+        "zh": MessageTemplate("您的报告尚有单位未确认", "{number}：请登录查看进展，并电话联系。"),
+        "en": MessageTemplate(
+            "Your report is still waiting",
+            "{number}: sign in to see its progress, and telephone the desk.",
+        ),
+    },
+    "desk_work_due": {
+        "zh": MessageTemplate(
+            "权益岗今日待办",
+            "待受理{counts[new]}件，7天内到期{counts[due_soon]}件，已逾期{counts[overdue]}件，"
+            "移交待接收{counts[offered]}件，其他单位逾期{counts[overdue_elsewhere]}件。",
+        ),
+        "en": MessageTemplate(
+            "Your desk today",
+            "New: {counts[new]}. Due within 7 days: {counts[due_soon]}. "
+            "Overdue: {counts[overdue]}. To take over: {counts[offered]}. "
+            "Overdue at other desks: {counts[overdue_elsewhere]}.",
+        ),
+    },
+    "desk_changed": {
+        "zh": MessageTemplate(
+            "权益岗有新的提名", "{number}被提名为{organisation}权益岗成员，确认后才能查看求助。"
+        ),
+        "en": MessageTemplate(
+            "Desk member proposed",
+            "{number} was proposed for the desk of {organisation} and awaits confirmation.",
+        ),
+    },
+    "desk_changed.confirm": {
+        "zh": MessageTemplate("权益岗有新成员", "{number}已成为{organisation}权益岗成员。"),
+        "en": MessageTemplate("New desk member", "{number} has joined the desk of {organisation}."),
+    },
+    "desk_changed.reject": {
+        "zh": MessageTemplate("权益岗提名未通过", "{number}加入{organisation}权益岗的提名未通过。"),
+        "en": MessageTemplate(
+            "Desk proposal rejected", "{number} will not join the desk of {organisation}."
+        ),
+    },
+    "desk_changed.make_head": {
+        "zh": MessageTemplate("权益岗负责人变更", "{number}现为{organisation}权益岗负责人。"),
+        "en": MessageTemplate("New head of desk", "{number} now heads the desk of {organisation}."),
+    },
+    "desk_changed.end": {
+        "zh": MessageTemplate("权益岗成员离岗", "{number}已不再是{organisation}权益岗成员。"),
+        "en": MessageTemplate("Desk member left", "{number} has left the desk of {organisation}."),
+    },
+    "desk_account_changed": {
+        "zh": MessageTemplate(
+            "权益岗成员或协办人的账号有变动",
+            "{number}的登录信息有变动或资料被合并。请向本人核实；如非本人要求，请办理离岗或结束协办。",
+        ),
+        "en": MessageTemplate(
+            "A desk member's or adviser's account changed",
+            "The sign-in details of {number} changed, or the profile was merged. "
+            "Check with them, and remove their access if they did not ask for this.",
+        ),
+    },
+    "paused_volunteer_returned": {
+        "zh": MessageTemplate(
+            "被暂停走访的人员账号有变动",
+            "{number}：此人已重新注册、恢复账号或资料被合并。暂停继续有效，请登录核实。",
+        ),
+        "en": MessageTemplate(
+            "A paused volunteer has returned",
+            "{number}: the person registered again, was reinstated or was merged with another "
+            "profile. The pause still applies. Sign in to review it.",
+        ),
+    },
+    "pause_moved_up": {
+        "zh": MessageTemplate("有暂停走访记录转至本岗", "{number}：下级无人可办，请登录查看。"),
+        "en": MessageTemplate(
+            "A pause has passed to your desk",
+            "{number}: nobody on the desk below may handle it. Sign in to review it.",
+        ),
+    },
+    "adviser_invited": {
+        "zh": MessageTemplate("邀请您协办一项工作", "{number}：请登录查看，并对内容保密。"),
+        "en": MessageTemplate(
+            "You are invited to advise", "{number}: sign in to read it, and keep it confidential."
+        ),
+    },
+    "case_opened": {
+        "zh": MessageTemplate("上级查看了您办理的记录", "{number}：查看人和理由见办理记录。"),
+        "en": MessageTemplate(
+            "The desk above opened a case", "{number}: its history shows who opened it and why."
+        ),
+    },
+    "work_arrived": {
+        "zh": MessageTemplate("权益岗有新的待办", "{number}：请登录查看。"),
+        "en": MessageTemplate("New work for your desk", "{number}: sign in to read it."),
+    },
+    "hand_over_offered": {
+        "zh": MessageTemplate("有移交待接收", "{number}：请登录后接收或退回。"),
+        "en": MessageTemplate("A hand-over is waiting", "{number}: sign in to accept or decline."),
+    },
+    "hand_over_declined": {
+        "zh": MessageTemplate("移交被退回", "{number}：请继续办理，退回理由见办理记录。"),
+        "en": MessageTemplate(
+            "Hand-over declined", "{number} stays with your desk. Its history shows the reason."
+        ),
+    },
+    "tasks_due": {
+        "zh": MessageTemplate(
+            "计划中的工作尚未安排：{titles}",
+            "{titles}：计划在{last_day}前完成，目前尚未安排活动。本提醒仅发送一次。",
+        ),
+        "en": MessageTemplate(
+            "No activities scheduled yet: {titles}",
+            "{titles}: due by {last_day}, but no activities are scheduled yet. This is "
+            "the only reminder.",
+        ),
+    },
+    "projects_due": {
+        "zh": MessageTemplate(
+            "项目节点临近：{titles}",
+            "{titles}：{last_day}前应完成中期检查或结项，并在项目页登记。本提醒仅发送一次。",
+        ),
+        "en": MessageTemplate(
+            "Project deadline approaching: {titles}",
+            "{titles}: the mid-term review or closure is due by {last_day}. Record it "
+            "on the project page. This is the only reminder.",
+        ),
+    },
+    "calls_due": {
+        "zh": MessageTemplate(
+            "项目征集的截止日期临近：{titles}",
+            "{titles}：{last_day}是下一个截止日期（申报、评审或签约）。每个日期只提醒一次。",
+        ),
+        "en": MessageTemplate(
+            "Call for projects deadline approaching: {titles}",
+            "{titles}: the next deadline (application, review or signing) is "
+            "{last_day}. You get one reminder for each deadline.",
+        ),
+    },
+    "places_unused": {
+        "zh": MessageTemplate(
+            "阵地长期未开展活动：{titles}",
+            "{titles}已有{days}天以上没有举办活动。请安排活动，或登记为停用。",
+        ),
+        "en": MessageTemplate(
+            "Venue not used recently: {titles}",
+            "No activities have been held at {titles} for {days} days or more. Schedule "
+            "an activity, or mark the venue as out of use.",
+        ),
+    },
+}
+
+ACCOUNT_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
+    "sign_in_code_issued": {
+        "zh": MessageTemplate(
+            "有人为您开具了登录码",
+            "{organisation}的管理员为您开具了登录码，可用于重设您的密码。"
+            "开具人可在“我的资料”中查看。如非本人申请，请立即修改密码，并联系上级妇联。",
+        ),
+        "en": MessageTemplate(
+            "A sign-in code was issued for you",
+            "A coordinator at {organisation} issued a sign-in code that can be used to "
+            "reset your password. You can see who issued it in “My profile”. If you did "
+            "not request it, change your password now and contact the parent federation.",
+        ),
+    },
+    "renewal_reused": {
+        "zh": MessageTemplate(
+            "您的账号已在一台设备下线",
+            "检测到您的旧登录凭证被重复使用，账号可能被盗用，相关设备已下线。"
+            "请重新登录并修改密码；如有疑问，请联系所在村（社区）妇联。",
+        ),
+        "en": MessageTemplate(
+            "You were signed out on one device",
+            "We signed you out on one device because an old sign-in token was reused "
+            "and may have been stolen. Sign in again and change your password. If you "
+            "need help, contact your local women's federation.",
+        ),
+    },
+    "profiles_merged": {
+        "zh": MessageTemplate(
+            "您的两份资料已合并",
+            "编号{number}的资料已并入您的账号，其时长和报名一并转入，重叠的时间只计一次。"
+            "如该资料不属于您，请联系所在村（社区）妇联。",
+        ),
+        "en": MessageTemplate(
+            "Your two profiles were merged",
+            "Profile {number} was merged into your account with its hours and sign-ups. "
+            "Overlapping time counts once. If it is not yours, contact your local women's "
+            "federation.",
+        ),
+    },
+    "profiles_separated": {
+        "zh": MessageTemplate(
+            "资料合并已撤销", "您的资料已与编号{number}的资料分开，各自的时长和报名已恢复。"
+        ),
+        "en": MessageTemplate(
+            "A profile merge was undone",
+            "Your profile was separated from profile {number}. Each has its own hours and "
+            "sign-ups again.",
+        ),
+    },
+    "sign_in_changed": {
+        "zh": MessageTemplate(
+            "您的{what}已更改",
+            "您账号的{what}刚刚更改。如非本人操作，请立即联系所在村（社区）妇联，并修改密码。",
+        ),
+        "en": MessageTemplate(
+            "Your {what} was changed",
+            "The {what} for your account has just been changed. If this was not you, "
+            "change your password and contact your local women's federation immediately.",
+        ),
+    },
+}

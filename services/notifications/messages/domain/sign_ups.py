@@ -1,0 +1,407 @@
+"""Templates and placeholder values of sign-up notifications.
+
+Keys are event names; a suffix after a dot selects a variant. ``{because}`` is an optional sentence
+giving the reason. The other optional sentences are described in sign_up_placeholders.py.
+
+A variant is an alternative wording of a notification, such as for a sign-up made by the organiser.
+"""
+
+from collections.abc import Mapping
+from datetime import datetime, tzinfo
+from typing import Any
+
+from services.notifications.messages.domain.formatting import format_datetime
+from services.notifications.messages.domain.template import MessageTemplate
+
+Data = Mapping[str, Any]
+_HAD_PLACE = ("accepted", "waitlisted")
+
+
+_SIGN_UP_AGAIN = {"zh": "如仍想参加，可以再次报名。", "en": "You can sign up again."}
+
+
+_UNMET = {
+    "qualification_missing": {"zh": "缺少资格「{}」", "en": "you need the qualification “{}”"},
+    "too_young": {"zh": "未达到年龄要求", "en": "you are below the minimum age"},
+    "too_old": {"zh": "超过年龄上限", "en": "you are above the maximum age"},
+    "not_in_team": {"zh": "不在指定服务队", "en": "you are not in a required team"},
+}
+
+SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
+    "sign_up_received": {
+        "zh": MessageTemplate(
+            "报名已收到：{activity}",
+            "您报名了「{activity}」的{role}，{when}，地点：{address}。由负责人录取，结果会通知您。",
+        ),
+        "en": MessageTemplate(
+            "Application received: {activity}",
+            "You applied as {role} for “{activity}”, {when}, at {address}. The "
+            "organiser will review your application and we will notify you of the "
+            "result.",
+        ),
+    },
+    "sign_up_accepted": {
+        "zh": MessageTemplate(
+            "报名成功：{activity}",
+            "您已被录取为「{activity}」的{role}。时间：{when}；地点：{address}。{lessons}{unless}",
+        ),
+        "en": MessageTemplate(
+            "Sign-up accepted: {activity}",
+            "You have been accepted as {role} for “{activity}”, {when}, at "
+            "{address}.{lessons}{unless}",
+        ),
+    },
+    "sign_up_accepted.organiser": {
+        "zh": MessageTemplate(
+            "已为您报名：{activity}",
+            "{who}为您报名了「{activity}」的{role}。时间：{when}；地点：{address}。"
+            "{lessons}{clash}{unless}",
+        ),
+        "en": MessageTemplate(
+            "You have been signed up: {activity}",
+            "{who} signed you up as {role} for “{activity}”, {when}, at {address}."
+            "{lessons}{clash}{unless}",
+        ),
+    },
+    "sign_up_accepted.restored": {
+        "zh": MessageTemplate(
+            "名额已恢复：{activity}",
+            "您在「{activity}」的{role}名额已恢复。时间：{when}；地点：{address}。{lessons}{clash}{unless}",
+        ),
+        "en": MessageTemplate(
+            "Sign-up restored: {activity}",
+            "Your sign-up as {role} for “{activity}” has been restored: {when}, at "
+            "{address}.{lessons}{clash}{unless}",
+        ),
+    },
+    "sign_up_waitlisted": {
+        "zh": MessageTemplate(
+            "已进入候补：{activity}",
+            "「{activity}」的{role}（{when}）名额已满，您是候补第{position}位。"
+            "有空位时会自动递补并通知您。{dates}",
+        ),
+        "en": MessageTemplate(
+            "On the waitlist: {activity}",
+            "“{activity}” has no places left for {role} ({when}). You are number "
+            "{position} on the waitlist. If a place becomes available, you will move up "
+            "automatically and we will notify you.{dates}",
+        ),
+    },
+    "sign_up_moved_up": {
+        "zh": MessageTemplate(
+            "候补成功：{activity}",
+            "有空位了，您已递补为「{activity}」的{role}。时间：{when}；地点：{address}。{lessons}{unless}",
+        ),
+        "en": MessageTemplate(
+            "Accepted from the waitlist: {activity}",
+            "A place became available and you have been accepted as {role} for "
+            "“{activity}”, {when}, at {address}.{lessons}{unless}",
+        ),
+    },
+    "sign_up_eligibility_changed": {
+        "zh": MessageTemplate(
+            "不再符合报名条件：{activity}",
+            "您目前不符合「{activity}」（{when}）的报名条件：{unmet}。报名仍然保留，请联系负责人。",
+        ),
+        "en": MessageTemplate(
+            "Requirements no longer met: {activity}",
+            "You no longer meet the requirements of “{activity}” ({when}):{unmet}. You are still "
+            "signed up; please contact the organiser.",
+        ),
+    },
+    "sign_up_eligibility_changed.waitlisted": {
+        "zh": MessageTemplate(
+            "不再符合报名条件：{activity}",
+            "您目前不符合「{activity}」（{when}）的报名条件：{unmet}。"
+            "候补顺序保留，符合条件前暂不递补。",
+        ),
+        "en": MessageTemplate(
+            "Requirements no longer met: {activity}",
+            "You no longer meet the requirements of “{activity}” ({when}):{unmet}. You keep your "
+            "position on the waitlist, but cannot move up until you meet them.",
+        ),
+    },
+    "sign_up_eligibility_changed.met": {
+        "zh": MessageTemplate(
+            "已符合报名条件：{activity}", "您已重新符合「{activity}」（{when}）的报名条件。"
+        ),
+        "en": MessageTemplate(
+            "Requirements met again: {activity}",
+            "You meet the requirements of “{activity}” ({when}) again.",
+        ),
+    },
+    "sign_up_declined": {
+        "zh": MessageTemplate(
+            "未被录取：{activity}",
+            "很抱歉，您报名的「{activity}」的{role}（{when}）未被录取。{lessons}{because}",
+        ),
+        "en": MessageTemplate(
+            "Sign-up declined: {activity}",
+            "Sorry, you were not selected as {role} for “{activity}” ({when}).{lessons}{because}",
+        ),
+    },
+    "sign_up_declined.had_place": {
+        "zh": MessageTemplate(
+            "您已被移出名单：{activity}",
+            "{who}将您从「{activity}」的{role}名单中移除了（{when}）。{because}{again}",
+        ),
+        "en": MessageTemplate(
+            "Removed from the roster: {activity}",
+            "{who} removed you from the roster for “{activity}” ({role}, {when}).{because}{again}",
+        ),
+    },
+    "sign_up_withdrawn": {
+        "zh": MessageTemplate(
+            "已取消报名：{activity}",
+            "您已取消「{activity}」的{role}报名（{when}）。{lessons}感谢您提前告知。",
+        ),
+        "en": MessageTemplate(
+            "Sign-up cancelled: {activity}",
+            "You cancelled your sign-up as {role} for “{activity}” ({when}).{lessons} "
+            "Thank you for letting us know.",
+        ),
+    },
+    "sign_up_withdrawn.family": {
+        "zh": MessageTemplate(
+            "亲子报名已取消：{activity}",
+            "因有家庭成员不能参加，您全家在「{activity}」（{when}）的报名已取消。{dates}",
+        ),
+        "en": MessageTemplate(
+            "Family sign-up cancelled: {activity}",
+            "Your family's sign-up for “{activity}” ({when}) was cancelled because one of you "
+            "cannot attend.{dates}",
+        ),
+    },
+    "sign_up_withdrawn.organiser": {
+        "zh": MessageTemplate(
+            "已为您取消报名：{activity}",
+            "{who}已按您的要求取消「{activity}」的{role}报名（{when}）。{because}您可以再次报名。",
+        ),
+        "en": MessageTemplate(
+            "Sign-up cancelled for you: {activity}",
+            "{who} cancelled your sign-up as {role} for “{activity}” ({when}) at your "
+            "request.{because} You can sign up again.",
+        ),
+    },
+    "sign_up_withdrawn.suspension": {
+        "zh": MessageTemplate(
+            "名额已取消：{activity}",
+            "您的志愿者资格已被暂停，"
+            "因此您在「{activity}」的{role}名额（{when}）已取消。"
+            "{lessons}{because}资格恢复后，如仍有空位将自动恢复报名。如有疑问，"
+            "请联系您所在的组织。",
+        ),
+        "en": MessageTemplate(
+            "Sign-up cancelled: {activity}",
+            "You are suspended as a volunteer, so your sign-up as {role} for "
+            "“{activity}” ({when}) was cancelled.{lessons}{because} It will be restored "
+            "when the suspension ends if a place is still available. If you have "
+            "questions, contact your organisation.",
+        ),
+    },
+    "sign_up_withdrawn.leaving": {
+        "zh": MessageTemplate(
+            "报名已取消：{activity}",
+            "您的志愿者账号已注销，因此您在「{activity}」的{role}报名（{when}）已取消。{lessons}",
+        ),
+        "en": MessageTemplate(
+            "Sign-up cancelled: {activity}",
+            "You are no longer registered as a volunteer, so your sign-up as {role} for "
+            "“{activity}” ({when}) was cancelled.{lessons}",
+        ),
+    },
+    "sign_up_rescheduled": {
+        "zh": MessageTemplate(
+            "活动有变更：{activity}",
+            "您报名的「{activity}」有变更：{changes}。最新安排：{role}，{when}，地点："
+            "{address}。{lessons}{clash}{unless}",
+        ),
+        "en": MessageTemplate(
+            "Changed: {activity}",
+            "“{activity}” has changed: {changes}. New details: {role}, {when}, at "
+            "{address}.{lessons}{clash}{unless}",
+        ),
+    },
+    "sign_up_rescheduled.organiser": {
+        "zh": MessageTemplate(
+            "您的安排有调整：{activity}",
+            "{who}调整了您在「{activity}」的安排。最新安排：{role}，{when}，地点："
+            "{address}。{unless}",
+        ),
+        "en": MessageTemplate(
+            "Your sign-up has changed: {activity}",
+            "{who} changed your sign-up for “{activity}”. New details: {role}, {when}, "
+            "at {address}.{unless}",
+        ),
+    },
+    "sign_up_cancelled": {
+        "zh": MessageTemplate(
+            "活动取消：{activity}",
+            "您报名的「{activity}」（{when}）已取消。{lessons}{because}{left}",
+        ),
+        "en": MessageTemplate(
+            "Cancelled: {activity}",
+            "“{activity}” ({when}) has been cancelled.{lessons}{because}{left}",
+        ),
+    },
+    "sign_up_reminded": {
+        "zh": MessageTemplate(
+            "活动提醒：{activity}",
+            "您报名了「{activity}」的{role}。时间：{when}；地点：{address}。{bring}{unless}",
+        ),
+        "en": MessageTemplate(
+            "Reminder: {activity}",
+            "You are signed up as {role} for “{activity}”: {when}, at {address}.{bring}{unless}",
+        ),
+    },
+    "no_show_marked": {
+        "zh": MessageTemplate(
+            "未签到：{activity}",
+            "您报名的「{activity}」（{when}）没有签到记录，已记为缺席。如有误，请联系活动负责人更正。",
+        ),
+        "en": MessageTemplate(
+            "Marked as a no-show: {activity}",
+            "You did not check in for “{activity}” ({when}), so you were marked as a "
+            "no-show. If this is wrong, ask the organiser to correct it.",
+        ),
+    },
+}
+
+
+def template_variant(kind: str, data: Data) -> str:
+    """Return the template variant for an event, or "" for the default template."""
+    if data.get("restored"):
+        return "restored"
+    if data.get("family"):
+        return "family"
+    if kind == "sign_up_eligibility_changed":
+        return str(data["status"]) if data["unmet"] else "met"
+    if kind == "course_passed" and data.get("revoked"):
+        return "revoked"
+    if kind == "course_passed" and data["revision"] > 1:
+        return "void" if data["void"] else "again"
+    if kind == "earlier_hours_credited" and data["star"]:
+        return "star"
+    if kind == "desk_changed":
+        return str(data["change"])
+    if kind == "sign_up_declined":
+        return "had_place" if data.get("was") in _HAD_PLACE else ""
+    return str(data.get("done_by", ""))
+
+
+def sign_up_placeholders(
+    data: Data, event_time: datetime, language: str, zone: tzinfo
+) -> dict[str, str]:
+    """Return the placeholder values for a sign-up notification.
+
+    ``who`` names the organiser and ``unmet`` lists unmet requirements. The rest are a sentence or
+    "": ``unless`` (how to cancel), ``lessons`` (the lessons covered), ``clash`` (an overlapping
+    shift), ``again`` (may sign up again), ``bring`` (what to bring), ``left`` (automatic
+    check-out).
+    """
+    values = {
+        "who": _organiser_phrase(data, language),
+        "unless": _cancellation_sentence(data, event_time, language, zone),
+        "unmet": _unmet_requirements(data, language),
+        "lessons": _partial_course_sentence(data, language)
+        or _lessons_sentence(data.get("lessons"), "was" in data, language)
+        or _dates_sentence(data.get("dates"), language),
+        "dates": _dates_sentence(data.get("dates"), language),
+        "clash": _overlap_sentence(data.get("overlaps"), language),
+        "again": _SIGN_UP_AGAIN[language] if data.get("again") else "",
+        "bring": _items_to_bring_sentence(data.get("bring"), language),
+        "left": _auto_check_out_sentence(data.get("left_at"), language, zone),
+    }
+    return (
+        values
+        if language == "zh"
+        else {k: v and f" {v}" for k, v in values.items()} | {"who": values["who"]}
+    )
+
+
+def _organiser_phrase(data: Data, language: str) -> str:
+    name = data.get("done_by_name", "")
+    return f"负责人{name}" if language == "zh" else f"The organiser {name}".strip()
+
+
+def _cancellation_sentence(data: Data, event_time: datetime, language: str, zone: tzinfo) -> str:
+    """Return the sentence on how to cancel, or "" once the shift has started."""
+    if "start" not in data or datetime.fromisoformat(data["start"]) <= event_time:
+        return ""
+    if "withdraw_until" not in data:
+        early = (
+            "如不能参加，请尽早取消报名。",
+            "If you cannot attend, please cancel as soon as possible.",
+        )
+        return early[language != "zh"]
+    until = format_datetime(
+        datetime.fromisoformat(data["withdraw_until"]).astimezone(zone), language
+    )
+    if language == "zh":
+        return f"如不能参加，请在{until}前取消报名。"
+    return f"If you cannot attend, please cancel by {until}."
+
+
+def _lessons_sentence(number: int | None, ended: bool, language: str) -> str:
+    if not number:
+        return ""
+    if language == "zh":
+        return f"这是第一节，共{number}节课{'的报名都已结束' if ended else '都已报名'}。"
+    all_of_them = "your sign-up has ended for all" if ended else "you are signed up for all"
+    return f"This is the first lesson: {all_of_them} {number}."
+
+
+def _dates_sentence(number: int | None, language: str) -> str:
+    if not number:
+        return ""
+    if language == "zh":
+        return f"本通知涉及该系列活动的{number}个日期，详见“我的报名”。"
+    return f"This covers {number} dates of the series; see My shifts."
+
+
+def _partial_course_sentence(data: Data, language: str) -> str:
+    if "lessons_held" not in data:
+        return ""
+    held, total, needed = (data.get(f"lessons_{name}") for name in ("held", "total", "needed"))
+    if language == "zh":
+        return f"课程共{total}节，您有其中{held}节的名额；到课{needed}节才能通过。"
+    return f"You have a place in {held} of the {total} lessons. You must attend {needed} to pass."
+
+
+def _unmet_requirements(data: Data, language: str) -> str:
+    comma = "，" if language == "zh" else ", "
+    missing = comma.join(data.get("missing_qualifications", ()))
+    return comma.join(
+        _UNMET[name][language].format(missing) if name in _UNMET else name
+        for name in data.get("unmet", ())
+    )
+
+
+def _overlap_sentence(title: str | None, language: str) -> str:
+    if not title:
+        return ""
+    if language == "zh":
+        return (
+            f"新的时间与您报名的「{title}」重叠，两个名额均为您保留，"
+            "请在“我的报名”中选择保留哪一个。"
+        )
+    return (
+        f"This now overlaps with your shift in “{title}”. You are still signed up for "
+        "both: choose which to keep in “My shifts”."
+    )
+
+
+def _items_to_bring_sentence(items: str | None, language: str) -> str:
+    if not items:
+        return ""
+    text = " ".join(items.split()).rstrip("。.！! ")
+    return f"请携带：{text}。" if language == "zh" else f"Please bring: {text}."
+
+
+def _auto_check_out_sentence(left_at: str | None, language: str, zone: tzinfo) -> str:
+    if not left_at:
+        return ""
+    clock = f"{datetime.fromisoformat(left_at).astimezone(zone):%H:%M}"
+    if language == "zh":
+        return f"您的服务时间记录至{clock}，无需签退即可离开。"
+    return f"Your attendance is recorded until {clock}. You can leave without checking out."

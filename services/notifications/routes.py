@@ -1,0 +1,47 @@
+"""The pages of the notifications service, and its section of the system status page."""
+
+from services.notifications.channels import pages as channels_pages
+from services.notifications.channels.store.deliveries import has_failed_deliveries
+from services.notifications.context import Context
+from services.notifications.inbox.pages import inbox, preferences
+from services.notifications.store import Store
+from shared.clock import system_clock
+from shared.pages import Both, Pages
+from shared.watch.pages import pages as health_pages
+
+
+def blueprints(context: Context) -> list[Pages]:
+    """Build the service's page blueprints."""
+    return [
+        preferences.pages(context.store),
+        channels_pages.pages(context),
+        inbox.pages(context),
+        pages(context.store),
+    ]
+
+
+_HANDLER_LABELS = {
+    "notifications.confirm_clock": Both("接收服务器时间确认", "Receiving clock confirmations"),
+    "notifications.end_access": Both("撤销已失效的登录", "Revoking access"),
+    "notifications.keep_phone": Both("更新手机号码", "Updating phone numbers"),
+    "notifications.keep_site": Both("更新网站名称和标志", "Updating the site name and logo"),
+    "notifications.keep_volunteer": Both("更新志愿者联系方式", "Updating contact details"),
+    "notifications.queue_alerts": Both("发送紧急提醒", "Sending danger alerts"),
+    "notifications.send_code": Both("发送重设密码的验证码", "Sending password reset codes"),
+    "notifications.tell_group": Both("发送企业微信群通知", "Notifying the WeCom group"),
+    "notifications.tell_volunteer": Both("发送志愿者通知", "Notifying volunteers"),
+    "notifications.handle_data_request": Both(
+        "导出或删除个人信息", "Exporting or erasing personal data"
+    ),
+}
+
+
+def pages(store: Store) -> Pages:
+    """Build the system status routes."""
+    return health_pages(
+        "notifications",
+        Both("消息", "Messages"),
+        _HANDLER_LABELS,
+        store.database,
+        lambda: has_failed_deliveries(store.database, system_clock()),
+    )
