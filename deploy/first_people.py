@@ -14,10 +14,11 @@ from typing import Any, NamedTuple
 
 from services.volunteers import settings as own_settings
 from services.volunteers.context import Context
-from services.volunteers.domain.documents import check_character, parse_document
-from services.volunteers.domain.organisations import LEVELS, parse_area_code
-from services.volunteers.operations.organisations.add_organisation import new_node
-from services.volunteers.operations.organisations.bootstrap import (
+from services.volunteers.organisations.domain.tree import LEVELS, parse_area_code
+from services.volunteers.organisations.operations import new_node
+from services.volunteers.organisations.store.tree import is_district
+from services.volunteers.people.domain.documents import parse_document
+from services.volunteers.site.operations import (
     BootstrapPlan,
     InitialAccount,
     bootstrap_installation,
@@ -25,8 +26,8 @@ from services.volunteers.operations.organisations.bootstrap import (
     first_person_id,
 )
 from services.volunteers.store import Store
-from services.volunteers.store.districts import is_district
 from shared import settings
+from shared.identity_numbers import check_character
 from shared.ids import new_id
 from shared.refusal import Refusal
 from shared.storage.mongo import connect

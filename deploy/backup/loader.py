@@ -15,7 +15,7 @@ from deploy.backup.contents import Document, DocumentBatch, Manifest
 from deploy.backup.encryption import Unreadable
 from deploy.backup.snapshot import Client
 from deploy.backup.writer import DATABASES, Progress
-from services.volunteers.store import setup
+from services.volunteers.site import store as site_store
 from shared.contracts.catalogue import SERVICES
 from shared.health import stored_secrets
 from shared.storage import kernel, leases
@@ -27,7 +27,7 @@ _SYSTEM_COLLECTIONS = {
     kernel.HEARTBEATS,
     leases.COLLECTION,
     kernel.BUS_STATUS,
-    setup.COLLECTION,
+    site_store.SETUP,
     stored_secrets.COLLECTION,
 }
 """Collections that the services write to even in an unused installation."""

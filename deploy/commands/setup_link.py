@@ -6,9 +6,9 @@ from datetime import UTC, datetime
 import click
 
 from deploy.local.discovery import database_of, get_endpoints
-from services.volunteers.domain.setup import AlreadySetUp
-from services.volunteers.store.people import People
-from services.volunteers.store.setup import Setup
+from services.volunteers.people.store.people import People
+from services.volunteers.site.domain import AlreadySetUp
+from services.volunteers.site.store import Setup
 
 
 @click.command("setup-link")

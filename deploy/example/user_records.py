@@ -11,13 +11,13 @@ from typing import Any, cast
 from deploy.example import county
 from deploy.example.saved_records import Records
 from deploy.verify.readers import JOURNALS_ONLY, Databases, Document
-from services.volunteers.domain.organisations import split_path
-from services.volunteers.domain.records import Organisation, Team, Volunteer
-from services.volunteers.store.organisations import Organisations
-from services.volunteers.store.people import People
-from services.volunteers.store.site import COLLECTION as SITE
-from services.volunteers.store.site import DEFAULTS, SiteSettings
-from services.volunteers.store.teams import Teams
+from services.volunteers.organisations.domain.tree import split_path
+from services.volunteers.organisations.store.tree import Organisations
+from services.volunteers.people.store.people import People
+from services.volunteers.records.domain.types import Organisation, Team, Volunteer
+from services.volunteers.site.store import DEFAULTS, SiteSettings
+from services.volunteers.teams.store import Teams
+from shared.site import COLLECTION as SITE
 
 TREE, SETTINGS = ("organisations", "people", "teams"), ("rules", "issuers", "offers", "calendar")
 Ids = Mapping[str, Collection[str]]

@@ -27,7 +27,7 @@ from deploy.install.changes import Changes
 from deploy.install.errors import InstallError
 from deploy.install.plan import Options, Plan
 from deploy.local import host, network, ports
-from services.volunteers.domain.setup import AlreadySetUp
+from services.volunteers.site.domain import AlreadySetUp
 
 Report = Callable[[str], None]
 _UNFINISHED = layout.HOME / "unfinished"

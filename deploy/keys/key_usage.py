@@ -12,7 +12,7 @@ from services.notifications.channels.operations.configure import renew_secrets
 from services.notifications.settings import NotificationSettings
 from services.notifications.store import Store as NotificationsStore
 from services.registers.store import Store as RegistersStore
-from services.volunteers.operations.people.renew_identity_keys import renew_identity_keys
+from services.volunteers.people.operations import renew_identity_keys
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store as VolunteersStore
 from shared.imports import jobs

@@ -7,11 +7,11 @@ hours, and replicate credits, course passes and the email and SMS settings.
 from functools import partial
 
 from services.volunteers.context import Context
-from services.volunteers.operations.directory.replicate_service import replicate_service
-from services.volunteers.operations.organisations.merge_organisation import merge_organisation
-from services.volunteers.operations.people.log_hours_read import log_hours_read
-from services.volunteers.operations.people.register_entered import register_entered
-from services.volunteers.operations.privacy.collect_replies import collect_replies
+from services.volunteers.directory.operations import replicate_service
+from services.volunteers.people.operations import log_hours_read
+from services.volunteers.privacy.consumers import collect_replies
+from services.volunteers.registration.operations import register_entered
+from services.volunteers.reorganisation.operations import merge_organisation
 from shared.clock_guard import save_confirmations
 from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler

@@ -5,13 +5,12 @@ from shared.worker import WorkerConfig, run  # isort: skip  (first: it prepares 
 from services.volunteers import settings
 from services.volunteers.consumers import handlers
 from services.volunteers.context import Context
-from services.volunteers.operations.earlier_hours.publishing import import_hours
-from services.volunteers.operations.forget_past_states import forget_past_states
-from services.volunteers.operations.move_in import run_imports
-from services.volunteers.operations.organisations.follow_moves import follow_moves
-from services.volunteers.operations.organisations.set_up_office import issue_setup_link
-from services.volunteers.operations.people.renew_identity_keys import renew_identity_keys
-from services.volunteers.operations.privacy.hash_deleted_accounts import hash_deleted_accounts
+from services.volunteers.earlier_hours.operations.decisions import import_hours
+from services.volunteers.moving.operations.jobs import run_imports
+from services.volunteers.people.operations import forget_past_states, renew_identity_keys
+from services.volunteers.privacy.operations import hash_deleted_accounts
+from services.volunteers.reorganisation.operations import follow_moves
+from services.volunteers.site.operations import issue_setup_link
 from services.volunteers.store import OUTBOXES, Store
 from services.volunteers.store.format import build_format
 from shared.jobs import Job

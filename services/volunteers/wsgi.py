@@ -4,7 +4,7 @@ from pathlib import Path
 
 from flask import Flask
 
-from services.volunteers import http, pages
+from services.volunteers import routes
 from services.volunteers.context import Context
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.settings import read as read_own
@@ -28,11 +28,11 @@ def create(
     app = create_app(
         settings,
         title="Volunteers",
-        blueprints=http.blueprints(context),
+        blueprints=routes.api_blueprints(context),
         database=context.store.database,
         clock=context.clock,
     )
-    register_pages(app, pages.blueprints(context), service="volunteers", folder=_FOLDER)
+    register_pages(app, routes.page_blueprints(context), service="volunteers", folder=_FOLDER)
     return app
 
 

@@ -15,8 +15,9 @@ from services.hours.domain.amendments import proofs
 from services.hours.domain.certificates.period import MAX_YEARS
 from services.hours.domain.rewards import export
 from services.hours.operations.certificates.issue_certificates import MAX_SERVICES
-from services.volunteers.domain import organisations, teams
-from services.volunteers.domain.volunteers import MAX_TAGS
+from services.volunteers.organisations.domain import tree
+from services.volunteers.people.domain.volunteers import MAX_TAGS
+from services.volunteers.teams import domain as teams_domain
 from shared import pictures
 from shared.imports.validation import MAX_PROBLEMS
 from shared.storage import downloads
@@ -49,10 +50,10 @@ LIMITS = {
     "Roll call request": [MAX_ROLL_CALL_ROWS, MAX_TAPS],
     "Roster export": [OWN.export_rows],
     "Skills, kinds of service, qualifications": [MAX_TAGS],
-    "Teams": [teams.MAX_LEADERS, teams.MAX_TEAMS],
+    "Teams": [teams_domain.MAX_LEADERS, teams_domain.MAX_TEAMS],
     "Certificate": [MAX_YEARS, MAX_SERVICES],
     "Records export": [export.MAX_DAYS, export.MAX_ROWS],
-    "Moving or closing an organisation": [organisations.MAX_DESCENDANTS],
+    "Moving or closing an organisation": [tree.MAX_DESCENDANTS],
 }
 
 

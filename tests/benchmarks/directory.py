@@ -22,20 +22,20 @@ from psutil import Process
 
 from deploy.local.embedded import temporary_mongo
 from services.volunteers.context import Context
-from services.volunteers.domain.service_totals import encode_days, sum_credits
-from services.volunteers.http.directory_schemas import DirectoryArgs
-from services.volunteers.http.responses import VolunteersAnswer
-from services.volunteers.operations.directory.search_directory import search_directory
-from services.volunteers.operations.organisations.bootstrap import (
+from services.volunteers.directory.api import DirectoryArgs
+from services.volunteers.directory.operations import search_directory
+from services.volunteers.directory.views import build_search
+from services.volunteers.people.domain.attributes import encode_days, sum_credits
+from services.volunteers.people.store.people import INDEXES
+from services.volunteers.profiles.api import VolunteersAnswer
+from services.volunteers.records.store.spelling import name_search_fields
+from services.volunteers.settings import VolunteerSettings
+from services.volunteers.site.operations import (
     BootstrapPlan,
     InitialAccount,
     bootstrap_installation,
 )
-from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
-from services.volunteers.store.people import INDEXES
-from services.volunteers.store.spelling import name_search_fields
-from services.volunteers.views.directory import build_search
 from shared.auth import Grant, Identity
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.ids import id_from

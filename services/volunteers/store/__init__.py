@@ -5,36 +5,30 @@ from typing import TypeVar
 
 from pymongo.client_session import ClientSession
 
+from services.volunteers.accounts.store.codes import ChannelReplica, ResetCodes, SecondFactors
+from services.volunteers.accounts.store.passwords import Passwords
+from services.volunteers.accounts.store.sessions import Sessions, TokenRevocations
+from services.volunteers.accounts.store.sign_ins import SignIns
+from services.volunteers.accounts.store.throttles import Throttles
+from services.volunteers.directory import store as directory_store
+from services.volunteers.earlier_hours import store as earlier_hours_store
+from services.volunteers.moving.store import ImportLookups
+from services.volunteers.organisations.store import tree
+from services.volunteers.organisations.store.tree import Organisations
+from services.volunteers.people.store import people
+from services.volunteers.people.store.accesses import AccessLog
+from services.volunteers.people.store.encryption import Vault
+from services.volunteers.people.store.former_identities import FormerIdentities
+from services.volunteers.people.store.people import People
+from services.volunteers.people.store.service_records import ServiceRecords
+from services.volunteers.privacy.store import DataRequests
 from services.volunteers.settings import VolunteerSettings
-from services.volunteers.store import (
-    earlier_hours,
-    office_messages,
-    organisations,
-    people,
-    site,
-    teams,
-)
-from services.volunteers.store.accesses import AccessLog
-from services.volunteers.store.channels import ChannelReplica
-from services.volunteers.store.data_requests import DataRequests
-from services.volunteers.store.encryption import Vault
+from services.volunteers.site.store import Setup, SiteSettings
 from services.volunteers.store.format import FORMAT
-from services.volunteers.store.former_identities import FormerIdentities
-from services.volunteers.store.import_lookups import ImportLookups
 from services.volunteers.store.inventory import INVENTORY
-from services.volunteers.store.organisations import Organisations
-from services.volunteers.store.passwords import Passwords
-from services.volunteers.store.people import People
-from services.volunteers.store.reset_codes import ResetCodes
-from services.volunteers.store.second_factors import SecondFactors
-from services.volunteers.store.service_records import ServiceRecords
-from services.volunteers.store.sessions import Sessions
-from services.volunteers.store.setup import Setup
-from services.volunteers.store.sign_ins import SignIns
-from services.volunteers.store.site import SiteSettings
-from services.volunteers.store.teams import Teams
-from services.volunteers.store.throttles import Throttles
-from services.volunteers.store.token_revocations import TokenRevocations
+from services.volunteers.teams import store as teams_store
+from services.volunteers.teams.store import Teams
+from shared import site
 from shared.keyring import KeyRing
 from shared.merges import Merges
 from shared.storage.data_keys import DataKeys
@@ -45,11 +39,11 @@ from shared.storage.saved_views import SavedViews
 Result = TypeVar("Result")
 
 OUTBOXES = (
-    earlier_hours.ROWS,
-    office_messages.COLLECTION,
+    earlier_hours_store.ROWS,
+    directory_store.COLLECTION,
     people.COLLECTION,
-    organisations.COLLECTION,
-    teams.COLLECTION,
+    tree.COLLECTION,
+    teams_store.COLLECTION,
     site.COLLECTION,
 )
 
@@ -65,11 +59,11 @@ class Store:
         self.passwords = Passwords(settings.password_profile, settings.password_workers)
         self.people = People(database)
         self.merges = Merges(database, INVENTORY)
-        self.earlier_hours = earlier_hours.EarlierHours(database)
+        self.earlier_hours = earlier_hours_store.EarlierHours(database)
         self.import_lookups = ImportLookups(database)
         self.organisations = Organisations(database)
         self.service_records = ServiceRecords(database)
-        self.office_messages = office_messages.OfficeMessages(database)
+        self.office_messages = directory_store.OfficeMessages(database)
         self.saved_searches = SavedViews(database, "saved_searches", "search")
         self.teams = Teams(database)
         self.site = SiteSettings(database)

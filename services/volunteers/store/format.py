@@ -3,22 +3,15 @@
 See CONTRIBUTING.md for how to add a migration.
 """
 
-from services.volunteers.store import (
-    accesses,
-    data_requests,
-    earlier_hours,
-    office_messages,
-    organisations,
-    people,
-    reset_codes,
-    service_records,
-    sessions,
-    sign_ins,
-    site,
-    teams,
-    throttles,
-)
+from services.volunteers.accounts.store import codes, sessions, sign_ins, throttles
+from services.volunteers.directory import store as directory_store
+from services.volunteers.earlier_hours import store as earlier_hours_store
+from services.volunteers.organisations.store import tree
+from services.volunteers.people.store import accesses, people, service_records
+from services.volunteers.privacy import store as privacy_store
+from services.volunteers.site import store as site_store
 from services.volunteers.store.migrations import publish_past_ties, publish_roles
+from services.volunteers.teams import store as teams_store
 from shared.imports import jobs
 from shared.storage import kernel, saved_views
 from shared.storage.format import Format, Migration
@@ -33,12 +26,12 @@ STEPS: tuple[Migration, ...] = (
 
 def build_format(accesses_days: int) -> Format:
     """Build the schema with the given access log retention period."""
-    collections = (people, organisations, teams, site, sessions, sign_ins, throttles, reset_codes)
+    collections = (people, tree, teams_store, site_store, sessions, sign_ins, throttles, codes)
     indexes = {module.COLLECTION: module.INDEXES for module in collections}
-    indexes[data_requests.COLLECTION] = data_requests.INDEXES
+    indexes[privacy_store.COLLECTION] = privacy_store.INDEXES
     indexes[accesses.COLLECTION] = accesses.indexes(accesses_days)
-    indexes |= service_records.INDEXES | earlier_hours.INDEXES
-    indexes[office_messages.COLLECTION] = office_messages.INDEXES
+    indexes |= service_records.INDEXES | earlier_hours_store.INDEXES
+    indexes[directory_store.COLLECTION] = directory_store.INDEXES
     indexes["saved_searches"] = saved_views.INDEXES
     return Format(merge_indexes(kernel.INDEXES, store.INDEXES, jobs.INDEXES, indexes), STEPS)
 

@@ -6,11 +6,10 @@ from datetime import datetime
 from itertools import pairwise
 from typing import cast
 
-from services.volunteers.domain.past_ties import past_payload
-from services.volunteers.domain.records import FormerHome, Volunteer
-from services.volunteers.domain.volunteers import event_payload
-from services.volunteers.store.former_identities import UNHASHED
-from services.volunteers.store.people import COLLECTION
+from services.volunteers.people.domain.volunteers import event_payload, past_payload
+from services.volunteers.people.store.former_identities import UNHASHED
+from services.volunteers.people.store.people import COLLECTION
+from services.volunteers.records.domain.types import FormerHome, Volunteer
 from shared.contracts.envelope import Event, new_event, parse_body
 from shared.contracts.volunteers import VolunteerChanged, VolunteerRegistered
 from shared.ids import id_from

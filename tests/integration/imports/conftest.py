@@ -13,8 +13,8 @@ import services.volunteers.wsgi
 from services.activities.operations.publishing.import_activities import import_activities
 from services.activities.settings import ActivitySettings
 from services.activities.store import Store as ActivityStore
-from services.volunteers.operations.move_in import run_imports
-from services.volunteers.operations.organisations.add_organisation import new_node
+from services.volunteers.moving.operations.jobs import run_imports
+from services.volunteers.organisations.operations import new_node
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store as VolunteerStore
 from shared.ids import new_id

@@ -8,10 +8,10 @@ from services.activities.operations.publishing.import_activities import import_a
 from services.hours.cases.record_imports import import_records
 from services.registers.cases.imports import run_imports as run_register_imports
 from services.registers.settings import RegistersSettings
-from services.volunteers.operations.earlier_hours.publishing import import_hours
-from services.volunteers.operations.move_in import run_imports
-from services.volunteers.operations.organisations.add_organisation import new_node
-from services.volunteers.operations.people.register_entered import register_entered
+from services.volunteers.earlier_hours.operations.decisions import import_hours
+from services.volunteers.moving.operations.jobs import run_imports
+from services.volunteers.organisations.operations import new_node
+from services.volunteers.registration.operations import register_entered
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.ids import new_id
 from shared.messaging.batch import process_events

@@ -15,7 +15,7 @@ from deploy.verify.chain import check_hash_chains
 from deploy.verify.readers import Databases
 from services.hours.operations.notice.open_notices import open_new_notices
 from services.hours.operations.post_earlier_hours import move_imported_hours
-from services.volunteers.operations.earlier_hours import publishing
+from services.volunteers.earlier_hours.operations import decisions
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
@@ -95,7 +95,7 @@ def services(volunteers, bank, bearer, clock):
     people = list(volunteers.store.database["people"].find().sort("_id"))
     bank.keep(OrganisationChanged, hours.organisation("幸福镇", f"/{TOWN}/"))
     bank.keep(VolunteerRegistered, *(hours.person(person["_id"], f"/{TOWN}/") for person in people))
-    work = partial(publishing.import_hours, context=context_of(volunteers.store, clock, OWN))
+    work = partial(decisions.import_hours, context=context_of(volunteers.store, clock, OWN))
     return Services(replace(volunteers, name="hours", work=work), bank, bearer, people)
 
 
@@ -223,7 +223,7 @@ def test_a_crash_while_publishing_is_resumed(services, monkeypatch):
             raise ConnectionAbortedError
 
     with monkeypatch.context() as patch:
-        patch.setattr(publishing, "PEOPLE_PER_BATCH", 1)
+        patch.setattr(decisions, "PEOPLE_PER_BATCH", 1)
         patch.setattr(repository, "save_step", crash_in_second_batch)
         with pytest.raises(ConnectionAbortedError):
             services.office.work()

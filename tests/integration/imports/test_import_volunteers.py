@@ -9,15 +9,15 @@ from typing import Any
 import pytest
 from bson import json_util
 
-from services.volunteers.domain import numbers
-from services.volunteers.operations.organisations.manage_team import NewTeam, create_team
-from services.volunteers.operations.people.import_columns import COLUMNS
-from services.volunteers.operations.people.register_entered import register_entered
-from services.volunteers.operations.people.register_volunteer import (
+from services.volunteers.records.domain import formats
+from services.volunteers.registration.domain import COLUMNS
+from services.volunteers.registration.operations import (
     Registration,
+    register_entered,
     register_volunteer,
 )
 from services.volunteers.store import Store
+from services.volunteers.teams.operations import NewTeam, create_team
 from shared.auth import Grant, Identity
 from shared.imports.extraction import extract_table
 from shared.storage.mongo import Document
@@ -200,7 +200,7 @@ def test_everybody_gets_a_number_nobody_has(
     volunteers: Office, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     drawn = iter(["1", "1", "2", "1", "2", "3", "4"])
-    monkeypatch.setattr(numbers, "new_number", lambda draw: next(drawn))
+    monkeypatch.setattr(formats, "new_number", lambda draw: next(drawn))
     volunteers.bring(write_csv(HEAD, [line(2)]))
     assert counts(volunteers.bring(write_csv(HEAD, [line(4), line(6)]))) == ("done", 2, 0, 0)
     assert {person["number"] for person in people(volunteers)} == {"1", "2", "3"}

@@ -7,8 +7,8 @@ from zipfile import ZipFile
 import pytest
 
 from services.hours.cases.record_imports import HonourImporter
-from services.volunteers.operations.organisations.import_teams import TeamImporter
-from services.volunteers.operations.people.import_qualifications import QualificationImporter
+from services.volunteers.moving.operations.qualifications import QualificationImporter
+from services.volunteers.moving.operations.teams import TeamImporter
 from shared.exports.archive import ExportTable, write_archive
 from shared.imports import jobs
 from shared.imports.columns import Column

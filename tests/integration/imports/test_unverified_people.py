@@ -2,8 +2,8 @@
 
 from typing import Any
 
-from services.volunteers.operations.people.change_details import change_details
-from services.volunteers.views.people import serialise_profile
+from services.volunteers.people.views import serialise_profile
+from services.volunteers.profiles.operations import change_details
 from shared.auth import Grant, Identity
 from tests.contexts import context_of
 from tests.integration.imports.conftest import Office

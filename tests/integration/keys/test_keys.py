@@ -20,8 +20,8 @@ from services.notifications.channels.domain.channels import EMAIL
 from services.notifications.channels.store.configuration import ChangeStamp, ChannelSettings
 from services.notifications.settings import Mail, NotificationSettings
 from services.registers.store import Store as RegistersStore
-from services.volunteers.domain.documents import IdentityDocument
-from services.volunteers.store.encryption import Vault
+from services.volunteers.people.domain.documents import IdentityDocument
+from services.volunteers.people.store.encryption import Vault
 from shared.auth import Identity
 from shared.settings import parse_keys
 from shared.tokens import NotSignedIn, sign, verify

@@ -11,7 +11,7 @@ from services.activities.operations.presence.sync_taps import Batch, sync_taps
 from services.activities.operations.publishing.end_activities import end_activities
 from services.hours.operations.merges import follow_merges
 from services.hours.views.ledger.wallet_statement import wallet_statement
-from services.volunteers.operations.earlier_hours.publishing import import_hours
+from services.volunteers.earlier_hours.operations.decisions import import_hours
 from shared.auth import Grant, Identity
 from tests.integration.activities.samples import shift_fields
 from tests.integration.activities.test_courses import AID, LEARN

@@ -5,8 +5,7 @@ from datetime import timedelta
 import pytest
 
 from services.registers.consumers import handlers
-from services.volunteers.operations.organisations.follow_moves import follow_moves
-from services.volunteers.operations.organisations.merge_organisation import merge_organisation
+from services.volunteers.reorganisation.operations import follow_moves, merge_organisation
 from shared.auth import Grant, Identity
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.ids import new_id

@@ -3,7 +3,7 @@
 import pytest
 
 from services.registers.store.format import STEPS as REGISTERS_STEPS
-from services.volunteers.operations.privacy.hash_deleted_accounts import hash_deleted_accounts
+from services.volunteers.privacy.operations import hash_deleted_accounts
 from services.volunteers.store.format import STEPS as VOLUNTEERS_STEPS
 from shared.contracts.volunteer_fields import PAST_FIELDS
 from tests.integration.registers.federation import federation, volunteers_service
@@ -41,7 +41,9 @@ def test_earlier_moves_revocations_and_deletions_take_effect(federation, migrate
     case, volunteers = federation.request(**excluding(federation.village)), federation.house.store
     pause(federation, accused)
     with monkeypatch.context() as earlier_release:
-        earlier_release.setattr("services.volunteers.domain.volunteers.past_payload", lambda _: {})
+        earlier_release.setattr(
+            "services.volunteers.people.domain.volunteers.past_payload", lambda _: {}
+        )
         federation.edit(mover, organisation_id=federation.county)
         federation.revoke(former, federation.county)
         federation.grant(former, federation.county)

@@ -7,7 +7,7 @@ import pytest
 
 from services.registers.cases.care.pauses import maintain_pauses
 from services.registers.cases.care.visitors import Visitor
-from services.volunteers.operations.people.renew_identity_keys import renew_identity_keys
+from services.volunteers.people.operations import renew_identity_keys
 from services.volunteers.store import Store
 from tests.integration.registers.federation import federation, reversed_twice, volunteers_service
 from tests.integration.registers.test_help_requests import REASON, office, with_keys

@@ -9,7 +9,7 @@ import pytest
 from pymongo import IndexModel
 
 from services.registers.store.throttles import Throttles as DeskThrottles
-from services.volunteers.store.throttles import Throttles, TooManyTries
+from services.volunteers.accounts.store.throttles import Throttles, TooManyTries
 from shared import clock_guard
 from shared.clock import create_clock, is_simulated, read_time, system_clock
 from shared.clock_guard import ClockGuard, is_trusted, save_confirmations

@@ -23,7 +23,7 @@ from services.registers.store import Store as RegistersStore
 from services.registers.views.figures import FigureScope
 from services.registers.views.plan import progress_of
 from services.registers.views.report import Report
-from services.volunteers.domain.organisations import record_move
+from services.volunteers.organisations.domain.tree import record_move
 from shared.auth import Grant, Identity
 from shared.contracts import volunteers
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS

@@ -12,13 +12,13 @@ from flask.testing import FlaskClient
 
 from services.volunteers import wsgi
 from services.volunteers.context import Context
-from services.volunteers.operations.organisations.bootstrap import (
+from services.volunteers.settings import VolunteerSettings
+from services.volunteers.site.operations import (
     BootstrapPlan,
     BootstrapResult,
     InitialAccount,
     bootstrap_installation,
 )
-from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
 from services.volunteers.wsgi import create
 from shared.contracts.envelope import Event

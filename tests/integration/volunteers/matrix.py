@@ -10,8 +10,8 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, ClassVar
 
-from services.volunteers.operations.earlier_hours.publishing import import_hours
-from services.volunteers.operations.move_in import run_imports
+from services.volunteers.earlier_hours.operations.decisions import import_hours
+from services.volunteers.moving.operations.jobs import run_imports
 from tests.integration.volunteers.conftest import House
 from tests.unit.volunteers.samples import PASSWORD, typed
 

@@ -3,7 +3,7 @@
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
-from services.volunteers.domain.documents import parse_document
+from services.volunteers.people.domain.documents import parse_document
 from tests.integration.volunteers.conftest import House
 from tests.unit.volunteers.samples import card
 

@@ -7,8 +7,8 @@ from datetime import timedelta
 import pytest
 
 from services.volunteers.consumers import handlers
-from services.volunteers.domain import directory
-from services.volunteers.store import date_ranges
+from services.volunteers.people.domain import search as search_domain
+from services.volunteers.people.store import date_ranges
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import new_event
 from shared.ids import new_id
@@ -119,7 +119,7 @@ def county(town_hall):
     return house
 
 
-@pytest.mark.parametrize("sort", directory.SORTS)
+@pytest.mark.parametrize("sort", search_domain.SORTS)
 @pytest.mark.parametrize("max_ids", [0, 10])
 def test_a_date_range_equals_the_year_with_the_same_service(county, monkeypatch, sort, max_ids):
     monkeypatch.setattr(date_ranges, "_MAX_IDS_IN_QUERY", max_ids)
@@ -275,7 +275,7 @@ def test_messages_respect_preferences_and_the_daily_limit(house, monkeypatch):
     )
     house.clock.now += timedelta(hours=15)  # local midnight
     assert send().json["skipped"] == {"opted_out": 1, "not_active": 1}
-    monkeypatch.setattr(directory, "MAX_RECIPIENTS", 3)
+    monkeypatch.setattr(search_domain, "MAX_RECIPIENTS", 3)
     assert send().status_code == 409
 
 

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.store.passwords import Passwords
+from services.volunteers.accounts.store.passwords import Passwords
 from tests.integration.volunteers.conftest import House
 from tests.unit.volunteers.samples import PASSWORD
 

@@ -5,9 +5,9 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.operations import forget_past_states as forgetting
+from services.volunteers.people import operations as people_operations
+from services.volunteers.people.store.past_states import PastStates
 from services.volunteers.store import OUTBOXES
-from services.volunteers.store.past_states import PastStates
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Event, decode_body
 from shared.contracts.volunteers import SignInChanged, VolunteerRegistered
@@ -24,7 +24,7 @@ class Killed(BaseException):
 
 @pytest.fixture(autouse=True)
 def small_steps(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(forgetting, "BATCH_SIZE", 2)
+    monkeypatch.setattr(people_operations, "BATCH_SIZE", 2)
 
 
 def publish(house: House) -> None:
@@ -37,7 +37,7 @@ def publish(house: House) -> None:
 
 def forget(house: House) -> int:
     parts: dict[str, Any] = {"context": house.context}
-    return forgetting.forget_past_states(**parts)
+    return people_operations.forget_past_states(**parts)
 
 
 def change_phone(house: House, phone: str) -> None:

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.operations.organisations.bootstrap import (
+from services.volunteers.site.operations import (
     BootstrapPlan,
     InitialAccount,
     bootstrap_installation,

@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.domain.roles import LastAdministrator
-from services.volunteers.operations.organisations.grant_role import RoleAssignment, revoke_role
+from services.volunteers.people.domain.roles import LastAdministrator
+from services.volunteers.roles.operations import RoleAssignment, revoke_role
 from services.volunteers.store.format import STEPS
 from shared.auth import Grant, Identity
 from shared.storage.outbox import unpack_events

@@ -5,11 +5,11 @@ from typing import Any
 
 import pytest
 
+from services.volunteers.office.views import count_pending
+from services.volunteers.people.store.search import Search
+from services.volunteers.people.views import search
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
-from services.volunteers.store.search import Search
-from services.volunteers.views.pending import count_pending
-from services.volunteers.views.people import search
 from shared.storage.mongo import Db
 
 AT, PEOPLE = datetime(2026, 1, 1, tzinfo=UTC), 600

@@ -2,10 +2,9 @@
 
 import pytest
 
-from services.volunteers.operations.organisations import change_organisation as changing
-from services.volunteers.operations.organisations.change_organisation import change_organisation
-from services.volunteers.operations.organisations.follow_moves import follow_moves
-from services.volunteers.operations.organisations.publish_cascade import BATCH_SIZE
+from services.volunteers.organisations import operations as organisations_operations
+from services.volunteers.organisations.operations import BATCH_SIZE, change_organisation
+from services.volunteers.reorganisation.operations import follow_moves
 from services.volunteers.store import Store
 from shared.auth import Grant, Identity
 from shared.ids import new_id
@@ -62,7 +61,7 @@ def test_all_below_go_along_at_once_and_are_told_of_in_steps(
 def test_more_than_can_go_at_once_is_refused_and_nothing_moves(
     house: House, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(changing, "MAX_DESCENDANTS", 10)
+    monkeypatch.setattr(organisations_operations, "MAX_DESCENDANTS", 10)
     grow(house, 10)
     answer = house.call(
         "PATCH", f"/organisations/{house.org('东区')}", "root", json={"status": "closed"}

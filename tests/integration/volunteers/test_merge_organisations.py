@@ -4,8 +4,7 @@ from itertools import permutations
 
 import pytest
 
-from services.volunteers.operations.organisations.follow_moves import follow_moves
-from services.volunteers.operations.organisations.merge_organisation import merge_organisation
+from services.volunteers.reorganisation.operations import follow_moves, merge_organisation
 from shared.messaging.outcomes import Done, Poison
 
 

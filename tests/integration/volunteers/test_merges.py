@@ -2,7 +2,7 @@
 
 from concurrent.futures import ThreadPoolExecutor
 
-from services.volunteers.operations.people.register_entered import register_entered
+from services.volunteers.registration.operations import register_entered
 from shared.ids import new_id
 from tests.integration.volunteers.matrix import Scene
 from tests.pages import open_browser

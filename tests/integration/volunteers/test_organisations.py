@@ -3,7 +3,7 @@
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
-from services.volunteers.operations.organisations.follow_moves import follow_moves
+from services.volunteers.reorganisation.operations import follow_moves
 from tests.integration.volunteers.conftest import House
 
 

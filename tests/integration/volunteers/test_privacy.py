@@ -5,10 +5,10 @@ from datetime import UTC, datetime
 import pytest
 from pymongo.errors import AutoReconnect
 
-from services.volunteers.operations.privacy.collect_replies import collect_replies
+from services.volunteers.privacy.consumers import collect_replies
+from services.volunteers.privacy.store import DataRequests
+from services.volunteers.privacy.views import archived_identity
 from services.volunteers.store import OUTBOXES
-from services.volunteers.store.data_requests import DataRequests
-from services.volunteers.views.privacy import archived_identity
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.privacy import REPLIES
 from shared.privacy import download, erasure

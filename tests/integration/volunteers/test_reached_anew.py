@@ -3,7 +3,7 @@ told where she was reached before."""
 
 from typing import Any
 
-from services.volunteers.operations.forget_past_states import forget_past_states
+from services.volunteers.people.operations import forget_past_states
 from shared.storage import outbox
 from tests.integration.volunteers.conftest import House
 from tests.unit.volunteers.samples import PASSWORD

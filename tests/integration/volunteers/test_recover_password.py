@@ -5,12 +5,12 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.consumers import handlers
-from services.volunteers.operations.accounts.recover_password import (
+from services.volunteers.accounts.operations.recovery import (
     NoCodesHere,
     recover_password,
     request_reset_code,
 )
+from services.volunteers.consumers import handlers
 from shared.contracts.notifications import SendingChanged
 from shared.messaging.batch import process_events
 from tests.contexts import context_of

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.domain.numbers import is_volunteer_number
+from services.volunteers.records.domain.formats import is_volunteer_number
 from shared.storage.outbox import unpack_events
 from tests.integration.volunteers.conftest import House
 from tests.unit.volunteers.samples import card, typed

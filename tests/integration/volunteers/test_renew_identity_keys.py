@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 from cryptography.exceptions import InvalidTag
 
-from services.volunteers.domain.documents import parse_document
-from services.volunteers.operations.people.renew_identity_keys import renew_identity_keys
+from services.volunteers.people.domain.documents import parse_document
+from services.volunteers.people.operations import renew_identity_keys
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
 from shared.keyring import KeyMissing

@@ -6,8 +6,8 @@ from typing import Any
 from cryptography.hazmat.primitives.hashes import SHA1
 from cryptography.hazmat.primitives.twofactor.totp import TOTP
 
-from services.volunteers.domain.roles import is_second_factor_overdue
-from services.volunteers.operations.people.renew_identity_keys import renew_identity_keys
+from services.volunteers.people.domain.roles import is_second_factor_overdue
+from services.volunteers.people.operations import renew_identity_keys
 from services.volunteers.store import Store
 from tests.integration.volunteers.conftest import House
 from tests.integration.volunteers.pages.test_sign_in import phone_of, signing_in

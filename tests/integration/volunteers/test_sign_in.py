@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.store.passwords import Passwords
+from services.volunteers.accounts.store.passwords import Passwords
 from shared.tokens import verify
 from tests.integration.volunteers.conftest import House
 from tests.unit.volunteers.samples import PASSWORD

@@ -7,7 +7,7 @@ from threading import Barrier
 
 import pytest
 
-from services.volunteers.store import districts
+from services.volunteers.organisations.store import tree
 
 THREADS = 8
 
@@ -24,12 +24,12 @@ def _restless() -> Iterator[None]:
 @pytest.mark.usefixtures("_restless")
 def test_nobody_finds_the_tree_half_read() -> None:
     """A fresh process gets its first registrations all at once."""
-    districts._read_codes.cache_clear()
+    tree._read_codes.cache_clear()
     together = Barrier(THREADS)
 
     def ask(_: int) -> bool:
         together.wait()
-        return districts.is_district("330624")
+        return tree.is_district("330624")
 
     with ThreadPoolExecutor(THREADS) as threads:
         assert list(threads.map(ask, range(THREADS))) == [True] * THREADS

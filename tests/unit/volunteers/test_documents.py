@@ -6,17 +6,17 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.volunteers.domain import documents
-from services.volunteers.domain.documents import (
+from services.volunteers.people.domain import documents
+from services.volunteers.people.domain.documents import (
     BirthDateDiffers,
     DocumentMisspelt,
     DocumentMistyped,
     SexDiffers,
     UnknownDocumentKind,
-    check_character,
     check_matches_holder,
     parse_document,
 )
+from shared.identity_numbers import check_character
 from tests.unit.volunteers.samples import card
 
 GOOD = "11010519491231002X"  # the example of GB 11643-1999

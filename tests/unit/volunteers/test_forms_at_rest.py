@@ -9,18 +9,13 @@ import pytest
 from cryptography.exceptions import InvalidTag
 from environs import ValidationError
 
-from services.volunteers.domain.documents import parse_document
-from services.volunteers.domain.passwords import PasswordTooCommon
-from services.volunteers.store.encryption import Vault
-from services.volunteers.store.passwords import Passwords, personal_data
-from services.volunteers.store.phones import (
-    PhoneUnreadable,
-    mask_phone,
-    national_digits,
-    parse_phone,
-)
-from services.volunteers.store.spelling import readings
+from services.volunteers.accounts.domain import PasswordTooCommon
+from services.volunteers.accounts.store.passwords import Passwords, personal_data
+from services.volunteers.people.domain.documents import parse_document
+from services.volunteers.people.store.encryption import Vault
+from services.volunteers.records.store.spelling import readings
 from shared.keyring import KeyMissing
+from shared.phones import PhoneUnreadable, mask_phone, national_digits, parse_phone
 from shared.settings import parse_keys
 from shared.storage.names import normalise_name
 from tests.unit.volunteers.samples import card

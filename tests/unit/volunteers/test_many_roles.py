@@ -5,8 +5,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.volunteers.domain.guardians import MAX_CHILDREN
-from services.volunteers.domain.roles import TooManyRoles, with_role
+from services.volunteers.people.domain.attributes import MAX_CHILDREN
+from services.volunteers.people.domain.roles import TooManyRoles, with_role
 from shared.auth import Grant, Identity
 from shared.ids import id_from
 from shared.tokens import compress_token, sign

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from services.volunteers.domain.names import (
+from services.volunteers.records.domain.formats import (
     NameUnreadable,
     name_suffixes,
     normalise_query,

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 
-from services.volunteers.domain.outlines import (
+from services.volunteers.organisations.domain.outlines import (
     MAX_LINES,
     Line,
     LineRefused,

@@ -7,7 +7,15 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.volunteers.domain.ages import (
+from services.volunteers.accounts.domain import (
+    MAX_DELAY_SECONDS,
+    PasswordTooCommon,
+    PasswordTooLong,
+    PasswordTooShort,
+    check_password,
+    delay_after,
+)
+from services.volunteers.people.domain.documents import (
     AgeLimits,
     CompanionNeeded,
     GuardianNeeded,
@@ -15,15 +23,16 @@ from services.volunteers.domain.ages import (
     check_age,
     must_be_accompanied,
 )
-from services.volunteers.domain.backoff import MAX_DELAY_SECONDS, delay_after
-from services.volunteers.domain.dates import DayInFuture, NoSuchDay, parse_date
-from services.volunteers.domain.names import NameUnreadable, name_suffixes, parse_name
-from services.volunteers.domain.numbers import check_digit, is_volunteer_number, new_number
-from services.volunteers.domain.passwords import (
-    PasswordTooCommon,
-    PasswordTooLong,
-    PasswordTooShort,
-    check_password,
+from services.volunteers.records.domain.formats import (
+    DayInFuture,
+    NameUnreadable,
+    NoSuchDay,
+    check_digit,
+    is_volunteer_number,
+    name_suffixes,
+    new_number,
+    parse_date,
+    parse_name,
 )
 from shared.dates import age_on
 

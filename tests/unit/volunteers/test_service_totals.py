@@ -3,7 +3,7 @@
 from datetime import date
 from itertools import combinations_with_replacement
 
-from services.volunteers.domain.service_totals import encode_days, range_total
+from services.volunteers.people.domain.attributes import encode_days, range_total
 
 SPANS = {
     "2025": ("2025-01-01", "2025-12-31"),

@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.domain import organisations, roles, teams, volunteers
-from services.volunteers.domain.organisations import (
+from services.volunteers.organisations.domain import tree
+from services.volunteers.organisations.domain.tree import (
     AreaMissing,
     CodeUnknown,
     LevelMisplaced,
@@ -18,7 +18,9 @@ from services.volunteers.domain.organisations import (
     parse_area_code,
     parse_residence_code,
 )
-from services.volunteers.store.districts import is_district
+from services.volunteers.organisations.store.tree import is_district
+from services.volunteers.people.domain import roles, volunteers
+from services.volunteers.teams import domain as teams_domain
 
 NOW = datetime(2026, 11, 21, tzinfo=UTC)
 
@@ -39,7 +41,7 @@ def node(level: str, path: str = "/a/", status: str = "active") -> dict[str, Any
     ],
 )
 def test_what_stands_under_what(level: str, above: list[str]) -> None:
-    assert [one for one in organisations.LEVELS if fits(level, one)] == above
+    assert [one for one in tree.LEVELS if fits(level, one)] == above
 
 
 def fits(level: str, above: str) -> bool:
@@ -164,17 +166,17 @@ def test_standings() -> None:
 
 def test_teams() -> None:
     team = {"_id": "t", "status": "active", "leader_ids": ["p"], "organisation_path": "/a/"}
-    assert teams.join(team, person(team_ids=["t"])) == ["t"]
-    with pytest.raises(teams.LeaderStays):
-        teams.leave(team, person(team_ids=["t"]))
-    with pytest.raises(teams.NotActive):
-        teams.join(team, person(status="suspended"))
-    with pytest.raises(teams.TooManyTeams):
-        teams.join(team, person(team_ids=[str(n) for n in range(20)]))
-    with pytest.raises(teams.TeamDissolved):
-        teams.join({**team, "status": "dissolved"}, person())
-    with pytest.raises(teams.Outsider):
-        teams.check_belongs(team, person(organisation_path="/b/"), in_charge=False)
-    assert teams.check_leaders(["a", "b", "a"]) == ["a", "b"]
-    with pytest.raises(teams.TooManyLeaders):
-        teams.check_leaders([str(n) for n in range(11)])
+    assert teams_domain.join(team, person(team_ids=["t"])) == ["t"]
+    with pytest.raises(teams_domain.LeaderStays):
+        teams_domain.leave(team, person(team_ids=["t"]))
+    with pytest.raises(teams_domain.NotActive):
+        teams_domain.join(team, person(status="suspended"))
+    with pytest.raises(teams_domain.TooManyTeams):
+        teams_domain.join(team, person(team_ids=[str(n) for n in range(20)]))
+    with pytest.raises(teams_domain.TeamDissolved):
+        teams_domain.join({**team, "status": "dissolved"}, person())
+    with pytest.raises(teams_domain.Outsider):
+        teams_domain.check_belongs(team, person(organisation_path="/b/"), in_charge=False)
+    assert teams_domain.check_leaders(["a", "b", "a"]) == ["a", "b"]
+    with pytest.raises(teams_domain.TooManyLeaders):
+        teams_domain.check_leaders([str(n) for n in range(11)])

@@ -6,7 +6,7 @@ from typing import Any
 
 from webtest import Upload
 
-from services.volunteers.operations.move_in import run_imports
+from services.volunteers.moving.operations.jobs import run_imports
 from tests.integration.volunteers.conftest import House
 from tests.integration.volunteers.pages.walking import browser_of, form_to, form_with
 from tests.unit.volunteers.samples import card

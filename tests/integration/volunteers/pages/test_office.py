@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.operations.organisations.follow_moves import follow_moves
+from services.volunteers.reorganisation.operations import follow_moves
 from tests.integration.volunteers.conftest import House
 from tests.integration.volunteers.pages.walking import browser_of, errors, form_to, form_with
 

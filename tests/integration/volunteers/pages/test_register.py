@@ -162,7 +162,7 @@ def test_a_coordinator_enters_somebody_who_cannot(house: House) -> None:
 def test_a_large_tree_is_searched_instead_of_listed(
     house: House, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("services.volunteers.pages.organisation_picker.MAX_OPTIONS", 3)
+    monkeypatch.setattr("services.volunteers.organisations.pages.picker.MAX_OPTIONS", 3)
     browser = open_browser(house.app)
     form = form_with(browser.get("/register"), "organisation_q")
     form["name"], form["organisation_q"] = "王小芳", "东一"
@@ -178,7 +178,7 @@ def test_enter_in_a_field_of_a_large_tree_does_not_search_again(
     house: House, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Enter presses the first button of a form. Typed after a new word for the search it looks."""
-    monkeypatch.setattr("services.volunteers.pages.organisation_picker.MAX_OPTIONS", 3)
+    monkeypatch.setattr("services.volunteers.organisations.pages.picker.MAX_OPTIONS", 3)
     browser = open_browser(house.app)
     page = browser.get("/register")
     first = page.html.select_one("main form button")

@@ -9,9 +9,9 @@ from pymongo.errors import AutoReconnect
 
 from deploy import first_people
 from deploy.local.keys import FIRST_ROLES
-from services.volunteers.operations.organisations.add_organisation import new_node
-from services.volunteers.operations.organisations.set_up_office import issue_setup_link
-from services.volunteers.store.setup import Setup
+from services.volunteers.organisations.operations import new_node
+from services.volunteers.site.operations import issue_setup_link
+from services.volunteers.site.store import Setup
 from shared.pages import cookies
 from tests.integration.volunteers.pages.walking import browser_of, errors, form_with
 from tests.unit.volunteers.samples import PASSWORD

@@ -1,0 +1,264 @@
+"""API routes for sessions, two-step verification (TOTP) and resetting a forgotten password."""
+
+from dataclasses import asdict
+from typing import Any
+
+from flask_smorest import Blueprint
+from marshmallow import Schema, ValidationError, fields, validate
+
+from services.volunteers.accounts.operations.recovery import recover_password, request_reset_code
+from services.volunteers.accounts.operations.second_factors import (
+    reset_second_factor,
+    set_second_factor,
+    start_second_factor_setup,
+    turn_off_second_factor,
+)
+from services.volunteers.accounts.operations.sessions import (
+    SignInRequest,
+    end_session,
+    refresh_session,
+    sign_in,
+    sign_out,
+    sign_out_everywhere,
+)
+from services.volunteers.accounts.views import list_sessions
+from services.volunteers.context import Context
+from shared.json_types import JsonDict
+from shared.web import allow, current
+from shared.web.caller import client_network, device
+from shared.web.schemas import Input, Instant, Text
+
+
+class SignedAnswer(Schema):
+    """The tokens issued on sign-in or refresh."""
+
+    volunteer_id = fields.String(required=True)
+    access_token = fields.String(required=True)
+    expires_at = Instant(required=True)
+    refresh_token = fields.String(required=True)
+
+
+class SessionAnswer(Schema):
+    session_id = fields.String(required=True)
+    device = fields.String(required=True)
+    began_at = Instant(required=True)
+    used_at = Instant(required=True)
+    current = fields.Boolean(required=True)
+
+
+class SessionsAnswer(Schema):
+    items = fields.List(fields.Nested(SessionAnswer()), required=True)
+
+
+class SecondFactorAnswer(Schema):
+    secret = fields.String(required=True, metadata={"description": "Base32 secret, shown once."})
+    address = fields.String(
+        required=True, metadata={"description": ("otpauth:// URI for a QR code.")}
+    )
+
+
+class Secret(fields.String):
+    """A UTF-8 string of up to 1,000 characters that is never trimmed or normalised."""
+
+    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
+        text = str(super()._deserialize(value, attr, data, **kwargs))
+        if len(text) > 1000:
+            raise ValidationError("Longer than maximum length 1000.")
+        try:
+            text.encode()
+        except UnicodeEncodeError:
+            raise ValidationError("Contains characters that cannot be saved.") from None
+        return text
+
+
+class Phone(fields.Field[Any]):
+    """A phone number, as text or as a numeric spreadsheet value."""
+
+    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> Any:
+        if isinstance(value, bool) or not isinstance(value, str | int | float):
+            raise ValidationError("Not a valid string.")
+        return value[:60] if isinstance(value, str) else value
+
+
+class OneTimeCode(Text):
+    """A one-time code. Spaces, as in "123 456", are removed."""
+
+    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
+        return "".join(super()._deserialize(value, attr, data, **kwargs).split())
+
+
+class SignInInput(Input):
+    phone = Phone(required=True, metadata={"description": "Phone or volunteer number."})
+    password = Secret(required=True)
+    one_time_code = OneTimeCode(
+        max=12,
+        metadata={"description": ("Six-digit code, required if two-step verification is on.")},
+    )
+
+
+class RefreshInput(Input):
+    refresh_token = Secret(required=True)
+
+
+class AskForCodeInput(Input):
+    """A request for a password reset code."""
+
+    phone = Phone(required=True, metadata={"description": "Phone or volunteer number."})
+
+
+class OwnCodeInput(AskForCodeInput):
+    """A password reset with a code received by SMS or email."""
+
+    code = OneTimeCode(required=True, max=12)
+    new_password = Secret(required=True)
+
+
+class CodeInput(Input):
+    """A new password, with the volunteer number and a coordinator's sign-in code."""
+
+    number = Text(required=True, validate=validate.Regexp(r"\d{12}\Z"))
+    code = Text(required=True, max=40)
+    new_password = Secret(required=True)
+
+
+class ConsentInput(Input):
+    """The version of the privacy notice being accepted."""
+
+    consent_version = Text(required=True, max=20)
+
+
+class PasswordInput(Input):
+    old_password = Secret(required=True)
+    new_password = Secret(required=True)
+
+
+class PasswordAgainInput(Input):
+    """Password confirmation, required unless the caller signed in within the last few minutes."""
+
+    password = Secret()
+
+
+class OneTimeCodeInput(Input):
+    one_time_code = OneTimeCode(required=True, max=12)
+
+
+def sessions_blueprint(context: Context) -> Blueprint:
+    """Build the /sessions blueprint."""
+    routes = Blueprint("sessions", __name__, url_prefix="/api/v1/sessions")
+
+    @routes.post("")
+    @allow("public", secret=True)
+    @routes.arguments(SignInInput())
+    @routes.response(201, SignedAnswer())
+    def create_session(fields: JsonDict) -> JsonDict:
+        """Sign in with phone (or volunteer number) and password."""
+        credentials = SignInRequest(**fields, address=client_network(), device=device())
+        return asdict(sign_in(credentials, context=context))
+
+    @routes.post("/refresh")
+    @allow("public", secret=True)
+    @routes.arguments(RefreshInput())
+    @routes.response(200, SignedAnswer())
+    def refresh(fields: JsonDict) -> JsonDict:
+        """Exchange a single-use refresh token for new tokens."""
+        token = fields["refresh_token"]
+        return asdict(refresh_session(token, context=context))
+
+    @routes.delete("/current")
+    @allow("public", secret=True)
+    @routes.arguments(RefreshInput())
+    @routes.response(204)
+    def end_current_session(fields: JsonDict) -> None:
+        """Sign out of the session that this refresh token belongs to."""
+        sign_out(fields["refresh_token"], context=context)
+
+    @routes.get("")
+    @allow("volunteer")
+    @routes.response(200, SessionsAnswer())
+    def list_own_sessions() -> JsonDict:
+        """List your sessions, most recently used first."""
+        return {"items": list_sessions(current(), context.store, context.clock())}
+
+    @routes.delete("/<string:session_id>")
+    @allow("volunteer", provisional=True)
+    @routes.response(204)
+    def end_selected_session(session_id: str) -> None:
+        """Sign out of one session."""
+        end_session(session_id, actor=current(), context=context)
+
+    @routes.delete("")
+    @allow("volunteer", provisional=True)
+    @routes.response(204)
+    def end_all() -> None:
+        """Sign out of all sessions."""
+        sign_out_everywhere(actor=current(), context=context)
+
+    return routes
+
+
+def second_factors_blueprint(context: Context) -> Blueprint:
+    """Build the blueprint for /volunteers/me/second-factor and /volunteers/{id}/second-factor."""
+    routes = Blueprint("second_factors", __name__, url_prefix="/api/v1/volunteers")
+
+    @routes.post("/me/second-factor")
+    @allow("volunteer", secret=True)
+    @routes.arguments(PasswordAgainInput())
+    @routes.response(201, SecondFactorAnswer())
+    def start_setup(fields: JsonDict) -> JsonDict:
+        """Generate an authenticator secret for two-step verification."""
+        password = fields.get("password")
+        secret, uri = start_second_factor_setup(password, actor=current(), context=context)
+        return {"secret": secret, "address": uri}
+
+    @routes.put("/me/second-factor")
+    @allow("volunteer", secret=True)
+    @routes.arguments(OneTimeCodeInput())
+    @routes.response(204)
+    def confirm(fields: JsonDict) -> None:
+        """Turn on two-step verification by confirming a code."""
+        set_second_factor(fields["one_time_code"], actor=current(), context=context)
+
+    @routes.delete("/me/second-factor")
+    @allow("volunteer", secret=True)
+    @routes.arguments(PasswordAgainInput())
+    @routes.response(204)
+    def turn_off(fields: JsonDict) -> None:
+        """Turn off two-step verification."""
+        password = fields.get("password")
+        turn_off_second_factor(password, actor=current(), context=context)
+
+    @routes.delete("/<string:volunteer_id>/second-factor")
+    @allow("coordinator")
+    @routes.response(204)
+    def reset_for_volunteer(volunteer_id: str) -> None:
+        """Reset a volunteer's two-step verification and notify them."""
+        reset_second_factor(volunteer_id, actor=current(), context=context)
+
+    return routes
+
+
+def recovery_blueprint(context: Context) -> Blueprint:
+    """Build the /volunteers/forgotten-password blueprint."""
+    routes = Blueprint("recovery", __name__, url_prefix="/api/v1/volunteers/forgotten-password")
+
+    @routes.post("")
+    @allow("public", secret=True)
+    @routes.arguments(AskForCodeInput())
+    @routes.response(204)
+    def request_code(fields: JsonDict) -> None:
+        """Request a reset code by SMS or email.
+
+        The response does not reveal whether the account exists.
+        """
+        request_reset_code(fields["phone"], address=client_network(), context=context)
+
+    @routes.put("")
+    @allow("public", secret=True)
+    @routes.arguments(OwnCodeInput())
+    @routes.response(204)
+    def reset_password(fields: JsonDict) -> None:
+        """Reset your password with a code and sign out of all devices."""
+        phone, code, new = fields["phone"], fields["code"], fields["new_password"]
+        recover_password(phone, code, new, address=client_network(), context=context)
+
+    return routes

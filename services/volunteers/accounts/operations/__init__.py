@@ -1,0 +1,1 @@
+"""Sign in and out, and manage passwords and second factors."""

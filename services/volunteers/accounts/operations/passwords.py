@@ -1,0 +1,250 @@
+"""Set a password, re-authenticate a caller, and confirm a password set with a sign-in code.
+
+Volunteers who have no password or cannot receive a reset code by SMS or email show their ID
+document to a coordinator, who issues a single-use sign-in code.
+
+This two-person rule prevents account takeover: one coordinator issues the code and another checks
+the volunteer's identity in person. Until then the account is provisional.
+"""
+
+import secrets
+from contextlib import suppress
+from datetime import date, datetime, timedelta
+
+from cryptography.exceptions import InvalidTag
+from pymongo.client_session import ClientSession
+
+from services.volunteers.accounts.store.passwords import personal_data
+from services.volunteers.context import Context
+from services.volunteers.organisations.store.queries import retry_on_conflict
+from services.volunteers.people.domain import roles
+from services.volunteers.people.domain.documents import UNVERIFIED
+from services.volunteers.people.domain.volunteers import StandingUnfit
+from services.volunteers.records.domain.types import SignInCode, Volunteer, VolunteerChanges
+from services.volunteers.store import Store
+from shared.auth import Identity
+from shared.contracts.volunteers import SignInChanged, SignInCodeIssued
+from shared.keyring import KeyMissing
+from shared.refusal import Conflict, Forbidden, Invalid
+from shared.storage.outbox import OutboxEntry, outbox_entry
+from shared.storage.repeats import is_retry
+
+_CODE_ALPHABET = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"  # no easily confused characters
+_CODE_LENGTH = 10
+
+_RECENT_SIGN_IN = timedelta(minutes=10)
+
+
+class PasswordDiffers(Invalid):
+    """Raised when the current password is incorrect."""
+
+    zh = "当前密码不正确。"
+    en = "Your current password is incorrect."
+
+
+class CodeWrong(Invalid):
+    """Raised when a sign-in code does not match the volunteer number, has expired or was used."""
+
+    zh = "志愿者编号或登录码不正确，或登录码已过期，请向管理员重新获取。"
+    en = (
+        "The volunteer number or code is incorrect, or the code has expired. Ask your "
+        "coordinator for a new code."
+    )
+
+
+def change_password(old: str, new: str, *, actor: Identity, context: Context) -> None:
+    """Replace the password and end all sessions. Raises PasswordDiffers, TooManyTries.
+
+    Successful changes are rate-limited too. Otherwise an attacker could register a victim's phone
+    number and change passwords until sign-in reports several matching accounts.
+    """
+    context.store.throttles.count("password", actor.volunteer_id, at=context.clock())
+    person = context.store.people.get(actor.volunteer_id)
+    if is_password_retry(person, new, context.store):
+        return
+    if not context.store.passwords.verify(old, person["password_hash"]):
+        raise PasswordDiffers(field="old_password")
+    replace_password(person["_id"], new, context)
+
+
+def issue_sign_in_code(
+    volunteer_id: str, *, actor: Identity, context: Context
+) -> tuple[str, datetime]:
+    """Issue a sign-in code and return it with its expiry time.
+
+    The code gives access to the account, so the volunteer is notified and the issuer appears in
+    their access log. Raises OutOfScope, RanksAbove, StandingUnfit.
+    """
+    code = "".join(secrets.choice(_CODE_ALPHABET) for _ in range(_CODE_LENGTH))
+    hashed = context.store.passwords.hash(code)
+    at = context.clock()
+    expires_at = at + timedelta(days=context.settings.sign_in_code_days)
+
+    def work() -> Volunteer:
+        person = context.store.people.get(volunteer_id)
+        actor.must_reach("coordinator", person["organisation_path"])
+        issuer = context.store.people.get_actor(actor.volunteer_id)
+        roles.check_rank(issuer, person)
+        if person["status"] == "left":
+            raise StandingUnfit()
+        organisation_name = context.store.organisations.get(issuer["organisation_id"])["name"]
+        payload = {
+            "issued_by": issuer["_id"],
+            "organisation": organisation_name,
+            "volunteer_id": volunteer_id,
+        }
+        event = outbox_entry(SignInCodeIssued, volunteer_id, payload, at=at)
+        stored_code: SignInCode = {"hash": hashed, "expires_at": expires_at, "by": issuer["_id"]}
+        return context.store.people.change_silently(
+            person, {"sign_in_code": stored_code}, events=[event]
+        )
+
+    retry_on_conflict(work)
+    context.store.accesses.record(actor.volunteer_id, [volunteer_id], "sign_in_code", at)
+    return code, expires_at
+
+
+def use_sign_in_code(number: str, code: str, new: str, *, address: str, context: Context) -> None:
+    """Set the password with a sign-in code, consume the code and log its use.
+
+    The account is provisional until someone other than the issuer confirms the owner's identity.
+    Raises CodeWrong, TooManyTries.
+    """
+    at = context.clock()
+    context.store.throttles.count("code", number, address, at=at)
+    accounts = context.store.people.find_by_number(number)
+    if accounts and is_password_retry(accounts[0], new, context.store):
+        return
+    stored_code = accounts[0]["sign_in_code"] if accounts else None
+    if not context.store.passwords.verify(
+        code.strip().upper(), stored_code["hash"] if stored_code else None
+    ):
+        raise CodeWrong(field="code")
+    if not stored_code or stored_code["expires_at"] <= at:
+        raise CodeWrong(field="code")
+    context.store.throttles.reset("code", number, address)
+    replace_password(accounts[0]["_id"], new, context, provisional_by=stored_code["by"])
+    # Log the use under the issuer, who could also have used the code.
+    context.store.accesses.record(stored_code["by"], [accounts[0]["_id"]], "sign_in_code_used", at)
+
+
+def credential_changed_event(person: Volunteer, what: str, at: datetime) -> OutboxEntry:
+    """Build the event that alerts the owner, at their previous email, to a credential change."""
+    payload = {"volunteer_id": person["_id"], "what": what, "email_before": person["email"]}
+    return outbox_entry(SignInChanged, person["_id"], payload, at=at)
+
+
+def is_password_retry(person: Volunteer, new: str, store: Store) -> bool:
+    """Return whether this is a retry of a command that already set this password.
+
+    Request bodies with secrets have no fingerprint, so the idempotency key alone is not enough.
+    """
+    return is_retry(person) and store.passwords.verify(new, person["password_hash"])
+
+
+def replace_password(
+    volunteer_id: str, new: str, context: Context, *, provisional_by: str | None = None
+) -> None:
+    """Validate, hash and save a new password, and end all sessions.
+
+    An ordinary change keeps ``provisional_by``, because an account hijacker could make one too.
+    """
+    person = context.store.people.get(volunteer_id)
+    numbers, born = [person["number"]], date.fromisoformat(person["birth_date"])
+    if person["identity"]["kind"] != UNVERIFIED:
+        with suppress(KeyMissing, InvalidTag):  # a lost key must not lock the owner out
+            numbers.append(context.store.vault.decrypt(person["identity"], volunteer_id).number)
+    owner = personal_data(person["name"], person["phone"], born, *numbers)
+    context.store.passwords.check(new, owner=owner, field="new_password")
+    hashed = context.store.passwords.hash(new)
+
+    def work(session: ClientSession) -> None:
+        latest = context.store.people.get(volunteer_id, session)
+        changes: VolunteerChanges = {"password_hash": hashed, "sign_in_code": None}
+        if provisional_by is not None:
+            changes["provisional_by"] = provisional_by
+        at = context.clock()
+        events = [credential_changed_event(latest, "password", at)]
+        context.store.people.change_silently(latest, changes, session, events)
+        context.store.reset_codes.invalidate(volunteer_id, session)
+        context.store.sessions.end_all(volunteer_id, at, session)
+
+    context.store.transaction(work)
+
+
+class PasswordNeeded(Invalid):
+    """Raised when a change to phone, email or two-step verification lacks the password."""
+
+    zh = "为了保护您的账号，请输入当前密码以确认此项更改。"
+    en = "To protect your account, enter your current password to confirm this change."
+
+
+def confirm_password(
+    password: str | None, *, actor: Identity, context: Context, always: bool = False
+) -> None:
+    """Verify the caller's password. A recent sign-in is enough unless ``always`` is set.
+
+    Raises PasswordNeeded, PasswordDiffers, TooManyTries.
+    """
+    at = context.clock()
+    signed_in_at = context.store.sessions.get_start_time(actor.session_id)
+    if not always and signed_in_at and at - signed_in_at <= _RECENT_SIGN_IN:
+        return
+    if not password:
+        raise PasswordNeeded(field="password")
+    context.store.throttles.count("password", actor.volunteer_id, at=at)
+    if not context.store.passwords.verify(
+        password, context.store.people.get(actor.volunteer_id)["password_hash"]
+    ):
+        raise PasswordDiffers(field="password")
+    context.store.throttles.refund_attempt("password", actor.volunteer_id, at=at)
+
+
+class IssuerVouches(Forbidden):
+    """Raised when the code's issuer also tries to confirm the account."""
+
+    zh = "登录码是您开具的，须由另一位管理员当面确认。"
+    en = (
+        "You issued this code, so another coordinator must confirm the volunteer's identity "
+        "in person."
+    )
+
+
+class VouchesForHerself(Forbidden):
+    """Raised when a coordinator tries to confirm their own account."""
+
+    zh = "不能为自己确认，请由另一位管理员办理。"
+    en = "You cannot confirm your own identity. Ask another coordinator."
+
+
+class NothingToVouch(Conflict):
+    """Raised when the account is not provisional."""
+
+    zh = "这位志愿者的密码无须确认，或已由他人确认。"
+    en = "This volunteer's password does not need confirming, or has already been confirmed."
+
+
+def vouch_for_password(volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
+    """Clear the provisional flag and log who did so. Takes effect with the next token.
+
+    Raises OutOfScope, RanksAbove, VouchesForHerself, IssuerVouches, NothingToVouch.
+    """
+
+    def work() -> Volunteer:
+        person = context.store.people.get(volunteer_id)
+        actor.must_reach("coordinator", person["organisation_path"])
+        if actor.volunteer_id == volunteer_id:
+            raise VouchesForHerself()
+        if is_retry(person):
+            return person
+        roles.check_rank(context.store.people.get_actor(actor.volunteer_id), person)
+        issuer = person.get("provisional_by")
+        if issuer is None:
+            raise NothingToVouch()
+        if issuer == actor.volunteer_id:
+            raise IssuerVouches()
+        return context.store.people.change_silently(person, {"provisional_by": None})
+
+    person = retry_on_conflict(work)
+    context.store.accesses.record(actor.volunteer_id, [volunteer_id], "vouched", context.clock())
+    return person

@@ -1,0 +1,326 @@
+"""Sign in with a phone or volunteer number, rotate refresh tokens, detect their reuse, sign out."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
+
+from pymongo.client_session import ClientSession
+
+from services.volunteers.accounts.domain import (
+    FREE_ATTEMPTS_PER_ACCOUNT,
+    FREE_ATTEMPTS_PER_IP,
+    MAX_ACCOUNT_DELAY_SECONDS,
+)
+from services.volunteers.accounts.operations.second_factors import check_one_time_code
+from services.volunteers.accounts.store.throttles import TooManyTries
+from services.volunteers.context import Context
+from services.volunteers.organisations.store.queries import retry_on_conflict
+from services.volunteers.records.domain.formats import is_volunteer_number
+from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.settings import VolunteerSettings
+from services.volunteers.store import Store
+from shared.auth import Grant, Identity
+from shared.contracts.volunteers import RenewalReused
+from shared.logs import logger
+from shared.phones import parse_phone
+from shared.refusal import Changed, Conflict, Invalid
+from shared.storage.mongo import Document
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
+from shared.tokens import NotSignedIn, sign
+
+_GRACE = timedelta(seconds=10)
+
+
+class SignInFailed(NotSignedIn):
+    """Raised for invalid credentials, without revealing which part was wrong."""
+
+    zh = "手机号或密码不正确。"
+    en = "The phone number or password is incorrect."
+
+
+class SeveralAccounts(Conflict):
+    """Raised when several accounts share the phone number and password."""
+
+    zh = "有多人使用这个手机号和密码，请改用志愿者编号登录。"
+    en = "More than one account uses these details. Sign in with your volunteer number."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SignInRequest:
+    """The credentials and client IP address of a sign-in request."""
+
+    phone: object
+    """A phone number, or a volunteer number."""
+    password: str = field(repr=False)
+    address: str
+    device: str = ""
+    """The client's User-Agent header."""
+    one_time_code: str | None = field(default=None, repr=False)
+    skip_second_factor: bool = False
+    """Whether to skip the one-time code, for a signed-in user who just changed their password."""
+
+
+@dataclass(frozen=True, slots=True)
+class SessionTokens:
+    """The access and refresh tokens of a session."""
+
+    volunteer_id: str
+    access_token: str = field(repr=False)
+    expires_at: datetime
+    refresh_token: str = field(repr=False)
+
+
+def sign_in(credentials: SignInRequest, *, context: Context) -> SessionTokens:
+    """Start a session. Raises SignInFailed, SeveralAccounts, TooManyTries, PhoneUnreadable."""
+    at = context.clock()
+    raw_login = str(credentials.phone)
+    login = (
+        raw_login
+        if is_volunteer_number(raw_login)
+        else parse_phone(credentials.phone, context.settings.phone_region)
+    )
+    accounts = _find_accounts(login, context.store)
+    attempt = _SignInAttempt(
+        context.store, [account["_id"] for account in accounts], credentials, at
+    )
+    try:
+        known_ip = _apply_rate_limits(login, attempt)
+    except TooManyTries:
+        attempt.log("refused")
+        raise
+    matches = _match_password(accounts, credentials.password, context.store)
+    if not matches:
+        context.store.throttles.count_failure(
+            "address", credentials.address, at=at, free_attempts=FREE_ATTEMPTS_PER_IP
+        )
+        attempt.record("failed")
+        raise SignInFailed()
+    if not known_ip:
+        context.store.throttles.refund_attempt("account", login, at=at)
+    if len(accounts) > 1:  # on a shared phone, success must not reset the failure count
+        context.store.throttles.refund_attempt("sign in", login, credentials.address, at=at)
+    else:
+        context.store.throttles.reset("sign in", login, credentials.address)
+    if len(matches) > 1:
+        raise SeveralAccounts(field="phone")
+    person = matches[0]
+    attempt = replace(attempt, volunteer_ids=[person["_id"]])
+    if person.get("second_factor") and not credentials.skip_second_factor:
+        _check_second_factor(person, attempt)
+    _rehash_if_outdated(person, credentials.password, context.store)
+    attempt.record("signed in")
+    token = context.store.sessions.begin(person["_id"], credentials.device, at)
+    if _credentials_version(context.store.people.get(person["_id"])) != _credentials_version(
+        person
+    ):
+        sign_out(token, context=context)  # the credentials changed during the check
+        raise SignInFailed()
+    return issue_tokens(
+        person, token, context.settings, at, context.store.people.find_child_ids(person)
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class _SignInAttempt:
+    """A sign-in attempt, recorded in the application log and the user's sign-in history."""
+
+    store: Store
+    volunteer_ids: list[str]
+    credentials: SignInRequest
+    at: datetime
+
+    @property
+    def place(self) -> str:
+        """Return the keyed hash of the client's IP address."""
+        return self.store.vault.hash_ip(self.credentials.address)
+
+    def log(self, outcome: str) -> None:
+        logger().info(
+            "sign-in", outcome=outcome, volunteer_ids=self.volunteer_ids, place=self.place
+        )
+
+    def record(self, outcome: str) -> None:
+        self.log(outcome)
+        succeeded = outcome == "signed in"
+        device = self.credentials.device
+        self.store.sign_ins.record(
+            self.volunteer_ids, self.place, device, self.at, went_well=succeeded
+        )
+
+
+def _credentials_version(person: Volunteer) -> tuple[datetime | None, datetime | None]:
+    factor = person.get("second_factor")
+    return person.get("not_before"), factor["since"] if factor else None
+
+
+def _check_second_factor(person: Volunteer, attempt: _SignInAttempt) -> None:
+    """Verify the one-time code and log failures. Raises the errors of check_one_time_code."""
+    code, address = attempt.credentials.one_time_code, attempt.credentials.address
+    try:
+        check_one_time_code(person, code, address, store=attempt.store, at=attempt.at)
+    except Invalid:
+        if code:
+            attempt.record("failed")
+        else:
+            attempt.log("code asked for")
+        raise
+
+
+def _apply_rate_limits(login: str, attempt: _SignInAttempt) -> bool:
+    """Apply the rate limits and return whether the account has used this IP address before.
+
+    There are three limits: per login and IP address, so attackers cannot lock the owner out; per IP
+    address, against password spraying; and per account, for unfamiliar addresses. Raises
+    TooManyTries.
+    """
+    throttles, address, at = attempt.store.throttles, attempt.credentials.address, attempt.at
+    throttles.check("address", address, at=at)
+    throttles.count("sign in", login, address, at=at)
+    if attempt.store.sign_ins.has_signed_in_from(attempt.volunteer_ids, attempt.place):
+        return True
+    free_attempts, max_delay = FREE_ATTEMPTS_PER_ACCOUNT, MAX_ACCOUNT_DELAY_SECONDS
+    throttles.count("account", login, at=at, free_attempts=free_attempts, max_delay=max_delay)
+    return False
+
+
+def issue_tokens(
+    person: Volunteer,
+    refresh_token: str,
+    settings: VolunteerSettings,
+    at: datetime,
+    child_ids: tuple[str, ...] = (),
+) -> SessionTokens:
+    """Sign an access token with the user's current roles and pair it with the refresh token."""
+    minutes = settings.access_token_minutes
+    session_id = refresh_token.partition(".")[0]
+    identity = replace(build_identity(person), session_id=session_id)
+    if not identity.provisional:
+        identity = replace(identity, child_ids=child_ids)
+    token = sign(identity, settings.token_private_key, at=at, minutes=minutes)
+    return SessionTokens(person["_id"], token, at + timedelta(minutes=minutes), refresh_token)
+
+
+def build_identity(person: Volunteer) -> Identity:
+    """Build the token's identity. Suspended and provisional accounts get no roles."""
+    provisional = person.get("provisional_by") is not None
+    grants = person["grants"] if person["status"] == "active" and not provisional else []
+    return Identity(
+        person["_id"],
+        person["number"],
+        tuple(Grant(grant["role"], grant["organisation_path"]) for grant in grants),
+        person["language"],
+        provisional,
+        since=int(person["not_before"].timestamp()) if "not_before" in person else 0,
+        name=person["name"],
+    )
+
+
+def _find_accounts(login: str, store: Store) -> list[Volunteer]:
+    """Return the accounts with this phone or volunteer number that have a password."""
+    accounts = (
+        store.people.find_by_number(login)
+        if is_volunteer_number(login)
+        else store.people.find_by_phone(login)
+    )
+    return [person for person in accounts if person["password_hash"]]
+
+
+def _match_password(accounts: Sequence[Volunteer], password: str, store: Store) -> list[Volunteer]:
+    """Return the accounts that match the password. With none, a dummy check equalises timing."""
+    if not accounts:
+        store.passwords.verify(password, None)
+    return [
+        account
+        for account in accounts
+        if store.passwords.verify(password, account["password_hash"])
+    ]
+
+
+def _rehash_if_outdated(person: Volunteer, password: str, store: Store) -> None:
+    """Rehash the password if the hash parameters changed. On a write conflict, skip it."""
+    if person["password_hash"] and store.passwords.needs_rehash(person["password_hash"]):
+        try:
+            store.people.change_silently(person, {"password_hash": store.passwords.hash(password)})
+        except Changed:
+            return
+
+
+class SessionOver(NotSignedIn):
+    """Raised when a refresh token is used, unknown or expired."""
+
+    zh = "登录已过期，请重新登录。"
+    en = "Your session has expired. Sign in again."
+
+
+def refresh_session(token: str, *, context: Context) -> SessionTokens:
+    """Issue new tokens with the user's current roles. Raises SessionOver.
+
+    Reuse of a rotated token indicates theft: the session ends and the owner is notified. Reuse
+    within ten seconds (two tabs) or by an idempotent retry does not count as theft.
+    """
+    at = context.clock()
+    rotated = context.store.sessions.rotate(token, at)
+    if rotated is None:
+        session = context.store.sessions.find_by_token(token)
+        if session and at < session["expires_at"] and at - session["rotated_at"] > _GRACE:
+            _end_stolen_session(session, context.store, at)
+        raise SessionOver()
+    session, next_token = rotated
+    person = context.store.people.get(session["volunteer_id"])
+    if _is_idle(session, person, context.settings, at):
+        context.store.transaction(
+            lambda db_session: context.store.sessions.end(session, at, db_session)
+        )
+        raise SessionOver()
+    return issue_tokens(
+        person, next_token, context.settings, at, context.store.people.find_child_ids(person)
+    )
+
+
+def _is_idle(
+    session: Document, person: Volunteer, settings: VolunteerSettings, at: datetime
+) -> bool:
+    """Return whether a coordinator's or administrator's session has passed the idle timeout."""
+    is_staff = any(grant["role"] in ("coordinator", "administrator") for grant in person["grants"])
+    idle = timedelta(hours=settings.office_idle_hours)
+    return bool(is_staff and idle and at - session["rotated_at"] > idle)
+
+
+def _end_stolen_session(session: Document, store: Store, at: datetime) -> None:
+    volunteer_id = session["volunteer_id"]
+    logger().warning("refresh token used twice", volunteer_id=volunteer_id)
+    event = outbox_entry(RenewalReused, volunteer_id, {"volunteer_id": volunteer_id}, at=at)
+    retry_on_conflict(
+        lambda: store.people.change_silently(store.people.get(volunteer_id), {}, events=[event])
+    )
+    store.transaction(lambda db_session: store.sessions.end(session, at, db_session))
+
+
+def sign_out(token: str, *, context: Context) -> None:
+    """End the refresh token's session, even if the token was rotated (possibly by a thief).
+
+    An unknown token is ignored (RFC 7009, section 2.2), so the call is idempotent.
+    """
+    if user_session := context.store.sessions.find_by_token(token):
+        context.store.transaction(
+            lambda session: context.store.sessions.end(user_session, context.clock(), session)
+        )
+
+
+def end_session(session_id: str, *, actor: Identity, context: Context) -> None:
+    """End one of the actor's sessions. Unknown IDs and other users' sessions are ignored."""
+    if user_session := context.store.sessions.find_own(session_id, actor.volunteer_id):
+        context.store.transaction(
+            lambda session: context.store.sessions.end(user_session, context.clock(), session)
+        )
+
+
+def sign_out_everywhere(*, actor: Identity, context: Context) -> None:
+    """End all sessions of the actor."""
+
+    def work(session: ClientSession) -> None:
+        if not is_retry(context.store.people.get(actor.volunteer_id, session)):
+            context.store.sessions.end_all(actor.volunteer_id, context.clock(), session)
+
+    context.store.transaction(work)

@@ -1,0 +1,281 @@
+"""Pages for signing in and out, refreshing a session and resetting a forgotten password."""
+
+import hashlib
+from typing import Any
+from urllib.parse import urlsplit
+
+from flask import Response, make_response, redirect, request
+
+from services.volunteers.accounts.api import (
+    AskForCodeInput,
+    CodeInput,
+    OwnCodeInput,
+    Secret,
+    SignInInput,
+)
+from services.volunteers.accounts.operations.passwords import use_sign_in_code
+from services.volunteers.accounts.operations.recovery import (
+    available_channels,
+    recover_password,
+    request_reset_code,
+)
+from services.volunteers.accounts.operations.second_factors import OneTimeCodeNeeded
+from services.volunteers.accounts.operations.sessions import (
+    SessionTokens,
+    SignInFailed,
+    SignInRequest,
+    build_identity,
+    refresh_session,
+    sign_in,
+    sign_out,
+)
+from services.volunteers.accounts.pages import consent, cookies
+from services.volunteers.context import Context
+from shared.auth import Identity
+from shared.pages import Form, Pages, done, show, t
+from shared.pages.cookies import RENEWAL, get
+from shared.pages.return_urls import quote_local_url, safe_local_url
+from shared.refusal import Invalid
+from shared.tokens import NotSignedIn
+from shared.web import allow, current_or_none, idempotency
+from shared.web.caller import client_network, device
+
+
+class NotThisPair(Invalid):
+    """Raised in place of SignInFailed, to show a form error instead of redirecting to sign-in."""
+
+    zh = SignInFailed.zh
+    en = SignInFailed.en
+
+
+class PasswordsDiffer(Invalid):
+    """Raised when a new password and its confirmation differ."""
+
+    zh = "两次输入的密码不一致，请重新输入。"
+    en = "The passwords do not match. Enter them again."
+
+
+class CodePage(CodeInput):
+    """The sign-in code form, with password confirmation."""
+
+    password_again = Secret(required=True)
+
+
+def sign_in_pages(context: Context) -> Pages:
+    """Build the blueprint for /sign-in and /sign-in/code."""
+    routes = Pages("sign_in", __name__)
+
+    @routes.route("/sign-in", methods=["GET", "POST"])
+    @allow("public", secret=True)
+    def password_sign_in() -> Response:
+        """Sign in and redirect to ``next``, which must be a local path."""
+        next_url = safe_local_url(request.args.get("next"))
+        if request.method == "GET" and (identity := current_or_none()):
+            return make_response(redirect(_landing_page(next_url, identity), 303))
+        form = Form()
+        if form.sent and form.attempt(lambda: _authenticate(form.load(SignInInput()), context)):
+            return redirect_after_sign_in(next_url, form.result, context)
+        return _render_page(
+            "accounts/sign_in.html",
+            t("登录", "Sign in"),
+            form,
+            next_url,
+            codes=bool(available_channels(context)),
+        )
+
+    @routes.route("/sign-in/code", methods=["GET", "POST"])
+    @allow("public", secret=True)
+    def code_sign_in() -> Response:
+        """Set a password with a sign-in code, then sign in."""
+        next_url = safe_local_url(request.args.get("next"))
+        form = Form()
+        if form.sent and form.attempt(lambda: _use_code(form, context)):
+            if form.result is None:
+                return done(
+                    "/sign-in",
+                    "密码已设置，请登录。",
+                    "Your password has been set. You can now sign in.",
+                )
+            return redirect_after_sign_in(next_url, form.result, context)
+        title = t("用登录码设置密码", "Set a password with a code")
+        return _render_page("accounts/sign_in_code.html", title, form, next_url)
+
+    return routes
+
+
+def sign_in_with_password(
+    number: str, password: str, context: Context, **options: bool
+) -> SessionTokens:
+    """Start a session with a known password. Raises the errors of sign_in."""
+    return _authenticate({"phone": number, "password": password, **options}, context)
+
+
+def check_password_confirmation(fields: dict[str, str], name: str) -> None:
+    """Check ``password_again`` and remove it from ``fields``. Raises PasswordsDiffer."""
+    if fields.pop("password_again") != fields[name]:
+        raise PasswordsDiffer(field="password_again")
+
+
+def _authenticate(fields: dict[str, Any], context: Context) -> SessionTokens:
+    credentials = SignInRequest(**fields, address=client_network(), device=device())
+    try:
+        return sign_in(credentials, context=context)
+    except SignInFailed:
+        raise NotThisPair() from None
+
+
+def _use_code(form: Form, context: Context) -> SessionTokens | None:
+    """Set the password and return session tokens, or None if a one-time code is required."""
+    fields = form.load(CodePage())
+    check_password_confirmation(fields, "new_password")
+    number, code, new = fields["number"], fields["code"], fields["new_password"]
+    use_sign_in_code(number, code, new, address=client_network(), context=context)
+    try:
+        return sign_in_with_password(number, new, context)
+    except OneTimeCodeNeeded:
+        return None
+
+
+def redirect_after_sign_in(next_url: str, tokens: SessionTokens, context: Context) -> Response:
+    """Set the session cookies and redirect, via the consent page if required."""
+    identity = build_identity(context.store.people.get(tokens.volunteer_id))
+    next_url = consent.with_consent_prompt(
+        _landing_page(next_url, identity), tokens.volunteer_id, context
+    )
+    return cookies.start_session(make_response(redirect(next_url, 303)), tokens, context.settings)
+
+
+def _landing_page(requested: str, identity: Identity) -> str:
+    """Send staff to /office unless they requested a specific page."""
+    return "/office" if requested == "/" and identity.has("organiser") else requested
+
+
+def _render_page(
+    template: str, title: str, form: Form, next_url: str, *, codes: bool = False
+) -> Response:
+    back = None if next_url == "/" else quote_local_url(next_url)
+    return show(
+        template,
+        title=title,
+        form=form,
+        status=form.status,
+        next=back,
+        codes=codes,
+    )
+
+
+def renewal_pages(context: Context) -> Pages:
+    """Build the blueprint for /session/renew, /sign-out and /session/end."""
+    routes = Pages("renewal", __name__)
+
+    @routes.route("/session/renew", methods=["GET", "POST"])
+    @allow("public", secret=True)
+    def renew() -> Response:
+        """Refresh the tokens and redirect to ``next`` with 307, which preserves a form post."""
+        next_url = safe_local_url(request.args.get("next"))
+        if current_or_none():  # another tab has just renewed it
+            return make_response(redirect(next_url, 307))
+        try:
+            tokens = _refresh_tokens(get(RENEWAL) or "", context)
+        except NotSignedIn:
+            sign_in_url = f"/sign-in?next={quote_local_url(_return_url(next_url))}"
+            return cookies.clear_session(make_response(redirect(sign_in_url, 303)))
+        if request.method == "GET" and request.accept_mimetypes.best == "text/html":
+            next_url = consent.with_consent_prompt(next_url, tokens.volunteer_id, context)
+        return cookies.set_tokens(make_response(redirect(next_url, 307)), tokens, context.settings)
+
+    @routes.route("/sign-out", methods=["GET", "POST"])
+    @allow("public", secret=True)
+    def confirm_sign_out() -> Response:
+        """Confirm sign-out, then redirect to the path that receives the refresh cookie."""
+        if request.method == "POST":
+            return make_response(redirect("/session/end", 307))
+        return show("accounts/sign_out.html", title=t("退出登录", "Sign out"))
+
+    @routes.post("/session/end")
+    @allow("public", secret=True)
+    def end_session() -> Response:
+        """End the session and clear its cookies."""
+        if token := get(RENEWAL):
+            sign_out(token, context=context)
+        return cookies.clear_session(done("/sign-in", "您已退出登录。", "You are signed out."))
+
+    return routes
+
+
+def _refresh_tokens(token: str, context: Context) -> SessionTokens:
+    """Refresh idempotently, so that concurrent tabs get the same tokens. Raises NotSignedIn."""
+    if not token:
+        raise NotSignedIn
+    key = "renewal " + hashlib.sha256(token.encode()).hexdigest()
+    tokens: SessionTokens = idempotency.run_with_command_id(
+        key, lambda: refresh_session(token, context=context)
+    )
+    return tokens
+
+
+def _return_url(next_url: str) -> str:
+    """Return the URL to open after sign-in: for a form post, the page containing the form."""
+    referrer = urlsplit(request.headers.get("Referer", ""))
+    if request.method == "POST" and referrer.netloc == request.host:
+        return safe_local_url(referrer.path)
+    return next_url
+
+
+class OwnCodePage(OwnCodeInput):
+    """The reset form: code, new password and password confirmation."""
+
+    password_again = Secret(required=True)
+
+
+def password_reset_pages(context: Context) -> Pages:
+    """Build the blueprint for requesting a code and resetting the password."""
+    routes = Pages("forgotten", __name__)
+
+    @routes.route("/sign-in/forgotten", methods=["GET", "POST"])
+    @allow("public", secret=True)
+    def request_code() -> Response:
+        """Request a reset code. The response does not reveal whether the account exists."""
+        form = Form()
+
+        def send() -> None:
+            phone = form.load(AskForCodeInput())["phone"]
+            request_reset_code(phone, address=client_network(), context=context)
+
+        if form.sent and form.attempt(send):
+            return _render_reset_page("accounts/forgotten_code.html", form)
+        return _render_reset_page("accounts/forgotten.html", form)
+
+    @routes.route("/sign-in/forgotten/code", methods=["GET", "POST"])
+    @allow("public", secret=True)
+    def set_new_password() -> Response:
+        """Set the new password and sign in, unless two-step verification is on."""
+        form = Form()
+        if form.sent and form.attempt(lambda: _reset_password(form, context)):
+            if form.result is None:
+                return done(
+                    "/sign-in",
+                    "密码已设置，请登录。",
+                    "Your password has been set. You can now sign in.",
+                )
+            return redirect_after_sign_in("/", form.result, context)
+        return _render_reset_page("accounts/forgotten_code.html", form)
+
+    return routes
+
+
+def _reset_password(form: Form, context: Context) -> SessionTokens | None:
+    """Reset the password and return session tokens, or None if a one-time code is required."""
+    fields = form.load(OwnCodePage())
+    check_password_confirmation(fields, "new_password")
+    phone, code, new = fields["phone"], fields["code"], fields["new_password"]
+    number = recover_password(phone, code, new, address=client_network(), context=context)
+    try:
+        return sign_in_with_password(number, new, context)
+    except OneTimeCodeNeeded:
+        return None
+
+
+def _render_reset_page(template: str, form: Form) -> Response:
+    title = t("忘记密码", "Reset your password")
+    return show(template, title=title, form=form, status=form.status)

@@ -1,0 +1,54 @@
+"""Switch between the example accounts of the guided tour."""
+
+from flask import Response, abort, make_response, redirect, request
+
+from services.volunteers.accounts.operations.second_factors import OneTimeCodeNeeded
+from services.volunteers.accounts.operations.sessions import sign_out
+from services.volunteers.accounts.pages.cookies import start_session
+from services.volunteers.accounts.pages.sign_in import NotThisPair, sign_in_with_password
+from services.volunteers.context import Context
+from shared.pages import Pages, cookies
+from shared.pages.return_urls import safe_local_url
+from shared.pages.tour import STARTED_COOKIE, require_tour
+from shared.refusal import Conflict
+from shared.web import allow
+
+
+class AccountInRealUse(Conflict):
+    """Raised when an example account has been given a new password or a second factor."""
+
+    zh = "该账号已修改密码或开启两步验证，不能一键切换。请从登录页登录。"
+    en = "This account has a new password or two-step verification. Use the sign-in page."
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("tour", __name__)
+
+    @routes.post("/session/tour")  # below /session, where the browser sends its refresh token
+    @allow("public", secret=True)
+    def switch_account() -> Response:
+        """Sign in with the printed password; with ``start``, also restart the tour."""
+        account = require_tour().accounts.get(request.form.get("role", "")) or abort(404)
+        number = context.store.people.get(account.volunteer_id)["number"]
+        try:
+            session = sign_in_with_password(number, account.password, context)
+        except (NotThisPair, OneTimeCodeNeeded):
+            raise AccountInRealUse from None
+        if previous := cookies.get(cookies.RENEWAL):
+            sign_out(previous, context=context)
+        home = "/" if account.role == "volunteer" else "/office"
+        response = make_response(redirect(safe_local_url(request.form.get("next") or home), 303))
+        if "start" in request.form:
+            cookies.put(response, STARTED_COOKIE, str(int(context.clock().timestamp() * 1000)))
+        return start_session(response, session, context.settings)
+
+    @routes.post("/session/tour/end")
+    @allow("public", secret=True)
+    def end_tour() -> Response:
+        account = require_tour().account
+        home = "/office" if account and account.role != "volunteer" else "/"
+        response = make_response(redirect(home, 303))
+        cookies.drop(response, STARTED_COOKIE)
+        return response
+
+    return routes

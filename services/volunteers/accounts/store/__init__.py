@@ -1,0 +1,1 @@
+"""Sessions, passwords, codes and attempt counters."""

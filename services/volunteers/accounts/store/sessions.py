@@ -1,0 +1,184 @@
+"""Sessions with hashed, single-use refresh tokens, and revoking access tokens early.
+
+The cutoff is written atomically to three places: the volunteer record (``not_before``), so that new
+tokens are dated no earlier; this service's revocation list; and an event for the other services.
+"""
+
+import base64
+import hashlib
+import hmac
+import secrets
+from datetime import datetime, timedelta
+
+from pymongo import ASCENDING, IndexModel
+from pymongo.client_session import ClientSession
+
+from services.volunteers.people.store.people import People
+from shared.context import command_key
+from shared.contracts.envelope import format_instant
+from shared.contracts.volunteers import AccessEnded
+from shared.ids import new_id
+from shared.storage import revocations
+from shared.storage.expiry import ExpiryIndex
+from shared.storage.mongo import Db, Document
+from shared.storage.outbox import outbox_entry
+
+COLLECTION = "sessions"
+INDEXES = [
+    IndexModel([("volunteer_id", ASCENDING)], name="volunteer"),
+    ExpiryIndex("expires_at", name="over"),
+]
+_RETRY_WINDOW = timedelta(seconds=30)
+_PART_BYTES = 16  # bytes
+
+_COMMIT_MARGIN = timedelta(seconds=2)
+"""Safety margin: until a revocation commits, tokens can still be issued from the old record."""
+
+
+class TokenRevocations:
+    """Token revocations, written in the same transaction as the change that causes them."""
+
+    def __init__(self, database: Db, people: People, minutes: int) -> None:
+        self._database, self._people = database, people
+        self._minutes = timedelta(minutes=minutes)
+
+    def revoke(
+        self,
+        volunteer_id: str,
+        at: datetime,
+        session: ClientSession,
+        *,
+        session_id: str | None = None,
+    ) -> None:
+        """Revoke all access tokens of a volunteer, or only those of ``session_id``."""
+        cutoff = at.replace(microsecond=0) + _COMMIT_MARGIN
+        payload = {
+            "volunteer_id": volunteer_id,
+            "session_id": session_id,
+            "before": format_instant(cutoff),
+            "until": format_instant(cutoff + self._minutes),
+        }
+        revocations.save_revocations(self._database, [payload], session)
+        event = outbox_entry(AccessEnded, volunteer_id, payload, at=at)
+        self._people.append_event(
+            volunteer_id, event, session, **({} if session_id else {"not_before": cutoff})
+        )
+
+
+class Sessions:
+    """The session repository. A refresh token has the form "<session id>.<secret>".
+
+    Only the SHA-256 of the current secret is stored. A secret is 16 random bytes and a 16-byte HMAC
+    under ``key`` that binds it to the session, so reuse of any old token can be detected without
+    storing it.
+    """
+
+    def __init__(self, database: Db, days: int, key: str, revocations: TokenRevocations) -> None:
+        self.collection = database[COLLECTION]
+        self._lifetime = timedelta(days=days)
+        self._key = key.encode()
+        self._revocations = revocations
+
+    def begin(self, volunteer_id: str, device: str, at: datetime) -> str:
+        """Create a session and return its first refresh token."""
+        session_id = new_id()
+        secret = self._build_secret(session_id, secrets.token_bytes(_PART_BYTES))
+        self.collection.insert_one(
+            {
+                "_id": session_id,
+                "volunteer_id": volunteer_id,
+                "secret": _hash(secret),
+                "device": device,
+                "began_at": at,
+                "rotated_at": at,
+                "expires_at": at + self._lifetime,
+            }
+        )
+        return f"{session_id}.{secret}"
+
+    def rotate(self, token: str, at: datetime) -> tuple[Document, str] | None:
+        """Return the session and its next token, or None if ``token`` is not current.
+
+        An idempotent retry within 30 seconds gets the same next token.
+        """
+        session_id, _, secret = token.partition(".")
+        next_secret = self._next_secret(session_id, secret)
+        active: Document = {"_id": session_id, "expires_at": {"$gt": at}}
+        change: Document = {"$set": {"secret": _hash(next_secret), "rotated_at": at}}
+        if not self._was_issued_for(session_id, secret):  # first-release tokens have no HMAC
+            change["$push"] = {"spent": _hash(secret)}
+        record = self.collection.find_one_and_update(
+            {**active, "secret": _hash(secret)}, change
+        ) or self.collection.find_one(
+            {**active, "secret": _hash(next_secret), "rotated_at": {"$gte": at - _RETRY_WINDOW}}
+        )
+        return (record, f"{session_id}.{next_secret}") if record else None
+
+    def find_own(self, session_id: str, volunteer_id: str) -> Document | None:
+        """Return the session if it belongs to this volunteer."""
+        return self.collection.find_one({"_id": session_id, "volunteer_id": volunteer_id})
+
+    def find_by_token(self, token: str) -> Document | None:
+        """Return the session that issued this token, even if it has since been rotated."""
+        session_id, _, secret = token.partition(".")
+        hash_filter = {"$or": [{"secret": _hash(secret)}, {"spent": _hash(secret)}]}
+        return self.collection.find_one(
+            {"_id": session_id, **({} if self._was_issued_for(session_id, secret) else hash_filter)}
+        )
+
+    def get_start_time(self, session_id: str) -> datetime | None:
+        """Return the session's sign-in time, or None if it has ended."""
+        record = self.collection.find_one({"_id": session_id}, {"began_at": 1})
+        return record["began_at"] if record else None
+
+    def list_for_volunteer(self, volunteer_id: str, at: datetime) -> list[Document]:
+        """List a volunteer's active sessions, most recently used first."""
+        active = {"volunteer_id": volunteer_id, "expires_at": {"$gt": at}}
+        return list(self.collection.find(active, {"secret": 0, "spent": 0}).sort("rotated_at", -1))
+
+    def end(self, user_session: Document, at: datetime, session: ClientSession) -> None:
+        """End a session and its access tokens."""
+        self.collection.delete_one({"_id": user_session["_id"]}, session=session)
+        self._revocations.revoke(
+            user_session["volunteer_id"], at, session, session_id=user_session["_id"]
+        )
+
+    def end_all(self, volunteer_id: str, at: datetime, session: ClientSession) -> None:
+        """End all of a volunteer's sessions and revoke their access tokens."""
+        self.collection.delete_many({"volunteer_id": volunteer_id}, session=session)
+        self._revocations.revoke(volunteer_id, at, session)
+
+    def end_others(
+        self, volunteer_id: str, kept_id: str, at: datetime, session: ClientSession
+    ) -> None:
+        """End a volunteer's sessions and their access tokens, except the session ``kept_id``."""
+        query = {"volunteer_id": volunteer_id, "_id": {"$ne": kept_id}}
+        for other in list(self.collection.find(query, {"volunteer_id": 1}, session=session)):
+            self.end(other, at, session)
+
+    def _next_secret(self, session_id: str, secret: str) -> str:
+        """Generate the next secret, deterministically if there is an idempotency key."""
+        nonce = secrets.token_bytes(_PART_BYTES)
+        if command := command_key.get():
+            nonce = self._mac(f"refresh\x1f{secret}\x1f{command}".encode())
+        return self._build_secret(session_id, nonce)
+
+    def _build_secret(self, session_id: str, nonce: bytes) -> str:
+        mac = self._mac(f"session\x1f{session_id}\x1f".encode() + nonce)
+        return base64.urlsafe_b64encode(nonce + mac).decode().rstrip("=")
+
+    def _was_issued_for(self, session_id: str, secret: str) -> bool:
+        """Return whether the secret's HMAC shows that it was issued for this session."""
+        try:
+            nonce = base64.urlsafe_b64decode(secret + "=")[:_PART_BYTES]
+        except ValueError:
+            return False
+        return hmac.compare_digest(self._build_secret(session_id, nonce).encode(), secret.encode())
+
+    def _mac(self, message: bytes) -> bytes:
+        return hmac.digest(self._key, message, "sha256")[:_PART_BYTES]
+
+
+def _hash(secret: str) -> str:
+    """Hash a secret. A fast hash is enough for 128 random bits."""
+    return hashlib.sha256(secret.encode()).hexdigest()

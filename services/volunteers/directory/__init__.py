@@ -1,0 +1,1 @@
+"""The volunteer directory: search, export, message and invite."""

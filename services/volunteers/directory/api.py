@@ -1,0 +1,191 @@
+"""The directory's schemas, and API routes that act on a result of GET /volunteers."""
+
+from typing import Any
+
+from flask import Response, request
+from flask_smorest import Blueprint
+from marshmallow import Schema, fields, validate
+
+from services.volunteers.context import Context
+from services.volunteers.directory.operations import (
+    MessageDraft,
+    export_directory,
+    send_office_message,
+)
+from services.volunteers.directory.store import OfficeMessage
+from services.volunteers.directory.views import build_search
+from services.volunteers.people.domain import search
+from services.volunteers.teams.api import VolunteersArgs
+from shared.contracts.volunteer_fields import WEEKDAYS, WEEKLY_SLOTS
+from shared.identity_numbers import redact
+from shared.imports.http import file_response
+from shared.imports.sheets import XLSX
+from shared.json_types import JsonDict
+from shared.numbers import HOURS, MONTHS, number_in
+from shared.storage.saved_views import SavedView
+from shared.web import allow, current, sends
+from shared.web.problems import language
+from shared.web.schema_fields import Day
+from shared.web.schemas import Id, Input, Instant, Prose, QueryNumber, Text, WholeNumber
+
+PAGING = ("cursor", "limit")
+MAX_TITLE_LENGTH, MAX_TEXT_LENGTH = 40, 500
+
+
+class CalendarDay(Day):
+    """A date from 1900 to 2199."""
+
+    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> Any:
+        day = super()._deserialize(value, attr, data, **kwargs)
+        if not "1900" < day < "2200":
+            raise self.make_error("invalid", input=value, obj_type=self.OBJ_TYPE)
+        return day
+
+
+class Hours(fields.Float):
+    """A duration such as 2.5 or 90分钟, loaded as whole minutes."""
+
+    unit = HOURS
+
+    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> int:
+        hours = number_in(str(value), HOURS)
+        if hours is None:
+            raise self.make_error("invalid", input=value)
+        return round(hours * 60)
+
+
+def _about(description: str) -> dict[str, str]:
+    return {"description": description}
+
+
+class DirectoryArgs(VolunteersArgs):
+    """Directory filters. A person must match all of them."""
+
+    volunteer_ids = fields.List(Id(), validate=validate.Length(max=200))
+    skill = Text(max=100, metadata=_about("Part of a skill. Separate several with commas."))
+    qualification = Text(max=100, metadata=_about("The exact name; attested or earned."))
+    validity = fields.String(
+        validate=validate.OneOf(search.VALIDITIES),
+        metadata=_about("Of the qualification (valid by default), or of any if none is named."),
+    )
+    available = fields.String(validate=validate.OneOf((*WEEKDAYS, *WEEKLY_SLOTS)))
+    min_age = QueryNumber(min=0, max=150, unit="岁")
+    max_age = QueryNumber(min=0, max=150, unit="岁")
+    period = fields.String(
+        validate=validate.OneOf(search.PERIODS),
+        metadata=_about("Applies to served, min_hours, max_hours and sorting by hours."),
+    )
+    period_from = CalendarDay(metadata=_about("With period_to, instead of period."))
+    period_to = CalendarDay(metadata=_about("Inclusive."))
+    served = fields.Boolean(metadata=_about("Whether any hours are credited."))
+    min_hours = Hours()
+    max_hours = Hours()
+    last_service_from = CalendarDay()
+    last_service_before = CalendarDay()
+    inactive_months = QueryNumber(
+        min=1,
+        max=600,
+        unit=MONTHS,
+        metadata=_about("Counted from the last service, or from registration if there is none."),
+    )
+    sort = fields.String(load_default="name", validate=validate.OneOf(search.SORTS))
+
+
+class DirectoryExportArgs(DirectoryArgs):
+    format = fields.String(load_default="xlsx", validate=validate.OneOf(("csv", "xlsx")))
+
+
+class SavedSearchInput(Input):
+    name = Prose(required=True, max=40)
+
+
+class SavedSearchAnswer(Schema):
+    search_id = fields.String(required=True, attribute="_id")
+    name = fields.String(required=True)
+    query = fields.Dict(fields.String(), fields.String(), required=True, attribute="words")
+
+
+class SavedSearchesAnswer(Schema):
+    items = fields.List(fields.Nested(SavedSearchAnswer()), required=True)
+
+
+class OfficeMessageInput(Input):
+    title = Prose(required=True, max=MAX_TITLE_LENGTH)
+    text = Prose(required=True, max=MAX_TEXT_LENGTH)
+    expected_recipients = WholeNumber(
+        min=0, metadata=_about("Refuse to send if the number of recipients differs.")
+    )
+
+
+class OfficeMessageAnswer(Schema):
+    """A sent message. ``skipped`` counts people by not_active, opted_out and limit_reached."""
+
+    message_id = fields.String(required=True, attribute="_id")
+    title = fields.String(required=True)
+    text = fields.String(required=True)
+    sent_at = Instant(required=True)
+    recipients = fields.Integer(required=True)
+    skipped = fields.Dict(fields.String(), fields.Integer(), required=True)
+
+
+class OfficeMessagesAnswer(Schema):
+    items = fields.List(fields.Nested(OfficeMessageAnswer()), required=True)
+
+
+def blueprint(context: Context) -> Blueprint:
+    """Build the routes for exports, saved searches and group messages."""
+    routes = Blueprint("directory", __name__, url_prefix="/api/v1/volunteers")
+
+    @routes.get("/export")
+    @allow("coordinator")
+    @routes.arguments(DirectoryExportArgs(exclude=PAGING), location="query")
+    @sends(routes, "text/csv", XLSX)
+    def export_volunteers(args: JsonDict) -> Response:
+        """Export the matching volunteers with their totals. This is logged."""
+        filters, kind = build_search(args, current(), context), args["format"]
+        data = export_directory(filters, kind, language(), actor=current(), context=context)
+        return file_response(data, f"volunteers-{context.today}", kind)
+
+    @routes.get("/searches")
+    @allow("coordinator")
+    @routes.response(200, SavedSearchesAnswer())
+    def list_saved_searches() -> JsonDict:
+        """List your saved searches."""
+        return {"items": context.store.saved_searches.list_for_owner(current().volunteer_id)}
+
+    @routes.post("/searches")
+    @allow("coordinator")
+    @routes.arguments(DirectoryArgs(exclude=(*PAGING, "volunteer_ids")), location="query")
+    @routes.arguments(SavedSearchInput())
+    @routes.response(201, SavedSearchAnswer())
+    def save_search(args: JsonDict, body: JsonDict) -> SavedView:
+        """Save the filters in the query string, replacing your search of the same name."""
+        build_search(args, current(), context)
+        query = request.args.to_dict() | ({"q": redact(args["q"])} if args["q"] else {})
+        return context.store.saved_searches.save(current().volunteer_id, body["name"], query)
+
+    @routes.delete("/searches/<string:search_id>")
+    @allow("coordinator")
+    @routes.response(204)
+    def delete_saved_search(search_id: str) -> None:
+        """Delete one of your saved searches."""
+        context.store.saved_searches.delete(current().volunteer_id, search_id)
+
+    @routes.post("/messages")
+    @allow("coordinator")
+    @routes.arguments(DirectoryArgs(exclude=PAGING), location="query")
+    @routes.arguments(OfficeMessageInput())
+    @routes.response(201, OfficeMessageAnswer())
+    def send_message(args: JsonDict, body: JsonDict) -> OfficeMessage:
+        """Message the volunteers who match the query string, subject to their preferences."""
+        filters = build_search(args, current(), context)
+        return send_office_message(filters, MessageDraft(**body), actor=current(), context=context)
+
+    @routes.get("/messages")
+    @allow("coordinator")
+    @routes.response(200, OfficeMessagesAnswer())
+    def list_sent_messages() -> JsonDict:
+        """List your latest group messages."""
+        return {"items": context.store.office_messages.list_sent_by(current().volunteer_id)}
+
+    return routes

@@ -1,0 +1,70 @@
+"""The ``office_messages`` collection: messages from coordinators to directory results."""
+
+from collections.abc import Sequence
+from datetime import date, datetime
+from typing import TypedDict, cast
+
+from pymongo import IndexModel
+from pymongo.client_session import ClientSession
+
+from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX
+from services.volunteers.people.domain.search import SkipReason
+from services.volunteers.people.store import people
+from services.volunteers.people.store.date_ranges import plan_search
+from services.volunteers.people.store.search import UNLISTED, Search
+from services.volunteers.records.domain.types import Volunteer
+from shared.storage.mongo import Db
+from shared.storage.outbox import OutboxEntry, outbox_index
+
+COLLECTION = "office_messages"
+INDEXES = [IndexModel(["sent_by", "sent_at"]), outbox_index()]
+_HISTORY_LENGTH = 20
+
+
+class OfficeMessage(TypedDict):
+    """A sent message. The access log records who received it."""
+
+    _id: str
+    title: str
+    text: str
+    sent_by: str
+    sent_at: datetime
+    recipients: int
+    skipped: dict[SkipReason, int]
+
+
+class OfficeMessages:
+    """The repository of group messages and of each recipient's daily count."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows, self._people = database[COLLECTION], database[people.COLLECTION]
+
+    def find(self, message_id: str, session: ClientSession) -> OfficeMessage | None:
+        row = self._rows.find_one({"_id": message_id}, WITHOUT_OUTBOX, session=session)
+        return cast(OfficeMessage | None, row)
+
+    def list_sent_by(self, volunteer_id: str) -> list[OfficeMessage]:
+        """Return the sender's latest messages, newest first."""
+        rows = self._rows.find({"sent_by": volunteer_id}, WITHOUT_OUTBOX, limit=_HISTORY_LENGTH)
+        return cast(list[OfficeMessage], list(rows.sort("sent_at", -1)))
+
+    def list_candidates(
+        self, filters: Search, limit: int, session: ClientSession | None
+    ) -> list[Volunteer]:
+        """Return the matching people, with the fields that decide whether they get a message."""
+        query = plan_search(self._people, filters).query() | {"$nor": [UNLISTED]}
+        fields = ["status", "accepts_messages", "messaged"]
+        rows = self._people.find(query, fields, limit=limit, session=session)
+        return cast(list[Volunteer], list(rows))
+
+    def insert(
+        self, message: OfficeMessage, events: Sequence[OutboxEntry], session: ClientSession
+    ) -> None:
+        self._rows.insert_one({**message, "outbox": list(events)}, session=session)
+
+    def increment_received(self, ids: Sequence[str], today: date, session: ClientSession) -> None:
+        """Count a message for each recipient. Concurrent senders conflict on these writes."""
+        day = today.isoformat()
+        before = {"$cond": [{"$eq": ["$messaged.day", day]}, "$messaged.count", 0]}
+        update = [{"$set": {"messaged": {"day": day, "count": {"$add": [before, 1]}}}}]
+        self._people.update_many({"_id": {"$in": list(ids)}}, update, session=session)

@@ -1,0 +1,70 @@
+"""Turn the directory's query parameters into a search."""
+
+from collections.abc import Mapping
+from datetime import datetime, time
+from typing import Any
+
+from services.volunteers.context import Context
+from services.volunteers.people.domain.search import RangeReversed, resolve_period
+from services.volunteers.people.store.search import QualificationFilter, Search
+from shared.auth import Identity
+from shared.cells import split_list
+from shared.dates import add_months
+
+_VERBATIM_FILTERS = (
+    "q",
+    "phone_tail",
+    "number",
+    "status",
+    "team_id",
+    "unverified",
+    "provisional",
+    "sort",
+    "cursor",
+    "limit",
+    "volunteer_ids",
+    "available",
+    "last_service_from",
+    "last_service_before",
+)
+_RANGES = (
+    ("min_age", "max_age"),
+    ("min_hours", "max_hours"),
+    ("period_from", "period_to"),
+    ("last_service_from", "last_service_before"),
+)
+
+
+def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> Search:
+    """Resolve validated query parameters against today's date and the caller's scope.
+
+    Raises RangeReversed, PeriodUnclear, UnknownOrganisation.
+    """
+    given = {name: value for name, value in args.items() if value is not None}
+    for low, high in _RANGES:
+        if low in given and high in given and given[high] < given[low]:
+            raise RangeReversed(field=high)
+    today = context.today
+    filters = {name: given[name] for name in _VERBATIM_FILTERS if name in given}
+    if "organisation_id" in given:
+        organisation = context.store.organisations.get(given["organisation_id"])
+        filters["organisation_path"] = organisation["path"]
+    if "qualification" in given or "validity" in given:
+        name, validity = given.get("qualification"), given.get("validity", "valid")
+        filters["qualification"] = QualificationFilter(name, validity, today)
+    if "min_age" in given:
+        filters["born_until"] = add_months(today, -12 * given["min_age"])
+    if "max_age" in given:
+        filters["born_after"] = add_months(today, -12 * (given["max_age"] + 1))
+    if "inactive_months" in given:
+        cutoff = add_months(today, -given["inactive_months"])
+        filters["inactive_since"] = datetime.combine(cutoff, time.min, context.zone)
+    dates = given.get("period_from"), given.get("period_to")
+    return Search(
+        paths=actor.paths("coordinator"),
+        skills=split_list(given.get("skill", "")),
+        period=resolve_period(given.get("period"), *dates, today),
+        min_minutes=max(given.get("min_hours", 0), 1 if given.get("served") else 0),
+        max_minutes=0 if given.get("served") is False else given.get("max_hours"),
+        **filters,
+    )

@@ -1,1 +1,0 @@
-"""Rules for importing hours from earlier records."""

@@ -1,0 +1,1 @@
+"""Find duplicate volunteer records, merge them, and undo a merge."""

@@ -1,0 +1,243 @@
+"""Rules for recognising a duplicate record, merging it into the surviving one, and undoing that.
+
+The duplicate keeps its own details, with the status "left". The survivor inherits its teams,
+qualifications and interests, but never its roles, contact details or password.
+"""
+
+from collections.abc import Iterator, Sequence
+from typing import Any, Final, cast
+
+from services.volunteers.people.domain.documents import UNVERIFIED
+from services.volunteers.people.domain.volunteers import MAX_TAGS, AlreadyMerged
+from services.volunteers.records.domain.types import Inherited, Volunteer, VolunteerChanges
+from services.volunteers.teams.domain import MAX_TEAMS
+from shared.refusal import Conflict, Forbidden, Invalid
+
+MAX_MERGED = 50
+_LISTS: Final = ("team_ids", "qualifications", "skills", "service_kinds")
+_OPT_OUTS: Final = ("accepts_invitations", "accepts_messages")
+_NEVER = "9999-12-31"
+Holdings = dict[tuple[str, str], str]
+"""A record's list entries: the expiry date, or ``_NEVER``, by field and value."""
+
+REASONS = ("name", "pinyin", "phone", "birth_date", "no_document")
+_MAX_ESTIMATE_ERROR_YEARS = 15
+
+
+class SameProfile(Invalid):
+    zh = "请选择两份不同的资料。"
+    en = "Select two different profiles."
+
+
+class OwnMerge(Forbidden):
+    zh = "不能合并或拆分自己的资料，请由另一位管理员操作。"
+    en = "You cannot merge or separate your own profile. Ask another coordinator."
+
+
+class MergeInactive(Conflict):
+    zh = "{number}已停用或已退出，请先恢复再合并。"
+    en = "Volunteer {number} is suspended or has left. Reinstate them before merging."
+
+
+class MergeClosed(Conflict):
+    zh = "{number}已注销或已登记去世，不能合并或撤销合并。"
+    en = "Volunteer {number} was erased or has died, so the profile cannot be merged or separated."
+
+
+class MergeHasRoles(Conflict):
+    zh = "{number}有管理角色或担任队长，角色不随合并转移。请改为保留这份资料，或先撤销其角色。"
+    en = (
+        "Volunteer {number} has a role or leads a team, and a merge never transfers roles. "
+        "Keep that profile instead, or remove its roles first."
+    )
+
+
+class MergeLosesDocument(Conflict):
+    zh = "只有{number}登记了证件，请改为保留这份资料。"
+    en = "Only volunteer {number} has an ID document. Keep that profile instead."
+
+
+class MergeLosesHours(Conflict):
+    zh = "{number}是现场登记的，身份尚未核实，不能计入时长。请改为保留另一份资料。"
+    en = "Volunteer {number} is known only by name and cannot hold hours. Keep the other profile."
+
+
+class DocumentsDiffer(Invalid):
+    zh = "两份资料的证件号码不同。请当面核对证件，确认是同一人后勾选此项。"
+    en = "The profiles have different ID documents. Check both in person, then confirm this."
+
+
+class MergeTooLarge(Conflict):
+    zh = "合并后服务队、资格、技能或服务类别将超过{most}项，请先删除多余的项。"
+    en = "The merge would exceed {most} teams, qualifications, skills or interests. Remove some."
+
+
+class TooManyMerges(Conflict):
+    zh = "一份资料最多并入{most}份资料。"
+    en = "At most {most} profiles can be merged into one."
+
+
+class NotMerged(Conflict):
+    zh = "该资料未被合并，或合并已撤销。"
+    en = "This profile is not merged, or the merge has already been undone."
+
+
+class LaterMergeFirst(Conflict):
+    zh = "{number}此后又并入了其他资料，请先撤销那次合并。"
+    en = "Volunteer {number} has since been merged into another profile. Undo that merge first."
+
+
+def has_document(person: Volunteer) -> bool:
+    return person["identity"]["kind"] != UNVERIFIED
+
+
+def check_not_closed(*people: Volunteer) -> None:
+    """Raise MergeClosed if any of them was erased or has died."""
+    for person in people:
+        if person.get("closed"):
+            raise MergeClosed(number=person["number"])
+
+
+def check_merge(duplicate: Volunteer, survivor: Volunteer, *, leads_team: bool) -> None:
+    """Raise the reason why ``duplicate`` cannot be merged into ``survivor``, if there is one."""
+    if duplicate["_id"] == survivor["_id"]:
+        raise SameProfile()
+    check_not_closed(duplicate, survivor)
+    for person, statuses in ((duplicate, ("active", "left")), (survivor, ("active",))):
+        if person.get("merged_into"):
+            raise AlreadyMerged(number=person["number"])
+        if person["status"] not in statuses:
+            raise MergeInactive(number=person["number"])
+    if duplicate["grants"] or leads_team:
+        raise MergeHasRoles(number=duplicate["number"])
+    if has_document(duplicate) and not has_document(survivor):
+        raise MergeLosesDocument(number=duplicate["number"])
+    if survivor.get("by_name_only") and not duplicate.get("by_name_only"):
+        raise MergeLosesHours(number=survivor["number"])
+    if len(duplicate.get("merged_ids", ())) + len(survivor.get("merged_ids", ())) >= MAX_MERGED:
+        raise TooManyMerges(most=MAX_MERGED)
+
+
+def chain_changes(person: Volunteer, chain: Sequence[str]) -> VolunteerChanges:
+    """Return the fields that mark a profile as merged into those in ``chain``, nearest first."""
+    return {
+        "merged_into": chain[-1] if chain else None,
+        "merge_chain": list(chain),
+        "merge_targets": list(dict.fromkeys([*person.get("merge_targets", ()), *chain])),
+    }
+
+
+def inherit(survivor: Volunteer, duplicate: Volunteer) -> VolunteerChanges:
+    """Add the duplicate's teams, qualifications, skills, interests and opt-outs to the survivor.
+
+    For a qualification that both have, the later expiry wins. Raises MergeTooLarge.
+    """
+    holdings, inherited = _holdings(survivor), _inherited(survivor)
+    for key, until in _holdings(duplicate).items():
+        if holdings.get(key, "") < until:
+            inherited.setdefault(key, holdings.get(key))
+            holdings[key] = until
+    for field in _LISTS:
+        limit = MAX_TEAMS if field == "team_ids" else MAX_TAGS
+        if sum(name == field for name, _ in holdings) > limit:
+            raise MergeTooLarge(most=limit)
+    changes = _to_changes(holdings, inherited)
+    for preference in _OPT_OUTS:
+        if duplicate.get(preference) is False:
+            changes[preference] = False
+    return changes
+
+
+def disinherit(
+    survivor: Volunteer, duplicate: Volunteer, others: Sequence[Volunteer]
+) -> VolunteerChanges:
+    """Undo ``inherit``: remove the entries that only the duplicate had, unless edited since."""
+    holdings, inherited = _holdings(survivor), _inherited(survivor)
+    remaining = [_holdings(other) for other in others]
+    for key, until in _holdings(duplicate).items():
+        if key not in inherited:
+            continue
+        offered = [other[key] for other in remaining if key in other]
+        own = inherited[key] if offered else inherited.pop(key)
+        if holdings.get(key) == until:
+            holdings[key] = max([own or "", *offered])
+    return _to_changes({key: until for key, until in holdings.items() if until}, inherited)
+
+
+def _holdings(person: Volunteer) -> Holdings:
+    """Return a profile's teams, qualifications, skills and interests, each with its expiry."""
+    expiry = {
+        ("qualifications", entry["name"]): entry["until"]
+        for entry in person.get("qualification_expiry", ())
+    }
+    return {key: expiry.get(key) or _NEVER for key in _list_entries(person)}
+
+
+def _list_entries(person: Volunteer) -> Iterator[tuple[str, str]]:
+    for field in _LISTS:
+        yield from ((field, value) for value in cast(list[str], person.get(field, [])))
+    if before := person.get("before_merge"):
+        yield from (("team_ids", team_id) for team_id in before["team_ids"])
+
+
+def _inherited(person: Volunteer) -> dict[tuple[str, str], str | None]:
+    """Return the entries gained in merges, each with the profile's own earlier expiry, if any."""
+    return {(row["field"], row["value"]): row["own_until"] for row in person.get("inherited", ())}
+
+
+def _to_changes(
+    holdings: Holdings, inherited: dict[tuple[str, str], str | None]
+) -> VolunteerChanges:
+    changes: dict[str, Any] = {
+        field: [value for name, value in holdings if name == field] for field in _LISTS
+    }
+    changes["qualification_expiry"] = [
+        {"name": name, "until": until}
+        for (_, name), until in sorted(holdings.items())
+        if until != _NEVER
+    ]
+    changes["inherited"] = [
+        Inherited(field=field, value=value, own_until=until)
+        for (field, value), until in inherited.items()
+    ]
+    return cast(VolunteerChanges, changes)
+
+
+def duplicate_reasons(first: Volunteer, second: Volunteer) -> list[str]:
+    """Return the evidence for two records whose names sound alike, or [] if it is too weak.
+
+    Families share phones and villages share names, so no single match is enough. A walk-in's
+    name is written down by ear and their age is estimated.
+    """
+    if second["_id"] in first.get("not_duplicates", ()):
+        return []
+    is_estimated = bool(first.get("by_name_only") or second.get("by_name_only"))
+    years_apart = abs(int(first["birth_date"][:4]) - int(second["birth_date"][:4]))
+    upper, lower = sorted((first["organisation_path"], second["organisation_path"]))
+    same_name = first["name"].casefold().split() == second["name"].casefold().split()
+    same_phone = bool(first["phone"]) and first["phone"] == second["phone"]
+    same_birth = not is_estimated and first["birth_date"] == second["birth_date"]
+    lacks_document = not (has_document(first) and has_document(second))
+    if lacks_document:
+        is_plausible = (
+            first["sex"] == second["sex"]
+            and years_apart <= (_MAX_ESTIMATE_ERROR_YEARS if is_estimated else 1)
+            and lower.startswith(upper)
+        )
+        is_likely = same_phone or same_birth or (is_plausible and (same_name or is_estimated))
+    else:
+        is_likely = same_name + same_phone + same_birth >= 2
+    evidence = (same_name, not same_name, same_phone, same_birth, lacks_document)
+    return [name for name, holds in zip(REASONS, evidence, strict=True) if holds and is_likely]
+
+
+def survivor_rank(person: Volunteer) -> tuple[bool, bool, bool, bool, bool, float]:
+    """Return a sort key that is higher for the record that is better to keep."""
+    return (
+        person["status"] == "active",
+        bool(person["grants"]),
+        has_document(person),
+        not person.get("by_name_only"),
+        bool(person["password_hash"]),
+        -person["created_at"].timestamp(),
+    )

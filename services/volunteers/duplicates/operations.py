@@ -1,0 +1,191 @@
+"""Merge two volunteer records, undo a merge, or record that they are different people.
+
+Each is one transaction that writes both records, so concurrent merges conflict and the later one is
+checked again. The other services follow the published states (shared/merges.py).
+"""
+
+from pymongo.client_session import ClientSession
+
+from services.volunteers.context import Context
+from services.volunteers.duplicates import domain as duplicates_domain
+from services.volunteers.people.domain import roles
+from services.volunteers.records.domain.types import MergeStep, Volunteer, VolunteerChanges
+from services.volunteers.store import Store
+from shared.auth import Identity
+from shared.contracts.envelope import Contract
+from shared.contracts.volunteers import ProfilesMerged, ProfilesSeparated
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
+
+
+def check_merge(
+    duplicate: Volunteer,
+    survivor: Volunteer,
+    actor: Identity,
+    store: Store,
+    session: ClientSession | None = None,
+) -> None:
+    """Raise the reason why the actor cannot merge these records, if there is one."""
+    _authorise(duplicate, survivor, actor, store, session)
+    leads_team = bool(store.teams.led_by(duplicate["_id"], session))
+    duplicates_domain.check_merge(duplicate, survivor, leads_team=leads_team)
+
+
+def merge_volunteers(
+    duplicate_id: str,
+    *,
+    into: str,
+    reason: str,
+    documents_checked: bool = False,
+    actor: Identity,
+    context: Context,
+) -> Volunteer:
+    """Merge a duplicate, and any records merged into it, into the survivor; return the duplicate.
+
+    Raises OutOfScope, RanksAbove, UnknownVolunteer and the errors of duplicates/domain.py.
+    """
+    store = context.store
+
+    def work(session: ClientSession) -> Volunteer:
+        duplicate = _load(duplicate_id, actor, store, session)
+        survivor, at = _load(into, actor, store, session), context.clock()
+        if is_retry(duplicate):
+            return duplicate
+        check_merge(duplicate, survivor, actor, store, session)
+        if duplicates_domain.has_document(duplicate) and not documents_checked:
+            raise duplicates_domain.DocumentsDiffer(field="documents_checked")
+        absorbed = duplicate.get("merged_ids", [])
+        for person in (store.people.get(key, session) for key in absorbed):
+            chain = duplicates_domain.chain_changes(person, [*person["merge_chain"], into])
+            store.people.change(person, chain, told="details", at=at, session=session)
+        store.sessions.end_all(duplicate_id, at, session)
+        step = MergeStep(
+            step="absorbed", other_id=duplicate_id, by=actor.volunteer_id, reason=reason, at=at
+        )
+        changes = duplicates_domain.inherit(survivor, duplicate) | duplicates_domain.chain_changes(
+            survivor, []
+        )
+        changes["merged_ids"] = [*survivor.get("merged_ids", ()), duplicate_id, *absorbed]
+        _save(survivor, changes, step, ProfilesMerged, store, session)
+        changes = duplicates_domain.chain_changes(duplicate, [into]) | {
+            "status": "left",
+            "team_ids": [],
+            "sign_in_code": None,
+            "before_merge": {"status": duplicate["status"], "team_ids": duplicate["team_ids"]},
+        }
+        return _save(
+            duplicate, changes, step | {"step": "merged", "other_id": into}, None, store, session
+        )
+
+    return store.transaction(work)
+
+
+def undo_merge(duplicate_id: str, *, reason: str, actor: Identity, context: Context) -> Volunteer:
+    """Separate a merged record again and return it. It stays "left" if its organisation has closed.
+
+    Raises OutOfScope, RanksAbove, OwnMerge, NotMerged, LaterMergeFirst, MergeClosed.
+    """
+    store = context.store
+
+    def work(session: ClientSession) -> Volunteer:
+        duplicate, at = _load(duplicate_id, actor, store, session), context.clock()
+        if is_retry(duplicate):
+            return duplicate
+        duplicates_domain.check_not_closed(duplicate)
+        if not (before := duplicate.get("before_merge")):
+            raise duplicates_domain.NotMerged()
+        survivor = _load(duplicate["merge_chain"][0], actor, store, session)
+        _authorise(duplicate, survivor, actor, store, session)
+        duplicates_domain.check_not_closed(survivor)
+        if survivor.get("merged_into"):
+            raise duplicates_domain.LaterMergeFirst(number=survivor["number"])
+        absorbed = duplicate.get("merged_ids", [])
+        for person in (store.people.get(key, session) for key in absorbed):
+            chain = duplicates_domain.chain_changes(person, person["merge_chain"][:-1])
+            store.people.change(person, chain, told="details", at=at, session=session)
+        # A copy made while merged would show the survivor another person's data.
+        store.data_requests.delete_downloads([duplicate_id], session)
+        staying = [key for key in survivor["merged_ids"] if key not in (duplicate_id, *absorbed)]
+        others = [store.people.get(key, session) for key in staying]
+        step = MergeStep(
+            step="undone", other_id=duplicate_id, by=actor.volunteer_id, reason=reason, at=at
+        )
+        changes = duplicates_domain.disinherit(survivor, duplicate, others) | _distinct(
+            survivor, duplicate
+        )
+        _save(survivor, changes | {"merged_ids": staying}, step, ProfilesSeparated, store, session)
+        changes = duplicates_domain.chain_changes(duplicate, []) | _distinct(duplicate, survivor)
+        changes["before_merge"] = None
+        if store.organisations.get(duplicate["organisation_id"], session)["status"] == "active":
+            changes |= {"status": before["status"], "team_ids": before["team_ids"]}
+        return _save(
+            duplicate,
+            changes,
+            step | {"other_id": survivor["_id"]},
+            ProfilesSeparated,
+            store,
+            session,
+        )
+
+    return store.transaction(work)
+
+
+def dismiss_duplicate(
+    volunteer_id: str, *, other_id: str, actor: Identity, context: Context
+) -> None:
+    """Stop suggesting a pair; it can still be merged. Raises OutOfScope, SameProfile, OwnMerge."""
+    store = context.store
+
+    def work(session: ClientSession) -> None:
+        first, second = (_load(key, actor, store, session) for key in (volunteer_id, other_id))
+        if volunteer_id == other_id:
+            raise duplicates_domain.SameProfile()
+        if actor.volunteer_id in (volunteer_id, other_id):
+            raise duplicates_domain.OwnMerge()
+        for person, other in ((first, second), (second, first)):
+            if other["_id"] not in person.get("not_duplicates", ()):
+                store.people.change_silently(person, _distinct(person, other), session)
+
+    store.transaction(work)
+
+
+def _load(volunteer_id: str, actor: Identity, store: Store, session: ClientSession) -> Volunteer:
+    person = store.people.get(volunteer_id, session)
+    actor.must_reach("coordinator", person["organisation_path"])
+    return person
+
+
+def _authorise(
+    duplicate: Volunteer,
+    survivor: Volunteer,
+    actor: Identity,
+    store: Store,
+    session: ClientSession | None,
+) -> None:
+    if actor.volunteer_id in (duplicate["_id"], survivor["_id"]):
+        raise duplicates_domain.OwnMerge()
+    roles.check_rank(store.people.get_actor(actor.volunteer_id, session), survivor)
+
+
+def _distinct(person: Volunteer, other: Volunteer) -> VolunteerChanges:
+    """Return the change that stops suggesting ``other`` as a duplicate of ``person``."""
+    return {"not_duplicates": sorted({*person.get("not_duplicates", ()), other["_id"]})}
+
+
+def _save(
+    person: Volunteer,
+    changes: VolunteerChanges,
+    step: MergeStep,
+    notification: type[Contract] | None,
+    store: Store,
+    session: ClientSession,
+) -> Volunteer:
+    """Save the changes with their history entry, access log entry and notification."""
+    key, at = person["_id"], step["at"]
+    data = {"volunteer_id": key, "number": store.people.get(step["other_id"], session)["number"]}
+    events = [outbox_entry(notification, key, data, at=at)] if notification else []
+    store.accesses.record(step["by"], [key], "change", at, session)
+    status = changes.get("status", person["status"])
+    told = "details" if status == person["status"] else "left" if status == "left" else "returned"
+    changes = changes | {"merge_history": [*person.get("merge_history", ()), step]}
+    return store.people.change(person, changes, told=told, at=at, session=session, events=events)

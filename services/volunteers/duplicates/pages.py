@@ -1,0 +1,162 @@
+"""Pages for finding, comparing, merging and separating duplicate volunteer records."""
+
+from functools import partial
+
+from flask import Response, request
+
+from services.volunteers.context import Context
+from services.volunteers.duplicates.api import MergeInput, NotDuplicateInput, UnmergeInput
+from services.volunteers.duplicates.domain import SameProfile, has_document
+from services.volunteers.duplicates.operations import (
+    check_merge,
+    dismiss_duplicate,
+    merge_volunteers,
+    undo_merge,
+)
+from services.volunteers.duplicates.views import list_duplicates, listed_ids
+from services.volunteers.organisations import views as organisations_views
+from services.volunteers.people.operations import log_list_access, view_volunteer
+from services.volunteers.people.pages.lookup import SeveralFound, find_volunteer_id
+from services.volunteers.people.pages.profile import profile_context
+from services.volunteers.people.views import VolunteerSummary, serialise_profile
+from services.volunteers.records.domain.types import Volunteer
+from shared.identity_numbers import redact
+from shared.pages import Form, Pages, done, show, t
+from shared.web import allow, current
+
+_PAGE_SIZE = 20
+_LIST = "/office/people/duplicates"
+
+
+def pages(context: Context) -> Pages:
+    """Build the blueprint for /office/people/duplicates and /office/people/{id}/merge."""
+    routes = Pages("merge_pages", __name__, url_prefix="/office/people")
+
+    @routes.get("/duplicates")
+    @allow("coordinator")
+    def show_duplicates() -> Response:
+        """List the likely duplicates."""
+        cursor = request.args.get("cursor")
+        page = list_duplicates(current().paths("coordinator"), cursor, _PAGE_SIZE, context.store)
+        log_list_access(listed_ids(page), actor=current(), context=context)
+        people = (row for pair in page["items"] for row in (pair["duplicate"], pair["survivor"]))
+        return show(
+            "duplicates/duplicates.html",
+            title=t("重复资料", "Duplicates"),
+            back=("/office/people", t("志愿者", "Volunteers")),
+            results=page,
+            first=_LIST if cursor else "",
+            offices=organisations_views.get_by_ids(
+                context.store, [row["organisation_id"] for row in people]
+            ),
+        )
+
+    @routes.get("/<string:volunteer_id>/merge")
+    @allow("coordinator")
+    def compare(volunteer_id: str) -> Response:
+        """Find the profile to keep, then compare the two."""
+        person = view_volunteer(volunteer_id, actor=current(), context=context)
+        if into := request.args.get("into"):
+            return _render_comparison(person, into, Form(), context)
+        text, candidates = request.args.get("q", "").strip(), list[VolunteerSummary]()
+        form = Form({"q": redact(text)})
+        if text and form.attempt(partial(_find_other, person, text, candidates, context)):
+            return _render_comparison(person, form.result, Form(), context)
+        log_list_access(
+            [row["volunteer_id"] for row in candidates], actor=current(), context=context
+        )
+        return show(
+            "duplicates/merge_search.html",
+            title=t("合并资料", "Merge profiles"),
+            status=form.status,
+            back=(f"/office/people/{volunteer_id}", person["name"]),
+            person=person,
+            form=form,
+            candidates=candidates,
+        )
+
+    _add_actions(routes, context)
+    return routes
+
+
+def _add_actions(routes: Pages, context: Context) -> None:
+    @routes.post("/<string:volunteer_id>/merge")
+    @allow("coordinator")
+    def merge(volunteer_id: str) -> Response:
+        """Merge this profile into the one that is kept."""
+        form = Form()
+        submit = partial(merge_volunteers, volunteer_id, actor=current(), context=context)
+        if form.attempt(lambda: submit(**form.load(MergeInput()))):
+            return done(
+                f"/office/people/{form.result['merged_into']}",
+                "已合并，时长和报名稍后转入。",
+                "Merged. Hours and sign-ups will follow in a moment.",
+            )
+        person = view_volunteer(volunteer_id, actor=current(), context=context)
+        return _render_comparison(person, form.value("into"), form, context)
+
+    @routes.post("/<string:volunteer_id>/unmerge")
+    @allow("coordinator")
+    def unmerge(volunteer_id: str) -> Response:
+        """Undo this profile's merge."""
+        form = Form()
+        submit = partial(undo_merge, volunteer_id, actor=current(), context=context)
+        if form.attempt(lambda: submit(**form.load(UnmergeInput()))):
+            return done(
+                f"/office/people/{volunteer_id}",
+                "已撤销合并，时长和报名稍后转回。",
+                "Merge undone. Hours and sign-ups will return in a moment.",
+            )
+        return _render_refusal(volunteer_id, form, t("未能撤销合并", "Merge not undone"))
+
+    @routes.post("/<string:volunteer_id>/not-duplicate")
+    @allow("coordinator")
+    def not_duplicate(volunteer_id: str) -> Response:
+        """Stop suggesting a pair."""
+        form = Form()
+        submit = partial(dismiss_duplicate, volunteer_id, actor=current(), context=context)
+        if form.attempt(lambda: submit(**form.load(NotDuplicateInput()))):
+            return done(_LIST, "已标记为不是同一人。", "Marked as different people.")
+        return _render_refusal(volunteer_id, form, t("未能保存", "Not saved"))
+
+
+def _find_other(
+    person: Volunteer, text: str, candidates: list[VolunteerSummary], context: Context
+) -> str:
+    """Find the other profile. A shared name also matches ``person``, who is left out."""
+    try:
+        other_id = find_volunteer_id(text, "q", candidates, context)
+    except SeveralFound:
+        candidates[:] = [row for row in candidates if row["volunteer_id"] != person["_id"]]
+        raise
+    if other_id == person["_id"]:
+        raise SameProfile(field="q")
+    return other_id
+
+
+def _render_comparison(duplicate: Volunteer, into: str, form: Form, context: Context) -> Response:
+    survivor = view_volunteer(into, actor=current(), context=context)
+    check = Form()
+    check.attempt(partial(check_merge, duplicate, survivor, current(), context.store))
+    sides = []
+    for person in (survivor, duplicate):
+        profile = serialise_profile(person, context.settings, context.clock())
+        labels = profile_context(profile, context.store)
+        sides.append({**profile, **labels, "estimated": person.get("by_name_only", False)})
+    return show(
+        "duplicates/merge.html",
+        title=t("合并资料", "Merge profiles"),
+        status=form.status,
+        back=(_LIST, t("重复资料", "Duplicates")),
+        form=form,
+        sides=sides,
+        obstacle=check.trouble,
+        documents_differ=has_document(duplicate),
+    )
+
+
+def _render_refusal(volunteer_id: str, form: Form, title: str) -> Response:
+    back = (f"/office/people/{volunteer_id}", t("志愿者资料", "Profile"))
+    return show(
+        "duplicates/merge_refused.html", title=title, status=form.status, back=back, form=form
+    )

@@ -1,0 +1,34 @@
+"""Find the volunteers whose names sound alike, as candidates for merging."""
+
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+from operator import itemgetter
+
+from services.volunteers.organisations.store.queries import within
+from services.volunteers.people.store.people import People
+from services.volunteers.records.domain.types import Volunteer
+
+_FIELDS = (
+    *("name", "sort_name", "sex", "birth_date", "phone", "status", "organisation_path"),
+    *("identity.kind", "by_name_only", "not_duplicates"),
+)
+
+
+def iter_namesakes(people: People, paths: Sequence[str]) -> Iterator[list[Volunteer]]:
+    """Yield the unmerged records in these subtrees, grouped by pinyin, with only some fields.
+
+    The names are counted in the index, so the records of people with unique names are not read.
+    """
+    scope = within(paths)
+    repeated = people.collection.aggregate(
+        [
+            {"$match": scope},
+            {"$group": {"_id": "$sort_name", "count": {"$sum": 1}}},
+            {"$match": {"count": {"$gt": 1}}},
+        ]
+    )
+    names = [row["_id"] for row in repeated]
+    query = {**scope, "sort_name": {"$in": names}, "merged_into": None, "closed": None}
+    rows = people.collection.find(query, _FIELDS, batch_size=5_000, allow_disk_use=True)
+    for _, group in groupby(rows.sort([("sort_name", 1), ("_id", 1)]), itemgetter("sort_name")):
+        yield list(group)

@@ -1,0 +1,157 @@
+"""API routes for importing earlier hours: the shared import routes, approval and reversal."""
+
+from typing import Any, get_args
+
+from flask import Response
+from flask_smorest import Blueprint
+from marshmallow import Schema, fields, post_load, validate
+
+from services.volunteers.context import Context
+from services.volunteers.earlier_hours.domain import HoursImport, Status
+from services.volunteers.earlier_hours.operations import decisions
+from services.volunteers.earlier_hours.operations.columns import MAX_SOURCE_LENGTH
+from services.volunteers.earlier_hours.operations.importer import HoursImporter
+from services.volunteers.earlier_hours.views import list_imports, rows_as_csv
+from shared.identity_numbers import redact
+from shared.imports import http, sheets
+from shared.web import allow, current, sends
+from shared.web.problems import language
+from shared.web.schemas import Input, Instant, Prose, YesNo
+
+
+class HoursSource(Input):
+    """The system or register that the hours come from, as statements and certificates name it."""
+
+    source = Prose(required=True, min=1, max=MAX_SOURCE_LENGTH)
+
+    @post_load
+    def _clean_source(self, values: dict[str, Any], **_: Any) -> dict[str, Any]:
+        return values | {"source": " ".join(redact(values["source"]).split())}
+
+
+class HoursList(http.List, HoursSource):
+    """The file of earlier hours, its source and the import options."""
+
+
+class HoursImportTerms(Input):
+    """With ``time_credits``, each approved minute except honorary ones earns a time credit."""
+
+    time_credits = YesNo(load_default=False)
+
+
+class HoursImportReason(Input):
+    """The reason for a rejection or reversal. Volunteers see that of a reversal."""
+
+    reason = Prose(required=True, min=2, max=500)
+
+
+class HoursSummary(Schema):
+    """The totals of a file's new, valid rows, and the rows to check before approving."""
+
+    people = fields.Integer()
+    minutes = fields.Integer()
+    honorary_minutes = fields.Integer(metadata={"description": "the part listed as 荣誉时数"})
+    years = fields.List(fields.Dict(), metadata={"description": "{year or null, minutes}"})
+    warnings = fields.List(fields.Dict(), metadata={"description": "{kind, count, rows, zh, en}"})
+
+
+class HoursJob(http.Job):
+    """The check of a file of earlier hours. Once ``done``, its accepted rows await approval."""
+
+    source = fields.String()
+    summary = fields.Nested(HoursSummary())
+
+
+class HoursImportDecision(Schema):
+    """An approval, rejection or reversal."""
+
+    action = fields.String(metadata={"description": "approve, reject or reverse"})
+    by = fields.String()
+    at = Instant()
+    reason = fields.String(allow_none=True)
+    time_credits = fields.Boolean()
+
+
+class HoursApproval(Schema):
+    """A submitted import. It returns to ``pending`` if the approver's own rows remain."""
+
+    id = fields.String(attribute="_id")
+    status = fields.String(validate=validate.OneOf(get_args(Status)))
+    organisation_id = fields.String()
+    source = fields.String()
+    file_name = fields.String()
+    submitters = fields.List(fields.String())
+    submitted_at = Instant()
+    summary = fields.Nested(HoursSummary())
+    decisions = fields.List(fields.Nested(HoursImportDecision()))
+    credited_people = fields.Integer()
+    credited_minutes = fields.Integer()
+    repeated_minutes = fields.Integer(metadata={"description": "credited by another import first"})
+
+
+class HoursApprovals(Schema):
+    """The submitted imports in the caller's scope, newest first."""
+
+    items = fields.List(fields.Nested(HoursApproval()))
+
+
+def blueprint(context: Context) -> Blueprint:
+    """Build the routes under /api/v1/imports/hours."""
+    store = context.store
+    routes = http.blueprint(
+        HoursImporter(context),
+        lambda key: store.organisations.get_active(key, field="organisation_id")["path"],
+        database=store.database,
+        clock=context.clock,
+        upload_schema=HoursList,
+        job_schema=HoursJob,
+    )
+
+    @routes.get("")
+    @allow("coordinator")
+    @routes.response(200, HoursApprovals())
+    def list_submitted() -> dict[str, list[HoursImport]]:
+        """List the submitted imports of earlier hours."""
+        return {"items": list_imports(store, current().paths("coordinator"))}
+
+    @routes.get("/<import_id>/approval")
+    @allow("coordinator")
+    @routes.response(200, HoursApproval())
+    def get_approval(import_id: str) -> HoursImport:
+        """Get the status of a submitted import, by the id of its job."""
+        return decisions.get_import(import_id, current(), context=context)
+
+    @routes.get("/<import_id>/rows")
+    @allow("coordinator")
+    @sends(routes, sheets.CSV)
+    def download_rows(import_id: str) -> Response:
+        """Download the submitted rows with the volunteers that they were matched to."""
+        record = decisions.get_import(import_id, current(), context=context)
+        data = rows_as_csv(record, current(), language(), context=context)
+        return http.file_response(data, "earlier-hours", "csv")
+
+    @routes.post("/<import_id>/approve")
+    @allow("coordinator")
+    @routes.arguments(HoursImportTerms(), required=False)
+    @routes.response(202, HoursApproval())
+    def approve(body: dict[str, bool], import_id: str) -> HoursImport:
+        """Approve an import that someone else submitted, except for your own hours."""
+        return decisions.approve_import(import_id, current(), context=context, **body)
+
+    @routes.post("/<import_id>/reject")
+    @allow("coordinator")
+    @routes.arguments(HoursImportReason())
+    @routes.response(200, HoursApproval())
+    def reject(body: dict[str, str], import_id: str) -> HoursImport:
+        """Reject or withdraw the rows that await approval."""
+        return decisions.reject_import(import_id, body["reason"], current(), context=context)
+
+    @routes.post("/<import_id>/reverse")
+    @allow("coordinator")
+    @routes.arguments(HoursImportReason())
+    @routes.response(202, HoursApproval())
+    def reverse(body: dict[str, str], import_id: str) -> HoursImport:
+        """Reverse all hours that an import credited."""
+        return decisions.reverse_import(import_id, body["reason"], current(), context=context)
+
+    return routes

@@ -1,0 +1,201 @@
+"""The stored form of an import, the errors of its approval, and the hours in a spreadsheet row."""
+
+from collections.abc import Collection, Iterable, Mapping
+from datetime import date, datetime
+from typing import Any, Literal, NamedTuple, NotRequired, TypedDict
+
+from shared.refusal import Conflict, Forbidden, Invalid
+
+Status = Literal["pending", "approving", "approved", "rejected", "reversing", "reversed"]
+
+YEARS = range(1990, 2060)
+YEAR_COLUMNS = {f"in_{year}": str(year) for year in YEARS}
+TOTAL_COLUMNS = ("recognised", "hours", "minutes", "total")
+"""A sheet uses its first matching column: beside 服务时长, 累计 is a running total."""
+UNDATED, YEAR, MONTH, DAY = 0, 4, 7, 10  # the length of a period's text
+_POSSIBLE_HOURS = {DAY: 24, MONTH: 31 * 24, YEAR: 366 * 24, UNDATED: 100_000}
+PLAUSIBLE_HOURS = {DAY: 12, MONTH: 250, YEAR: 1_500, UNDATED: 5_000}
+
+
+class EarlierRow(TypedDict):
+    """One amount from the spreadsheet."""
+
+    key: str  # a hash of the content and of its position among the volunteer's identical rows
+    date: str | None  # "2019-03-05", "2019-03" or "2019"
+    title: str | None
+    source: str
+    minutes: int
+    honorary: bool
+
+
+class VolunteerRows(TypedDict):
+    """One volunteer's rows in one import. They are approved, published and reversed together."""
+
+    _id: str  # "<import id>:<volunteer id>"
+    import_id: str
+    volunteer_id: str
+    status: Literal["pending", "approved", "reversed"]
+    approved_by: str | None
+    rows: list[EarlierRow]
+
+
+class YearTotal(TypedDict):
+    year: str | None
+    minutes: int
+
+
+class RowWarning(TypedDict):
+    """Rows that are imported, but should be checked first."""
+
+    kind: str
+    count: int
+    rows: str
+    zh: str
+    en: str
+
+
+class Summary(TypedDict):
+    """The totals of a file's new, valid rows."""
+
+    people: int
+    minutes: int
+    honorary_minutes: int
+    years: list[YearTotal]
+    warnings: list[RowWarning]
+
+
+class Decision(TypedDict):
+    action: Literal["approve", "reject", "reverse"]
+    by: str
+    at: datetime
+    reason: str | None
+    time_credits: NotRequired[bool]  # the approved hours also earn time credits
+
+
+class HoursImport(TypedDict):
+    """A submitted file. It has the id of its import job, and outlives that job."""
+
+    _id: str
+    organisation_id: str
+    organisation_path: str
+    source: str
+    file_name: str
+    submitters: list[str]  # the uploader, and whoever else confirmed the preview
+    submitted_at: datetime
+    summary: Summary
+    status: Status  # "pending" again after an approval that left out the approver's own rows
+    decisions: list[Decision]
+    credited_people: int
+    credited_minutes: int
+    repeated_minutes: int  # left out on approval, because another import had brought them
+
+
+class OwnImport(Forbidden):
+    zh = "不能审核自己提交的导入，请另一位管理员审核。"
+    en = "You cannot approve an import that you submitted. Ask another coordinator."
+
+
+class OwnImportedHours(Forbidden):
+    zh = "待审核的只有您本人的时长，请另一位管理员审核。"
+    en = "Only your own hours are awaiting approval. Ask another coordinator."
+
+
+class ImportNotSubmitted(Conflict):
+    zh = "这份表格尚未提交审核：仍在处理、仅作了检查，或有错误未导入。"
+    en = (
+        "This file has not been submitted for approval. It is still being processed, was only "
+        "checked, or has errors."
+    )
+
+
+class NothingToApprove(Conflict):
+    zh = "这份表格没有新的时长，无需审核。"
+    en = "This file has no new hours, so there is nothing to approve."
+
+
+class ImportDecided(Conflict):
+    zh, en = (
+        "这次导入已处理，请刷新查看。",
+        "This import has already been decided. Refresh the page.",
+    )
+
+
+class ImportNotCredited(Conflict):
+    zh, en = "这次导入没有可冲销的时长。", "This import has no credited hours to reverse."
+
+
+class HoursMissing(Invalid):
+    zh, en = "请填写时长；没有时长的填 0。", "Enter the hours, or 0 if there are none."
+
+
+class TotalDiffers(Invalid):
+    zh = "与各分项之和（{hours:g} 小时）不一致。请核对，或不导入其中一列。"
+    en = "This is not the sum of the other columns ({hours:g} h). Correct it or leave a column out."
+
+
+class YearDiffers(Invalid):
+    zh, en = "年份与服务日期不一致。", "The year does not match the date."
+
+
+class DateImpossible(Invalid):
+    zh = "服务日期不能晚于今天，也不能早于 {year} 年或本人出生日期。"
+    en = "The date cannot be in the future, before {year} or before the volunteer was born."
+
+
+class TooManyHours(Invalid):
+    zh = "超过 {hours} 小时，不可能在所填日期内完成。如为多日合计，日期请只填年份或月份。"
+    en = (
+        "More than {hours:,} hours is impossible for this date. If it is a total, enter only the "
+        "year or month."
+    )
+
+
+class Amount(NamedTuple):
+    """Minutes in a ``period``: "2019-03-05", "2019-03", "2019", or "" if it is not known."""
+
+    column: str
+    period: str
+    minutes: int
+
+
+def read_amounts(values: Mapping[str, Any], present: Collection[str]) -> list[Amount]:
+    """Return a row's non-zero amounts.
+
+    They come from its columns per year, or else its credit and honorary hours, or else
+    its total. Raises HoursMissing, TotalDiffers, YearDiffers.
+    """
+    period = values["date"] or values["year"] or ""
+    if not period.startswith(values["year"] or ""):
+        raise YearDiffers(field="year")
+
+    def amounts_in(names: Iterable[str]) -> list[Amount]:
+        filled = (name for name in names if values[name] is not None)
+        return [Amount(name, YEAR_COLUMNS.get(name, period), values[name]) for name in filled]
+
+    total = [name for name in TOTAL_COLUMNS if name in present][:1]
+    groups = ([name for name in present if name in YEAR_COLUMNS], ("credit", "honorary"), total)
+    statements = [amounts for amounts in map(amounts_in, groups) if amounts]
+    if not statements:
+        raise HoursMissing(field=total[0] if total else "hours")
+    parts, *others = statements
+    minutes = sum(part.minutes for part in parts)
+    for other in others:  # each part may have been rounded
+        if abs(sum(amount.minutes for amount in other) - minutes) > len(parts):
+            raise TotalDiffers(field=other[0].column, hours=round(minutes / 60, 2))
+    return [part for part in parts if part.minutes]
+
+
+def check_possible(amount: Amount, birth_date: str, today: date) -> None:
+    """Check that the hours fit their date. Raises DateImpossible, TooManyHours."""
+    period = amount.period
+    earliest = max(birth_date, str(YEARS[0]))[: len(period)]
+    if not earliest <= period <= today.isoformat():
+        column = amount.column if amount.column in YEAR_COLUMNS else "date"
+        raise DateImpossible(field=column, year=YEARS[0])
+    if amount.minutes > (hours := _POSSIBLE_HOURS[len(period)]) * 60:
+        raise TooManyHours(field=amount.column, hours=hours)
+
+
+def overlaps(period: str, others: Iterable[str]) -> bool:
+    """Return whether a period contains or lies within another. An unknown one overlaps all."""
+    return any(other.startswith(period) or period.startswith(other) for other in others)

@@ -1,0 +1,1 @@
+"""Read, approve and publish imports of earlier hours."""

@@ -1,0 +1,244 @@
+"""Approve, reject or reverse an import, and publish that to the hours service per volunteer.
+
+Each decision is one transaction. A background job then sends it to the hours service.
+
+Each batch is a transaction, so a restarted worker continues where the last one stopped.
+"""
+
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
+
+from pymongo.client_session import ClientSession
+
+from services.volunteers.context import Context
+from services.volunteers.earlier_hours.domain import (
+    Decision,
+    HoursImport,
+    ImportDecided,
+    ImportNotCredited,
+    ImportNotSubmitted,
+    NothingToApprove,
+    OwnImport,
+    OwnImportedHours,
+    Status,
+    VolunteerRows,
+)
+from services.volunteers.earlier_hours.operations.importer import HoursImporter
+from services.volunteers.earlier_hours.store import EarlierHours
+from shared.auth import Identity
+from shared.contracts.volunteers_imports import EarlierHoursDecided
+from shared.identity_numbers import redact
+from shared.imports import jobs
+from shared.imports.processing import run_next
+from shared.refusal import NotFound, Refusal
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
+
+PEOPLE_PER_BATCH, _ROWS_PER_BATCH = 50, 2_000
+
+
+def get_import(
+    import_id: str, by: Identity, *, context: Context, session: ClientSession | None = None
+) -> HoursImport:
+    """Return a completely submitted import.
+
+    Raises NotFound, OutOfScope, ImportNotSubmitted, NothingToApprove.
+    """
+    store = context.store
+    try:
+        job = jobs.get(store.database, HoursImporter.name, import_id)
+    except NotFound:  # jobs expire
+        job = None
+    record = store.earlier_hours.find(import_id, session)
+    if not (known := record or job):
+        raise NotFound
+    by.must_reach("coordinator", store.organisations.get(known["organisation_id"])["path"])
+    if job and (job["dry_run"] or job["state"] != "done"):
+        raise ImportNotSubmitted
+    if record is None:
+        raise NothingToApprove
+    return record
+
+
+def approval_obstacle(record: HoursImport, by: Identity, context: Context) -> Refusal | None:
+    """Return the reason why the caller cannot approve the import, if there is one."""
+    repository = context.store.earlier_hours
+    own = repository.record_ids([by.volunteer_id]).get(by.volunteer_id, [by.volunteer_id])
+    if set(own) & set(record["submitters"]):
+        return OwnImport()
+    if record["status"] != "pending":
+        return ImportDecided()
+    return None if repository.with_status(record["_id"], "pending", own, 1) else OwnImportedHours()
+
+
+def approve_import(
+    import_id: str, by: Identity, *, context: Context, time_credits: bool = False
+) -> HoursImport:
+    """Approve all rows but the caller's own. Raises OwnImport, OwnImportedHours, ImportDecided."""
+
+    def check(record: HoursImport) -> Status:
+        if obstacle := approval_obstacle(record, by, context):
+            raise obstacle
+        return "approving"
+
+    decision = Decision(
+        action="approve",
+        by=by.volunteer_id,
+        at=context.clock(),
+        reason=None,
+        time_credits=time_credits,
+    )
+    return _decide(import_id, decision, check, by, context)
+
+
+def reject_import(import_id: str, reason: str, by: Identity, *, context: Context) -> HoursImport:
+    """Discard the rows that await approval. The submitter may too. Raises ImportDecided."""
+
+    def check(record: HoursImport) -> Status:
+        if record["status"] != "pending":
+            raise ImportDecided
+        return "approved" if record["credited_people"] else "rejected"
+
+    decision = Decision(
+        action="reject", by=by.volunteer_id, at=context.clock(), reason=redact(reason)
+    )
+    return _decide(import_id, decision, check, by, context)
+
+
+def can_reverse(record: HoursImport) -> bool:
+    status = record["status"]
+    return status == "approving" or (status != "reversing" and record["credited_people"] > 0)
+
+
+def reverse_import(import_id: str, reason: str, by: Identity, *, context: Context) -> HoursImport:
+    """Reverse everything that the import credited. Raises ImportNotCredited."""
+
+    def check(record: HoursImport) -> Status:
+        if not can_reverse(record):
+            raise ImportNotCredited
+        return "reversing"
+
+    decision = Decision(
+        action="reverse", by=by.volunteer_id, at=context.clock(), reason=redact(reason)
+    )
+    return _decide(import_id, decision, check, by, context)
+
+
+def _decide(
+    import_id: str,
+    decision: Decision,
+    check: Callable[[HoursImport], Status],
+    by: Identity,
+    context: Context,
+) -> HoursImport:
+    """Save a decision. ``check`` refuses it or returns the import's new status."""
+    repository = context.store.earlier_hours
+
+    def write(session: ClientSession) -> HoursImport:
+        record = get_import(import_id, by, context=context, session=session)
+        if is_retry(record):
+            return record
+        repository.decide(import_id, check(record), decision, session)
+        if decision["action"] != "approve":
+            repository.delete_pending(import_id, session)
+        return repository.find(import_id, session) or record
+
+    return context.store.transaction(write)
+
+
+def import_hours(*, context: Context) -> None:
+    """Publish pending approvals and reversals, then validate the uploaded spreadsheets.
+
+    In that order, validation knows which rows have been imported already.
+    """
+    store = context.store
+    while True:
+        if store.earlier_hours.has_running():
+            store.transaction(partial(_publish_batch, context))
+        elif not run_next(HoursImporter(context), database=store.database, clock=context.clock):
+            return
+
+
+def _publish_batch(context: Context, session: ClientSession) -> None:
+    repository = context.store.earlier_hours
+    if not (record := repository.lock_running(session)):
+        return
+    step = _approve_batch if record["status"] == "approving" else _reverse_batch
+    groups = step(record, repository, session)
+    common = {
+        "import_id": record["_id"],
+        "organisation_id": record["organisation_id"],
+        "organisation_path": context.store.organisations.get(record["organisation_id"])["path"],
+        "source": record["source"],
+        "submitted_by": record["submitters"][0],
+        "reason": record["decisions"][-1]["reason"],
+        "time_credits": record["decisions"][-1].get("time_credits", False),
+    }
+    events = {
+        group["_id"]: outbox_entry(
+            EarlierHoursDecided,
+            group["volunteer_id"],
+            {
+                **common,
+                "volunteer_id": group["volunteer_id"],
+                "rows": group["rows"],
+                "approved_by": group["approved_by"],
+            },
+            at=context.clock(),
+        )
+        for group in groups
+    }
+    repository.save_step(record, groups, events, session)
+
+
+def _approve_batch(
+    record: HoursImport, repository: EarlierHours, session: ClientSession
+) -> list[VolunteerRows]:
+    """Approve the next volunteers' rows, except those that another import has brought since."""
+    key, approver = record["_id"], record["decisions"][-1]["by"]
+    own = repository.record_ids([approver]).get(approver, [approver])
+    groups = list(
+        _limit_rows(repository.with_status(key, "pending", own, PEOPLE_PER_BATCH, session))
+    )
+    if not groups:
+        has_own_rows = repository.with_status(key, "pending", [], 1, session)
+        record["status"] = "pending" if has_own_rows else "approved"
+    records = repository.record_ids([group["volunteer_id"] for group in groups])
+    imported = repository.approved_periods(records, session)
+    for group in groups:
+        group["status"], group["approved_by"] = "approved", approver
+        if (known := imported.get(group["volunteer_id"])) is None:  # erased since the upload
+            group["rows"] = []
+            continue
+        submitted = _minutes(group)
+        group["rows"] = [row for row in group["rows"] if row["key"] not in known]
+        record["credited_people"] += bool(group["rows"])
+        record["credited_minutes"] += _minutes(group)
+        record["repeated_minutes"] += submitted - _minutes(group)
+    return groups
+
+
+def _reverse_batch(
+    record: HoursImport, repository: EarlierHours, session: ClientSession
+) -> list[VolunteerRows]:
+    approved = repository.with_status(record["_id"], "approved", [], PEOPLE_PER_BATCH, session)
+    if not (groups := list(_limit_rows(approved))):
+        record["status"] = "reversed"
+    for group in groups:
+        group["status"] = "reversed"
+        record["credited_people"] -= 1
+        record["credited_minutes"] -= _minutes(group)
+    return groups
+
+
+def _limit_rows(groups: Sequence[VolunteerRows]) -> Iterator[VolunteerRows]:
+    """Yield volunteers' groups of rows until one transaction's worth is reached."""
+    rows = 0
+    for group in groups:
+        yield group
+        if (rows := rows + len(group["rows"])) >= _ROWS_PER_BATCH:
+            return
+
+
+def _minutes(group: VolunteerRows) -> int:
+    return sum(row["minutes"] for row in group["rows"])

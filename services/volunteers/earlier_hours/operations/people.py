@@ -1,0 +1,179 @@
+"""Find the volunteer that an imported row names. A name alone is never enough."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from typing import Any, NamedTuple
+
+from services.volunteers.context import Context
+from services.volunteers.people.domain import documents
+from services.volunteers.people.domain.documents import UNVERIFIED
+from shared.copies import number_variants
+from shared.identity_numbers import check_character
+from shared.phones import PhoneUnreadable, parse_phone
+from shared.refusal import Invalid
+from shared.storage.mongo import Document
+from shared.storage.names import normalise_name
+
+
+class DetailsInsufficient(Invalid):
+    zh = "请填写志愿者编号，或姓名加手机号或身份证号。"
+    en = "Enter the volunteer number, or the name with a phone or ID number."
+
+
+class NobodyMatches(Invalid):
+    zh = "所选组织内没有找到此人。请核对，或先导入志愿者。"
+    en = (
+        "No one in the selected organisation matches. Check the row, or import the volunteer first."
+    )
+
+
+class DetailsDisagree(Invalid):
+    zh = "姓名、编号和号码不属于同一位志愿者，请核对。"
+    en = "The name and numbers do not belong to the same volunteer. Check the row."
+
+
+class SeveralMatch(Invalid):
+    zh = "有多位志愿者同名且手机号相同，请补填身份证号或其中一个编号：{numbers}。"
+    en = "Several volunteers have this name and phone. Add the ID number or one of: {numbers}."
+
+
+class NamedPerson(NamedTuple):
+    """The cells that name a person."""
+
+    number: str | None
+    name: str | None
+    identity_number: str | None
+    phone: str | None
+
+    @classmethod
+    def from_values(cls, values: Mapping[str, Any]) -> "NamedPerson":
+        return cls(*(values.get(name) for name in cls._fields))
+
+
+class MatchedPerson(NamedTuple):
+    volunteer_id: str
+    birth_date: str
+    by_name_only: bool
+    record_ids: tuple[str, ...]
+    """The volunteer's id and those of the records merged into it."""
+
+
+class _Keys(NamedTuple):
+    """A row's normalised search values. ``indexes`` are keyed hashes of its ID number."""
+
+    number: str
+    phone: str
+    indexes: list[str]
+    birth_date: str | None
+
+
+class PersonFinder:
+    """Finds volunteers in the organisation at ``path`` or below it, with one query per batch."""
+
+    def __init__(self, context: Context, path: str) -> None:
+        self._context, self._path = context, path
+        self._results: dict[NamedPerson, MatchedPerson | Invalid] = {}
+        self._failures: set[NamedPerson] = set()
+
+    def look_up(self, people: Iterable[NamedPerson]) -> list[MatchedPerson]:
+        """Match a batch, and return the volunteers that it names."""
+        batch, keys = set(people), {}
+        self._forget_failures()
+        for named in [named for named in batch if named not in self._results]:
+            try:
+                keys[named] = self._keys_of(named)
+            except Invalid as error:
+                self._results[named] = error
+        holders: defaultdict[str, list[Document]] = defaultdict(list)
+        for record in self._context.store.earlier_hours.find_people(
+            [key.number for key in keys.values() if key.number],
+            [key.phone for key in keys.values() if key.phone],
+            [index for key in keys.values() for index in key.indexes],
+        ):
+            if record["holder"]["organisation_path"].startswith(self._path):
+                for value in (record["number"], record["phone"], *record["identity"]["indexes"]):
+                    holders[value].append(record)
+        self._results |= {named: _match(named, key, holders) for named, key in keys.items()}
+        results = (self._results[named] for named in batch)
+        return [result for result in results if isinstance(result, MatchedPerson)]
+
+    def require(self, named: NamedPerson) -> MatchedPerson:
+        """Return the match for a person of the current batch. Raises Invalid."""
+        result = self._results[named]
+        if isinstance(result, Invalid):
+            self._failures.add(named)
+            raise result
+        return result
+
+    def _forget_failures(self) -> None:
+        """Drop the raised errors, whose tracebacks hold on to their rows."""
+        while self._failures:
+            del self._results[self._failures.pop()]
+
+    def _keys_of(self, named: NamedPerson) -> _Keys:
+        if not (named.number or (named.name and (named.identity_number or named.phone))):
+            raise DetailsInsufficient(field="name")
+        try:
+            phone = parse_phone(named.phone, self._context.settings.phone_region)
+        except PhoneUnreadable:
+            if not (named.number or named.identity_number):
+                raise
+            phone = ""
+        readings = _read_document(named.identity_number) if named.identity_number else []
+        vault, born = self._context.store.vault, readings and readings[0].birth_date()
+        return _Keys(
+            number_variants(named.number or "")[-1],
+            phone,
+            [index for document in readings for index in vault.indexes(document)],
+            str(born) if born else None,
+        )
+
+
+def _read_document(number: str) -> list[documents.IdentityDocument]:
+    """Return every kind of document that the number can be. Raises DocumentMistyped."""
+    if re.fullmatch("[0-9]{15}", number):  # a first-generation card
+        number = f"{number[:6]}19{number[6:]}"
+        number += check_character(number)
+    readings = []
+    for kind in documents.KINDS:
+        with suppress(documents.DocumentMisspelt):
+            readings.append(documents.parse_document(kind, number))
+    if not readings:
+        raise documents.DocumentMistyped(field="identity_number")
+    return readings
+
+
+def _match(
+    named: NamedPerson, keys: _Keys, holders: Mapping[str, list[Document]]
+) -> MatchedPerson | Invalid:
+    """Match by number, else document, else phone: an old list may hold an old phone or number."""
+    by_document = [record for index in keys.indexes for record in holders.get(index, ())]
+    candidates = holders.get(keys.number)
+    if not candidates and named.name:
+        candidates = by_document or holders.get(keys.phone)
+    if not candidates:
+        return NobodyMatches(field="name" if named.name else "number")
+
+    def agrees(record: Document) -> bool:
+        holder = record["holder"]
+        names = {normalise_name(record["name"]), normalise_name(holder["name"])}
+        if named.name and normalise_name(named.name) not in names:
+            return False
+        if by_document:
+            return any(other["holder"]["_id"] == holder["_id"] for other in by_document)
+        has_no_document = holder["identity"]["kind"] == UNVERIFIED
+        return not keys.indexes or (
+            has_no_document and keys.birth_date in (None, holder["birth_date"])
+        )
+
+    matches = {record["holder"]["_id"]: record["holder"] for record in filter(agrees, candidates)}
+    if not matches:
+        return DetailsDisagree(field="name")
+    if len(matches) > 1:
+        numbers = sorted(person["number"] for person in matches.values())
+        return SeveralMatch(field="name", numbers=", ".join(numbers))
+    key, person = matches.popitem()
+    record_ids = (key, *person.get("merged_ids", ()))
+    return MatchedPerson(key, person["birth_date"], bool(person.get("by_name_only")), record_ids)

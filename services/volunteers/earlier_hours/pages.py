@@ -1,0 +1,93 @@
+"""Pages for reviewing, approving and reversing imports of earlier hours."""
+
+from flask import Response, request
+
+from services.volunteers.context import Context
+from services.volunteers.earlier_hours.api import HoursImportReason, HoursImportTerms, HoursSource
+from services.volunteers.earlier_hours.operations import decisions
+from services.volunteers.earlier_hours.views import list_imports, read_rows, rows_as_csv
+from shared.imports.http import file_response
+from shared.imports.pages import Begin
+from shared.pages import Both, Form, Pages, done, show, t
+from shared.refusal import Invalid
+from shared.web import allow, current
+from shared.web.problems import language
+
+UPLOAD_URL = "/office/people/import-hours"
+UPLOAD_TITLE = Both("导入历史时长", "Import earlier hours")
+TEMPLATES = "earlier_hours"
+_URL = f"{UPLOAD_URL}/records"
+_TITLE = Both("历史时长审核", "Review earlier hours")
+_PAGE_SIZE = 50
+
+
+class HoursUpload(Begin, HoursSource):
+    """The upload form's fields other than the files."""
+
+
+def pages(context: Context) -> Pages:
+    """Build the list of submitted imports and the page of each."""
+    routes = Pages("earlier_hours", __name__, url_prefix=_URL)
+
+    @routes.get("")
+    @allow("coordinator")
+    def list_submitted() -> Response:
+        records = list_imports(context.store, current().paths("coordinator"))
+        return show(
+            f"{TEMPLATES}/list.html",
+            title=str(_TITLE),
+            back=(UPLOAD_URL, str(UPLOAD_TITLE)),
+            records=sorted(records, key=lambda record: record["status"] != "pending"),
+            href=_URL,
+        )
+
+    @routes.route("/<string:import_id>", methods=["GET", "POST"])
+    @allow("coordinator")
+    def review(import_id: str) -> Response:
+        by, form, href = current(), Form(), f"{_URL}/{import_id}"
+        record = decisions.get_import(import_id, by, context=context)
+        if form.sent and form.attempt(lambda: _decide(import_id, form, context)):
+            return done(href, "已处理。", "Decision saved.")
+        if request.args.get("format") == "csv":
+            data = rows_as_csv(record, by, language(), context=context)
+            return file_response(data, "earlier-hours", "csv")
+        running, after = (
+            record["status"] in ("approving", "reversing"),
+            request.args.get("after", ""),
+        )
+        rows = (
+            [] if running else list(read_rows(record, by, after, _PAGE_SIZE + 1, context=context))
+        )
+        last = rows[-2].group["volunteer_id"] if len(rows) > _PAGE_SIZE else ""
+        staff = [*record["submitters"], *(decision["by"] for decision in record["decisions"])]
+        return show(
+            f"{TEMPLATES}/review.html",
+            title=t("历史时长：", "Earlier hours: ") + record["source"],
+            status=form.status,
+            back=(_URL, str(_TITLE)),
+            form=form,
+            record=record,
+            running=running,
+            organisation=context.store.organisations.get(record["organisation_id"])["name"],
+            names=context.store.people.names(staff),
+            obstacle=decisions.approval_obstacle(record, by, context),
+            can_reverse=decisions.can_reverse(record),
+            rows=rows[:_PAGE_SIZE],
+            href=href,
+            next_href=last and f"{href}?after={last}",
+            first_href=after and href,
+        )
+
+    return routes
+
+
+def _decide(import_id: str, form: Form, context: Context) -> object:
+    action = request.form.get("decision", "")
+    if action == "approve":
+        return decisions.approve_import(
+            import_id, current(), context=context, **form.load(HoursImportTerms())
+        )
+    decide = {"reject": decisions.reject_import, "reverse": decisions.reverse_import}.get(action)
+    if decide is None:
+        raise Invalid
+    return decide(import_id, form.load(HoursImportReason())["reason"], current(), context=context)

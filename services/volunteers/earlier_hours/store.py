@@ -1,0 +1,205 @@
+"""Imports of earlier hours (``hour_imports``) and each volunteer's rows (``earlier_hours``).
+
+See earlier_hours/domain.py for the documents. They hold no names, phones or ID numbers.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import cast
+
+from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
+from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
+
+from services.volunteers.earlier_hours.domain import (
+    Decision,
+    EarlierRow,
+    HoursImport,
+    Status,
+    VolunteerRows,
+)
+from services.volunteers.people.store import people
+from services.volunteers.people.store.service_records import CREDITS
+from shared.storage.mongo import Db, Document
+from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
+from shared.storage.repeats import push_command_id
+
+IMPORTS, ROWS = "hour_imports", "earlier_hours"
+INDEXES = {
+    IMPORTS: [IndexModel("status")],
+    ROWS: [
+        IndexModel([("import_id", ASCENDING), ("status", ASCENDING)]),
+        IndexModel("volunteer_id"),
+        outbox_index(),
+    ],
+}
+_RUNNING = {"status": {"$in": ["approving", "reversing"]}}
+_PERSON_FIELDS = (
+    *("number", "name", "phone", "birth_date", "identity.kind", "identity.indexes"),
+    *("organisation_path", "by_name_only", "merged_into", "merged_ids"),
+)
+
+
+class EarlierHours:
+    """The repository of imported hours, from submission to reversal."""
+
+    def __init__(self, database: Db) -> None:
+        self._imports = cast("Collection[HoursImport]", database[IMPORTS])
+        self._rows = cast("Collection[VolunteerRows]", database[ROWS])
+        self._people, self._credits = database[people.COLLECTION], database[CREDITS]
+
+    def find_people(
+        self, numbers: Sequence[str], phones: Sequence[str], indexes: Sequence[str]
+    ) -> list[Document]:
+        """Find the records with any of these keys. ``holder`` is the survivor of any merges."""
+        keys = {"number": numbers, "phone": phones, "identity.indexes": indexes}
+        if not (
+            alternatives := [{name: {"$in": values}} for name, values in keys.items() if values]
+        ):
+            return []
+        present, records = {"closed": {"$ne": "erased"}}, []
+        for record in self._people.find({"$or": alternatives, **present}, _PERSON_FIELDS):
+            holder: Document | None = record
+            while holder and (survivor := holder.get("merged_into")):
+                holder = self._people.find_one({"_id": survivor, **present}, _PERSON_FIELDS)
+            if holder:
+                records.append({**record, "holder": holder})
+        return records
+
+    def record_ids(self, volunteer_ids: Sequence[str]) -> dict[str, list[str]]:
+        """Map each volunteer to all records of the same person. Erased people are left out."""
+        fields = ("merged_into", "merged_ids", "closed")
+        result = {}
+        for record in self._people.find({"_id": {"$in": volunteer_ids}}, fields):
+            holder = record
+            while survivor := holder.get("merged_into"):
+                holder = self._people.find_one({"_id": survivor}, fields) or {"_id": survivor}
+            if holder.get("closed") != "erased":
+                result[record["_id"]] = [holder["_id"], *holder.get("merged_ids", ())]
+        return result
+
+    def recorded_days(self, volunteer_ids: Sequence[str]) -> dict[str, list[str]]:
+        """Return the days on which these volunteers have checked-in or back-entered hours."""
+        query = {"volunteer_id": {"$in": volunteer_ids}, "imported": False, "minutes": {"$gt": 0}}
+        group = {"_id": "$volunteer_id", "days": {"$addToSet": "$day"}}
+        rows = self._credits.aggregate([{"$match": query}, {"$group": group}])
+        return {row["_id"]: row["days"] for row in rows}
+
+    def known_ledger_entries(self, journal_ids: Sequence[str]) -> dict[str, str]:
+        """Map those ids that name entries of this installation's ledger to their volunteers.
+
+        Reversed imports are left out, because a corrected file may bring those hours again.
+        """
+        entry_ids = {key: key.rpartition("-")[0] for key in journal_ids}
+        query = {
+            "_id": {"$in": list(entry_ids.values())},
+            "$nor": [{"imported": True, "minutes": 0}],
+        }
+        rows = self._credits.find(query, ["volunteer_id"]) if entry_ids else ()
+        owners = {row["_id"]: row["volunteer_id"] for row in rows}
+        return {key: owners[entry] for key, entry in entry_ids.items() if entry in owners}
+
+    def approved_periods(
+        self, records: Mapping[str, Sequence[str]], session: ClientSession | None = None
+    ) -> dict[str, dict[str, str]]:
+        """Return each volunteer's imported periods by row key, across their ``records``."""
+        stored: dict[str, dict[str, str]] = {key: {} for ids in records.values() for key in ids}
+        query = {"volunteer_id": {"$in": list(stored)}, "status": "approved"}
+        for group in self._rows.find(
+            query, ["volunteer_id", "rows.key", "rows.date"], session=session
+        ):
+            stored[group["volunteer_id"]] |= {
+                row["key"]: row["date"] or "" for row in group["rows"]
+            }
+        return {
+            volunteer_id: {key: period for other in ids for key, period in stored[other].items()}
+            for volunteer_id, ids in records.items()
+        }
+
+    def submit(
+        self, record: HoursImport, rows: Mapping[str, list[EarlierRow]], session: ClientSession
+    ) -> None:
+        """Append rows by volunteer, creating the import with its first batch."""
+        key = record["_id"]
+        self._imports.update_one(
+            {"_id": key}, {"$setOnInsert": record}, upsert=True, session=session
+        )
+        pending = {"import_id": key, "status": "pending", "approved_by": None}
+        writes = [
+            UpdateOne(
+                {"_id": f"{key}:{volunteer_id}"},
+                {
+                    "$setOnInsert": {**pending, "volunteer_id": volunteer_id},
+                    "$push": {"rows": {"$each": own_rows}},
+                },
+                upsert=True,
+            )
+            for volunteer_id, own_rows in rows.items()
+        ]
+        self._rows.bulk_write(writes, session=session)
+
+    def find(self, import_id: str, session: ClientSession | None = None) -> HoursImport | None:
+        return self._imports.find_one({"_id": import_id}, session=session)
+
+    def list_imports(self, status: Status | None = None) -> list[HoursImport]:
+        """List the imports, newest first."""
+        rows = self._imports.find({"status": status} if status else {})
+        return list(rows.sort([("submitted_at", DESCENDING), ("_id", DESCENDING)]))
+
+    def rows_of(self, import_id: str, after: str = "", limit: int = 0) -> Iterator[VolunteerRows]:
+        """Yield an import's rows in the order of volunteer ids, starting ``after`` one."""
+        query = {"_id": {"$gt": f"{import_id}:{after}", "$lt": f"{import_id};"}}
+        return self._rows.find(query, {FIELD: 0}, limit=limit).sort("_id")
+
+    def with_status(
+        self,
+        import_id: str,
+        status: str,
+        excluding: Sequence[str],
+        limit: int,
+        session: ClientSession | None = None,
+    ) -> list[VolunteerRows]:
+        query = {"import_id": import_id, "status": status, "volunteer_id": {"$nin": excluding}}
+        return list(self._rows.find(query, {FIELD: 0}, limit=limit, session=session))
+
+    def decide(
+        self, import_id: str, status: Status, decision: Decision, session: ClientSession
+    ) -> None:
+        update = {"$set": {"status": status}, "$push": {"decisions": decision, **push_command_id()}}
+        self._imports.update_one({"_id": import_id}, update, session=session)
+
+    def delete_pending(self, import_id: str, session: ClientSession) -> None:
+        self._rows.delete_many({"import_id": import_id, "status": "pending"}, session=session)
+
+    def has_running(self) -> bool:
+        return self._imports.find_one(_RUNNING, ["_id"]) is not None
+
+    def lock_running(self, session: ClientSession) -> HoursImport | None:
+        """Return the next import to publish, reversals first.
+
+        Writing to all running imports makes concurrent workers conflict, so that two imports never
+        credit the same row.
+        """
+        self._imports.update_many(_RUNNING, {"$inc": {"locks": 1}}, session=session)
+        order = [("status", DESCENDING), ("_id", ASCENDING)]
+        return self._imports.find_one(_RUNNING, sort=order, session=session)
+
+    def save_step(
+        self,
+        record: HoursImport,
+        groups: Sequence[VolunteerRows],
+        events: Mapping[str, OutboxEntry],
+        session: ClientSession,
+    ) -> None:
+        """Save a locked import and its changed rows. A group without rows is deleted."""
+        self._imports.replace_one({"_id": record["_id"]}, record, session=session)
+        if emptied := [group["_id"] for group in groups if not group["rows"]]:
+            self._rows.delete_many({"_id": {"$in": emptied}}, session=session)
+        writes = [
+            UpdateOne(
+                {"_id": group["_id"]}, {"$set": group, "$push": {FIELD: events[group["_id"]]}}
+            )
+            for group in groups
+            if group["rows"]
+        ]
+        if writes:
+            self._rows.bulk_write(writes, session=session)

@@ -1,0 +1,69 @@
+"""List imports of earlier hours and their rows, for coordinators."""
+
+from collections.abc import Iterator, Sequence
+from itertools import islice
+from typing import NamedTuple
+
+from services.volunteers.context import Context
+from services.volunteers.earlier_hours.domain import HoursImport, Status, VolunteerRows
+from services.volunteers.store import Store
+from shared.auth import Identity
+from shared.tables import write_csv
+
+_BATCH_SIZE = 500
+_HEADINGS = {
+    "zh": ("志愿者编号", "姓名", "服务日期", "活动名称", "服务时长（分钟）", "荣誉时数", "来源"),
+    "en": ("Volunteer number", "Name", "Date", "Activity", "Minutes", "Honorary hours", "Source"),
+}
+
+
+class NamedRows(NamedTuple):
+    number: str
+    name: str
+    group: VolunteerRows
+
+
+def list_imports(
+    store: Store, paths: Sequence[str], status: Status | None = None
+) -> list[HoursImport]:
+    """List the imports of organisations that are now within ``paths``, newest first."""
+    records = store.earlier_hours.list_imports(status)
+    in_scope = {
+        key
+        for key in {record["organisation_id"] for record in records}
+        if store.organisations.get(key)["path"].startswith(tuple(paths))
+    }
+    return [record for record in records if record["organisation_id"] in in_scope]
+
+
+def read_rows(
+    record: HoursImport, by: Identity, after: str = "", limit: int = 0, *, context: Context
+) -> Iterator[NamedRows]:
+    """Yield the import's rows by volunteer, and note the read in their access logs."""
+    store = context.store
+    groups = store.earlier_hours.rows_of(record["_id"], after, limit)
+    while batch := list(islice(groups, _BATCH_SIZE)):
+        ids = [group["volunteer_id"] for group in batch]
+        store.accesses.record(by.volunteer_id, ids, "hours", context.clock())
+        people = {person["_id"]: person for person in store.people.find_many(ids, "number", "name")}
+        for group in batch:
+            person = people[group["volunteer_id"]]
+            yield NamedRows(person["number"], person["name"], group)
+
+
+def rows_as_csv(record: HoursImport, by: Identity, language: str, *, context: Context) -> bytes:
+    """Return every row of the import, with headings that the import reads."""
+    rows = (
+        (
+            number,
+            name,
+            row["date"],
+            row["title"],
+            row["minutes"],
+            round(row["minutes"] / 60, 3) if row["honorary"] else None,
+            row["source"],
+        )
+        for number, name, group in read_rows(record, by, context=context)
+        for row in group["rows"]
+    )
+    return write_csv(_HEADINGS[language], rows)

@@ -1,0 +1,1 @@
+"""Move in and out: import and export organisations, volunteers, teams and qualifications."""

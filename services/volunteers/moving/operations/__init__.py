@@ -1,0 +1,1 @@
+"""One importer for each kind of record, and the exports in the same columns."""

@@ -1,0 +1,110 @@
+"""Export organisations, volunteers, teams and qualifications in the columns of their imports."""
+
+from collections import defaultdict
+from collections.abc import Iterator
+
+from services.volunteers.context import Context
+from services.volunteers.moving.operations import organisations, qualifications, teams
+from services.volunteers.moving.store import iter_people
+from services.volunteers.people.domain.attributes import list_qualifications
+from services.volunteers.people.domain.documents import UNVERIFIED
+from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.registration import domain as registration_domain
+from services.volunteers.store import Store
+from shared.contracts.volunteer_fields import WEEKLY_SLOTS
+from shared.exports.archive import Cells, ExportTable, without
+from shared.exports.exporter import Exporter, ExportScope
+
+_IDENTITY_COLUMNS = ("identity_kind", "identity_number", "identity_country")
+_PEOPLE_PER_LOG_ENTRY = 1000
+
+
+def build_exporter(context: Context) -> Exporter:
+    store = context.store
+    return Exporter(
+        "volunteers",
+        lambda scope: _Tables(scope, context).build(),
+        store.organisations.find,
+        store.people.find,
+        store.database,
+        context.clock,
+    )
+
+
+class _Tables:
+    """One export. The pass over the volunteers collects the rows of the tables after it."""
+
+    def __init__(self, scope: ExportScope, context: Context) -> None:
+        self._scope, self._store, self._clock = scope, context.store, context.clock
+        self._names = context.store.import_lookups.organisation_names(scope.organisation_id)
+        self._members: dict[str, list[tuple[str, str]]] = defaultdict(list)
+        self._qualifications: list[Cells] = []
+
+    def build(self) -> Iterator[ExportTable]:
+        yield ExportTable("organisations", organisations.COLUMNS, self._organisations())
+        hidden = () if self._scope.identity_numbers else _IDENTITY_COLUMNS
+        columns = without(registration_domain.COLUMNS, "team", "source", "external_id", *hidden)
+        yield ExportTable("volunteers", columns, self._volunteers())
+        yield ExportTable("teams", teams.COLUMNS, self._teams())
+        columns = without(qualifications.COLUMNS, "phone", "identity_number")
+        yield ExportTable("qualifications", columns, self._qualifications)
+
+    def _organisations(self) -> Iterator[Cells]:
+        for node in self._names.descendants():
+            yield {
+                **node,
+                "parent_id": self._names.label(node["path"].removesuffix(f"{node['_id']}/")),
+            }
+
+    def _volunteers(self) -> Iterator[Cells]:
+        scope, exported = self._scope, []
+        for person in iter_people(self._store.database, scope.organisation_id):
+            exported.append(person["_id"])
+            self._collect(person)
+            yield {
+                **person,
+                **{f"guardian_{key}": value for key, value in (person["guardian"] or {}).items()},
+                **(_identity_cells(person, self._store) if scope.identity_numbers else {}),
+                "consent": bool(person["consents"]),
+                "organisation": self._names.label(person["organisation_path"]),
+                "availability": [WEEKLY_SLOTS[slot][0] for slot in person.get("availability", ())],
+            }
+        action = "move_out_identity" if scope.identity_numbers else "move_out"
+        for start in range(0, len(exported), _PEOPLE_PER_LOG_ENTRY):
+            batch = exported[start : start + _PEOPLE_PER_LOG_ENTRY]
+            self._store.accesses.record(scope.by, batch, action, self._clock())
+
+    def _collect(self, person: Volunteer) -> None:
+        for team_id in person["team_ids"] if person["status"] == "active" else ():
+            self._members[team_id].append((person["_id"], f"{person['name']} {person['number']}"))
+        expiries = {(held["name"], held["until"] or "长期") for held in list_qualifications(person)}
+        self._qualifications += [
+            {
+                "name": person["name"],
+                "number": person["number"],
+                "qualifications": name,
+                "until": until,
+            }
+            for name, until in sorted(expiries)
+        ]
+
+    def _teams(self) -> Iterator[Cells]:
+        for team in self._store.teams.iter_in_subtree(self._scope.path):
+            if team["status"] != "active":
+                continue
+            cells = {
+                "name": team["name"],
+                "organisation": self._names.label(team["organisation_path"]),
+            }
+            for person_id, text in self._members.get(team["_id"], [("", "")]):
+                yield cells | {"leaders" if person_id in team["leader_ids"] else "members": text}
+
+
+def _identity_cells(person: Volunteer, store: Store) -> Cells:
+    if person["identity"]["kind"] == UNVERIFIED:
+        return {}
+    document = store.vault.decrypt(person["identity"], person["_id"])
+    number = document.number
+    if number.isdigit() and number.endswith("000"):  # would look truncated by a spreadsheet
+        number = f"{number[:6]} {number[6:]}"
+    return dict(zip(_IDENTITY_COLUMNS, (document.kind, number, document.country), strict=True))

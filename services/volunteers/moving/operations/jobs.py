@@ -1,0 +1,23 @@
+"""The worker job that runs this service's imports."""
+
+from collections.abc import Callable
+
+from services.volunteers.context import Context
+from services.volunteers.moving.operations.organisations import OrganisationImporter
+from services.volunteers.moving.operations.qualifications import QualificationImporter
+from services.volunteers.moving.operations.teams import TeamImporter
+from services.volunteers.moving.operations.volunteers import VolunteerImporter
+from shared.imports.base import run_pending
+from shared.imports.importer import Importer
+
+IMPORTERS: tuple[Callable[[Context], Importer], ...] = (
+    OrganisationImporter,
+    VolunteerImporter,
+    TeamImporter,
+    QualificationImporter,
+)
+
+
+def run_imports(*, context: Context) -> None:
+    """Run all pending jobs, first those that others depend on."""
+    run_pending(IMPORTERS, context, context.store.database, context.clock)

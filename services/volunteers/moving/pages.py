@@ -1,0 +1,185 @@
+"""The Move in and Move out pages for all services, and the pages of this service's imports."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from typing import NamedTuple
+
+from flask import Response, request
+
+from services.volunteers.context import Context
+from services.volunteers.earlier_hours import pages as earlier_hours_pages
+from services.volunteers.earlier_hours.operations.importer import HoursImporter
+from services.volunteers.moving.operations.exports import build_exporter
+from services.volunteers.moving.operations.organisations import OrganisationImporter
+from services.volunteers.moving.operations.qualifications import QualificationImporter
+from services.volunteers.moving.operations.teams import TeamImporter
+from services.volunteers.moving.operations.volunteers import VolunteerImporter
+from services.volunteers.organisations import views as organisations_views
+from services.volunteers.organisations.pages import picker
+from shared.exports.routes import MoveOutPeopleArgs, download
+from shared.exports.routes import pages as export_pages
+from shared.imports import pages as imports
+from shared.imports.importer import Importer
+from shared.pages import Both, Form, Pages, show, t
+from shared.web import allow, current
+
+
+class Step(NamedTuple):
+    href: str
+    title: Both
+    about: Both
+
+
+STEPS = (
+    Step(
+        "/office/organisations/import",
+        Both("组织机构", "Organisations"),
+        Both(
+            "镇街和村社区，上级在前。须由系统管理员导入。",
+            "Towns and villages, each after its parent. This needs an administrator.",
+        ),
+    ),
+    Step(
+        "/office/people/import",
+        Both("志愿者", "Volunteers"),
+        Both(
+            "没有手机的也可导入。名单中有服务队一列的，请先导入服务队名称。",
+            "A phone is optional. If the list has a team column, import the team names first.",
+        ),
+    ),
+    Step(
+        "/office/teams/import",
+        Both("服务队", "Teams"),
+        Both(
+            "名称、队长和队员。再次导入只会补充人员。",
+            "Names, leaders and members. Importing again only adds people.",
+        ),
+    ),
+    Step(
+        "/office/people/import-hours",
+        Both("历史时长", "Earlier hours"),
+        Both(
+            "经另一位管理员审核后，计入时长、星级和服务证明。",
+            "They count for stars and certificates once a second coordinator approves them.",
+        ),
+    ),
+    Step(
+        "/office/people/import-qualifications",
+        Both("资格", "Qualifications"),
+        Both("急救员等资格及其有效期。", "First aid and others, with their expiry dates."),
+    ),
+    Step(
+        "/office/records/import-trainings",
+        Both("培训记录", "Training records"),
+        Both("每人每次培训一行。", "One row per person and training."),
+    ),
+    Step(
+        "/office/records/import-honours",
+        Both("荣誉", "Honours"),
+        Both("每人每项荣誉一行。", "One row per person and honour."),
+    ),
+    Step(
+        "/desk/places/import",
+        Both("阵地", "Venues"),
+        Both(
+            "妇女之家、儿童之家、志愿服务站和家长学校。",
+            "Women's and children's homes, service stations and parenting schools.",
+        ),
+    ),
+    Step(
+        "/office/activities/import",
+        Both("历年活动", "Past activities"),
+        Both(
+            "含志愿者人数、受益人数和款物。“已结束的活动”请填“归档”。",
+            "With volunteers, people reached, goods and money. Set “Past activities” to “archive”.",
+        ),
+    ),
+)
+
+
+def overview_pages(
+    context: Context, organisations: Callable[[], list[tuple[str, str]]]
+) -> list[Pages]:
+    """Build /office/move-in and /office/move-out."""
+    routes, exporter = Pages("moving", __name__, url_prefix="/office"), build_exporter(context)
+
+    @routes.get("/move-in")
+    @allow("coordinator")
+    def move_in() -> Response:
+        return show("moving/move_in.html", title=t("数据迁入", "Move in"), steps=STEPS)
+
+    @routes.route("/move-out", methods=["GET", "POST"])
+    @allow("coordinator")
+    def move_out() -> Response:
+        options = dict(organisations())
+        chosen = request.values.get("organisation_id", "")
+        chosen = chosen if chosen in options else next(iter(options), "")
+        form = Form({"organisation_id": chosen})
+        if form.sent and form.attempt(lambda: download(exporter, form.load(MoveOutPeopleArgs()))):
+            archive: Response = form.result
+            return archive
+        return show(
+            "moving/move_out.html",
+            title=t("数据迁出", "Move out"),
+            status=form.status,
+            form=form,
+            options=options,
+            chosen=chosen,
+            is_administrator=current().has("administrator"),
+        )
+
+    return [routes, export_pages(exporter)]
+
+
+def pages(context: Context) -> list[Pages]:
+    """Build the shared import pages for each importer, and Move in and Move out."""
+
+    def scope_of(organisation_id: str) -> str:
+        path: str = context.store.organisations.get_active(
+            organisation_id, field="organisation_id"
+        )["path"]
+        return path
+
+    def organisation_options() -> list[tuple[str, str]]:
+        """List the caller's organisations; for a large scope only its roots (rows can override)."""
+        paths = current().paths("coordinator")
+        choice = picker.build_picker(context.store, Form(), paths)
+        roots = organisations_views.list_roots(context.store, paths) if choice.searched else []
+        return [(root["organisation_id"], root["name"]) for root in roots] or choice.options
+
+    config = imports.ImportPageConfig(
+        importer=VolunteerImporter(context),
+        href="/office/people/import",
+        title=Both("导入志愿者", "Import volunteers"),
+        back=("/office/people", Both("志愿者", "Volunteers")),
+        scope_of=scope_of,
+        organisations=organisation_options,
+        database=context.store.database,
+        clock=context.clock,
+    )
+    hours = replace(
+        config,
+        importer=HoursImporter(context),
+        href=earlier_hours_pages.UPLOAD_URL,
+        title=earlier_hours_pages.UPLOAD_TITLE,
+        form_schema=earlier_hours_pages.HoursUpload,
+        templates=earlier_hours_pages.TEMPLATES,
+    )
+    others: list[tuple[Importer, str, Both]] = [
+        (
+            OrganisationImporter(context),
+            "/office/organisations/import",
+            Both("导入组织机构", "Import organisations"),
+        ),
+        (TeamImporter(context), "/office/teams/import", Both("导入服务队", "Import teams")),
+        (
+            QualificationImporter(context),
+            "/office/people/import-qualifications",
+            Both("导入资格", "Import qualifications"),
+        ),
+    ]
+    configs = [config, hours] + [
+        replace(config, importer=importer, href=href, title=title, back=imports.MOVE_IN)
+        for importer, href, title in others
+    ]
+    return [*map(imports.pages, configs), *overview_pages(context, organisation_options)]

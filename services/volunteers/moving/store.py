@@ -1,0 +1,108 @@
+"""Batch queries for the imports and the full data export."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import date
+from typing import cast
+
+from pymongo.client_session import ClientSession
+
+from services.volunteers.organisations.store import tree
+from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX, starts_with
+from services.volunteers.people.domain.documents import UNVERIFIED
+from services.volunteers.people.store.people import COLLECTION
+from services.volunteers.records.domain.types import Organisation, Team, Volunteer
+from services.volunteers.teams import store as teams_store
+from shared.imports.organisations import OrganisationNames
+from shared.people.directory import Directory
+from shared.storage.mongo import Db
+
+_MATCHED_FIELDS = ("name", "number", "sex", "birth_date", "phone", "by_name_only")
+
+
+class ImportLookups:
+    """Batch lookups for detecting duplicates in an import."""
+
+    def __init__(self, database: Db) -> None:
+        self._people = database[COLLECTION]
+        self._organisations, self._teams = (
+            database[tree.COLLECTION],
+            database[teams_store.COLLECTION],
+        )
+
+    def imported(self, keys: Sequence[str]) -> set[str]:
+        """Return the external keys that have already been imported."""
+        query = {"imported.key": {"$in": list(keys)}}
+        return {row["imported"]["key"] for row in self._people.find(query, {"imported": 1})}
+
+    def holders(self, keys: Sequence[str]) -> dict[str, Volunteer]:
+        """Map document indexes, numbers and other systems' ids to the people who hold them."""
+        fields = ("identity.indexes", "imported.key", "number")
+        query = {"$or": [{field: {"$in": list(keys)}} for field in fields]}
+        return {
+            key: cast(Volunteer, row)
+            for row in self._people.find(query, [*fields, *_MATCHED_FIELDS])
+            for key in (
+                row["number"],
+                *row["identity"]["indexes"],
+                *row.get("imported", {}).values(),
+            )
+        }
+
+    def entered_by_name(self, organisation_id: str) -> list[Volunteer]:
+        """List the people of a subtree who were entered on site and still lack a document."""
+        query = {"identity.kind": UNVERIFIED, "status": "active", "ancestors": organisation_id}
+        rows = self._people.find({**query, "by_name_only": True}, _MATCHED_FIELDS)
+        return cast(list[Volunteer], list(rows))
+
+    def phone_counts(self, phones: Iterable[str]) -> dict[str, int]:
+        """Count the accounts per phone number, excluding volunteers who have left."""
+        query = {"phone": {"$in": list(phones)}, "status": {"$ne": "left"}}
+        count = {"_id": "$phone", "count": {"$sum": 1}}
+        rows = self._people.aggregate([{"$match": query}, {"$group": count}])
+        return {row["_id"]: row["count"] for row in rows}
+
+    def numbers_taken(self, numbers: Sequence[str]) -> set[str]:
+        """Return the volunteer numbers that are already in use."""
+        rows = self._people.find({"number": {"$in": list(numbers)}}, {"number": 1})
+        return {row["number"] for row in rows}
+
+    def directory(self, path: str, today: date) -> Directory:
+        return Directory(self._people, [path], today, include_former=True)
+
+    def people(self, ids: Sequence[str], session: ClientSession | None = None) -> list[Volunteer]:
+        rows = self._people.find({"_id": {"$in": list(ids)}}, WITHOUT_OUTBOX, session=session)
+        return cast(list[Volunteer], list(rows))
+
+    def team(
+        self, organisation_id: str, name: str, session: ClientSession | None = None
+    ) -> Team | None:
+        """Return the organisation's own active team of this name."""
+        query = {"organisation_id": organisation_id, "name": name, "status": "active"}
+        return cast(Team | None, self._teams.find_one(query, WITHOUT_OUTBOX, session=session))
+
+    def organisation_names(self, root_id: str) -> OrganisationNames[Organisation]:
+        """Load an organisation and its descendants."""
+        root = self._organisations.find_one({"_id": root_id}, ["path"])
+        rows = (
+            self._organisations.find({"path": starts_with(root["path"])}, WITHOUT_OUTBOX)
+            if root
+            else ()
+        )
+        return OrganisationNames(cast(Iterable[Organisation], rows), root_id)
+
+    def organisation_keys(self, keys: Sequence[str]) -> set[str]:
+        """Return the area codes and "<parent id>|<name>" keys that active organisations have."""
+        parents = list({key.partition("|")[0] for key in keys})
+        alternatives = [
+            {"parent_id": {"$in": parents}},
+            {"code": {"$in": list(keys), "$type": "string"}},
+        ]
+        rows = self._organisations.find({"status": "active", "$or": alternatives}, WITHOUT_OUTBOX)
+        stored = {key for row in rows for key in (row["code"], f"{row['parent_id']}|{row['name']}")}
+        return stored.intersection(keys)
+
+
+def iter_people(database: Db, organisation_id: str) -> Iterator[Volunteer]:
+    """Yield everyone, including former volunteers, except merged and erased records."""
+    query = {"ancestors": organisation_id, "merged_into": None, "erased_at": None}
+    return cast(Iterator[Volunteer], database[COLLECTION].find(query, WITHOUT_OUTBOX))

@@ -1,0 +1,1 @@
+"""This service's parts of the office's start page and search."""

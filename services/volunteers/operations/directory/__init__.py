@@ -1,1 +1,0 @@
-"""Use cases of the volunteer directory: search, export and group messages."""

@@ -1,1 +1,0 @@
-"""Import hours from earlier records: read the spreadsheet, approve it and reverse it."""

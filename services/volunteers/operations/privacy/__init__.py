@@ -1,1 +1,0 @@
-"""Data downloads, account deletion and recorded deaths."""

@@ -1,0 +1,1 @@
+"""The organisation tree: cities, counties, towns, villages, grids and units."""

@@ -1,0 +1,1 @@
+"""Rules for the tree, and pasted lists of organisations."""

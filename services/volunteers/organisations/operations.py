@@ -1,0 +1,241 @@
+"""Add, rename, move, close and reopen organisations. Moves and closures cascade to descendants."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from pymongo.client_session import ClientSession
+
+from services.volunteers.context import Context
+from services.volunteers.organisations.domain.outlines import (
+    CodeDiffers,
+    Line,
+    check_level,
+    level_below,
+    line_error,
+    parse_outline,
+)
+from services.volunteers.organisations.domain.tree import (
+    MAX_DESCENDANTS,
+    OrganisationMerged,
+    ParentClosed,
+    TooManyBelow,
+    build_path,
+    check_move,
+    check_placement,
+    parse_area_code,
+    record_move,
+)
+from services.volunteers.organisations.store.queries import changed_fields
+from services.volunteers.organisations.store.tree import is_district
+from services.volunteers.records.domain.types import Organisation, OrganisationChanges
+from services.volunteers.store import Store
+from shared.auth import Identity
+from shared.ids import command_id, id_from, new_id
+from shared.refusal import Refusal
+
+BATCH_SIZE = 500
+_MAX_BATCHES = 40  # then the job releases its lease and the next run continues
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NewOrganisation:
+    """Input for a new organisation. ``code`` is a GB/T 2260 code, extended to 9 digits for towns
+    and 12 for villages.
+    """
+
+    name: str
+    level: str
+    parent_id: str
+    code: str | None = None
+
+
+def add_organisation(
+    details: NewOrganisation, *, actor: Identity, context: Context
+) -> Organisation:
+    """Create and return an organisation.
+
+    Raises OutOfScope, NoSuchOrganisation, LevelMisplaced, CodeUnknown, OrganisationExists.
+    """
+    node_id = command_id()
+
+    def work(session: ClientSession) -> Organisation:
+        context.store.organisations.lock(session)
+        if existing := context.store.organisations.find(node_id, session):
+            return existing
+        parent = context.store.organisations.get_active(
+            details.parent_id, session, field="parent_id"
+        )
+        actor.must_reach("administrator", parent["path"])
+        check_placement(details.level, parent)
+        code = parse_area_code(details.level, details.code, is_district)
+        node = new_node(node_id, details.name, details.level, code, parent, context.clock())
+        context.store.organisations.insert(node, node["created_at"], session)
+        return node
+
+    return context.store.transaction(work)
+
+
+def new_node(
+    node_id: str, name: str, level: str, code: str | None, parent: Organisation | None, at: datetime
+) -> Organisation:
+    """Build the document for a new organisation."""
+    return {
+        "_id": node_id,
+        "name": name,
+        "level": level,
+        "code": code,
+        "parent_id": parent["_id"] if parent else None,
+        "path": build_path(node_id, parent),
+        "status": "active",
+        "revision": 1,
+        "created_at": at,
+    }
+
+
+def add_outline(text: str, parent_id: str, *, actor: Identity, context: Context) -> int:
+    """Create the listed organisations in one transaction and return how many are new.
+
+    Existing names are skipped, so a list can be resubmitted. Raises OutOfScope, NoSuchOrganisation,
+    TooManyLines, LineRefused.
+    """
+    lines = parse_outline(text)
+
+    def work(session: ClientSession) -> int:
+        context.store.organisations.lock(session)
+        top = context.store.organisations.get_active(parent_id, session, field="rows")
+        actor.must_reach("administrator", top["path"])
+        ancestors, created = [top], 0
+        for line in lines:
+            parent = ancestors[line.depth]
+            node = context.store.organisations.find_child(parent["_id"], line.name, session)
+            try:
+                if node is None:
+                    node, created = _create_from_line(line, parent, context, session), created + 1
+                elif parse_area_code(node["level"], line.code, is_district) not in (
+                    None,
+                    node.get("code"),
+                ):
+                    raise CodeDiffers
+            except Refusal as error:
+                raise line_error(line.number, line.name, error) from error
+            ancestors[line.depth + 1 :] = [node]
+        return created
+
+    try:
+        return context.store.transaction(work)
+    except Refusal as refusal:
+        refusal.field = "rows"
+        raise
+
+
+def _create_from_line(
+    line: Line, parent: Organisation, context: Context, session: ClientSession
+) -> Organisation:
+    level = level_below(parent["level"], line.unit)
+    check_placement(level, parent)
+    check_level(line, level)
+    code = parse_area_code(level, line.code, is_district)
+    key = id_from(parent["_id"], line.name, new_id())
+    node = new_node(key, line.name, level, code, parent, context.clock())
+    context.store.organisations.insert(node, node["created_at"], session)
+    return node
+
+
+def change_organisation(
+    organisation_id: str, patch: Mapping[str, Any], *, actor: Identity, context: Context
+) -> Organisation:
+    """Apply a partial update of name, code, parent_id or status and return the organisation.
+
+    Descendants are moved or closed in the same transaction. Within seconds their events are
+    published and the paths of volunteers, teams and roles are updated. Raises OutOfScope,
+    MovedUnderItself, LevelMisplaced, ParentClosed, TooManyBelow, OrganisationExists,
+    OrganisationMerged.
+    """
+
+    def work(session: ClientSession) -> Organisation:
+        context.store.organisations.lock(session)
+        at = context.clock()
+        node = context.store.organisations.get(organisation_id, session)
+        actor.must_reach("administrator", node["path"])
+        updates: OrganisationChanges = {}
+        for key in ("name", "status"):
+            if key in patch:
+                updates[key] = patch[key]
+        if "code" in patch:
+            updates["code"] = parse_area_code(node["level"], patch["code"], is_district)
+        if patch.get("parent_id", node["parent_id"]) != node["parent_id"]:
+            parent = context.store.organisations.get_active(
+                patch["parent_id"], session, field="parent_id"
+            )
+            actor.must_reach("administrator", parent["path"])
+            check_move(
+                node, parent, context.store.organisations.levels_below(node["path"], session)
+            )
+            updates |= move_changes(node, parent, context)
+        if patch.get("all_years"):
+            updates["former_parents"] = []
+        if node.get("merger") and (
+            "former_parents" in updates or updates.get("status") == "active"
+        ):
+            raise OrganisationMerged
+        if updates.get("status") == "active":
+            _check_parent_open({**node, **updates}, context.store, session)
+        changes = changed_fields(node, updates)
+        if not changes:
+            return node
+        _cascade(node, changes, context.store, session)
+        return context.store.organisations.change(node, changes, at=at, session=session)
+
+    changed = context.store.transaction(work)
+    publish_cascaded_changes(context=context, rounds=1)
+    return changed
+
+
+def _cascade(
+    node: Organisation, changes: OrganisationChanges, store: Store, session: ClientSession
+) -> None:
+    path, closing = changes.get("path", node["path"]), changes.get("status") == "closed"
+    if not closing and path == node["path"]:
+        return
+    if (
+        store.organisations.count_below(node["path"], MAX_DESCENDANTS + 1, session)
+        > MAX_DESCENDANTS
+    ):
+        raise TooManyBelow(most=MAX_DESCENDANTS)
+    store.organisations.cascade(node["path"], path, closing=closing, session=session)
+
+
+def move_changes(
+    node: Organisation, parent: Organisation | None, context: Context
+) -> OrganisationChanges:
+    """Return the fields that put a node under ``parent``, leaving earlier years where they were."""
+    changes: OrganisationChanges = {
+        "parent_id": parent["_id"] if parent else None,
+        "path": build_path(node["_id"], parent),
+        "moved_from": [*node.get("moved_from", ()), {"path": node["path"], "at": context.clock()}],
+    }
+    if node["parent_id"]:
+        history = node.get("former_parents", ())
+        changes["former_parents"] = record_move(history, node["parent_id"], context.today.year)
+    return changes
+
+
+def _check_parent_open(node: Organisation, store: Store, session: ClientSession) -> None:
+    if node["parent_id"] is None:
+        return
+    if store.organisations.get(node["parent_id"], session)["status"] != "active":
+        raise ParentClosed(field="status")
+
+
+def publish_cascaded_changes(*, context: Context, rounds: int = _MAX_BATCHES) -> int:
+    """Publish pending changes in batches and return their number. Safe to interrupt."""
+    published = 0
+    for _ in range(rounds):
+        published += (
+            count := context.store.organisations.publish_pending(BATCH_SIZE, context.clock())
+        )
+        if count < BATCH_SIZE:
+            break
+    return published

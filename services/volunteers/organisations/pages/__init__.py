@@ -1,0 +1,1 @@
+"""Browse and edit organisations, and pick one in a form."""

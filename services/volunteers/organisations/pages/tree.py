@@ -1,0 +1,255 @@
+"""Pages to browse, add, rename, move, close and reopen organisations."""
+
+from collections.abc import Callable, Sequence
+from typing import Any
+
+from flask import Response, request
+from marshmallow import fields
+
+from services.volunteers.context import Context
+from services.volunteers.organisations import views as organisations_views
+from services.volunteers.organisations.api import NewOrganisationInput
+from services.volunteers.organisations.domain.tree import LEVELS, check_placement
+from services.volunteers.organisations.operations import (
+    NewOrganisation,
+    add_organisation,
+    add_outline,
+    change_organisation,
+)
+from services.volunteers.organisations.pages import picker
+from services.volunteers.organisations.views import OrganisationView
+from services.volunteers.records.domain.types import Organisation
+from services.volunteers.records.pages import labels
+from services.volunteers.store import Store
+from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.refusal import Refusal
+from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
+from shared.web.schemas import Id, Input, PastedText, Text
+
+_MAX_TREE_ROWS = 300
+Change = Callable[[str, dict[str, Any]], Organisation]
+
+
+class NamePage(Input):
+    """The form for an organisation's name and optional area code."""
+
+    name = Text(required=True, max=100)
+    code = Text(allow_none=True, max=20)
+
+
+class MovePage(Input):
+    """The form for selecting a new parent."""
+
+    organisation_id = Id(required=True)
+    all_years = fields.Boolean(load_default=False)
+
+
+class ListPage(Input):
+    """The bulk form. See domain.outlines for the list format."""
+
+    rows = PastedText(required=True, max=20_000)
+
+
+def pages(context: Context) -> Pages:
+    """Build the /office/organisations blueprint."""
+    routes = Pages("organisations", __name__, url_prefix="/office/organisations")
+
+    def change(organisation_id: str, fields: dict[str, Any]) -> Organisation:
+        return change_organisation(organisation_id, fields, actor=current(), context=context)
+
+    _add_read_routes(routes, context.store)
+    _add_edit_routes(routes, context.store, change)
+    _add_move_route(routes, context.store, change)
+    _add_create_routes(routes, context)
+    return routes
+
+
+def _add_read_routes(routes: Pages, store: Store) -> None:
+    @routes.get("")
+    @allow("coordinator")
+    def show_tree() -> Response:
+        """Show the organisation tree in the caller's scope, or search results."""
+        query = request.args.get("q", "").strip()[:100]
+        paths = current().paths("coordinator")
+        rows = (
+            organisations_views.search_organisations(store, query, paths, limit=100)
+            if query
+            else _tree_rows(store, paths)
+        )
+        return show(
+            "organisations/organisations.html",
+            title=t("组织机构", "Organisations"),
+            back=("/office/people", t("志愿者", "Volunteers")),
+            query=query,
+            rows=rows,
+            trails=organisations_views.build_breadcrumbs(store, rows) if query else {},
+            top=min((row["path"].count("/") for row in rows), default=0),
+            levels=labels.LEVELS,
+        )
+
+    @routes.get("/<string:organisation_id>")
+    @allow("coordinator")
+    def show_organisation(organisation_id: str) -> Response:
+        """Show an organisation and its direct children."""
+        node = organisations_views.serialise_organisation(store.organisations.get(organisation_id))
+        children = [
+            child
+            for status in ("active", "closed")
+            for child in organisations_views.list_children(store, organisation_id, status)
+        ]
+        return show(
+            "organisations/organisation.html",
+            title=node["name"],
+            back=("/office/organisations", t("组织机构", "Organisations")),
+            node=node,
+            below=children,
+            trail=organisations_views.list_ancestors(store, node),
+            levels=labels.LEVELS,
+            can_edit=current().reaches("administrator", node["path"]),
+        )
+
+
+def _tree_rows(store: Store, paths: Sequence[str]) -> list[OrganisationView]:
+    """Return the subtrees at ``paths``, parents first, or only their roots if they are large."""
+    roots = organisations_views.list_roots(store, paths)
+    nodes = organisations_views.list_subtrees(
+        store, [root["organisation_id"] for root in roots], limit=_MAX_TREE_ROWS + 1
+    )
+    return nodes if len(nodes) <= _MAX_TREE_ROWS else roots
+
+
+def _add_edit_routes(routes: Pages, store: Store, change: Change) -> None:
+    @routes.route("/<string:organisation_id>/rename", methods=["GET", "POST"])
+    @allow("administrator")
+    def rename(organisation_id: str) -> Response:
+        """Edit the name or area code."""
+        lock_for_edit(organisation_id)
+        node = get_managed_organisation(organisation_id, store)
+        form = EditForm({"name": node["name"], "code": node["code"]}, record=node)
+        if form.sent and form.attempt(lambda: change(organisation_id, form.load(NamePage()))):
+            return _redirect_after_save(organisation_id)
+        return show(
+            "organisations/rename.html",
+            title=t("修改名称或区划代码", "Edit name or area code"),
+            status=form.status,
+            back=(f"/office/organisations/{organisation_id}", node["name"]),
+            form=form,
+            code=True,
+        )
+
+    @routes.post("/<string:organisation_id>/close")
+    @allow("administrator")
+    def close(organisation_id: str) -> Response:
+        """Close the subtree to new volunteers and teams. Existing records are kept."""
+        change(organisation_id, {"status": "closed"})
+        return _redirect_after_save(organisation_id)
+
+    @routes.post("/<string:organisation_id>/open")
+    @allow("administrator")
+    def reopen(organisation_id: str) -> Response:
+        """Reopen a closed organisation."""
+        change(organisation_id, {"status": "active"})
+        return _redirect_after_save(organisation_id)
+
+
+def _add_move_route(routes: Pages, store: Store, change: Change) -> None:
+    @routes.route("/<string:organisation_id>/move", methods=["GET", "POST"])
+    @allow("administrator")
+    def move(organisation_id: str) -> Response:
+        """Move an organisation and its subtree to another parent."""
+        lock_for_edit(organisation_id)
+        node = get_managed_organisation(organisation_id, store)
+        form = EditForm({"organisation_id": node["parent_id"]}, record=node)
+
+        def submit() -> Organisation:
+            values = form.load(MovePage())
+            return change(organisation_id, {"parent_id": values.pop("organisation_id"), **values})
+
+        if picker.submit_unless_search(form, submit):
+            return _redirect_after_save(organisation_id)
+        if errors := form.errors.pop("parent_id", None):
+            form.errors["organisation_id"] = errors
+        return show(
+            "organisations/organisation_move.html",
+            title=t("调整上级组织", "Change parent organisation"),
+            status=form.status,
+            back=(f"/office/organisations/{organisation_id}", node["name"]),
+            form=form,
+            node=node,
+            choice=picker.build_picker(store, form, current().paths("administrator")),
+        )
+
+
+def get_managed_organisation(organisation_id: str, store: Store) -> Organisation:
+    """Return an organisation the caller administers. Raises UnknownOrganisation, OutOfScope."""
+    node = store.organisations.get(organisation_id)
+    current().must_reach("administrator", node["path"])
+    return node
+
+
+def _redirect_after_save(organisation_id: str) -> Response:
+    url = f"/office/organisations/{organisation_id}"
+    return done(url, "组织已修改。", "The organisation has been updated.")
+
+
+def _add_create_routes(routes: Pages, context: Context) -> None:
+    @routes.route("/<string:organisation_id>/add", methods=["GET", "POST"])
+    @allow("administrator")
+    def add(organisation_id: str) -> Response:
+        """Add one sub-organisation."""
+        parent = get_managed_organisation(organisation_id, context.store)
+        allowed_levels = [level for level in LEVELS if _is_level_allowed(level, parent)]
+        form = Form({"level": allowed_levels[0] if allowed_levels else ""})
+
+        def submit() -> Organisation:
+            details = NewOrganisation(**form.load(NewOrganisationInput()))
+            return add_organisation(details, actor=current(), context=context)
+
+        if form.sent and form.attempt(submit):
+            return done(
+                f"/office/organisations/{organisation_id}", "已添加。", "Organisation added."
+            )
+        return show(
+            "organisations/organisation_new.html",
+            title=t("添加下级组织", "Add a sub-organisation"),
+            status=form.status,
+            back=(f"/office/organisations/{organisation_id}", parent["name"]),
+            form=form,
+            parent=parent,
+            levels=labels.options(labels.LEVELS, allowed_levels),
+        )
+
+    @routes.route("/<string:organisation_id>/list", methods=["GET", "POST"])
+    @allow("administrator")
+    def add_in_bulk(organisation_id: str) -> Response:
+        """Add sub-organisations from a typed or pasted list."""
+        parent = get_managed_organisation(organisation_id, context.store)
+        form = Form()
+
+        def submit() -> int:
+            text = form.load(ListPage())["rows"]
+            return add_outline(text, organisation_id, actor=current(), context=context)
+
+        if form.sent and form.attempt(submit):
+            return done(
+                "/office/organisations",
+                f"已添加 {form.result} 个组织。",
+                f"Organisations added: {form.result}.",
+            )
+        return show(
+            "organisations/organisation_list.html",
+            title=t("批量添加组织", "Add organisations in bulk"),
+            status=form.status,
+            back=(f"/office/organisations/{organisation_id}", parent["name"]),
+            form=form,
+            parent=parent,
+        )
+
+
+def _is_level_allowed(level: str, parent: Organisation) -> bool:
+    try:
+        check_placement(level, parent)
+    except Refusal:
+        return False
+    return True

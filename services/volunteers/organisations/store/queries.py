@@ -1,0 +1,82 @@
+"""Helpers shared by the repositories: optimistic locking, query conditions and paging."""
+
+import random
+import re
+import time
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any, TypeVar, cast
+
+from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
+from pymongo.cursor import Cursor
+
+from services.volunteers.organisations.domain.tree import split_path
+from shared import paging
+from shared.refusal import Changed
+from shared.storage.mongo import Document
+from shared.storage.outbox import OutboxEntry
+from shared.storage.repeats import push_command_id
+
+Result = TypeVar("Result")
+Record = TypeVar("Record", bound=Mapping[str, Any])
+
+_MAX_RETRIES = 8
+WITHOUT_OUTBOX = {"outbox": 0}
+
+
+def save(
+    collection: Collection[Record],
+    record: Record,
+    changes: Mapping[str, Any],
+    events: Sequence[OutboxEntry],
+    session: ClientSession | None = None,
+) -> Record:
+    """Write ``changes`` and ``events`` if the revision is unchanged; return the updated record.
+
+    Raises Changed, and DuplicateKeyError from unique indexes.
+    """
+    updates = {**changes, "revision": record["revision"] + 1}
+    update = {"$set": updates, "$push": {"outbox": {"$each": list(events)}, **push_command_id()}}
+    result = collection.update_one(
+        {"_id": record["_id"], "revision": record["revision"]}, update, session=session
+    )
+    if not result.matched_count:
+        raise Changed()
+    return cast(Record, {**record, **updates})
+
+
+def with_event(record: Record, event: OutboxEntry) -> Record:
+    """Return a new record with its first event in the outbox, ready to insert."""
+    return cast(Record, {**record, "outbox": [event]})
+
+
+def changed_fields(record: Mapping[str, object], updates: Record) -> Record:
+    """Return the updates that differ from the stored values."""
+    return cast(Record, {key: value for key, value in updates.items() if record.get(key) != value})
+
+
+def fetch_page(results: Cursor[Record], limit: int, *keys: str) -> tuple[list[Record], str | None]:
+    """Return a page of sorted results and the next cursor, which encodes the sort ``keys``."""
+    rows = list(results.limit(limit + 1))
+    has_more, rows = len(rows) > limit, rows[:limit]
+    return rows, paging.encode([rows[-1][key] for key in keys]) if has_more else None
+
+
+def within(paths: Sequence[str]) -> Document:
+    """Build a filter for the volunteers or teams in these subtrees. "/" matches all."""
+    return {} if "/" in paths else {"ancestors": {"$in": [split_path(path)[-1] for path in paths]}}
+
+
+def starts_with(text: str) -> dict[str, str]:
+    """Build a prefix condition that can use an index."""
+    return {"$regex": "^" + re.escape(text)}
+
+
+def retry_on_conflict(work: Callable[[], Result]) -> Result:
+    """Retry ``work`` with backoff on write conflicts. Raises Changed after the last attempt."""
+    for attempt in range(_MAX_RETRIES):
+        try:
+            return work()
+        except Changed:
+            time.sleep(random.uniform(0, 0.005 * 2**attempt))
+    return work()

@@ -1,0 +1,174 @@
+"""A volunteer's qualifications, links to guardians, and credited minutes by year, month and day.
+
+Anyone can register with any name and phone number, so only a coordinator creates a link.
+"""
+
+import re
+from bisect import bisect_left
+from calendar import monthrange
+from collections import Counter
+from collections.abc import Callable, Iterable, Sequence
+from datetime import date, timedelta
+from typing import Literal, TypedDict
+
+from services.volunteers.people.domain.volunteers import clean_tags
+from services.volunteers.records.domain.types import (
+    QualificationExpiry,
+    ServiceTotals,
+    Volunteer,
+    VolunteerChanges,
+)
+from shared.dates import ADULT_AGE, age_on
+from shared.refusal import Conflict, Forbidden, Invalid
+
+MAX_CHILDREN = 8  # their ids must fit the guardian's access token
+
+
+class Qualification(QualificationExpiry):
+    source: Literal["attested", "course"]
+
+
+class ExpiryUnmatched(Invalid):
+    """Raised when an expiry date is repeated or belongs to no attested qualification."""
+
+    zh = "“{name}”不在已认定的资格中，或填写了多个有效期。"
+    en = "“{name}” is not an attested qualification, or has more than one expiry date."
+
+
+def list_qualifications(person: Volunteer) -> list[Qualification]:
+    """Return the attested and earned qualifications by name, including expired ones."""
+    expiry = {entry["name"]: entry["until"] for entry in person.get("qualification_expiry", ())}
+    held = [
+        Qualification(name=name, until=expiry.get(name), source="attested")
+        for name in person["qualifications"]
+    ]
+    held += [{**entry, "source": "course"} for entry in person.get("earned", ())]
+    return sorted(held, key=lambda entry: entry["name"])
+
+
+def attest(person: Volunteer, name: str, until: str | None) -> VolunteerChanges:
+    """Return the changes that add a qualification or replace its expiry. Raises TooManyWords."""
+    expiry = [entry for entry in person.get("qualification_expiry", ()) if entry["name"] != name]
+    names = [*person["qualifications"], name]
+    return replace_attested(person, names, [*expiry, {"name": name, "until": until}])
+
+
+def replace_attested(
+    person: Volunteer, names: Sequence[str], expiry: Sequence[QualificationExpiry] | None = None
+) -> VolunteerChanges:
+    """Return the changes that set the attested qualifications.
+
+    Without ``expiry``, those that remain keep their dates. Raises TooManyWords, ExpiryUnmatched.
+    """
+    attested, stored = clean_tags(names, field="qualifications"), person.get("qualification_expiry")
+    if expiry is None:
+        expiry = [entry for entry in stored or () if entry["name"] in attested]
+    dated_names = [entry["name"] for entry in expiry]
+    for name in dated_names:
+        if name not in attested or dated_names.count(name) > 1:
+            raise ExpiryUnmatched(field="qualification_expiry", name=name)
+    changes: VolunteerChanges = {"qualifications": attested}
+    dated = sorted((entry for entry in expiry if entry["until"]), key=lambda entry: entry["name"])
+    if dated or stored:
+        changes["qualification_expiry"] = dated
+    return changes
+
+
+class OwnGuardianLink(Forbidden):
+    zh = "不能确认自己的监护关系，请由另一位管理员办理。"
+    en = "You cannot confirm your own guardian link. Ask another coordinator."
+
+
+class NotAChild(Conflict):
+    zh = "只能为未满18周岁、状态正常的志愿者关联监护人。"
+    en = "A guardian can only be linked to an active volunteer under 18."
+
+
+class GuardianIneligible(Conflict):
+    zh = "监护人须年满18周岁，且账号状态正常。"
+    en = "A guardian must be 18 or over and have an active account."
+
+
+class TooManyChildren(Conflict):
+    zh = "一位监护人最多关联{limit}个孩子，请先解除不再需要的关联。"
+    en = "A guardian can be linked to at most {limit} children. Remove a link first."
+
+
+def is_minor(person: Volunteer, today: date) -> bool:
+    return age_on(date.fromisoformat(person["birth_date"]), today) < ADULT_AGE
+
+
+def check_link(child: Volunteer, guardian: Volunteer, linked_children: int, today: date) -> None:
+    """Raise NotAChild, GuardianIneligible or TooManyChildren."""
+    if child["status"] != "active" or not is_minor(child, today):
+        raise NotAChild()
+    if guardian["status"] != "active" or is_minor(guardian, today):
+        raise GuardianIneligible()
+    if linked_children >= MAX_CHILDREN:
+        raise TooManyChildren(limit=MAX_CHILDREN)
+
+
+class Credit(TypedDict):
+    """The minutes that the ledger currently credits for one attendance or imported entry."""
+
+    _id: str  # of the attendance or imported entry
+    volunteer_id: str
+    journal_id: str  # a later journal sorts higher
+    day: str | None  # local; an imported entry may have only a month or year, or no date
+    minutes: int  # 0 once reversed
+    imported: bool
+
+
+def sum_credits(entries: Iterable[tuple[str | None, int]]) -> ServiceTotals | None:
+    """Total (day, minutes) pairs. Return None if no minutes are credited."""
+    total, periods, last = 0, Counter[str](), ""
+    for day, minutes in entries:
+        total += minutes
+        if day and minutes:
+            last = max(last, day)
+            periods.update(dict.fromkeys((day[:4], day[:7]), minutes))
+    if not total:
+        return None
+    return {
+        "minutes": total,
+        "last": last or None,
+        "periods": dict(sorted(periods.items())),
+    }
+
+
+def encode_days(entries: Iterable[tuple[str | None, int]]) -> str:
+    """Return the minutes by date as one text that an index can hold: "2025 600,2026-05-20 90"."""
+    days = Counter[str]()
+    for day, minutes in entries:
+        if day and minutes:
+            days[day] += minutes
+    return ",".join(f"{day} {days[day]}" for day in sorted(days))
+
+
+def range_total(first: date, last: date) -> Callable[[str], int]:
+    """Return a function that sums the encoded days, months and years wholly in the range."""
+    start, end = lower_bound(first.isoformat()), (last + timedelta(days=1)).isoformat()
+    unfinished = (end[:4], end[:7])
+
+    def total(days: str) -> int:
+        entries, result = days.split(","), 0
+        for entry in entries[bisect_left(entries, start) : bisect_left(entries, end)]:
+            day, _, minutes = entry.partition(" ")
+            if day not in unfinished:
+                result += int(minutes)
+        return result
+
+    return total
+
+
+def lower_bound(day: str) -> str:
+    """Shorten 2025-01-01 to 2025, so that a range includes hours dated only by year or month."""
+    return re.sub(r"(-01)+$", "", day)
+
+
+def period_key(first: date, last: date) -> str | None:
+    """Return the key in ``periods`` if the range is exactly one calendar year or month."""
+    if (first, last) == (date(first.year, 1, 1), date(first.year, 12, 31)):
+        return f"{first:%Y}"
+    month_end = first.replace(day=monthrange(first.year, first.month)[1])
+    return f"{first:%Y-%m}" if first.day == 1 and last == month_end else None

@@ -1,0 +1,160 @@
+"""Rules for granting and revoking roles. Each role applies to one organisation subtree."""
+
+from collections.abc import Iterable
+from datetime import datetime, timedelta
+
+from services.volunteers.records.domain.types import (
+    RoleChange,
+    RoleGrant,
+    Volunteer,
+    VolunteerChanges,
+)
+from shared.refusal import Conflict, Forbidden
+
+ROLES = ("organiser", "coordinator", "administrator")
+_GRANTABLE_ROLES = {
+    "organiser": frozenset[str](),
+    "coordinator": frozenset({"organiser"}),
+    "administrator": frozenset(ROLES),
+}
+
+_ROLE_OVERHEAD = 8  # quotes and brackets per serialised role
+_MAX_ROLES_SIZE = 5_100
+"""The size budget for roles in an access token, enough for 42 villages. Servers limit headers to
+8,190 bytes and browsers may limit cookies to 4,096.
+"""
+
+_SECOND_FACTOR_GRACE = timedelta(days=14)
+
+
+class RoleNotYours(Forbidden):
+    """Raised when the caller may not grant or revoke this role in this organisation."""
+
+    zh = "您无权在该组织授予或撤销此角色。"
+    en = "You do not have permission to assign or remove this role in this organisation."
+
+
+class OwnRole(Forbidden):
+    """Raised when the caller tries to grant themselves a role."""
+
+    zh = "不能给自己授予角色，请由其他管理员操作。"
+    en = "You cannot assign a role to yourself. Ask another administrator."
+
+
+class RanksAbove(Forbidden):
+    """Raised when the target account has a role that the caller could not revoke."""
+
+    zh = "对方的权限不低于您，您不能操作此账号。"
+    en = "You cannot edit this account because it has roles that you cannot manage."
+
+
+class LastAdministrator(Conflict):
+    """Raised when the root organisation would be left without an administrator."""
+
+    zh = "这是最高层级的最后一位系统管理员，请先任命接任者。"
+    en = "This is the only top-level administrator. Appoint another one first."
+
+
+class TooManyRoles(Conflict):
+    """Raised when another role would make the access token too large."""
+
+    zh = "该用户的角色数量已达上限。请在这些组织共同的上级授予一个角色。"
+    en = (
+        "This person has reached the limit on roles. Assign a single role in the parent "
+        "organisation instead."
+    )
+
+
+def can_grant(grants: Iterable[RoleGrant], role: str, path: str) -> bool:
+    """Return whether ``grants`` allow granting or revoking ``role`` at ``path``."""
+    return any(
+        path.startswith(grant["organisation_path"]) and role in _GRANTABLE_ROLES[grant["role"]]
+        for grant in grants
+    )
+
+
+def check_can_grant(grants: Iterable[RoleGrant], role: str, path: str) -> None:
+    """Raise RoleNotYours unless ``grants`` allow managing ``role`` at ``path``."""
+    if not can_grant(grants, role, path):
+        raise RoleNotYours(field="role")
+
+
+def check_rank(actor: Volunteer, other: Volunteer) -> None:
+    """Raise RanksAbove unless the actor owns the account or could revoke all its roles.
+
+    This stops a coordinator from suspending an administrator or taking over their account with a
+    sign-in code.
+    """
+    if actor["_id"] == other["_id"]:
+        return
+    for grant in other["grants"]:
+        if not can_grant(actor["grants"], grant["role"], grant["organisation_path"]):
+            raise RanksAbove()
+
+
+def history_entry(name: str, role: RoleGrant, *, by: str | None, at: datetime) -> RoleChange:
+    """Build a role history entry. ``name`` is "given" or "taken"."""
+    return {
+        "step": name,
+        "role": role["role"],
+        "organisation_id": role["organisation_id"],
+        "by": by,
+        "at": at,
+    }
+
+
+def history(person: Volunteer) -> list[RoleChange]:
+    """Return the append-only role history, oldest first.
+
+    Entries are synthesised for current roles that predate the history.
+    """
+    entries = person.get("role_history", [])
+    recorded = {(entry["role"], entry["organisation_id"]) for entry in entries}
+    older = [
+        history_entry("given", grant, by=grant["by"], at=grant["at"])
+        for grant in person["grants"]
+        if (grant["role"], grant["organisation_id"]) not in recorded
+    ]
+    return sorted([*older, *entries], key=lambda entry: entry["at"])
+
+
+def revocation_changes(
+    person: Volunteer, remaining: list[RoleGrant], *, by: str, at: datetime
+) -> VolunteerChanges:
+    """Return the field updates that revoke all roles except ``remaining``."""
+    revoked = [
+        history_entry("taken", grant, by=by, at=at)
+        for grant in person["grants"]
+        if grant not in remaining
+    ]
+    return {"grants": remaining, "role_history": [*history(person), *revoked]}
+
+
+def is_second_factor_overdue(person: Volunteer, at: datetime) -> bool:
+    """Return whether a coordinator or administrator lacks 2FA after the grace period."""
+    grant_times = [grant["at"] for grant in person["grants"] if grant["role"] != "organiser"]
+    return (
+        bool(grant_times)
+        and at - min(grant_times) > _SECOND_FACTOR_GRACE
+        and not person.get("second_factor")
+    )
+
+
+def with_role(grants: list[RoleGrant], new_grant: RoleGrant) -> list[RoleGrant]:
+    """Return the grants with ``new_grant`` added, replacing any duplicate. Raises TooManyRoles."""
+    updated = [*without_role(grants, new_grant["role"], new_grant["organisation_id"]), new_grant]
+    size = sum(
+        len(grant["role"] + grant["organisation_path"]) + _ROLE_OVERHEAD for grant in updated
+    )
+    if len(updated) > len(grants) and size > _MAX_ROLES_SIZE:
+        raise TooManyRoles(field="organisation_id")
+    return updated
+
+
+def without_role(grants: Iterable[RoleGrant], role: str, organisation_id: str) -> list[RoleGrant]:
+    """Return the grants with this role removed."""
+    return [
+        grant
+        for grant in grants
+        if (grant["role"], grant["organisation_id"]) != (role, organisation_id)
+    ]

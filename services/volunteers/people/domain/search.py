@@ -1,0 +1,89 @@
+"""Periods, limits and errors of the volunteer directory."""
+
+from datetime import date, timedelta
+from typing import Literal, NamedTuple
+
+from services.volunteers.records.domain.types import Volunteer
+from shared.dates import add_months
+from shared.refusal import Conflict, Invalid
+
+PERIODS = ("this_month", "last_month", "this_year", "last_year")
+VALIDITIES = ("valid", "expiring", "expired")
+SORTS = ("name", "newest", "most_hours", "fewest_hours", "recent_service", "oldest_service")
+EXPIRING_DAYS = 60
+MAX_EXPORT_ROWS = 20_000
+MAX_RECIPIENTS = 10_000
+MESSAGES_PER_DAY = 3  # per recipient, from all senders
+
+SkipReason = Literal["not_active", "opted_out", "limit_reached"]
+
+
+class Period(NamedTuple):
+    """An inclusive range of local dates."""
+
+    first: date
+    last: date
+
+
+class RangeReversed(Invalid):
+    """Raised when a filter's upper bound is below its lower bound."""
+
+    zh = "范围的终点不能小于起点。"
+    en = "The end of the range cannot be before its start."
+
+
+class PeriodUnclear(Invalid):
+    """Raised for half a date range, or for dates together with a named period."""
+
+    zh = "请选择一个统计期间，或同时填写开始和结束日期，两种方式只能选一种。"
+    en = "Either choose a period, or enter both a start date and an end date."
+
+
+class TooManyResults(Conflict):
+    """Raised when a result is too large for an export, message or invitation."""
+
+    zh = "此操作一次最多{most}人，请缩小筛选范围。"
+    en = "This action is limited to {most} people at a time. Narrow down the search."
+
+
+class NoRecipients(Conflict):
+    """Raised when nobody in the result can receive a message."""
+
+    zh = "没有可接收的志愿者，消息没有发出。"
+    en = "No one in this result can receive the message, so it was not sent."
+
+
+class RecipientsChanged(Conflict):
+    """Raised when the number of recipients differs from the one that the sender saw."""
+
+    zh = "接收人数已变为{count}人，消息没有发出。请核对后再次发送。"
+    en = "The number of recipients is now {count}, so nothing was sent. Check it and send again."
+
+
+def resolve_period(
+    name: str | None, first: str | None, last: str | None, today: date
+) -> Period | None:
+    """Return the named period or date range, or None for all time. Raises PeriodUnclear."""
+    if first and last and not name:
+        return Period(date.fromisoformat(first), date.fromisoformat(last))
+    if first or last:
+        raise PeriodUnclear(field="period")
+    if name is None:
+        return None
+    length = 12 if name.endswith("year") else 1
+    start = today.replace(month=1, day=1) if length == 12 else today.replace(day=1)
+    if name.startswith("last"):
+        start = add_months(start, -length)
+    return Period(start, add_months(start, length) - timedelta(days=1))
+
+
+def message_skip_reason(person: Volunteer, today: date) -> SkipReason | None:
+    """Return why the volunteer may not be sent a group message today, or None."""
+    if person["status"] != "active":
+        return "not_active"
+    if not person.get("accepts_messages", True):
+        return "opted_out"
+    received = person.get("messaged")
+    if received and received["day"] == today.isoformat() and received["count"] >= MESSAGES_PER_DAY:
+        return "limit_reached"
+    return None

@@ -1,0 +1,268 @@
+"""Validation, status transitions and event payloads for volunteer profiles.
+
+A profile holds the fields required by article 5 of the Measures for the Recording of Voluntary
+Services and the Issuance of Certificates (Ministry of Civil Affairs Order 67): name, sex, birth
+date, ID document, area of residence, contact details, skills and service types.
+
+Access to confidential cases depends on this past. Each state carries all of it, so that a consumer
+needs only the newest event.
+"""
+
+from collections.abc import Mapping, Sequence
+from datetime import UTC, datetime
+from typing import Any, Final, cast
+
+from services.volunteers.people.domain import roles
+from services.volunteers.records.domain.types import (
+    FormerHome,
+    ProfileFields,
+    StatusChange,
+    Volunteer,
+    VolunteerChanges,
+)
+from shared.contracts.volunteer_fields import FIELDS, MERGE_FIELDS, ON_ROSTER
+from shared.fields import field_values
+from shared.refusal import Conflict, Forbidden, Invalid
+
+SEXES = ("female", "male")
+LANGUAGES = ("zh", "en")
+STATUSES = ("active", "suspended", "left")
+STATUS_LABELS = {
+    "active": ("正常", "Active"),
+    "suspended": ("已停用", "Suspended"),
+    "left": ("已退出", "Left"),
+}
+RELATIONS = ("father", "mother", "grandparent", "sibling", "other")
+MAX_TAGS = 20
+
+# Core profile fields published to other services.
+_PUBLISHED_FIELDS: Final = (
+    "number",
+    "name",
+    "pinyin",
+    "sex",
+    "birth_date",
+    "phone",
+    "email",
+    "wants_email",
+    "language",
+    "status",
+    "organisation_id",
+    "organisation_path",
+    "team_ids",
+    "qualifications",
+    "revision",
+)
+
+
+class AlreadyRegistered(Conflict):
+    """Raised when an ID document is already registered. The message does not reveal to whom."""
+
+    zh = "无法完成注册。如您曾经注册过，请直接登录或联系所在村（社区）妇联。"
+    en = (
+        "We could not complete this registration. If you have registered before, sign "
+        "in or contact your local women's federation."
+    )
+
+
+class PhoneOverused(Conflict):
+    """Raised when too many accounts share a phone number."""
+
+    zh = "使用该手机号注册的人数已达上限{most}人，请更换号码。"
+    en = "This phone number has reached the limit on accounts ({most}). Enter a different number."
+
+
+class ConsentMissing(Invalid):
+    """Raised when the current privacy notice has not been accepted (Regulations, article 20)."""
+
+    zh = "请先阅读并同意现行的个人信息处理说明（版本 {version}）。"
+    en = "Read and accept the current privacy notice (version {version})."
+
+
+class EmailMissing(Invalid):
+    """Raised when email notifications are enabled without an email address."""
+
+    zh = "要接收邮件，请先填写邮箱地址。"
+    en = "Enter an email address to receive email notifications."
+
+
+class TooManyWords(Invalid):
+    """Raised when a list of skills, kinds or qualifications is too long."""
+
+    zh = "最多填写{most}项。"
+    en = "Enter no more than {most} items."
+
+
+class StandingUnfit(Conflict):
+    """Raised when the volunteer's current status does not allow the transition."""
+
+    zh = "该志愿者当前状态不能执行此操作。"
+    en = "This action is not available for the volunteer's current status."
+
+
+class AlreadyMerged(Conflict):
+    """Raised when acting on a record that is merged into another."""
+
+    zh = "{number}已并入另一份资料，请使用保留的资料，或先撤销合并。"
+    en = "Volunteer {number} was merged into another profile. Use that one, or undo the merge."
+
+
+class OwnQualification(Forbidden):
+    """Raised when a coordinator tries to verify their own qualification."""
+
+    zh = "不能为自己认定资格，请由另一位管理员操作。"
+    en = "You cannot verify your own qualification. Ask another coordinator."
+
+
+def check_consent(accepted_version: str | None, version: str) -> None:
+    """Raise ConsentMissing unless the accepted version is the current one."""
+    if accepted_version != version:
+        raise ConsentMissing(field="consent_version", version=version)
+
+
+def has_consented(person: Volunteer, version: str) -> bool:
+    """Return whether the volunteer's latest consent is for this version."""
+    consents = person["consents"]
+    return bool(consents) and consents[-1]["version"] == version
+
+
+def check_mail(email: str | None, wants_email: bool) -> None:
+    """Raise EmailMissing if email notifications are enabled without an address."""
+    if wants_email and not email:
+        raise EmailMissing(field="email")
+
+
+def clean_tags(tags: Sequence[str], *, field: str) -> list[str]:
+    """Remove blanks and duplicates, preserving order. Raises TooManyWords."""
+    unique = list(dict.fromkeys(tag for tag in tags if tag))
+    if len(unique) > MAX_TAGS:
+        raise TooManyWords(field=field, most=MAX_TAGS)
+    return unique
+
+
+def extract_profile_fields(given: Mapping[str, Any]) -> ProfileFields:
+    """Extract and clean the profile fields present in ``given``. Raises TooManyWords."""
+    values = {
+        field.name: clean_tags(given[field.name], field=field.name)
+        if field.kind == "texts"
+        else given[field.name]
+        for field in FIELDS
+        if field.name in given
+    }
+    return cast(ProfileFields, values)  # the keys come from FIELDS at run time
+
+
+def get_profile_fields(person: ProfileFields) -> ProfileFields:
+    """Return every profile field, using its blank value where the record has none."""
+    return cast(ProfileFields, field_values(FIELDS, person))
+
+
+def status_changes(
+    person: Volunteer, step: str, *, by: str, reason: str | None, at: datetime
+) -> VolunteerChanges:
+    """Return the field updates for the transition "suspended", "left" or "returned".
+
+    A volunteer who leaves loses their roles, teams and password, but the record is retained (10
+    years, GB/T 40143-2021). Raises StandingUnfit.
+    """
+    if person.get("merged_into"):
+        raise AlreadyMerged(number=person["number"])
+    allowed_from = {"suspended": ("active",), "left": ("active", "suspended")}.get(
+        step, ("suspended", "left")
+    )
+    if person["status"] not in allowed_from:
+        raise StandingUnfit()
+    status = "active" if step == "returned" else step
+    entry: StatusChange = {"step": step, "by": by, "reason": reason, "at": at}
+    changes: VolunteerChanges = {"status": status, "standings": [*person["standings"], entry]}
+    if step == "left":
+        changes |= {
+            "team_ids": [],
+            "password_hash": None,
+            **roles.revocation_changes(person, [], by=by, at=at),
+        }
+    return changes
+
+
+def status_reason(changes: VolunteerChanges) -> dict[str, str]:
+    """Return {"reason": …} if the changes include a status change with a reason, else {}."""
+    reason = changes["standings"][-1]["reason"] if changes.get("standings") else None
+    return {"reason": reason} if reason else {}
+
+
+def event_payload(person: Volunteer) -> dict[str, Any]:
+    """Build the payload of the volunteer_registered and volunteer_changed events."""
+    return {
+        "volunteer_id": person["_id"],
+        **{key: person[key] for key in _PUBLISHED_FIELDS},
+        **field_values(ON_ROSTER, person),
+        "qualification_expiry": person.get("qualification_expiry", []),
+        "roles": [
+            {"role": grant["role"], "organisation_id": grant["organisation_id"]}
+            for grant in person["grants"]
+        ],
+        "availability": person.get("availability", []),
+        "accepts_invitations": person.get("accepts_invitations", True),
+        **({"closed": person["closed"]} if "closed" in person else {}),
+        **{key: person.get(key) for key in MERGE_FIELDS if key in person},
+        **past_payload(person),
+        "identified": not person.get("by_name_only"),
+    }
+
+
+def home_changes(person: Volunteer, changes: VolunteerChanges, at: datetime) -> VolunteerChanges:
+    """Return the update that records the organisation which ``changes`` take the person from."""
+    home_id = person["organisation_id"]
+    if changes.get("organisation_id", home_id) == home_id:
+        return {}
+    others = [row for row in person.get("former_homes", ()) if row["organisation_id"] != home_id]
+    return {"former_homes": [*others, FormerHome(organisation_id=home_id, until=at)]}
+
+
+def past_payload(person: Volunteer) -> dict[str, Any]:
+    """Build the event fields about the person's past, leaving out the empty ones."""
+    merges = person.get("merge_history", ())
+    homes = [(row["organisation_id"], row["until"]) for row in person.get("former_homes", ())]
+    offices = [
+        (step["organisation_id"], step["at"])
+        for step in person.get("role_history", ())
+        if step["step"] == "taken"
+    ]
+    absences = [step["at"] for step in person.get("standings", ()) if step["step"] != "returned"]
+    payload = {
+        "former_organisations": _latest_ends([*homes, *offices]),
+        "former_merges": _latest_ends(
+            [(step["other_id"], step["at"]) for step in merges if step["step"] == "undone"]
+        ),
+        "former_account_ids": person.get("former_account_ids"),
+        "role_losses": _role_losses(person) if offices else None,
+        "deactivated_at": _timestamp(max(absences)) if absences else None,
+    }
+    return {name: value for name, value in payload.items() if value}
+
+
+def _timestamp(moment: datetime) -> str:
+    return moment.astimezone(UTC).isoformat(timespec="milliseconds")
+
+
+def _latest_ends(ends: list[tuple[str, datetime]]) -> list[dict[str, str]]:
+    return [{"id": key, "until": _timestamp(at)} for key, at in dict(sorted(ends)).items()]
+
+
+def _role_losses(person: Volunteer) -> list[dict[str, Any]]:
+    """List the revocations of coordinator and administrator roles, with the roles that remained."""
+    held: set[tuple[str, str]] = set()
+    losses: dict[tuple[str, tuple[str, ...]], datetime] = {}
+    for step in roles.history(person):
+        role = (step["role"], step["organisation_id"])
+        if step["role"] == "organiser":
+            continue
+        if step["step"] == "given":
+            held.add(role)
+        else:
+            held.discard(role)
+            losses[step["organisation_id"], tuple(sorted({key for _, key in held}))] = step["at"]
+    return [
+        {"organisation_id": key, "remaining_ids": [*remaining], "at": _timestamp(at)}
+        for (key, remaining), at in losses.items()
+    ]

@@ -1,0 +1,170 @@
+"""Read a volunteer with an entry in the access log, change a status, and maintain stored data.
+
+Reads are logged under article 20 of the Voluntary Service Regulations.
+
+Blind indexes are rebuilt for the active keys. The job is safe to interrupt or rerun. It publishes
+no events, because no public data changes.
+
+Each volunteer's latest state is always kept, so that new services can build their replicas.
+"""
+
+from collections.abc import Iterable, Sequence
+from datetime import datetime, timedelta
+
+from pymongo.client_session import ClientSession
+
+from services.volunteers.context import Context
+from services.volunteers.organisations.domain.tree import OrganisationClosed
+from services.volunteers.people.domain import roles, volunteers
+from services.volunteers.people.store.past_states import PastStates
+from services.volunteers.records.domain.types import Volunteer, VolunteerChanges
+from services.volunteers.store import Store
+from shared.auth import Identity
+from shared.contracts.envelope import Event
+from shared.storage.repeats import is_retry
+
+BATCH_SIZE = 20
+_MAX_BATCHES = 50  # then the job releases its lease and the next run continues
+
+
+def view_volunteer(volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
+    """Return a volunteer, logging access by others. Raises OutOfScope, UnknownVolunteer."""
+    person = context.store.people.get(volunteer_id)
+    if actor.volunteer_id != volunteer_id:
+        actor.must_reach("coordinator", person["organisation_path"])
+        context.store.accesses.record(
+            actor.volunteer_id, [volunteer_id], "details", context.clock()
+        )
+    return person
+
+
+def authorise_access_audit(volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
+    """Return a role holder whose data access the actor may audit.
+
+    The actor must be able to revoke their roles. Raises OutOfScope, RanksAbove, UnknownVolunteer.
+    """
+    person = view_volunteer(volunteer_id, actor=actor, context=context)
+    roles.check_rank(context.store.people.get_actor(actor.volunteer_id), person)
+    return person
+
+
+def log_list_access(volunteer_ids: Sequence[str], *, actor: Identity, context: Context) -> None:
+    """Log that the actor saw these volunteers in a list. Call before displaying it."""
+    context.store.accesses.record(actor.volunteer_id, volunteer_ids, "list", context.clock())
+
+
+def log_hours_read(events: Iterable[Event], *, context: Context) -> None:
+    """Store each event under its own id, so that a redelivery adds nothing."""
+    for event in events:
+        data, at = event["data"], datetime.fromisoformat(event["time"])
+        context.store.accesses.record_once(
+            event["id"], data["reader_id"], data["volunteer_ids"], "hours", at
+        )
+
+
+def change_status(
+    volunteer_id: str, step: str, *, reason: str | None, actor: Identity, context: Context
+) -> Volunteer:
+    """Apply ``step`` ("suspended", "left" or "returned") and return the volunteer.
+
+    Volunteers may leave on their own; everything else needs a coordinator. Leaving or suspension
+    ends all sessions, and leaving also ends team leadership. The record is retained. Raises
+    OutOfScope, RanksAbove, StandingUnfit, LastAdministrator, OrganisationClosed.
+    """
+
+    def work(session: ClientSession) -> Volunteer:
+        at = context.clock()
+        person = context.store.people.get(volunteer_id, session)
+        is_resigning = step == "left" and actor.volunteer_id == volunteer_id
+        if not is_resigning:
+            actor.must_reach("coordinator", person["organisation_path"])
+        if is_retry(person):
+            return person
+        if not is_resigning:
+            roles.check_rank(context.store.people.get_actor(actor.volunteer_id, session), person)
+        changes = volunteers.status_changes(
+            person, step, by=actor.volunteer_id, reason=reason, at=at
+        )
+        if step == "returned":
+            _check_organisation_active(person, context.store, session)
+        else:
+            check_not_last_administrator(person, context.store, session)
+            context.store.sessions.end_all(volunteer_id, context.clock(), session)
+        if step == "left":
+            _remove_as_team_leader(person, context, session)
+        context.store.accesses.record(actor.volunteer_id, [volunteer_id], "change", at, session)
+        return context.store.people.change(person, changes, told=step, at=at, session=session)
+
+    return context.store.transaction(work)
+
+
+def prepare_leaving(
+    person: Volunteer, actor: Identity, context: Context, session: ClientSession
+) -> VolunteerChanges:
+    """End sessions and team leadership, and return the changes that mark the person as left."""
+    if person["status"] == "left":
+        return {}
+    at = context.clock()
+    check_not_last_administrator(person, context.store, session)
+    context.store.sessions.end_all(person["_id"], at, session)
+    _remove_as_team_leader(person, context, session)
+    return volunteers.status_changes(person, "left", by=actor.volunteer_id, reason=None, at=at)
+
+
+def check_not_last_administrator(person: Volunteer, store: Store, session: ClientSession) -> None:
+    """Raise LastAdministrator if ``person`` is the only administrator of a root organisation.
+
+    The lock serialises two administrators who try to remove each other.
+    """
+    root_paths = {
+        grant["organisation_path"]
+        for grant in person["grants"]
+        if grant["role"] == "administrator" and grant["organisation_path"].count("/") == 2
+    }
+    if not root_paths or person["status"] != "active":
+        return
+    store.organisations.lock(session)
+    for path in root_paths:
+        if not store.people.has_other_administrator(path, person["_id"], session):
+            raise roles.LastAdministrator()
+
+
+def _check_organisation_active(person: Volunteer, store: Store, session: ClientSession) -> None:
+    if store.organisations.get(person["organisation_id"], session)["status"] != "active":
+        raise OrganisationClosed()
+
+
+def _remove_as_team_leader(person: Volunteer, context: Context, session: ClientSession) -> None:
+    for team in context.store.teams.led_by(person["_id"], session):
+        others = [leader_id for leader_id in team["leader_ids"] if leader_id != person["_id"]]
+        context.store.teams.change(
+            team, {"leader_ids": others}, at=context.clock(), session=session
+        )
+
+
+def renew_identity_keys(*, store: Store, limit: int = 2000) -> int:
+    """Re-encrypt up to ``limit`` records and return the count. At 0, old keys can be retired.
+
+    Raises KeyMissing if a record needs a key that has been removed.
+    """
+    renewed = store.second_factors.renew_keys() + store.data_keys.renew()
+    vault = store.vault
+    for person in store.people.iter_with_outdated_keys(vault.version, vault.index_versions()):
+        document = vault.decrypt(person["identity"], person["_id"])
+        if store.people.save_reencrypted(person, vault.seal(document, person["_id"])):
+            renewed += 1
+        if renewed >= limit:
+            break
+    return renewed
+
+
+def forget_past_states(*, context: Context) -> int:
+    """Compact events older than the retention period; return the number of messages removed."""
+    states = PastStates(context.store.database)
+    cutoff, total = context.clock() - timedelta(days=context.settings.past_states_days), 0
+    for _ in range(_MAX_BATCHES):
+        compacted = states.compact(cutoff, BATCH_SIZE)
+        total += compacted
+        if compacted < BATCH_SIZE:
+            break
+    return total

@@ -1,0 +1,1 @@
+"""Labels and look-ups that the pages about volunteers share."""

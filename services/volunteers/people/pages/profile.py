@@ -1,0 +1,48 @@
+"""The template context of a volunteer's profile."""
+
+from typing import Any
+
+from services.volunteers.organisations import views as organisations_views
+from services.volunteers.people.pages import labels
+from services.volunteers.people.views import Profile
+from services.volunteers.store import Store
+from shared.contracts.volunteer_fields import FIELDS
+
+
+def profile_context(person: Profile, store: Store) -> dict[str, Any]:
+    """Build a profile's template context: organisation, team and role names, and labels."""
+    role_organisation_ids = [
+        entry["organisation_id"] for entry in (*person["roles"], *person["role_history"])
+    ]
+    grantor_names = store.people.names(entry["by"] for entry in person["role_history"])
+    nodes = organisations_views.get_by_ids(
+        store, [person["organisation_id"], *role_organisation_ids]
+    )
+    trails = organisations_views.build_breadcrumbs(store, list(nodes.values()))
+    names = store.teams.names(person["team_ids"])
+    return {
+        "organisation": trails.get(person["organisation_id"], ""),
+        "teams": [names[team_id] for team_id in person["team_ids"] if team_id in names],
+        "roles": [
+            (labels.ROLES[grant["role"]], trails.get(grant["organisation_id"], ""), grant)
+            for grant in person["roles"]
+        ],
+        "role_steps": [
+            (
+                labels.ROLE_CHANGES[entry["step"]],
+                labels.ROLES[entry["role"]],
+                trails.get(entry["organisation_id"], ""),
+                grantor_names.get(entry["by"]) if entry["by"] else None,
+                entry["at"],
+            )
+            for entry in person["role_history"]
+        ],
+        "document": labels.document_label(person["identity_kind"]),
+        "profile_fields": FIELDS,
+        "slots": labels.SLOTS,
+        "sexes": labels.SEXES,
+        "statuses": labels.STATUSES,
+        "steps": labels.STATUS_CHANGES,
+        "relations": labels.RELATIONS,
+        "languages_of": labels.LANGUAGES,
+    }

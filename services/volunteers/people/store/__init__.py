@@ -1,0 +1,1 @@
+"""Volunteers' records, their search and their access log."""

@@ -1,0 +1,79 @@
+"""The ``accesses`` collection: an audit log of access to volunteers' data.
+
+Each entry records who acted (``by``), the volunteers concerned (``about``), the action (``what``)
+and the time (``at``).
+"""
+
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Literal
+
+from pymongo import ASCENDING, DESCENDING, IndexModel
+from pymongo.client_session import ClientSession
+
+from services.volunteers.records.domain.types import Volunteer
+from shared.storage.audit import AuditLog
+from shared.storage.expiry import ExpiryIndex
+from shared.storage.mongo import Db, Document
+
+COLLECTION = "accesses"
+
+
+def indexes(days: int) -> list[IndexModel]:
+    """Return the indexes by subject and by actor, and an expiry index of ``days``."""
+    return [
+        IndexModel([("about", ASCENDING), ("_id", DESCENDING)], name="about"),
+        IndexModel([("by", ASCENDING), ("_id", DESCENDING)], name="by"),
+        ExpiryIndex("at", days * 24 * 3600, name="kept"),
+    ]
+
+
+class AccessLog(AuditLog):
+    """The access log. Volunteers' access to their own data is not recorded."""
+
+    def __init__(self, database: Db) -> None:
+        super().__init__(database, COLLECTION)
+
+    def contact_editors(self, person: Volunteer) -> dict[str, str | None]:
+        """Return who entered the volunteer's phone ("sms") and email, or None for the owner.
+
+        Older records lack this field, so their last editor is assumed.
+        """
+        if "reached_by" in person:
+            return dict(person["reached_by"])
+        query = {"about": person["_id"], "what": "change"}
+        last_edit = self.collection.find_one(query, sort=[("_id", DESCENDING)])
+        by = last_edit["by"] if last_edit else person.get("created_by")
+        return {"sms": by, "email": by}
+
+    def list_page(
+        self, field: Literal["about", "by"], volunteer_id: str, cursor: str | None, limit: int
+    ) -> tuple[list[Document], str | None]:
+        """Return a page of entries about or by a volunteer, newest first, and the next cursor."""
+        return self.newest({field: volunteer_id}, cursor, limit)
+
+    def list_code_events(self, volunteer_id: str, after: datetime, limit: int) -> list[Document]:
+        """Return the latest entries for sign-in codes that were issued, used or confirmed."""
+        query = {
+            "about": volunteer_id,
+            "what": {"$in": ["sign_in_code", "sign_in_code_used", "vouched"]},
+            "at": {"$gte": after},
+        }
+        return list(self.collection.find(query, {"about": 0}).sort("_id", DESCENDING).limit(limit))
+
+    def record_once(self, key: str, by: str, about: Sequence[str], what: str, at: datetime) -> None:
+        """Store an entry that another service reported, unless ``key`` is stored already."""
+        self.append_once(key, by, at, {"about": list(about), "what": what})
+
+    def record(
+        self,
+        by: str,
+        about: Sequence[str],
+        what: str,
+        at: datetime,
+        session: ClientSession | None = None,
+    ) -> None:
+        """Record one access to a profile or to a page of a list."""
+        others = [volunteer_id for volunteer_id in about if volunteer_id != by]
+        if others:
+            self.append(by, at, {"about": others, "what": what}, session)

@@ -1,0 +1,151 @@
+"""Directory searches over a date range that is not one calendar month or year.
+
+No stored total answers these. MongoDB would load every volunteer's record to add up their days, so
+the days are read from an index instead and added up here, once for both the page and the count.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import cached_property
+from heapq import nlargest, nsmallest
+from itertools import chain, islice
+
+from pymongo.collection import Collection
+
+from services.volunteers.people.domain.attributes import lower_bound, period_key, range_total
+from services.volunteers.people.domain.search import Period
+from services.volunteers.people.store import search
+from services.volunteers.people.store.search import Search
+from shared import paging
+from shared.storage.mongo import Document
+
+_MAX_IDS_IN_QUERY = 2_000  # more matches are found sooner by walking the sort index
+_BATCH_SIZE = 500
+
+
+class DateRangeSearch:
+    """A search with the same interface as ``search.IndexedSearch``."""
+
+    def __init__(self, people: Collection[Document], filters: Search, period: Period) -> None:
+        self._people, self._filters, self._period = people, filters, period
+        self._other_filters = replace(
+            filters, period=None, min_minutes=0, max_minutes=None, cursor=None
+        )
+        self._total, self._first = range_total(*period), lower_bound(period.first.isoformat())
+
+    def page(self) -> list[Document]:
+        """Return a page and one more row, each with its sort ``key``. Raises CursorInvalid."""
+        field, direction = search.SORTS[self._filters.sort]
+        by_minutes = field == "service.minutes"
+        ordered = self._by_minutes(direction) if by_minutes else self._by_field(field, direction)
+        keys = dict(islice(ordered, self._filters.limit + 1))
+        rows = self._people.find({"_id": {"$in": list(keys)}}, [*search.ROW_FIELDS, "service_days"])
+        by_id = {row["_id"]: row for row in rows}
+        for row in by_id.values():
+            row["period_minutes"] = self._total(row.pop("service_days", ""))
+        return [by_id[person] | {"key": key} for person, key in keys.items() if person in by_id]
+
+    def count(self, limit: int | None = None) -> int:
+        if self._filters.min_minutes:
+            total = len(self._matches)
+        else:
+            total = search.count_matches(self._people, self._other_filters) - len(self._too_many)
+        return total if limit is None else min(total, limit)
+
+    def query(self) -> Document:
+        ids = (
+            {"$in": list(self._matches)}
+            if self._filters.min_minutes
+            else {"$nin": list(self._too_many)}
+        )
+        return self._other_query | {"_id": ids}
+
+    @cached_property
+    def _other_query(self) -> Document:
+        return search.build_query(self._people, self._other_filters)
+
+    @cached_property
+    def _unlisted(self) -> set[str]:
+        """The ids of the merged and deleted profiles, which results leave out."""
+        query = search.UNLISTED | {"$nor": [search.listed(self._filters)]}
+        return {row["_id"] for row in self._people.find(query, ["_id"], hint="unlisted")}
+
+    @cached_property
+    def _minutes(self) -> dict[str, int]:
+        """The minutes of everyone who served in the range and matches the other filters."""
+        query = search.build_query(self._people, self._other_filters, by_path=True)
+        hint = None if search.fields_beyond_scope(query) else "service_days"
+        query["service.last"] = {"$gte": self._first}
+        total, unlisted = self._total, self._unlisted
+        return {
+            row["_id"]: minutes
+            for row in self._people.find(query, ["service_days"], hint=hint)
+            if (minutes := total(row["service_days"])) and row["_id"] not in unlisted
+        }
+
+    @cached_property
+    def _too_many(self) -> set[str]:
+        """The ids of the people who served more than the maximum in the range."""
+        if (maximum := self._filters.max_minutes) is None:
+            return set()
+        return {person for person, minutes in self._minutes.items() if minutes > maximum}
+
+    @cached_property
+    def _matches(self) -> dict[str, int]:
+        """The minutes of the people who served in the range and match every filter."""
+        minimum, excluded = self._filters.min_minutes, self._too_many
+        if minimum <= 1 and not excluded:
+            return self._minutes
+        return {
+            person: minutes
+            for person, minutes in self._minutes.items()
+            if minutes >= minimum and person not in excluded
+        }
+
+    def _by_field(self, field: str, direction: int) -> Iterator[tuple[str, object]]:
+        """Yield the id and sort key of each match after the cursor."""
+        must_have_served, query = self._filters.min_minutes > 0, self._other_query
+        if must_have_served and len(self._matches) <= _MAX_IDS_IN_QUERY:
+            query = {"_id": {"$in": list(self._matches)}}
+        if cursor := self._filters.cursor:
+            query = query | search.after_cursor(cursor, field, direction)
+        for person, key in self._walk(query, field, direction):
+            if person in self._matches if must_have_served else person not in self._too_many:
+                yield person, key
+
+    def _by_minutes(self, direction: int) -> Iterator[tuple[str, object]]:
+        """Return the ids and minutes of at least a page of matches after the cursor."""
+        ascending, query = direction == 1, self._other_query
+        pairs: Iterator[tuple[int, str]] = zip(self._matches.values(), self._matches, strict=True)
+        with_zeros = not self._filters.min_minutes
+        if cursor := self._filters.cursor:
+            minutes, last_id = paging.decode(cursor, 2)
+            if not (isinstance(minutes, int) and isinstance(last_id, str)):
+                raise paging.CursorInvalid(field="cursor")
+            last = (minutes, last_id)
+            pairs = (pair for pair in pairs if (pair > last if ascending else pair < last))
+            if not minutes:
+                query = query | {"_id": {"$gt" if ascending else "$lt": last_id}}
+            elif ascending:
+                with_zeros = False
+        ranked = (nsmallest if ascending else nlargest)(self._filters.limit + 1, pairs)
+        served = [(person, minutes) for minutes, person in ranked]
+        everyone = self._walk(query, "_id", direction) if with_zeros else ()
+        zeros = ((person, 0) for person, _ in everyone if person not in self._minutes)
+        return chain(zeros, served) if ascending else chain(served, zeros)
+
+    def _walk(self, query: Document, field: str, direction: int) -> Iterator[tuple[str, object]]:
+        """Yield the id and ``field`` of the listed people who match ``query``, in that order."""
+        with self._people.find(query, {"key": f"${field}"}, batch_size=_BATCH_SIZE) as rows:
+            for row in rows.sort({field: direction, "_id": direction}):
+                if row["_id"] not in self._unlisted:
+                    yield row["_id"], row.get("key")
+
+
+def plan_search(
+    people: Collection[Document], filters: Search
+) -> DateRangeSearch | search.IndexedSearch:
+    """Choose how to run a search."""
+    if filters.period and not period_key(*filters.period):
+        return DateRangeSearch(people, filters, filters.period)
+    return search.IndexedSearch(people, filters)

@@ -1,0 +1,89 @@
+"""Recognise a person who returns under a new account, so that safeguards follow the person.
+
+A deleted account keeps keyed hashes of its ID document and of its name with its phone number. An
+account whose ID document is replaced keeps the hash of the earlier one. The hashes never leave this
+database: a matching account publishes only the earlier account's id.
+
+The hashing key is a data key under IDENTITY_KEYS. A rotation re-encrypts it without changing it,
+because the hashed details may no longer exist.
+"""
+
+from collections.abc import Iterable, Sequence
+from typing import cast
+
+from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX
+from services.volunteers.people.domain.documents import IdentityDocument
+from services.volunteers.people.store.encryption import Vault
+from services.volunteers.people.store.people import COLLECTION
+from services.volunteers.records.domain.types import Volunteer
+from shared.keyring import keyed_hash
+from shared.storage.data_keys import DataKeys
+from shared.storage.mongo import Db
+from shared.storage.names import normalise_name
+
+UNHASHED = "unhashed"
+"""Stands for the hashes of an account that an earlier release deleted, until a job adds them."""
+_KEY = "people/former-identities"
+
+
+class FormerIdentities:
+    """The ``former_identities`` of the ``people`` collection."""
+
+    def __init__(self, database: Db, vault: Vault, data_keys: DataKeys) -> None:
+        self._people, self._vault, self._data_keys = database[COLLECTION], vault, data_keys
+
+    def after_deletion(self, person: Volunteer) -> list[str]:
+        """Return the hashes that the account keeps once it is deleted."""
+        return self._add_hashes(person, self._identifiers(person))
+
+    def after_replacing_document(self, person: Volunteer) -> list[str]:
+        """Return the hashes that the account keeps once it has another ID document."""
+        return self._add_hashes(person, [self._document_key(person)])
+
+    def with_former_accounts(self, people: Sequence[Volunteer]) -> list[Volunteer]:
+        """Return the records with the accounts that once had their identity, in two queries."""
+        key = self._data_keys.get_many([_KEY]).get(_KEY)
+        if key is None:
+            return [*people]
+        hashes = [{keyed_hash(key, text) for text in self._identifiers(row)} for row in people]
+        query = {"former_identities": {"$in": [*set().union(*hashes)]}}
+        matches = self._people.find(query, ["former_identities"]).to_list()
+        return [
+            link_accounts(
+                person,
+                (row["_id"] for row in matches if own.intersection(row["former_identities"])),
+            )
+            for person, own in zip(people, hashes, strict=True)
+        ]
+
+    def list_unhashed(self) -> list[Volunteer]:
+        rows = self._people.find({"former_identities": UNHASHED}, WITHOUT_OUTBOX)
+        return cast(list[Volunteer], rows.to_list())
+
+    def add_documents(self, person: Volunteer, documents: Iterable[IdentityDocument]) -> None:
+        """Store the hashes of an unhashed account, which stays listed until ``mark_hashed``."""
+        hashes = self._add_hashes(person, [document.key() for document in documents])
+        self._people.update_one(
+            {"_id": person["_id"]}, {"$addToSet": {"former_identities": {"$each": hashes}}}
+        )
+
+    def mark_hashed(self, person: Volunteer) -> None:
+        self._people.update_one({"_id": person["_id"]}, {"$pull": {"former_identities": UNHASHED}})
+
+    def _add_hashes(self, person: Volunteer, identifiers: Iterable[str]) -> list[str]:
+        key = self._data_keys.get_or_create(_KEY)
+        new = (keyed_hash(key, text) for text in identifiers)
+        return sorted({*person.get("former_identities", ()), *new})
+
+    def _identifiers(self, person: Volunteer) -> list[str]:
+        contact = f"contact|{normalise_name(person['name'])}|{person['phone']}"
+        return [self._document_key(person), *([contact] if person["phone"] else [])]
+
+    def _document_key(self, person: Volunteer) -> str:
+        return self._vault.decrypt(person["identity"], person["_id"]).key()
+
+
+def link_accounts(person: Volunteer, account_ids: Iterable[str]) -> Volunteer:
+    """Return the record with these among its former accounts."""
+    ids = sorted({*person.get("former_account_ids", ()), *account_ids} - {person["_id"]})
+    return {**person, "former_account_ids": ids} if ids else person

@@ -1,0 +1,367 @@
+"""The ``people`` collection: one document per volunteer, each with an embedded outbox."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import date, datetime
+from typing import cast
+
+from pymongo import ASCENDING, DESCENDING, IndexModel
+from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
+from pymongo.errors import DuplicateKeyError
+
+from services.volunteers.organisations.domain.tree import split_path
+from services.volunteers.organisations.store.queries import (
+    WITHOUT_OUTBOX,
+    fetch_page,
+    save,
+    starts_with,
+    with_event,
+)
+from services.volunteers.people.domain.attributes import MAX_CHILDREN
+from services.volunteers.people.domain.documents import UNVERIFIED
+from services.volunteers.people.domain.erasure import check_change_allowed
+from services.volunteers.people.domain.roles import RoleNotYours
+from services.volunteers.people.domain.volunteers import (
+    AlreadyRegistered,
+    event_payload,
+    home_changes,
+    status_reason,
+)
+from services.volunteers.people.store import search
+from services.volunteers.people.store.date_ranges import plan_search
+from services.volunteers.people.store.search import Search
+from services.volunteers.records.domain.types import (
+    EncryptedIdentity,
+    SearchFields,
+    Volunteer,
+    VolunteerChanges,
+)
+from services.volunteers.records.store.spelling import name_search_fields
+from shared import paging
+from shared.contracts.volunteers import VolunteerChanged, VolunteerRegistered
+from shared.people.directory import Directory
+from shared.phones import national_digits
+from shared.refusal import NotFound
+from shared.storage.mongo import Db, Document
+from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
+from shared.storage.repeats import push_command_id
+
+__all__ = ["COLLECTION", "INDEXES", "People"]
+
+COLLECTION = "people"
+INDEXES = [
+    IndexModel([("identity.indexes", ASCENDING)], name="one_document_one_person", unique=True),
+    IndexModel([("former_identities", ASCENDING)], name="former_identities", sparse=True),
+    IndexModel([("number", ASCENDING)], name="number", unique=True),
+    IndexModel([("phone", ASCENDING)], name="phone"),
+    IndexModel([("guardian_links.guardian_id", ASCENDING)], name="guardians", sparse=True),
+    IndexModel([("phone_reversed", ASCENDING)], name="phone_tail"),
+    IndexModel([("ancestors", ASCENDING), ("sort_name", ASCENDING), ("_id", ASCENDING)]),
+    IndexModel(
+        [("ancestors", ASCENDING), ("created_at", DESCENDING), ("_id", DESCENDING)], name="newest"
+    ),
+    # Partial indexes for the counts on the office's To do page.
+    IndexModel(
+        [("status", ASCENDING), ("ancestors", ASCENDING)],
+        name="suspended",
+        partialFilterExpression={"status": "suspended"},
+    ),
+    IndexModel(
+        [("identity.kind", ASCENDING), ("status", ASCENDING), ("ancestors", ASCENDING)],
+        name="unverified",
+        partialFilterExpression={"identity.kind": UNVERIFIED},
+    ),
+    IndexModel([("organisation_path", ASCENDING)]),
+    IndexModel([("name_pieces", ASCENDING)]),
+    IndexModel([("pinyin", ASCENDING)]),
+    IndexModel([("team_ids", ASCENDING)]),
+    IndexModel([("grants.organisation_path", ASCENDING)], name="grants", sparse=True),
+    IndexModel([("identity.key_version", ASCENDING)], name="key_version"),
+    IndexModel([("second_factor.key_version", ASCENDING)], sparse=True),
+    IndexModel([("second_factor_offered.key_version", ASCENDING)], sparse=True),
+    IndexModel([("provisional_by", ASCENDING)], partialFilterExpression=search.PROVISIONAL),
+    IndexModel(
+        [("imported.key", ASCENDING)],
+        name="imported_once",
+        unique=True,
+        partialFilterExpression={"imported.key": {"$exists": True}},
+    ),
+    *search.INDEXES,
+    outbox_index(),
+]
+
+
+class UnknownVolunteer(NotFound):
+    """Raised when there is no such volunteer."""
+
+    zh = "该志愿者不存在。"
+    en = "Volunteer not found."
+
+
+class NumberTaken(Exception):
+    """Raised when a generated volunteer number is already in use."""
+
+
+class SameCommand(Exception):
+    """Raised when a retried command has already inserted its record."""
+
+
+_DUPLICATE_ERRORS: dict[str, type[Exception]] = {
+    "identity.indexes": AlreadyRegistered,
+    "number": NumberTaken,
+    "_id": SameCommand,
+}
+
+
+class People:
+    """The volunteer repository, which also maintains the derived search fields."""
+
+    def __init__(self, database: Db) -> None:
+        self.collection = cast(Collection[Volunteer], database[COLLECTION])
+        self._documents = database[COLLECTION]
+
+    def get(self, volunteer_id: str, session: ClientSession | None = None) -> Volunteer:
+        """Return the volunteer without the outbox. Raises UnknownVolunteer."""
+        person = self.collection.find_one({"_id": volunteer_id}, WITHOUT_OUTBOX, session=session)
+        if person is None:
+            raise UnknownVolunteer()
+        return person
+
+    def names(self, ids: Iterable[str | None]) -> dict[str, str]:
+        """Map volunteer IDs to names, skipping unknown IDs."""
+        rows = self.collection.find({"_id": {"$in": list(set(ids))}}, {"name": 1})
+        return {row["_id"]: row["name"] for row in rows}
+
+    def get_actor(self, volunteer_id: str, session: ClientSession | None = None) -> Volunteer:
+        """Load the acting user with their current roles, since a token may be out of date.
+
+        Raises RoleNotYours unless the user is active.
+        """
+        person = self.collection.find_one(
+            {"_id": volunteer_id, "status": "active"}, WITHOUT_OUTBOX, session=session
+        )
+        if person is None:
+            raise RoleNotYours()
+        return person
+
+    def find(self, volunteer_id: str) -> Volunteer | None:
+        """Return the record without its outbox, or None."""
+        return self.collection.find_one({"_id": volunteer_id}, WITHOUT_OUTBOX)
+
+    def find_many(self, ids: Iterable[str], *fields: str) -> list[Volunteer]:
+        """Load only the given fields of these volunteers, skipping unknown IDs."""
+        return list(self.collection.find({"_id": {"$in": list(set(ids))}}, fields))
+
+    def search(self, filters: Search) -> tuple[list[Volunteer], str | None]:
+        """Return a page of matches (list fields only) and the next cursor. Raises CursorInvalid."""
+        return _split_page(plan_search(self._documents, filters).page(), filters.limit)
+
+    def search_and_count(self, filters: Search) -> tuple[list[Volunteer], str | None, int]:
+        """Return the results of ``search`` and ``count``, doing their common work once."""
+        plan = plan_search(self._documents, filters)
+        rows, cursor = _split_page(plan.page(), filters.limit)
+        return rows, cursor, plan.count() if cursor or filters.cursor else len(rows)
+
+    def count(self, filters: Search, limit: int | None = None) -> int:
+        """Count the matching volunteers on all pages, stopping at ``limit``."""
+        return plan_search(self._documents, filters).count(limit)
+
+    def qualification_names(self) -> list[str]:
+        """Return the name of every qualification that somebody holds or held."""
+        fields = ("qualifications", "earned.name")
+        return sorted(
+            {name for field in fields for name in self.collection.distinct(field) if name}
+        )
+
+    def match_text(
+        self, text: str, paths: Sequence[str], today: date, *, field: str
+    ) -> tuple[Volunteer | None, list[Volunteer]]:
+        """Return the volunteer that a name or number identifies, if any, and the near matches."""
+        directory = Directory(cast(Collection[Document], self.collection), paths, today)
+        match = directory.match_text(text, field)
+        return cast(Volunteer | None, match.person), cast(list[Volunteer], list(match.candidates))
+
+    def list_role_holders(
+        self, paths: Sequence[str], cursor: str | None, limit: int
+    ) -> tuple[list[Volunteer], str | None]:
+        """Return a page of role holders (some fields only) and the next cursor."""
+        in_scope = [{"grants.organisation_path": starts_with(path)} for path in paths]
+        conditions: list[Document] = [{"$or": in_scope}]
+        if cursor:
+            conditions.append({"_id": {"$gt": str(paging.decode(cursor, 1)[0])}})
+        results = self.collection.find(
+            {"$and": conditions}, ["number", "name", "grants", "organisation_path"]
+        )
+        return fetch_page(results.sort("_id", 1), limit, "_id")
+
+    def count_role_holders(self, limit: int) -> int:
+        return self.collection.count_documents({"grants.0": {"$exists": True}}, limit=limit)
+
+    def has_administrator(self, session: ClientSession | None = None) -> bool:
+        """Return whether anybody holds the administrator role, at any level."""
+        grant = {"$elemMatch": {"role": "administrator", "organisation_path": starts_with("/")}}
+        return self.collection.find_one({"grants": grant}, {"_id": 1}, session=session) is not None
+
+    def has_other_administrator(self, path: str, than: str, session: ClientSession) -> bool:
+        """Return whether another active volunteer is an administrator at ``path``."""
+        grant = {"$elemMatch": {"role": "administrator", "organisation_path": path}}
+        query = {"grants": grant, "status": "active", "_id": {"$ne": than}}
+        return self.collection.find_one(query, {"_id": 1}, session=session) is not None
+
+    def find_by_phone(self, phone: str) -> list[Volunteer]:
+        """Return the volunteers with this phone number, excluding those who have left."""
+        return list(
+            self.collection.find({"phone": phone, "status": {"$ne": "left"}}, WITHOUT_OUTBOX)
+        )
+
+    def find_child_ids(self, person: Volunteer) -> tuple[str, ...]:
+        """Return the volunteers who are linked to this guardian, youngest first."""
+        query = {"guardian_links.guardian_id": person["_id"], "status": {"$ne": "left"}}
+        children = self.collection.find(query, ["_id"], limit=MAX_CHILDREN)
+        return tuple(child["_id"] for child in children.sort("birth_date", DESCENDING))
+
+    def find_by_number(self, number: str) -> list[Volunteer]:
+        """Return the volunteer with this number in a list, which is empty if they have left."""
+        return list(
+            self.collection.find({"number": number, "status": {"$ne": "left"}}, WITHOUT_OUTBOX)
+        )
+
+    def find_by_blind_indexes(
+        self, indexes: Iterable[str], session: ClientSession | None = None
+    ) -> dict[str, str]:
+        """Look up blind indexes and map the registered ones to volunteer IDs."""
+        index_list = list(indexes)
+        rows = self.collection.find(
+            {"identity.indexes": {"$in": index_list}}, {"identity.indexes": 1}, session=session
+        )
+        return {index: row["_id"] for row in rows for index in row["identity"]["indexes"]}
+
+    def iter_in_subtree(self, path: str) -> Iterator[Volunteer]:
+        """Yield the volunteers whose stored path is at or below ``path``."""
+        yield from self.collection.find({"organisation_path": starts_with(path)}, WITHOUT_OUTBOX)
+
+    def with_roles_below(self, path: str) -> Iterator[Volunteer]:
+        """Yield the volunteers with a role at or below ``path``."""
+        yield from self.collection.find(
+            {"grants.organisation_path": starts_with(path)}, WITHOUT_OUTBOX
+        )
+
+    def iter_with_outdated_keys(
+        self, version: int, index_versions: set[str]
+    ) -> Iterator[Volunteer]:
+        """Yield the volunteers whose ID number is encrypted or indexed with other key versions."""
+        patterns = [
+            {"identity.indexes": starts_with(f"{index_version}:")}
+            for index_version in index_versions
+        ]
+        fresh = {
+            "identity.key_version": version,
+            "identity.indexes": {"$size": len(index_versions)},
+            "$and": patterns,
+        }
+        yield from self.collection.find({"$nor": [fresh]}, {"identity": 1})
+
+    def save_reencrypted(self, person: Volunteer, sealed: EncryptedIdentity) -> bool:
+        """Store a re-encrypted ID document; return False if it changed concurrently."""
+        result = self.collection.update_one(
+            {"_id": person["_id"], "identity.cipher": person["identity"]["cipher"]},
+            {"$set": {"identity": sealed}},
+        )
+        return bool(result.matched_count)
+
+    def prepare_insert(self, person: Volunteer, at: datetime) -> Volunteer:
+        """Add the search fields and the registration event to a new record."""
+        record: Volunteer = {**person, **_derive_search_fields(person)}
+        event = outbox_entry(VolunteerRegistered, record["_id"], event_payload(record), at=at)
+        return with_event(record, event)
+
+    def insert(self, person: Volunteer, session: ClientSession | None = None) -> None:
+        """Insert a volunteer. Unique indexes raise AlreadyRegistered, NumberTaken, SameCommand."""
+        try:
+            self.collection.insert_one(person, session=session)
+        except DuplicateKeyError as error:
+            key = next(iter((error.details or {}).get("keyPattern", {})), "")
+            if error_class := _DUPLICATE_ERRORS.get(key):
+                raise error_class() from None
+            raise
+
+    def insert_many(self, people: Sequence[Volunteer], session: ClientSession) -> None:
+        """Insert volunteers in a transaction. The caller must check for duplicates first."""
+        self.collection.insert_many(list(people), session=session)
+
+    def change(
+        self,
+        person: Volunteer,
+        changes: VolunteerChanges,
+        *,
+        told: str,
+        at: datetime,
+        session: ClientSession | None = None,
+        events: Sequence[OutboxEntry] = (),
+    ) -> Volunteer:
+        """Save ``changes``, ``events`` and volunteer_changed in one write.
+
+        ``told`` is the change type that the event reports, such as "details". Raises Changed on a
+        concurrent edit.
+        """
+        check_change_allowed(person, changes)
+        updates: VolunteerChanges = {**changes, **_derive_search_fields(changes)}
+        updates |= home_changes(person, changes, at)
+        state = event_payload({**person, **updates, "revision": person["revision"] + 1})
+        state |= {"change": told, **status_reason(changes)}
+        event = outbox_entry(VolunteerChanged, person["_id"], state, at=at)
+        return save(self.collection, person, updates, [*events, event], session)
+
+    def append_event(
+        self, volunteer_id: str, event: OutboxEntry, session: ClientSession, **latest: datetime
+    ) -> None:
+        """Append an event to the outbox. Timestamps in ``latest`` only ever move forward."""
+        self.collection.update_one(
+            {"_id": volunteer_id},
+            {
+                "$push": {"outbox": event, **push_command_id()},
+                **({"$max": latest} if latest else {}),
+            },
+            session=session,
+        )
+
+    def change_silently(
+        self,
+        person: Volunteer,
+        changes: VolunteerChanges,
+        session: ClientSession | None = None,
+        events: Sequence[OutboxEntry] = (),
+    ) -> Volunteer:
+        """Save private fields, such as passwords, without volunteer_changed. Raises Changed."""
+        check_change_allowed(person, changes)
+        return save(self.collection, person, changes, events, session)
+
+    # Aliases for the names of earlier releases.
+    authority = get_actor
+    below = iter_in_subtree
+    complete = prepare_insert
+    of_number = find_by_number
+    of_phone = find_by_phone
+    registered = find_by_blind_indexes
+    reseal = save_reencrypted
+    sealed_with_other_keys = iter_with_outdated_keys
+    tell = append_event
+
+
+def _split_page(rows: list[Document], limit: int) -> tuple[list[Volunteer], str | None]:
+    has_more, rows = len(rows) > limit, rows[:limit]
+    cursor = paging.encode([rows[-1].get("key"), rows[-1]["_id"]]) if has_more else None
+    return cast(list[Volunteer], rows), cursor
+
+
+def _derive_search_fields(fields: Volunteer | VolunteerChanges) -> SearchFields:
+    """Derive name spellings, the reversed phone number and ancestor IDs from the given fields."""
+    result: SearchFields = {}
+    if "name" in fields:
+        result |= name_search_fields(fields["name"])
+    if "phone" in fields:
+        phone = fields["phone"]
+        result["phone_reversed"] = national_digits(phone)[::-1] if phone else None
+    if "organisation_path" in fields:
+        result["ancestors"] = split_path(fields["organisation_path"])
+    return result

@@ -1,0 +1,334 @@
+"""Directory filters and sort orders, and their translation into queries on ``people``."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, datetime, timedelta
+
+from bson import Regex
+from pymongo import IndexModel
+from pymongo.collection import Collection
+
+from services.volunteers.organisations.store.queries import starts_with, within
+from services.volunteers.people.domain.attributes import lower_bound, period_key
+from services.volunteers.people.domain.documents import UNVERIFIED
+from services.volunteers.people.domain.search import EXPIRING_DAYS, Period
+from services.volunteers.records.domain.formats import is_han, normalise_query
+from shared import paging
+from shared.contracts.volunteer_fields import WEEKLY_SLOTS
+from shared.storage.mongo import Document
+from shared.storage.names import normalise_name
+
+PROVISIONAL = {"provisional_by": {"$type": "string"}}
+UNLISTED = {"$or": [{"merged_into": {"$type": "string"}}, {"erased_at": {"$type": "date"}}]}
+"""Records that no longer stand for a person of their own. Their status is "left"."""
+# An index can hold only one array, so these are scoped by path instead of by ``ancestors``.
+_SCOPE_KEYS = ("status", "organisation_path")
+INDEXES = [
+    IndexModel(["ancestors", "service.minutes", "_id"], name="hours"),
+    IndexModel(["ancestors", "service.last", "_id", "status", "created_at"], name="last_service"),
+    IndexModel(["ancestors", "birth_date", "status"], name="age"),
+    IndexModel(["service.periods.$**", "_id", *_SCOPE_KEYS], name="period_hours"),
+    IndexModel(["service.last", *_SCOPE_KEYS, "_id", "service_days"], name="service_days"),
+    IndexModel(["skills", *_SCOPE_KEYS], name="skills"),
+    IndexModel(["availability", *_SCOPE_KEYS], name="availability"),
+    IndexModel("qualifications"),
+    IndexModel(["earned.name", "earned.until"]),
+    IndexModel("qualification_expiry.until", sparse=True),
+    IndexModel("erased_at", name="unlisted", partialFilterExpression=UNLISTED),
+]
+ROW_FIELDS = (
+    "number",
+    "name",
+    "sex",
+    "birth_date",
+    "phone",
+    "status",
+    "organisation_id",
+    "organisation_path",
+    "team_ids",
+    "skills",
+    "qualifications",
+    "qualification_expiry",
+    "earned",
+    "availability",
+    "service.minutes",
+    "service.last",
+)
+SORTS = {
+    "name": ("sort_name", 1),
+    "newest": ("created_at", -1),
+    "most_hours": ("service.minutes", -1),
+    "fewest_hours": ("service.minutes", 1),
+    "recent_service": ("service.last", -1),
+    "oldest_service": ("service.last", 1),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class QualificationFilter:
+    name: str | None  # None matches any
+    validity: str  # one of VALIDITIES
+    today: date
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Search:
+    """Volunteer search filters. ``paths`` are the subtrees that the caller may see."""
+
+    paths: Sequence[str]
+    organisation_path: str | None = None
+    q: str | None = None
+    phone_tail: str | None = None
+    number: str | None = None
+    status: str | None = None
+    team_id: str | None = None
+    unverified: bool = False
+    provisional: bool = False
+    sort: str = "name"
+    cursor: str | None = None
+    limit: int = 50
+    volunteer_ids: Sequence[str] = ()
+    skills: Sequence[str] = ()  # each must be part of a skill
+    qualification: QualificationFilter | None = None
+    available: str | None = None  # a weekly slot, or a weekday for any of its slots
+    born_after: date | None = None
+    born_until: date | None = None
+    period: Period | None = None  # applies to the minutes and to sorting by hours
+    min_minutes: int = 0
+    max_minutes: int | None = None
+    last_service_from: str | None = None
+    last_service_before: str | None = None
+    inactive_since: datetime | None = None  # local midnight
+
+
+@dataclass(frozen=True, slots=True)
+class IndexedSearch:
+    """A search over all time, a calendar month or a year. See date_ranges.py for other periods."""
+
+    people: Collection[Document]
+    filters: Search
+
+    def page(self) -> list[Document]:
+        return find_page(self.people, self.filters)
+
+    def count(self, limit: int | None = None) -> int:
+        return count_matches(self.people, self.filters, limit)
+
+    def query(self) -> Document:
+        return build_query(self.people, self.filters)
+
+
+def find_page(people: Collection[Document], filters: Search) -> list[Document]:
+    """Return a page and one more row, each with its sort ``key``. Raises CursorInvalid."""
+    if filters.sort == "most_hours" and filters.period and not filters.min_minutes:
+        rows = find_page(people, replace(filters, min_minutes=1))  # these come first, from an index
+        if len(rows) > filters.limit:
+            return rows
+    field, direction = SORTS[filters.sort]
+    period = filters.period if field == "service.minutes" else None
+    query = build_query(people, filters, by_path=period is not None)
+    stages: list[Document] = [{"$match": query | listed(filters)}]
+    if period and filters.min_minutes:
+        field = _minutes_field(period)
+    elif period:
+        field = "key"
+        stages.append({"$project": {field: _period_minutes(period)}})
+    if filters.cursor:
+        stages.append({"$match": after_cursor(filters.cursor, field, direction)})
+    stages += [{"$sort": {field: direction, "_id": direction}}, {"$limit": filters.limit + 1}]
+    if field == "key":  # only the keys were sorted
+        lookup = {"from": people.name, "localField": "_id", "foreignField": "_id", "as": "person"}
+        merged = {"$mergeObjects": [{"$first": "$person"}, {"key": "$key"}]}
+        stages += [{"$lookup": lookup}, {"$replaceWith": merged}]
+    projection: Document = {**dict.fromkeys(ROW_FIELDS, 1), "key": f"${field}"}
+    if filters.period:
+        projection["period_minutes"] = _period_minutes(filters.period)
+    return list(people.aggregate([*stages, {"$project": projection}]))
+
+
+def count_matches(people: Collection[Document], filters: Search, limit: int | None = None) -> int:
+    """Count the matches. Exclusions are subtracted, so that each count can use an index alone."""
+    if limit is None and filters.period and filters.max_minutes is not None:
+        unbounded = replace(filters, max_minutes=None)
+        above = replace(unbounded, min_minutes=max(filters.min_minutes, filters.max_minutes + 1))
+        return count_matches(people, unbounded) - count_matches(people, above)
+    by_path = filters.skills or filters.available or (filters.period and filters.min_minutes)
+    query = build_query(people, filters, by_path=bool(by_path))
+    may_be_unlisted = filters.status in (None, "left")
+    if limit is not None:
+        return people.count_documents(query | listed(filters), limit=limit)
+    if filters.number:
+        return people.count_documents(query | listed(filters))
+    unlisted = people.count_documents(query | UNLISTED, hint="unlisted") if may_be_unlisted else 0
+    return people.count_documents(query, **_covering_hint(query)) - unlisted
+
+
+def listed(filters: Search) -> Document:
+    """Exclude UNLISTED records, except that a deleted account can be found by its number."""
+    return {"merged_into": None} if filters.number else {"$nor": [UNLISTED]}
+
+
+def fields_beyond_scope(query: Document) -> set[str]:
+    """Return the fields by which a ``by_path`` query filters, besides status and organisation."""
+    return {field for condition in query["$and"] for field in condition} - set(_SCOPE_KEYS)
+
+
+def _covering_hint(query: Document) -> Document:
+    """Name the index that holds all the query's fields; the planner often prefers another."""
+    fields = fields_beyond_scope(query)
+    indexes = ["period_hours" if name.startswith("service.periods.") else name for name in fields]
+    is_covered = indexes in (["period_hours"], ["skills"], ["availability"])
+    return {"hint": indexes[0]} if is_covered else {}
+
+
+def build_query(
+    people: Collection[Document], filters: Search, *, by_path: bool = False
+) -> Document:
+    """Build the query, which does not exclude UNLISTED records."""
+    conditions = [
+        *_scope_conditions(filters, by_path=by_path),
+        *_identity_conditions(filters),
+        *_profile_conditions(filters),
+        *_service_conditions(filters),
+    ]
+    known_skills = people.distinct("skills") if filters.skills else []
+    for term in filters.skills:
+        names = [name for name in known_skills if name and term.casefold() in name.casefold()]
+        conditions.append({"skills": {"$in": names}})
+    return {"$and": conditions}
+
+
+def _scope_conditions(filters: Search, *, by_path: bool) -> Iterator[Document]:
+    """Intersect the caller's subtrees with the chosen organisation."""
+    paths, chosen = filters.paths, filters.organisation_path
+    if chosen:
+        below = [path for path in paths if path.startswith(chosen)]
+        paths = [chosen] if chosen.startswith(tuple(paths)) else below
+    if by_path:
+        yield {"organisation_path": {"$in": [Regex("^" + re.escape(path)) for path in paths]}}
+    else:
+        yield within(paths)
+
+
+def _identity_conditions(filters: Search) -> Iterator[Document]:
+    if filters.q:
+        yield _name_condition(filters.q)
+    if filters.phone_tail:
+        yield {"phone_reversed": starts_with(filters.phone_tail[::-1])}
+    if filters.unverified:
+        yield {"identity.kind": UNVERIFIED}
+    if filters.provisional:
+        yield PROVISIONAL
+    if filters.volunteer_ids:
+        yield {"_id": {"$in": list(filters.volunteer_ids)}}
+    exact = {"number": filters.number, "status": filters.status, "team_ids": filters.team_id}
+    yield from ({key: value} for key, value in exact.items() if value is not None)
+
+
+def _name_condition(q: str) -> Document:
+    """Build the name condition. Digits are dropped, so an ID number never reaches the database."""
+    term = normalise_query(q)
+    if not term:
+        return {"_id": None}
+    folded = normalise_name(term) or term
+    alternatives = [
+        {"name_pieces": starts_with(prefix)} for prefix in dict.fromkeys((term, folded))
+    ]
+    if not any(is_han(letter) for letter in term):
+        alternatives.append({"pinyin": starts_with(folded)})
+    return {"$or": alternatives}
+
+
+def _profile_conditions(filters: Search) -> Iterator[Document]:
+    if filters.qualification:
+        yield _qualification_condition(filters.qualification)
+    if filters.available:
+        yield {
+            "availability": {
+                "$in": [slot for slot in WEEKLY_SLOTS if slot.startswith(filters.available)]
+            }
+        }
+    if filters.born_after:
+        yield {"birth_date": {"$gt": filters.born_after.isoformat()}}
+    if filters.born_until:
+        yield {"birth_date": {"$lte": filters.born_until.isoformat()}}
+
+
+def _qualification_condition(query: QualificationFilter) -> Document:
+    """Match by the longest validity, so that a renewed qualification is not listed as expired."""
+    name, names = query.name or {"$gt": ""}, _names_valid_on(query.today)
+    candidates: list[Document] = [{"qualifications": name}, {"earned.name": name}]
+    if query.validity != "valid":
+        horizon = query.today + timedelta(days=EXPIRING_DAYS + 1)
+        first, end = (
+            (query.today, horizon) if query.validity == "expiring" else (date.min, query.today)
+        )
+        names = {"$setDifference": [_names_valid_on(first), _names_valid_on(end)]}
+        entry = {"name": name, "until": {"$gte": first.isoformat(), "$lt": end.isoformat()}}
+        candidates = [
+            {field: {"$elemMatch": entry}} for field in ("qualification_expiry", "earned")
+        ]
+    return {
+        "$or": candidates,
+        "$expr": {"$in": [{"$literal": name}, names]} if query.name else {"$ne": [names, []]},
+    }
+
+
+def _names_valid_on(day: date) -> Document:
+    """Build an expression for the names of the qualifications that have not expired by ``day``."""
+
+    def names(field: str, operator: str) -> Document:
+        condition = {operator: [{"$ifNull": ["$$this.until", "9"]}, day.isoformat()]}
+        entries = {"$filter": {"input": {"$ifNull": [field, []]}, "cond": condition}}
+        return {"$map": {"input": entries, "in": "$$this.name"}}
+
+    attested = {"$setDifference": ["$qualifications", names("$qualification_expiry", "$lt")]}
+    return {"$concatArrays": [attested, names("$earned", "$gte")]}
+
+
+def _service_conditions(filters: Search) -> Iterator[Document]:
+    if filters.min_minutes:
+        yield _has_minutes(filters.min_minutes, filters.period)
+    if filters.max_minutes is not None:
+        yield {"$nor": [_has_minutes(filters.max_minutes + 1, filters.period)]}
+    if filters.last_service_from:
+        yield {"service.last": {"$gte": lower_bound(filters.last_service_from)}}
+    if filters.last_service_before:
+        yield _last_served_before(filters.last_service_before)
+    if since := filters.inactive_since:
+        never_served = {"service.last": {"$not": {"$gte": ""}}, "created_at": {"$lt": since}}
+        yield {"$or": [_last_served_before(since.date().isoformat()), never_served]}
+
+
+def _last_served_before(day: str) -> Document:
+    """Leave out service known only by a month or year that includes ``day``."""
+    return {"service.last": {"$lt": day, "$nin": [day[:4], day[:7]]}}
+
+
+def _has_minutes(minimum: int, period: Period | None) -> Document:
+    return {_minutes_field(period): {"$gte": minimum}}
+
+
+def _minutes_field(period: Period | None) -> str:
+    if period is None:
+        return "service.minutes"
+    if not (key := period_key(*period)):
+        raise ValueError("only calendar months and years have a stored total")
+    return f"service.periods.{key}"
+
+
+def _period_minutes(period: Period) -> Document:
+    return {"$ifNull": [f"${_minutes_field(period)}", 0]}
+
+
+def after_cursor(cursor: str, field: str, direction: int) -> Document:
+    """Match the rows after the cursor. People without service have no key, which sorts lowest."""
+    key, last_id = paging.decode(cursor, 2)
+    operator = "$gt" if direction == 1 else "$lt"
+    alternatives: list[Document] = [{field: key, "_id": {operator: last_id}}]
+    if key is not None:
+        alternatives.append({field: {operator: key}})
+    if field in ("service.minutes", "service.last") and (key is None) == (direction == 1):
+        alternatives.append({field: {"$ne": None} if key is None else None})
+    return {"$or": alternatives}

@@ -1,0 +1,224 @@
+"""Search and serialise volunteers and their access log, never with ID numbers or secrets."""
+
+from collections.abc import Sequence
+from datetime import date, datetime
+from typing import Any, TypedDict
+from zoneinfo import ZoneInfo
+
+from services.volunteers.organisations.views import OrganisationView, list_children, list_roots
+from services.volunteers.people.domain.attributes import Qualification, list_qualifications
+from services.volunteers.people.domain.documents import AgeLimits, must_be_accompanied
+from services.volunteers.people.domain.roles import history
+from services.volunteers.people.domain.volunteers import get_profile_fields
+from services.volunteers.people.store.search import Search
+from services.volunteers.records.domain.types import (
+    Consent,
+    Guardian,
+    ProfileFields,
+    Role,
+    RoleChange,
+    RoleGrant,
+    StatusChange,
+    Volunteer,
+)
+from services.volunteers.settings import VolunteerSettings
+from services.volunteers.store import Store
+from shared.paging import CountedPage
+from shared.phones import mask_phone
+from shared.storage.mongo import Document
+
+
+class VolunteerSummary(TypedDict):
+    """A volunteer as shown in lists."""
+
+    volunteer_id: str
+    number: str
+    name: str
+    sex: str
+    status: str
+    organisation_id: str
+    organisation_path: str
+    team_ids: list[str]
+    phone: str | None
+
+
+class Profile(VolunteerSummary, ProfileFields):
+    """A volunteer's full details, with the phone number unmasked."""
+
+    birth_date: str
+    residence_code: str | None
+    email: str | None
+    wants_email: bool
+    language: str
+    qualifications: list[str]
+    all_qualifications: list[Qualification]
+    availability: list[str]
+    accepts_invitations: bool
+    accepts_messages: bool
+    guardian: Guardian | None
+    consents: list[Consent]
+    standings: list[StatusChange]  # the history of status changes
+    created_at: datetime
+    revision: int
+    identity_kind: str
+    must_be_accompanied: bool
+    roles: list[Role]
+    role_history: list[RoleChange]
+    can_sign_in: bool
+    merged_into: str | None
+    second_factor: bool
+    provisional: bool  # the password was set by code and the owner's identity is unconfirmed
+
+
+def serialise_profile(person: Volunteer, settings: VolunteerSettings, at: datetime) -> Profile:
+    """Serialise a full profile for the volunteer or their coordinator."""
+    today = at.astimezone(ZoneInfo(settings.timezone)).date()
+    ages = AgeLimits(settings.minimum_age, settings.accompanied_age, settings.guardian_age)
+    born = date.fromisoformat(person["birth_date"])
+    return {
+        "volunteer_id": person["_id"],
+        "number": person["number"],
+        "name": person["name"],
+        "sex": person["sex"],
+        "status": person["status"],
+        "organisation_id": person["organisation_id"],
+        "organisation_path": person["organisation_path"],
+        "team_ids": person["team_ids"],
+        "birth_date": person["birth_date"],
+        "residence_code": person["residence_code"],
+        "phone": person["phone"],
+        "email": person["email"],
+        "wants_email": person["wants_email"],
+        "language": person["language"],
+        "qualifications": person["qualifications"],
+        "all_qualifications": list_qualifications(person),
+        "availability": person.get("availability", []),
+        "accepts_invitations": person.get("accepts_invitations", True),
+        "accepts_messages": person.get("accepts_messages", True),
+        "guardian": person["guardian"],
+        "consents": person["consents"],
+        "standings": person["standings"],
+        "created_at": person["created_at"],
+        "revision": person["revision"],
+        **get_profile_fields(person),
+        "identity_kind": person["identity"]["kind"],
+        "must_be_accompanied": must_be_accompanied(born, today, ages),
+        "roles": [serialise_grant(grant) for grant in person["grants"]],
+        "role_history": history(person),
+        "merged_into": person.get("merged_into"),
+        "can_sign_in": person["password_hash"] is not None,
+        "second_factor": bool(person.get("second_factor")),
+        "provisional": person.get("provisional_by") is not None,
+    }
+
+
+def serialise_summary(person: Volunteer) -> VolunteerSummary:
+    """Serialise a volunteer for a list, with the phone number masked."""
+    return {
+        "volunteer_id": person["_id"],
+        "number": person["number"],
+        "name": person["name"],
+        "sex": person["sex"],
+        "status": person["status"],
+        "organisation_id": person["organisation_id"],
+        "organisation_path": person["organisation_path"],
+        "team_ids": person["team_ids"],
+        "phone": mask_phone(person["phone"]),
+    }
+
+
+def serialise_grant(grant: RoleGrant) -> Role:
+    return {
+        "role": grant["role"],
+        "organisation_id": grant["organisation_id"],
+        "organisation_path": grant["organisation_path"],
+    }
+
+
+def search(filters: Search, store: Store) -> CountedPage[VolunteerSummary]:
+    """Return a page of volunteers.
+
+    Matches part of a name, pinyin or its initials, a phone suffix or a volunteer number. Raises
+    CursorInvalid.
+    """
+    rows, next_cursor = store.people.search(filters)
+    return {
+        "items": [serialise_summary(row) for row in rows],
+        "next_cursor": next_cursor,
+        "total": store.people.count(filters),
+    }
+
+
+def list_by_subject(
+    volunteer_id: str, store: Store, *, cursor: str | None, limit: int
+) -> dict[str, Any]:
+    """Return a page of accesses to a volunteer's data, newest first. Raises CursorInvalid."""
+    rows, next_cursor = store.accesses.list_page("about", volunteer_id, cursor, limit)
+    return {"items": _serialise_entries(rows, store), "next_cursor": next_cursor}
+
+
+def list_by_actor(
+    volunteer_id: str, store: Store, *, paths: Sequence[str], cursor: str | None, limit: int
+) -> dict[str, Any]:
+    """Return a page of accesses made by a user, newest first.
+
+    Only volunteers within ``paths`` are named. Raises CursorInvalid.
+    """
+    rows, next_cursor = store.accesses.list_page("by", volunteer_id, cursor, limit)
+    subject_ids = {subject_id for row in rows for subject_id in row["about"]}
+    names = {
+        user["_id"]: user["name"]
+        for user in store.people.find_many(subject_ids, "name", "organisation_path")
+        if any(user["organisation_path"].startswith(path) for path in paths)
+    }
+    items = []
+    for row in rows:
+        subjects = [
+            {"volunteer_id": key, "name": names[key]} for key in row["about"] if key in names
+        ]
+        others = len(row["about"]) - len(subjects)
+        items.append({"at": row["at"], "what": row["what"], "whom": subjects, "others": others})
+    return {"items": items, "next_cursor": next_cursor}
+
+
+def list_code_events(volunteer_id: str, store: Store, *, after: datetime) -> list[dict[str, Any]]:
+    """Return the latest five sign-in code events (issued, used, confirmed) since ``after``.
+
+    They are shown on the volunteer's profile because a code gives its issuer account access.
+    """
+    return _serialise_entries(store.accesses.list_code_events(volunteer_id, after, limit=5), store)
+
+
+def _serialise_entries(rows: Sequence[Document], store: Store) -> list[dict[str, Any]]:
+    """Serialise log entries with each actor's name and organisation."""
+    actors = store.people.find_many((row["by"] for row in rows), "name", "organisation_id")
+    people = {actor["_id"]: actor for actor in actors}
+    nodes = store.organisations.find_many(actor["organisation_id"] for actor in actors)
+    offices = {node["_id"]: node["name"] for node in nodes}
+    items = []
+    for row in rows:
+        person = people.get(row["by"])
+        items.append(
+            {
+                "at": row["at"],
+                "what": row["what"],
+                "by": person["name"] if person else None,
+                "organisation": offices.get(person["organisation_id"]) if person else None,
+            }
+        )
+    return items
+
+
+class OrganisationWithCount(OrganisationView):
+    people: int  # active volunteers, including those in sub-organisations
+
+
+def list_with_volunteer_counts(store: Store, paths: Sequence[str]) -> list[OrganisationWithCount]:
+    """Return the subtree roots, plus the children of a single root, with volunteer counts."""
+    nodes = list_roots(store, paths)
+    if len(nodes) == 1:
+        nodes += list_children(store, nodes[0]["organisation_id"], "active", limit=100)
+    return [
+        {**node, "people": store.people.count(Search(paths=[node["path"]], status="active"))}
+        for node in nodes
+    ]

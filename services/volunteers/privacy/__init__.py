@@ -1,0 +1,1 @@
+"""Personal data: downloads, account deletion and recorded deaths."""

@@ -1,0 +1,142 @@
+"""API routes for data downloads, account deletion and recorded deaths."""
+
+from flask_smorest import Blueprint
+from marshmallow import Schema, fields, validate
+
+from services.volunteers.accounts.api import Secret
+from services.volunteers.context import Context
+from services.volunteers.people.operations import view_volunteer
+from services.volunteers.privacy.operations import (
+    delete_on_request,
+    delete_own_account,
+    record_death,
+    request_download,
+    undo_death,
+)
+from services.volunteers.privacy.views import Progress, own_sections, progress
+from services.volunteers.records.domain.types import Volunteer
+from shared.json_types import JsonDict
+from shared.web import allow, current
+from shared.web.schema_fields import Day
+from shared.web.schemas import Input, Instant, Text
+
+RECEIVED = {
+    "in_person": ("本人当面提出", "In person"),
+    "in_writing": ("本人书面提出", "In writing"),
+    "by_phone": ("本人电话提出", "By phone"),
+    "by_relative": ("监护人或逝者近亲属提出", "From a guardian, or next of kin after a death"),
+}
+
+
+class OwnErasureInput(Input):
+    password = Secret(required=True)
+
+
+class ErasureInput(Input):
+    """The volunteer's number as confirmation, and how the request was received."""
+
+    number = Text(required=True, max=40)
+    received = fields.String(required=True, validate=validate.OneOf(tuple(RECEIVED)))
+
+
+class DeathInput(Input):
+    died_on = Day(load_default=None, allow_none=True)
+
+
+class DeathResponse(Schema):
+    deceased = fields.Boolean(required=True)
+    died_on = fields.String(required=True, allow_none=True)
+
+
+class DataRequestResponse(Schema):
+    state = fields.String(required=True, validate=validate.OneOf(("none", "running", "complete")))
+    requested_at = Instant(required=True, allow_none=True)
+    completed_at = Instant(required=True, allow_none=True)
+    waiting_for = fields.List(fields.String(), required=True)
+
+
+class DataSection(Schema):
+    name = fields.String(required=True)
+    zh = fields.String(required=True)
+    en = fields.String(required=True)
+    records = fields.List(fields.Dict(), required=True)
+
+
+class OwnDataResponse(DataRequestResponse):
+    sections = fields.List(fields.Nested(DataSection), required=True)
+
+
+def blueprint(context: Context) -> Blueprint:
+    """Build the blueprint for /volunteers/me/data and /volunteers/{id}/erasure and /death."""
+    routes = Blueprint("privacy", __name__, url_prefix="/api/v1/volunteers")
+    requests = context.store.data_requests
+
+    @routes.post("/me/data")
+    @allow("volunteer")
+    @routes.response(202, DataRequestResponse())
+    def request_own_data() -> Progress:
+        """Request a copy of your data from all services."""
+        return progress(request_download(actor=current(), context=context))
+
+    @routes.get("/me/data")
+    @allow("volunteer")
+    @routes.response(200, OwnDataResponse())
+    def get_own_data() -> JsonDict:
+        """Get the copy you requested. The sections are empty until it is complete."""
+        status = progress(requests.find(current().volunteer_id, "download"))
+        sections = own_sections(current(), context.store) if status["completed_at"] else []
+        return {**status, "sections": sections}
+
+    @routes.post("/me/erasure")
+    @allow("volunteer", secret=True)
+    @routes.arguments(OwnErasureInput())
+    @routes.response(202, DataRequestResponse())
+    def erase_own_account(body: JsonDict) -> Progress:
+        """Delete your account. This cannot be undone."""
+        return progress(delete_own_account(body["password"], actor=current(), context=context))
+
+    @routes.post("/<string:volunteer_id>/erasure")
+    @allow("coordinator")
+    @routes.arguments(ErasureInput())
+    @routes.response(202, DataRequestResponse())
+    def erase_account(body: JsonDict, volunteer_id: str) -> Progress:
+        """Delete a volunteer's account at their request. This cannot be undone."""
+        return progress(delete_on_request(volunteer_id, **body, actor=current(), context=context))
+
+    @routes.get("/<string:volunteer_id>/erasure")
+    @allow("coordinator")
+    @routes.response(200, DataRequestResponse())
+    def get_erasure(volunteer_id: str) -> Progress:
+        """Get the progress of an account's deletion."""
+        current().must_reach(
+            "coordinator", context.store.people.get(volunteer_id)["organisation_path"]
+        )
+        return progress(requests.find(volunteer_id, "erasure"))
+
+    @routes.get("/<string:volunteer_id>/death")
+    @allow("coordinator")
+    @routes.response(200, DeathResponse())
+    def get_death(volunteer_id: str) -> JsonDict:
+        """Get whether a death is recorded. Access is logged."""
+        return _death(view_volunteer(volunteer_id, actor=current(), context=context))
+
+    @routes.post("/<string:volunteer_id>/death")
+    @allow("coordinator")
+    @routes.arguments(DeathInput())
+    @routes.response(200, DeathResponse())
+    def post_death(body: JsonDict, volunteer_id: str) -> JsonDict:
+        """Record a death, or correct its date. All messages to the volunteer stop."""
+        return _death(record_death(volunteer_id, body["died_on"], actor=current(), context=context))
+
+    @routes.delete("/<string:volunteer_id>/death")
+    @allow("coordinator")
+    @routes.response(200, DeathResponse())
+    def delete_death(volunteer_id: str) -> JsonDict:
+        """Undo a death that was recorded by mistake."""
+        return _death(undo_death(volunteer_id, actor=current(), context=context))
+
+    return routes
+
+
+def _death(person: Volunteer) -> JsonDict:
+    return {"deceased": person.get("closed") == "deceased", "died_on": person.get("died_on")}

@@ -1,0 +1,287 @@
+"""Download one's data, delete an account and record a death.
+
+See articles 45 and 47 of the Personal Information Protection Law. A death stops all messages.
+
+One transaction blanks the profile and publishes the erasure request, so a crash leaves the deletion
+either not begun or certain to finish.
+
+A migration cannot do this, because it has no keys.
+"""
+
+from contextlib import suppress
+from datetime import timedelta
+
+from pymongo.client_session import ClientSession
+
+from services.volunteers.accounts.operations.passwords import confirm_password
+from services.volunteers.context import Context
+from services.volunteers.people.domain import documents, erasure, roles
+from services.volunteers.people.domain.erasure import AccountDeleted, read_archive
+from services.volunteers.people.operations import prepare_leaving
+from services.volunteers.people.store.former_identities import link_accounts
+from services.volunteers.privacy import store as privacy_store
+from services.volunteers.privacy.store import DataRequest, with_duplicates
+from services.volunteers.records.domain.types import StatusChange, Volunteer, VolunteerChanges
+from shared.auth import Identity
+from shared.clock import system_clock
+from shared.contracts.volunteers_privacy import DownloadRequested, ErasureRequested
+from shared.copies import number_variants
+from shared.ids import command_id
+from shared.privacy import download
+from shared.refusal import Invalid
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
+
+RETENTION = timedelta(days=7)
+
+
+def request_download(*, actor: Identity, context: Context) -> DataRequest:
+    """Ask every service for the caller's data, replacing an earlier copy. Raises TooManyTries."""
+    store, at, volunteer_id, request_id = (
+        context.store,
+        context.clock(),
+        actor.volunteer_id,
+        command_id(),
+    )
+    store.throttles.count("data download", volunteer_id, at=at)
+
+    def work(session: ClientSession) -> DataRequest:
+        person = store.people.get(volunteer_id, session)
+        if person.get("closed") == "erased":
+            raise AccountDeleted()
+        if is_retry(person) and (
+            stored := store.data_requests.find(volunteer_id, "download", session)
+        ):
+            return stored
+        records = with_duplicates(store.people, person, session)
+        request: DataRequest = {
+            "_id": request_id,
+            "kind": "download",
+            "record_ids": [record["_id"] for record in records],
+            "by": volunteer_id,
+            "at": at,
+            "private_key": download.new_private_key(),
+            "gone_at": system_clock() + RETENTION,
+            "replies": {},
+            "completed_at": None,
+        }
+        data = {
+            "request_id": request_id,
+            "volunteer_id": volunteer_id,
+            "record_ids": request["record_ids"],
+            "public_key": download.public_key_of(request["private_key"]),
+        }
+        event = outbox_entry(DownloadRequested, volunteer_id, data, at=at)
+        store.people.append_event(volunteer_id, event, session)
+        store.data_requests.add(request, session)
+        return request
+
+    return store.transaction(work)
+
+
+def delete_own_account(password: str, *, actor: Identity, context: Context) -> DataRequest:
+    """Delete the caller's account.
+
+    Raises PasswordDiffers, TooManyTries, DeletionNeedsCoordinator, LastAdministrator.
+    """
+    if request := context.store.data_requests.find(actor.volunteer_id, "erasure"):
+        return request
+    confirm_password(password, actor=actor, context=context, always=True)
+
+    def work(session: ClientSession) -> DataRequest:
+        person = context.store.people.get(actor.volunteer_id, session)
+        if person["status"] == "suspended":
+            raise erasure.DeletionNeedsCoordinator()
+        return _delete(person, "online", actor, context, session)
+
+    return context.store.transaction(work)
+
+
+def delete_on_request(
+    volunteer_id: str, *, number: str, received: str, actor: Identity, context: Context
+) -> DataRequest:
+    """Delete another person's account. ``number`` confirms whose; ``received`` is how they asked.
+
+    Raises OutOfScope, RanksAbove, DeletionNotConfirmed, UseSurvivingRecord, LastAdministrator.
+    """
+    store = context.store
+
+    def work(session: ClientSession) -> DataRequest:
+        person = store.people.get(volunteer_id, session)
+        actor.must_reach("coordinator", person["organisation_path"])
+        if volunteer_id == actor.volunteer_id:
+            raise erasure.OwnDeletionNeedsPassword()
+        roles.check_rank(store.people.get_actor(actor.volunteer_id, session), person)
+        if person["number"] not in number_variants(number):
+            raise erasure.DeletionNotConfirmed(field="number")
+        return _delete(person, received, actor, context, session)
+
+    return store.transaction(work)
+
+
+def _delete(
+    person: Volunteer, received: str, actor: Identity, context: Context, session: ClientSession
+) -> DataRequest:
+    store, at, volunteer_id = context.store, context.clock(), person["_id"]
+    if earlier := store.data_requests.find(volunteer_id, "erasure", session):
+        return earlier
+    if person.get("merged_into"):
+        raise erasure.UseSurvivingRecord()
+    records = privacy_store.with_duplicates(store.people, person, session)
+    request: DataRequest = {
+        "_id": command_id(),
+        "kind": "erasure",
+        "record_ids": [record["_id"] for record in records],
+        "by": actor.volunteer_id,
+        "at": at,
+        "received": received,
+        "contacts": privacy_store.unshared_contacts(store.people, records, session),
+        # Anyone can register with any number, so only staff may erase it from others' text.
+        "own_records_only": actor.volunteer_id == volunteer_id and not roles.history(person),
+        "replies": {},
+        "completed_at": None,
+    }
+    erased = [_erase_record(record, actor, context, session) for record in records]
+    data = {
+        "request_id": request["_id"],
+        "volunteer_id": volunteer_id,
+        "record_ids": request["record_ids"],
+        "revision": erased[0]["revision"],
+        "contacts": request["contacts"],
+        "own_records_only": request["own_records_only"],
+    }
+    event = outbox_entry(ErasureRequested, volunteer_id, data, at=at)
+    store.people.append_event(volunteer_id, event, session)
+    store.data_requests.add(request, session)
+    store.accesses.record(actor.volunteer_id, [volunteer_id], "change", at, session)
+    return request
+
+
+def _erase_record(
+    person: Volunteer, actor: Identity, context: Context, session: ClientSession
+) -> Volunteer:
+    vault, at = context.store.vault, context.clock()
+    leaving = prepare_leaving(person, actor, context, session)
+    document = erasure.archive_document(person, vault.decrypt(person["identity"], person["_id"]))
+    blank: VolunteerChanges = {
+        **leaving,
+        **erasure.blank_profile({**person, **leaving}),
+        "identity": vault.seal(document, person["_id"]),
+        "former_identities": context.store.former_identities.after_deletion(person),
+        "closed": "erased",
+        "erased_at": at,
+    }
+    return privacy_store.erase_profile(context.store.people, person, blank, at, session)
+
+
+def record_death(
+    volunteer_id: str, died_on: str | None, *, actor: Identity, context: Context
+) -> Volunteer:
+    """Record a death, or correct its date. The volunteer's status becomes "left".
+
+    Raises OutOfScope, RanksAbove, OwnDeath, DeathDateImpossible, AccountDeleted.
+    """
+
+    def work(session: ClientSession) -> Volunteer:
+        person = _authorise(volunteer_id, actor, context, session)
+        if is_retry(person):
+            return person
+        erasure.check_death_date(person, died_on, context.today)
+        changes: VolunteerChanges = {"died_on": died_on}
+        if person.get("closed") != "deceased":
+            changes |= prepare_leaving(person, actor, context, session)
+            changes |= {
+                "closed": "deceased",
+                "before_death": {"status": person["status"], "team_ids": person["team_ids"]},
+                "password_hash": person["password_hash"],  # unusable until the record is undone
+                "sign_in_code": None,
+            }
+        return _save(
+            person, changes, "left" if "status" in changes else "details", actor, context, session
+        )
+
+    return context.store.transaction(work)
+
+
+def undo_death(volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
+    """Restore the earlier status and teams, but not roles. Raises OutOfScope, NoDeathRecorded."""
+    store = context.store
+
+    def work(session: ClientSession) -> Volunteer:
+        person = _authorise(volunteer_id, actor, context, session)
+        if is_retry(person):
+            return person
+        if person.get("closed") != "deceased":
+            raise erasure.NoDeathRecorded()
+        before = person["before_death"]
+        changes: VolunteerChanges = {"closed": None, "died_on": None}
+        organisation = store.organisations.get(person["organisation_id"], session)
+        if before["status"] == "left" or organisation["status"] != "active":
+            return _save(person, changes, "details", actor, context, session)
+        step = "returned" if before["status"] == "active" else "suspended"
+        entry: StatusChange = {
+            "step": step,
+            "by": actor.volunteer_id,
+            "reason": None,
+            "at": context.clock(),
+        }
+        teams = (store.teams.get(team_id, session) for team_id in before["team_ids"])
+        changes |= {
+            "status": before["status"],
+            "standings": [*person["standings"], entry],
+            "team_ids": [team["_id"] for team in teams if team["status"] == "active"],
+        }
+        return _save(person, changes, step, actor, context, session)
+
+    return store.transaction(work)
+
+
+def _authorise(
+    volunteer_id: str, actor: Identity, context: Context, session: ClientSession
+) -> Volunteer:
+    person = context.store.people.get(volunteer_id, session)
+    actor.must_reach("coordinator", person["organisation_path"])
+    if volunteer_id == actor.volunteer_id:
+        raise erasure.OwnDeath()
+    roles.check_rank(context.store.people.get_actor(actor.volunteer_id, session), person)
+    if person.get("merged_into"):
+        raise erasure.UseSurvivingRecord()
+    return person
+
+
+def _save(
+    person: Volunteer,
+    changes: VolunteerChanges,
+    change_type: str,
+    actor: Identity,
+    context: Context,
+    session: ClientSession,
+) -> Volunteer:
+    at = context.clock()
+    context.store.accesses.record(actor.volunteer_id, [person["_id"]], "change", at, session)
+    return context.store.people.change(person, changes, told=change_type, at=at, session=session)
+
+
+def hash_deleted_accounts(*, context: Context) -> None:
+    """Hash the numbers, and link the accounts that have them by now. Safe to interrupt or rerun."""
+    store = context.store
+    for deleted in store.former_identities.list_unhashed():
+        candidates = _archived_documents(deleted, context)
+        store.former_identities.add_documents(deleted, candidates)
+        indexes = (index for document in candidates for index in store.vault.indexes(document))
+        for holder_id in set(store.people.find_by_blind_indexes(indexes).values()):
+            holder = store.people.get(holder_id)
+            if (linked := link_accounts(holder, [deleted["_id"]])) != holder:
+                changes: VolunteerChanges = {"former_account_ids": linked["former_account_ids"]}
+                store.people.change(holder, changes, told="details", at=context.clock())
+        store.former_identities.mark_hashed(deleted)
+
+
+def _archived_documents(person: Volunteer, context: Context) -> list[documents.IdentityDocument]:
+    """Return every document that the archived number could be. The archive omits its type."""
+    archived = read_archive(context.store.vault.decrypt(person["identity"], person["_id"]))
+    number, candidates = archived.identity_number if archived else None, []
+    for kind in documents.KINDS:
+        with suppress(Invalid):
+            candidates.append(documents.parse_document(kind, number or ""))
+    return candidates

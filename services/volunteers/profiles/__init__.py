@@ -1,0 +1,1 @@
+"""View and correct a profile, as its owner or as a coordinator."""

@@ -1,0 +1,341 @@
+"""API routes for the caller's own profile, for managing volunteers, and for guardians' links."""
+
+from typing import ClassVar
+
+from flask_smorest import Blueprint
+from marshmallow import Schema, fields, validate
+
+from services.volunteers.accounts.api import CodeInput, ConsentInput, PasswordInput, Phone, Secret
+from services.volunteers.accounts.operations.consent import renew_consent
+from services.volunteers.accounts.operations.passwords import (
+    change_password,
+    issue_sign_in_code,
+    use_sign_in_code,
+    vouch_for_password,
+)
+from services.volunteers.context import Context
+from services.volunteers.directory.api import CalendarDay, DirectoryArgs
+from services.volunteers.directory.operations import DirectoryRow, search_directory
+from services.volunteers.directory.views import build_search
+from services.volunteers.duplicates.api import PersonFields, QualificationAnswer, VolunteerAnswer
+from services.volunteers.people import views as people_views
+from services.volunteers.people.domain import volunteers
+from services.volunteers.people.operations import change_status, view_volunteer
+from services.volunteers.people.views import Profile
+from services.volunteers.people.views import list_by_subject as list_accesses
+from services.volunteers.profiles.operations import change_details, link_guardian, unlink_guardian
+from services.volunteers.profiles.views import LinkedGuardian, list_guardians
+from services.volunteers.records.api import MAX_LIST_LENGTH, PageFields, text_field
+from services.volunteers.registration.api import DocumentInput, GuardianInput
+from shared.contracts.volunteer_fields import FIELDS, WEEKLY_SLOTS
+from shared.json_types import JsonDict
+from shared.paging import CountedPage
+from shared.web import allow, current
+from shared.web.caller import client_network
+from shared.web.revisions import Tagged, etag, if_match
+from shared.web.schema_fields import patch_field
+from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, YesNo
+
+
+class BriefAnswer(PersonFields):
+    """A directory row. Imported service may be dated by only a month or year."""
+
+    age = fields.Integer(required=True)
+    organisation = fields.String(required=True)
+    teams = fields.List(fields.String(), required=True)
+    skills = fields.List(fields.String(), required=True)
+    all_qualifications = fields.List(fields.Nested(QualificationAnswer()), required=True)
+    availability = fields.List(fields.String(), required=True)
+    minutes = fields.Integer(required=True)
+    period_minutes = fields.Integer(required=True, allow_none=True)
+    last_service = fields.String(required=True, allow_none=True)
+
+
+class VolunteersAnswer(PageFields):
+    items = fields.List(fields.Nested(BriefAnswer()), required=True)
+    total = fields.Integer(required=True)
+
+
+class AccessAnswer(Schema):
+    """An access to the caller's data: the action (``what``) and who performed it."""
+
+    at = Instant(required=True)
+    what = text_field()
+    by = text_field(null=True)
+    organisation = text_field(null=True)
+
+
+class AccessesAnswer(PageFields):
+    items = fields.List(fields.Nested(AccessAnswer()), required=True)
+
+
+class CodeAnswer(Schema):
+    """A single-use sign-in code issued by a coordinator."""
+
+    code = text_field()
+    expires_at = Instant(required=True)
+
+
+class QualificationInput(Input):
+    """An attested qualification and its last valid day, which is null if it never expires."""
+
+    name = Text(required=True, max=40)
+    until = CalendarDay(load_default=None, allow_none=True)
+
+
+class OwnFields(Input):
+    """Profile fields that volunteers can edit themselves."""
+
+    class Meta(Input.Meta):
+        include: ClassVar = {field.name: patch_field(field) for field in FIELDS}
+
+    password = Secret(
+        metadata={
+            "description": (
+                "Required to change your own phone or email, unless you just signed in."
+            )
+        }
+    )
+    phone = Phone()
+    email = fields.Email(allow_none=True, validate=validate.Length(max=200))
+    wants_email = YesNo()
+    language = fields.String(validate=validate.OneOf(volunteers.LANGUAGES))
+    residence_code = Text(max=20)
+    organisation_id = Id()
+    availability = fields.List(
+        fields.String(validate=validate.OneOf(tuple(WEEKLY_SLOTS))), validate=MAX_LIST_LENGTH
+    )
+    accepts_invitations = YesNo()
+    accepts_messages = YesNo(metadata={"description": "Group messages from the office."})
+
+
+class AllFields(OwnFields):
+    """Profile fields that coordinators can edit."""
+
+    name = Text(max=60)
+    sex = fields.String(validate=validate.OneOf(volunteers.SEXES))
+    birth_date = Text(max=20)
+    identity = fields.Nested(DocumentInput())
+    guardian = fields.Nested(GuardianInput(), allow_none=True)
+    qualifications = fields.List(Text(max=40), validate=MAX_LIST_LENGTH)
+    qualification_expiry = fields.List(
+        fields.Nested(QualificationInput()), validate=MAX_LIST_LENGTH
+    )
+
+
+class StandingInput(Input):
+    """The optional reason for leaving or being reinstated."""
+
+    reason = Prose(load_default=None, allow_none=True, max=500)
+
+
+class SuspensionInput(Input):
+    reason = Prose(required=True, max=500)
+
+
+def me_blueprint(context: Context) -> Blueprint:
+    """Build the blueprint for /volunteers/me and /volunteers/password."""
+    routes = Blueprint("me", __name__, url_prefix="/api/v1/volunteers")
+
+    @routes.get("/me")
+    @allow("volunteer")
+    @routes.response(200, VolunteerAnswer())
+    def get_profile() -> Tagged:
+        """Get your profile."""
+        actor = current()
+        person = view_volunteer(actor.volunteer_id, actor=actor, context=context)
+        return people_views.serialise_profile(person, context.settings, context.clock()), etag(
+            person
+        )
+
+    @routes.patch("/me")
+    @allow("volunteer", secret=True)
+    @routes.arguments(OwnFields())
+    @routes.response(200, VolunteerAnswer())
+    @if_match(
+        lambda: context.store.people.get(current().volunteer_id), key=lambda: current().volunteer_id
+    )
+    def update_profile(fields: JsonDict) -> Tagged:
+        """Update your profile."""
+        actor = current()
+        person = change_details(
+            actor.volunteer_id, fields, actor=actor, context=context, trust_recent_sign_in=True
+        )
+        return people_views.serialise_profile(person, context.settings, context.clock()), etag(
+            person
+        )
+
+    @routes.get("/me/accesses")
+    @allow("volunteer")
+    @routes.arguments(CursorArgs(), location="query")
+    @routes.response(200, AccessesAnswer())
+    def accesses(args: JsonDict) -> JsonDict:
+        """List who accessed your data, newest first."""
+        return list_accesses(current().volunteer_id, context.store, **args)
+
+    @routes.post("/me/consents")
+    @allow("volunteer")
+    @routes.arguments(ConsentInput())
+    @routes.response(200, VolunteerAnswer())
+    def accept_privacy_notice(fields: JsonDict) -> Profile:
+        """Accept the privacy notice version given by /volunteers/terms."""
+        version = fields["consent_version"]
+        person = renew_consent(version, actor=current(), context=context)
+        return people_views.serialise_profile(person, context.settings, context.clock())
+
+    @routes.put("/me/password")
+    @allow("volunteer", secret=True, provisional=True)
+    @routes.arguments(PasswordInput())
+    @routes.response(204)
+    def update_password(fields: JsonDict) -> None:
+        """Change your password and sign out of all devices."""
+        old, new = fields["old_password"], fields["new_password"]
+        change_password(old, new, actor=current(), context=context)
+
+    @routes.put("/password")
+    @allow("public", secret=True)
+    @routes.arguments(CodeInput())
+    @routes.response(204)
+    def password_by_code(fields: JsonDict) -> None:
+        """Set a password with a sign-in code from a coordinator."""
+        use_sign_in_code(
+            fields["number"],
+            fields["code"],
+            fields["new_password"],
+            address=client_network(),
+            context=context,
+        )
+
+    return routes
+
+
+def people_blueprint(context: Context) -> Blueprint:
+    """Build the blueprint for /volunteers and /volunteers/{id}."""
+    routes = Blueprint("people", __name__, url_prefix="/api/v1/volunteers")
+
+    @routes.get("")
+    @allow("coordinator")
+    @routes.arguments(DirectoryArgs(), location="query")
+    @routes.response(200, VolunteersAnswer())
+    def list_volunteers(args: JsonDict) -> CountedPage[DirectoryRow]:
+        """Search the directory of volunteers in your scope. Access is logged."""
+        filters = build_search(args, current(), context)
+        return search_directory(filters, actor=current(), context=context)
+
+    @routes.get("/<string:volunteer_id>")
+    @allow("volunteer")
+    @routes.response(200, VolunteerAnswer())
+    def get_volunteer(volunteer_id: str) -> Tagged:
+        """Get a volunteer's profile. Access by others is logged."""
+        person = view_volunteer(volunteer_id, actor=current(), context=context)
+        return people_views.serialise_profile(person, context.settings, context.clock()), etag(
+            person
+        )
+
+    @routes.patch("/<string:volunteer_id>")
+    @allow("coordinator", secret=True)
+    @routes.arguments(AllFields())
+    @routes.response(200, VolunteerAnswer())
+    @if_match(lambda key: view_volunteer(key, actor=current(), context=context))
+    def update_volunteer(fields: JsonDict, volunteer_id: str) -> Tagged:
+        """Update a volunteer's profile."""
+        person = change_details(
+            volunteer_id, fields, actor=current(), context=context, trust_recent_sign_in=True
+        )
+        return people_views.serialise_profile(person, context.settings, context.clock()), etag(
+            person
+        )
+
+    @routes.post("/<string:volunteer_id>/sign-in-code")
+    @allow("coordinator", secret=True)
+    @routes.response(201, CodeAnswer())
+    def sign_in_code(volunteer_id: str) -> JsonDict:
+        """Issue a single-use code for setting a password. This is logged."""
+        code, expires_at = issue_sign_in_code(volunteer_id, actor=current(), context=context)
+        return {"code": code, "expires_at": expires_at}
+
+    @routes.post("/<string:volunteer_id>/vouch")
+    @allow("coordinator")
+    @routes.response(200, VolunteerAnswer())
+    def confirm_identity(volunteer_id: str) -> Profile:
+        """Confirm in person that a password set by code is the volunteer's."""
+        person = vouch_for_password(volunteer_id, actor=current(), context=context)
+        return people_views.serialise_profile(person, context.settings, context.clock())
+
+    def apply_status_change(volunteer_id: str, name: str, fields: JsonDict) -> Profile:
+        person = change_status(
+            volunteer_id, name, reason=fields["reason"], actor=current(), context=context
+        )
+        return people_views.serialise_profile(person, context.settings, context.clock())
+
+    @routes.post("/<string:volunteer_id>/suspend")
+    @allow("coordinator")
+    @routes.arguments(SuspensionInput())
+    @routes.response(200, VolunteerAnswer())
+    def suspend(fields: JsonDict, volunteer_id: str) -> Profile:
+        """Suspend a volunteer, giving a reason."""
+        return apply_status_change(volunteer_id, "suspended", fields)
+
+    @routes.post("/<string:volunteer_id>/leave")
+    @allow("volunteer")
+    @routes.arguments(StandingInput())
+    @routes.response(200, VolunteerAnswer())
+    def leave(fields: JsonDict, volunteer_id: str) -> Profile:
+        """Mark yourself or a volunteer as having left. The record is retained."""
+        return apply_status_change(volunteer_id, "left", fields)
+
+    @routes.post("/<string:volunteer_id>/return")
+    @allow("coordinator")
+    @routes.arguments(StandingInput())
+    @routes.response(200, VolunteerAnswer())
+    def reinstate(fields: JsonDict, volunteer_id: str) -> Profile:
+        """Reinstate a suspended or former volunteer."""
+        return apply_status_change(volunteer_id, "returned", fields)
+
+    return routes
+
+
+class GuardianLinkInput(Input):
+    guardian_id = Id(required=True)
+
+
+class GuardianLinkAnswer(Schema):
+    guardian_id = fields.String(required=True)
+    name = fields.String(required=True)
+    number = fields.String(required=True)
+    confirmed_by = fields.String(required=True)
+    confirmed_at = Instant(required=True)
+
+
+class GuardianLinksAnswer(Schema):
+    items = fields.List(fields.Nested(GuardianLinkAnswer()), required=True)
+
+
+def guardians_blueprint(context: Context) -> Blueprint:
+    """Build the blueprint for /volunteers/{id}/guardians."""
+    routes = Blueprint("guardians", __name__, url_prefix="/api/v1/volunteers")
+
+    @routes.get("/<string:volunteer_id>/guardians")
+    @allow("coordinator")
+    @routes.response(200, GuardianLinksAnswer())
+    def list_guardian_links(volunteer_id: str) -> dict[str, list[LinkedGuardian]]:
+        """List the accounts that may sign this child up. Access is logged."""
+        child = view_volunteer(volunteer_id, actor=current(), context=context)
+        return {"items": list_guardians(child, context.store)}
+
+    @routes.post("/<string:volunteer_id>/guardians")
+    @allow("coordinator")
+    @routes.arguments(GuardianLinkInput())
+    @routes.response(204)
+    def create_guardian_link(body: JsonDict, volunteer_id: str) -> None:
+        """Confirm that an account belongs to this child's guardian. You must manage both."""
+        link_guardian(volunteer_id, body["guardian_id"], actor=current(), context=context)
+
+    @routes.delete("/<string:volunteer_id>/guardians/<string:guardian_id>")
+    @allow("coordinator")
+    @routes.response(204)
+    def delete_guardian_link(volunteer_id: str, guardian_id: str) -> None:
+        """Remove a guardian link. Existing sign-ups stay."""
+        unlink_guardian(volunteer_id, guardian_id, actor=current(), context=context)
+
+    return routes

@@ -1,0 +1,272 @@
+"""Update or correct a profile (Order 67, articles 12 and 13), and link a child to a guardian."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any, Final
+
+from pymongo.client_session import ClientSession
+from pymongo.errors import DuplicateKeyError
+
+from services.volunteers.accounts.operations.passwords import (
+    confirm_password,
+    credential_changed_event,
+)
+from services.volunteers.context import Context
+from services.volunteers.organisations.domain.tree import parse_residence_code
+from services.volunteers.organisations.store.queries import changed_fields, retry_on_conflict
+from services.volunteers.organisations.store.tree import is_district
+from services.volunteers.people.domain import attributes, documents, roles, volunteers
+from services.volunteers.people.domain.documents import AgeLimits, check_age
+from services.volunteers.records.domain import formats
+from services.volunteers.records.domain.formats import parse_date
+from services.volunteers.records.domain.types import (
+    Guardian,
+    GuardianLink,
+    Volunteer,
+    VolunteerChanges,
+)
+from services.volunteers.registration.operations import check_phone, parse_guardian
+from services.volunteers.store import Store
+from shared.auth import Identity
+from shared.contracts.volunteer_fields import WEEKLY_SLOTS
+from shared.phones import parse_phone
+from shared.storage.outbox import OutboxEntry
+from shared.storage.repeats import is_retry
+
+_VERBATIM_FIELDS: Final = (
+    "sex",
+    "email",
+    "wants_email",
+    "language",
+    "accepts_invitations",
+    "accepts_messages",
+)
+_QUALIFICATION_FIELDS = {"qualifications", "qualification_expiry"}
+
+
+def change_details(
+    volunteer_id: str,
+    patch: Mapping[str, Any],
+    *,
+    actor: Identity,
+    context: Context,
+    trust_recent_sign_in: bool = False,
+) -> Volunteer:
+    """Apply a partial update and return the volunteer.
+
+    The routes restrict the fields: only coordinators edit name, sex, birth date, ID document,
+    guardian and qualifications, and never their own qualifications. Only the API may set
+    ``trust_recent_sign_in`` to skip password confirmation, as browsers are left unattended.
+
+    Raises OutOfScope, RanksAbove, OwnQualification, AlreadyRegistered, StandingUnfit and field
+    errors; for the caller's own phone or email also PasswordNeeded and PasswordDiffers.
+    """
+    if actor.volunteer_id == volunteer_id and patch.keys() & _QUALIFICATION_FIELDS:
+        raise volunteers.OwnQualification(field="qualifications")
+
+    def work() -> Volunteer:
+        person = context.store.people.get(volunteer_id)
+        _check_actor(person, actor, context.store)
+        if person["status"] == "left":
+            raise volunteers.StandingUnfit()
+        updates = _parse_patch(person, patch, context)
+        if "organisation_path" in updates and actor.volunteer_id != volunteer_id:
+            actor.must_reach("coordinator", updates["organisation_path"])
+        changes = changed_fields(person, updates)
+        if not changes:
+            return person
+        changed_contacts = [name for name in ("phone", "email") if name in changes]
+        if changed_contacts and actor.volunteer_id == volunteer_id:
+            confirm_password(
+                patch.get("password"), actor=actor, context=context, always=not trust_recent_sign_in
+            )
+        changes |= _contact_editor_changes(person, changed_contacts, actor, context.store)
+        changes |= _former_identity_changes(person, changes, context.store)
+        events = [
+            credential_changed_event(person, name, context.clock()) for name in changed_contacts
+        ]
+        return _save(person, changes, events, context)
+
+    changed = retry_on_conflict(work)
+    context.store.accesses.record(actor.volunteer_id, [volunteer_id], "change", context.clock())
+    return changed
+
+
+def _contact_editor_changes(
+    person: Volunteer, changed_contacts: Sequence[str], actor: Identity, store: Store
+) -> VolunteerChanges:
+    """Return the update that records who entered the phone and email (None for the owner).
+
+    A reset code is only fully trusted if it goes to contact details that the owner entered.
+    """
+    if not changed_contacts:
+        return {}
+    by = None if actor.volunteer_id == person["_id"] else actor.volunteer_id
+    editors = {"sms" if name == "phone" else name: by for name in changed_contacts}
+    return {"reached_by": {**store.accesses.contact_editors(person), **editors}}
+
+
+def _former_identity_changes(
+    person: Volunteer, changes: VolunteerChanges, store: Store
+) -> VolunteerChanges:
+    """Remember a replaced ID document, and link the accounts that once had the new details."""
+    updates: VolunteerChanges = {}
+    if "identity" in changes:
+        updates["former_identities"] = store.former_identities.after_replacing_document(person)
+    if changes.keys() & {"identity", "name", "phone"}:
+        [linked] = store.former_identities.with_former_accounts([{**person, **changes}])
+        if "former_account_ids" in linked:
+            updates["former_account_ids"] = linked["former_account_ids"]
+    return updates
+
+
+def _save(
+    person: Volunteer, changes: VolunteerChanges, events: Sequence[OutboxEntry], context: Context
+) -> Volunteer:
+    change_type = "qualifications" if set(changes) <= _QUALIFICATION_FIELDS else "details"
+    if "reached_by" in changes:
+        context.store.reset_codes.invalidate(person["_id"])
+    try:
+        return context.store.people.change(
+            person, changes, told=change_type, at=context.clock(), events=events
+        )
+    except DuplicateKeyError:
+        raise volunteers.AlreadyRegistered() from None
+
+
+def _check_actor(person: Volunteer, actor: Identity, store: Store) -> None:
+    if actor.volunteer_id != person["_id"]:
+        actor.must_reach("coordinator", person["organisation_path"])
+        roles.check_rank(store.people.get_actor(actor.volunteer_id), person)
+
+
+def _parse_patch(person: Volunteer, patch: Mapping[str, Any], context: Context) -> VolunteerChanges:
+    """Normalise the submitted fields and validate them individually and in combination."""
+    updates: VolunteerChanges = {}
+    for key in _VERBATIM_FIELDS:
+        if key in patch:
+            updates[key] = patch[key]
+    updates = {**updates, **volunteers.extract_profile_fields(patch)}
+    updates |= _parse_directory_fields(person, patch)
+    if "name" in patch:
+        updates["name"] = formats.parse_name(patch["name"])
+    if "phone" in patch:
+        updates["phone"] = parse_phone(patch["phone"], context.settings.phone_region)
+        if updates["phone"] != person["phone"]:
+            check_phone(updates["phone"], context)
+    if "residence_code" in patch:
+        updates["residence_code"] = parse_residence_code(patch["residence_code"], is_district)
+    if "organisation_id" in patch:
+        organisation = context.store.organisations.get_active(
+            patch["organisation_id"], field="organisation_id"
+        )
+        updates |= {
+            "organisation_id": organisation["_id"],
+            "organisation_path": organisation["path"],
+        }
+    if patch.keys() & {"sex", "birth_date", "identity", "guardian"}:
+        updates |= _parse_identity_fields(person, patch, context)
+    merged: Volunteer = {**person, **updates}
+    volunteers.check_mail(merged["email"], merged["wants_email"])
+    return updates
+
+
+def _parse_directory_fields(person: Volunteer, patch: Mapping[str, Any]) -> VolunteerChanges:
+    updates: VolunteerChanges = {}
+    if patch.keys() & _QUALIFICATION_FIELDS:
+        attested = patch.get("qualifications", person["qualifications"])
+        expiry = patch.get("qualification_expiry")
+        updates |= attributes.replace_attested(person, attested, expiry)
+    if "availability" in patch:
+        updates["availability"] = [slot for slot in WEEKLY_SLOTS if slot in patch["availability"]]
+    return updates
+
+
+def _parse_identity_fields(
+    person: Volunteer, patch: Mapping[str, Any], context: Context
+) -> VolunteerChanges:
+    """Cross-check birth date, sex, ID document and guardian, as at registration."""
+    at = context.clock()
+    updates: VolunteerChanges = {}
+    if "identity" in patch:
+        identity = patch["identity"]
+        document = documents.parse_document(
+            identity["kind"], identity["number"], identity.get("country") or ""
+        )
+        if document != context.store.vault.decrypt(person["identity"], person["_id"]):
+            updates["identity"] = context.store.vault.seal(document, person["_id"])
+        if person.get("by_name_only"):  # the details recorded on site were estimates
+            updates["by_name_only"] = False
+            patch = {**_details_from_document(document), **patch}
+    else:
+        document = context.store.vault.decrypt(person["identity"], person["_id"])
+    if "guardian" in patch:
+        guardian = parse_guardian(patch["guardian"], context.settings, at)
+        if not _is_same_guardian(guardian, person["guardian"]):
+            updates["guardian"] = guardian
+    birth_date = parse_date(patch.get("birth_date", person["birth_date"]))
+    documents.check_matches_holder(document, birth_date, patch.get("sex", person["sex"]))
+    ages = AgeLimits(
+        context.settings.minimum_age,
+        context.settings.accompanied_age,
+        context.settings.guardian_age,
+    )
+    today = at.astimezone(context.zone).date()
+    check_age(birth_date, today, updates.get("guardian", person["guardian"]), ages)
+    sex: VolunteerChanges = {"sex": patch["sex"]} if "sex" in patch else {}
+    return {**updates, **sex, "birth_date": birth_date.isoformat()}
+
+
+def _details_from_document(document: documents.IdentityDocument) -> dict[str, str]:
+    """Return the birth date and sex encoded in the ID number, where available."""
+    details = {"birth_date": document.birth_date(), "sex": document.sex()}
+    return {name: str(value) for name, value in details.items() if value is not None}
+
+
+def _is_same_guardian(first: Guardian | None, second: Guardian | None) -> bool:
+    """Compare guardians ignoring the consent time, so that resubmitting is not a new consent."""
+    return {**(first or {}), "consented_at": None} == {**(second or {}), "consented_at": None}
+
+
+def link_guardian(child_id: str, guardian_id: str, *, actor: Identity, context: Context) -> None:
+    """Confirm a guardian, with effect from their next access token.
+
+    Raises OutOfScope, UnknownVolunteer and the errors of people/domain/attributes.py.
+    """
+    store = context.store
+
+    def work(session: ClientSession) -> None:
+        child, guardian = (store.people.get(key, session) for key in (child_id, guardian_id))
+        for person in (child, guardian):
+            actor.must_reach("coordinator", person["organisation_path"])
+        if actor.volunteer_id in (child_id, guardian_id):
+            raise attributes.OwnGuardianLink()
+        links, at = child.get("guardian_links", []), context.clock()
+        if is_retry(child) or any(link["guardian_id"] == guardian_id for link in links):
+            return
+        linked_children = len(store.people.find_child_ids(guardian))
+        attributes.check_link(child, guardian, linked_children, context.today)
+        link = GuardianLink(
+            guardian_id=guardian_id, confirmed_by=actor.volunteer_id, confirmed_at=at
+        )
+        store.people.change_silently(child, {"guardian_links": [*links, link]}, session)
+        store.accesses.record(actor.volunteer_id, [child_id, guardian_id], "change", at, session)
+
+    store.transaction(work)
+
+
+def unlink_guardian(child_id: str, guardian_id: str, *, actor: Identity, context: Context) -> None:
+    """Remove a link and revoke the access tokens that name the child. Raises OutOfScope."""
+    store = context.store
+
+    def work(session: ClientSession) -> None:
+        child, at = store.people.get(child_id, session), context.clock()
+        actor.must_reach("coordinator", child["organisation_path"])
+        links = child.get("guardian_links", [])
+        remaining = [link for link in links if link["guardian_id"] != guardian_id]
+        if is_retry(child) or remaining == links:
+            return
+        store.people.change_silently(child, {"guardian_links": remaining}, session)
+        store.token_revocations.revoke(guardian_id, at, session)
+        store.accesses.record(actor.volunteer_id, [child_id, guardian_id], "change", at, session)
+
+    store.transaction(work)

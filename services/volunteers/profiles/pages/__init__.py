@@ -1,0 +1,1 @@
+"""A volunteer's own profile, and the coordinator's view of one."""

@@ -1,0 +1,222 @@
+"""My profile pages: details, availability, the access log, and stopping volunteering."""
+
+from collections.abc import Callable
+from datetime import timedelta
+from typing import Any
+
+from flask import Response, request
+
+from services.volunteers.accounts.api import Phone
+from services.volunteers.accounts.pages import cookies
+from services.volunteers.context import Context
+from services.volunteers.organisations.pages import picker
+from services.volunteers.people import views as people_views
+from services.volunteers.people.operations import change_status, view_volunteer
+from services.volunteers.people.pages import labels
+from services.volunteers.people.pages.profile import profile_context
+from services.volunteers.people.views import Profile, serialise_profile
+from services.volunteers.profiles.api import OwnFields, StandingInput
+from services.volunteers.profiles.operations import change_details
+from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.records.pages import labels as labels_pages
+from shared.contracts.volunteer_fields import FIELDS
+from shared.json_types import JsonDict
+from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages.cookies import LANGUAGE, put
+from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
+from shared.web.schemas import CursorArgs, Id, Input
+
+_CODE_NOTICE_PERIOD = timedelta(days=60)
+_YEAR_SECONDS = 365 * 24 * 3600
+_LIST_FIELDS = ("qualifications", *(field.name for field in FIELDS if field.kind == "texts"))
+
+_SCHEMA = OwnFields(only=("availability", "accepts_invitations", "accepts_messages"))
+
+
+class ContactPage(OwnFields):
+    """Contact details. A phone can be replaced but not removed."""
+
+    phone = Phone(required=True)
+
+
+class OrganisationPage(Input):
+    """The form for changing organisation."""
+
+    organisation_id = Id(required=True)
+
+
+def me_pages(context: Context) -> Pages:
+    """Build the /me profile blueprint."""
+    routes = Pages("me", __name__, url_prefix="/me")
+
+    def load_profile() -> Profile:
+        actor = current()
+        person = view_volunteer(actor.volunteer_id, actor=actor, context=context)
+        return people_views.serialise_profile(person, context.settings, context.clock())
+
+    _add_read_routes(routes, load_profile, context)
+    _add_contact_route(routes, load_profile, context)
+    _add_move_route(routes, load_profile, context)
+    _add_leave_route(routes, context)
+    return routes
+
+
+def _add_read_routes(routes: Pages, load_profile: Callable[[], Profile], context: Context) -> None:
+    @routes.get("")
+    @allow("volunteer")
+    def show_profile() -> Response:
+        """Show the caller's profile, without the ID number."""
+        person = load_profile()
+        codes = people_views.list_code_events(
+            person["volunteer_id"], context.store, after=context.clock() - _CODE_NOTICE_PERIOD
+        )
+        return show(
+            "profiles/me.html",
+            title=t("我的资料", "My profile"),
+            person=person,
+            codes=codes,
+            settings=context.settings,
+            **profile_context(person, context.store),
+        )
+
+    @routes.get("/accesses")
+    @allow("volunteer")
+    def accesses() -> Response:
+        """List who accessed the caller's data, newest first."""
+        args = CursorArgs().load({"cursor": request.args.get("cursor")})
+        entries = people_views.list_by_subject(
+            current().volunteer_id, context.store, cursor=args["cursor"], limit=50
+        )
+        return show(
+            "profiles/accesses.html",
+            title=t("访问记录", "Access log"),
+            back=("/me", t("我的资料", "My profile")),
+            results=entries,
+            actions=labels.ACCESS_LOG_ACTIONS,
+        )
+
+
+def _add_contact_route(
+    routes: Pages, load_profile: Callable[[], Profile], context: Context
+) -> None:
+    @routes.route("/contact", methods=["GET", "POST"])
+    @allow("volunteer", secret=True)
+    def edit_contact_details() -> Response:
+        """Edit phone, email, language, skills, service types and area of residence."""
+        lock_for_edit(current().volunteer_id)
+        form = EditForm(
+            to_form_values(load_profile()), record=context.store.people.get(current().volunteer_id)
+        )
+        schema = ContactPage(partial=() if "phone" in form.first else ("phone",))
+        if form.sent and form.attempt(lambda: _save_profile(form, schema, context)):
+            response = done("/me", "资料已修改。", "Your profile has been updated.")
+            put(response, LANGUAGE, form.result["language"], seconds=_YEAR_SECONDS)
+            return response
+        return show(
+            "profiles/contact.html",
+            title=t("修改联系方式和特长", "Edit contact details and skills"),
+            status=form.status,
+            back=("/me", t("我的资料", "My profile")),
+            form=form,
+            profile_fields=FIELDS,
+            languages=labels_pages.options(labels.LANGUAGES),
+        )
+
+
+def _add_move_route(routes: Pages, load_profile: Callable[[], Profile], context: Context) -> None:
+    @routes.route("/organisation", methods=["GET", "POST"])
+    @allow("volunteer")
+    def organisation() -> Response:
+        """Move the caller, with their hours, to another organisation."""
+        lock_for_edit(current().volunteer_id)
+        form = EditForm(load_profile())
+        if picker.submit_unless_search(
+            form, lambda: _save_profile(form, OrganisationPage(), context)
+        ):
+            return done("/me", "所属组织已更改。", "Your organisation has been changed.")
+        return show(
+            "profiles/my_organisation.html",
+            title=t("更换所属组织", "Change organisation"),
+            status=form.status,
+            back=("/me", t("我的资料", "My profile")),
+            form=form,
+            choice=picker.build_picker(context.store, form),
+        )
+
+
+def _save_profile(form: Form, schema: Input, context: Context) -> Volunteer:
+    actor = current()
+    return change_details(actor.volunteer_id, form.load(schema), actor=actor, context=context)
+
+
+def _add_leave_route(routes: Pages, context: Context) -> None:
+    @routes.route("/leave", methods=["GET", "POST"])
+    @allow("volunteer")
+    def close_account() -> Response:
+        """Confirm that the caller wants to stop volunteering, and close the account."""
+        form = Form()
+        if form.sent and form.attempt(lambda: _leave(form)):
+            return cookies.clear_session(
+                done(
+                    "/",
+                    "您已退出。感谢您的付出。",
+                    "Your account is closed. Thank you for volunteering.",
+                )
+            )
+        return show(
+            "profiles/leave.html",
+            title=t("退出志愿服务", "Stop volunteering"),
+            status=form.status,
+            back=("/me", t("我的资料", "My profile")),
+            form=form,
+        )
+
+    def _leave(form: Form) -> Volunteer:
+        actor = current()
+        reason = form.load(StandingInput())["reason"]
+        return change_status(
+            actor.volunteer_id, "left", reason=reason, actor=actor, context=context
+        )
+
+
+def to_form_values(person: Profile) -> dict[str, Any]:
+    """Convert a profile to initial form values, joining each list into one line."""
+    values: JsonDict = dict(person)
+    return values | {name: "、".join(values[name]) for name in _LIST_FIELDS}
+
+
+def availability_pages(context: Context) -> Pages:
+    """Build the volunteer's own page, and the one for people who tell the office instead."""
+    routes = Pages("availability", __name__)
+
+    def edit(volunteer_id: str, profile_url: str) -> Response:
+        lock_for_edit(volunteer_id)
+        person = view_volunteer(volunteer_id, actor=current(), context=context)
+        form = EditForm(serialise_profile(person, context.settings, context.clock()), record=person)
+
+        def submit() -> None:
+            change_details(volunteer_id, form.load(_SCHEMA), actor=current(), context=context)
+
+        if form.sent and form.attempt(submit):
+            return done(profile_url, "已保存。", "Saved.")
+        return show(
+            "profiles/availability.html",
+            title=t("空闲时间和邀请", "Availability and invitations"),
+            status=form.status,
+            back=(profile_url, person["name"]),
+            form=form,
+            slots=labels_pages.options(labels.SLOTS),
+        )
+
+    @routes.route("/me/availability", methods=["GET", "POST"])
+    @allow("volunteer")
+    def edit_own() -> Response:
+        return edit(current().volunteer_id, "/me")
+
+    @routes.route("/office/people/<string:volunteer_id>/availability", methods=["GET", "POST"])
+    @allow("coordinator")
+    def edit_for_volunteer(volunteer_id: str) -> Response:
+        return edit(volunteer_id, f"/office/people/{volunteer_id}")
+
+    return routes

@@ -1,0 +1,1 @@
+"""Record types, and the names, numbers and dates in them."""

@@ -1,0 +1,360 @@
+"""Types of the stored volunteer, organisation and team records, and of updates to them."""
+
+from datetime import datetime
+from typing import NotRequired, TypedDict
+
+
+class EncryptedIdentity(TypedDict):
+    """An ID document with its number encrypted."""
+
+    kind: str  # one of documents.KINDS, or "unverified" for a placeholder
+    country: str
+    cipher: bytes  # nonce and ciphertext
+    key_version: int
+    indexes: list[str]  # a "version:digest" blind index per active key
+
+
+class Handover(TypedDict):
+    """The trace of a merger on a volunteer, team or sub-organisation, so that it can be undone."""
+
+    from_id: str  # its own organisation, before any merger
+    to_id: str  # the successor that it was handed to
+
+
+class FormerHome(TypedDict):
+    """An organisation that a volunteer belonged to, and when they last left it."""
+
+    organisation_id: str
+    until: datetime
+
+
+class Merger(TypedDict):
+    successor_id: str
+    parent_id: str | None  # before the merger
+    status: str  # before the merger
+
+
+class Guardian(TypedDict):
+    name: str
+    relation: str  # one of volunteers.RELATIONS
+    phone: str
+    accompanies: bool  # an adult will attend activities with the child
+    consented_at: datetime
+
+
+class Consent(TypedDict):
+    version: str  # of the privacy notice
+    at: datetime
+    entered_by: str | None  # None if the volunteer accepted it themselves
+
+
+class StatusChange(TypedDict):
+    step: str  # "suspended", "left" or "returned"
+    by: str
+    reason: str | None
+    at: datetime
+
+
+class StatusBeforeDeath(TypedDict):
+    status: str
+    team_ids: list[str]
+
+
+class Role(TypedDict):
+    """A role and the root of the subtree where it applies."""
+
+    role: str  # one of roles.ROLES
+    organisation_id: str
+    organisation_path: str
+
+
+class RoleGrant(Role):
+    by: str | None  # None if granted during set-up
+    at: datetime
+
+
+class RoleChange(TypedDict):
+    step: str  # "given" or "taken"
+    role: str
+    organisation_id: str
+    by: str | None
+    at: datetime
+
+
+class SignInCode(TypedDict):
+    hash: str
+    expires_at: datetime
+    by: str  # the coordinator who issued it
+
+
+class EncryptedSecret(TypedDict):
+    sealed: bytes  # in the vault's file format
+    key_version: int
+
+
+class SecondFactor(EncryptedSecret):
+    """A TOTP secret."""
+
+    since: datetime | None  # None while set-up is pending
+    last: int  # the time step of the last accepted code, to prevent replay
+
+
+class ImportOrigin(TypedDict):
+    key: str  # derived from the source system and the volunteer's ID there
+    source: str
+    job_id: str
+
+
+class QualificationExpiry(TypedDict):
+    name: str
+    until: str | None  # the last valid day
+
+
+class ServiceTotals(TypedDict):
+    """A volunteer's credited minutes, replicated from the hours ledger."""
+
+    minutes: int
+    last: str | None  # the latest day of service, or its month or year if only that is known
+    periods: dict[str, int]  # minutes by year and by month: "2026", "2026-05"
+
+
+class DailyCount(TypedDict):
+    day: str
+    count: int
+
+
+class ProfileFields(TypedDict, total=False):
+    """Descriptive fields, which are defined in shared.contracts.volunteer_fields."""
+
+    skills: list[str]
+    service_kinds: list[str]
+
+
+class SearchFields(TypedDict, total=False):
+    """Fields that the store derives when it writes a volunteer."""
+
+    pinyin: list[str]
+    sort_name: str
+    name_pieces: list[str]  # suffixes of the name, so that a prefix search finds any part
+    phone_reversed: str | None
+    ancestors: list[str]  # the IDs in organisation_path
+
+
+class MergeStep(TypedDict):
+    step: str  # "merged" into the other record, "absorbed" it, or "undone"
+    other_id: str
+    by: str
+    reason: str
+    at: datetime
+
+
+class BeforeMerge(TypedDict):
+    status: str
+    team_ids: list[str]
+
+
+class Inherited(TypedDict):
+    """A team, qualification or interest that a merge added or extended."""
+
+    field: str
+    value: str
+    own_until: str | None  # the survivor's own expiry date; None if it lacked the entry
+
+
+class MergeFields(TypedDict, total=False):
+    """Fields of a record that took part in a merge. VolunteerState describes the first four."""
+
+    merged_into: str | None
+    merge_chain: list[str]
+    merge_targets: list[str]
+    merged_ids: list[str]
+    before_merge: BeforeMerge | None  # restored by an undo
+    inherited: list[Inherited]
+    merge_history: list[MergeStep]
+    not_duplicates: list[str]  # volunteers confirmed to be other people
+
+
+class GuardianLink(TypedDict):
+    """A coordinator's confirmation that an account belongs to a child's guardian."""
+
+    guardian_id: str
+    confirmed_by: str
+    confirmed_at: datetime
+
+
+class AccountState(MergeFields, SearchFields):
+    """The volunteer fields that do not come from registration input."""
+
+    status: str  # one of volunteers.STATUSES
+    standings: list[StatusChange]  # oldest first
+    team_ids: list[str]
+    qualifications: list[str]  # attested by a coordinator
+    qualification_expiry: NotRequired[list[QualificationExpiry]]  # of the attested ones that expire
+    earned: NotRequired[list[QualificationExpiry]]  # derived from course passes
+    service: NotRequired[ServiceTotals]  # derived from credits; absent without any
+    service_days: NotRequired[str]  # see encode_days; an index returns top-level fields fastest
+    period_minutes: NotRequired[int]  # not stored; added by a search with a period
+    availability: NotRequired[list[str]]  # keys of WEEKLY_SLOTS; empty if not stated
+    accepts_invitations: NotRequired[bool]  # True if absent
+    accepts_messages: NotRequired[bool]  # True if absent
+    messaged: NotRequired[DailyCount]  # office messages received
+    grants: list[RoleGrant]
+    password_hash: str | None
+    sign_in_code: SignInCode | None
+    provisional_by: NotRequired[str | None]  # who issued the code, until identity is confirmed
+    reached_by: NotRequired[dict[str, str | None]]  # who entered the "sms" and "email" contact
+    revision: int
+    created_at: datetime
+    created_by: str | None  # None after self-registration
+    role_history: NotRequired[list[RoleChange]]  # read it with roles.history
+    guardian_links: NotRequired[list[GuardianLink]]
+    handover: NotRequired[Handover | None]
+    former_homes: NotRequired[list[FormerHome]]
+    former_identities: NotRequired[list[str]]  # keyed hashes; see people/store/former_identities.py
+    former_account_ids: NotRequired[list[str]]  # the accounts whose hashes this one has matched
+    by_name_only: NotRequired[bool]  # entered on site and still without an ID document
+    imported: NotRequired[ImportOrigin]
+    second_factor: NotRequired[SecondFactor | None]
+    second_factor_offered: NotRequired[SecondFactor]
+    closed: NotRequired[str | None]  # "erased" or "deceased"; None after a death was undone
+    erased_at: NotRequired[datetime]
+    died_on: NotRequired[str | None]  # ISO 8601; None if unknown
+    before_death: NotRequired[StatusBeforeDeath]
+    not_before: NotRequired[datetime]  # access tokens issued earlier are revoked
+
+
+class Volunteer(AccountState, ProfileFields):
+    """A document of the ``people`` collection, without its outbox."""
+
+    _id: str
+    number: str  # the 12-digit volunteer number
+    name: str
+    sex: str
+    birth_date: str  # ISO 8601
+    identity: EncryptedIdentity
+    residence_code: str | None
+    phone: str | None  # E.164
+    email: str | None
+    wants_email: bool
+    language: str
+    consents: list[Consent]  # oldest first
+    guardian: Guardian | None
+    organisation_id: str
+    organisation_path: str
+
+
+class VolunteerChanges(MergeFields, ProfileFields, SearchFields, total=False):
+    """A partial update of a Volunteer."""
+
+    name: str
+    sex: str
+    birth_date: str
+    identity: EncryptedIdentity
+    residence_code: str | None
+    phone: str | None
+    email: str | None
+    wants_email: bool
+    language: str
+    consents: list[Consent]
+    guardian: Guardian | None
+    guardian_links: list[GuardianLink]
+    organisation_id: str
+    organisation_path: str
+    status: str
+    standings: list[StatusChange]
+    team_ids: list[str]
+    qualifications: list[str]
+    qualification_expiry: list[QualificationExpiry]
+    availability: list[str]
+    accepts_invitations: bool
+    accepts_messages: bool
+    grants: list[RoleGrant]
+    role_history: list[RoleChange]
+    password_hash: str | None
+    sign_in_code: SignInCode | None
+    provisional_by: str | None
+    reached_by: dict[str, str | None]
+    by_name_only: bool
+    handover: Handover | None
+    former_homes: list[FormerHome]
+    former_identities: list[str]
+    former_account_ids: list[str]
+    closed: str | None
+    erased_at: datetime
+    died_on: str | None
+    before_death: StatusBeforeDeath
+    second_factor: SecondFactor | None
+
+
+class FormerParent(TypedDict):
+    """An organisation's parent up to and including ``last_year``."""
+
+    last_year: int
+    parent_id: str
+
+
+class Move(TypedDict):
+    path: str  # before the move
+    at: datetime
+
+
+class Organisation(TypedDict):
+    """A document of the ``organisations`` collection, without its outbox."""
+
+    _id: str
+    name: str
+    level: str  # one of organisations.LEVELS
+    code: str | None  # GB/T 2260 area code
+    parent_id: str | None  # None for the root
+    path: str  # "/id/id/…/", from the root to this organisation
+    status: str  # "active" or "closed"
+    revision: int
+    created_at: datetime
+    moved_from: NotRequired[list[Move]]  # kept until volunteers, teams and roles are updated
+    former_parents: NotRequired[list[FormerParent]]  # oldest first
+    merger: NotRequired[Merger | None]
+    merger_revision: NotRequired[int]  # of the last successor_changed event applied
+    handover: NotRequired[Handover | None]
+    untold: NotRequired[bool]  # changed with an ancestor; the event is not yet published
+
+
+class OrganisationChanges(TypedDict, total=False):
+    """A partial update of an Organisation."""
+
+    name: str
+    code: str | None
+    parent_id: str | None
+    path: str
+    status: str
+    moved_from: list[Move]
+    merger: Merger | None
+    merger_revision: int
+    handover: Handover | None
+    former_parents: list[FormerParent]
+
+
+class Team(TypedDict):
+    """A document of the ``teams`` collection, without its outbox."""
+
+    _id: str
+    name: str
+    organisation_id: str
+    organisation_path: str
+    ancestors: NotRequired[list[str]]  # the IDs in organisation_path, added by the store
+    handover: NotRequired[Handover | None]
+    leader_ids: list[str]
+    status: str  # "active" or "dissolved"
+    revision: int
+    created_at: datetime
+
+
+class TeamChanges(TypedDict, total=False):
+    """A partial update of a Team."""
+
+    name: str
+    organisation_id: str
+    handover: Handover | None
+    organisation_path: str
+    ancestors: list[str]
+    leader_ids: list[str]
+    status: str

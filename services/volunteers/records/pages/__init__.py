@@ -1,0 +1,1 @@
+"""Labels and query strings that the pages of all features share."""

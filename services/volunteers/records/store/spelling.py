@@ -1,0 +1,62 @@
+"""Generate pinyin spellings and initials of names for searching and sorting."""
+
+import re
+from itertools import islice, product
+
+from services.volunteers.records.domain.formats import name_suffixes
+from services.volunteers.records.domain.types import SearchFields
+from shared.pinyin import character_readings
+from shared.storage.names import normalise_name
+
+_MAX_READINGS = 24
+# Characters with a special reading as surnames, which determines the sort order.
+_SURNAMES = {
+    "单": "shan", "仇": "qiu", "解": "xie", "曾": "zeng", "区": "ou", "查": "zha", "朴": "piao",
+    "盖": "ge", "任": "ren", "翟": "zhai", "冼": "xian", "缪": "miao", "晁": "chao", "员": "yun",
+    "黑": "he", "秘": "bi", "覃": "qin", "乐": "yue", "种": "chong", "繁": "po", "祭": "zhai",
+    "折": "she", "洗": "xian", "召": "shao", "尉": "yu", "长": "zhang", "柏": "bai",
+}  # fmt: skip
+
+
+def readings(name: str) -> list[str]:
+    """Return each reading of a name, joined and as initials, with the likeliest first.
+
+    王小芳 gives wangxiaofang and wxf; 单于 gives shanyu, sy, chanyu, cy, …. Non-Chinese names give
+    their letters without accents, and their initials.
+    """
+    variants: list[str] = []
+    for reading in _syllables(name):
+        variants += ["".join(reading), "".join(syllable[:1] for syllable in reading)]
+    return list(dict.fromkeys(variants))
+
+
+def spellings(name: str) -> list[tuple[str, ...]]:
+    """Return the name as written and in each reading, split into characters, syllables or words."""
+    return [tuple(_split_name(name)), *_syllables(name)]
+
+
+def _syllables(name: str) -> list[tuple[str, ...]]:
+    choices = [
+        _readings_of(piece, first=index == 0) for index, piece in enumerate(_split_name(name))
+    ]
+    return list(islice(product(*choices), _MAX_READINGS))
+
+
+def name_search_fields(name: str) -> SearchFields:
+    """Build a name's search fields: pinyin spellings, sort key and suffixes."""
+    variants, suffixes = readings(name), name_suffixes(name)
+    terms = list(dict.fromkeys([*suffixes, *map(normalise_name, suffixes)]))
+    return {"pinyin": variants, "sort_name": variants[0], "name_pieces": terms}
+
+
+def _split_name(name: str) -> list[str]:
+    """Split a name into Chinese characters and non-Chinese words."""
+    return re.findall(r"[㐀-鿿\U00020000-\U0003ffff]|[^\s·\-.㐀-鿿]+", name)
+
+
+def _readings_of(piece: str, *, first: bool) -> list[str]:
+    raw_readings = character_readings(piece) if len(piece) == 1 else ()
+    variants = [normalise_name(reading) or reading for reading in raw_readings or [piece]]
+    if first and piece in _SURNAMES:
+        variants.insert(0, _SURNAMES[piece])
+    return list(dict.fromkeys(variants))

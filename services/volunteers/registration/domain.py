@@ -1,0 +1,145 @@
+"""Column definitions for the volunteer import and its template (Order 67, article 5).
+
+Order 67 is the Ministry of Civil Affairs regulation on volunteer service records. ``also`` lists
+alternative headings that are accepted for a column.
+"""
+
+from collections.abc import Sequence
+
+from marshmallow import ValidationError, validate
+
+from services.volunteers.people.domain.documents import KINDS
+from services.volunteers.records.domain.formats import is_volunteer_number
+from shared.contracts.volunteer_fields import WEEKLY_SLOTS
+from shared.imports.columns import (
+    CellUnreadable,
+    Column,
+    parse_code,
+    parse_list,
+    parse_yes_no,
+    text_up_to,
+)
+from shared.imports.dates import possible_dates
+
+_DOCUMENT_LABELS = (
+    ("居民身份证", "Resident identity card", "身份证", "二代身份证"),
+    ("护照", "Passport"),
+    ("港澳居民来往内地通行证", "Mainland travel permit, Hong Kong and Macau", "回乡证"),
+    ("台湾居民来往大陆通行证", "Mainland travel permit, Taiwan", "台胞证"),
+    ("港澳台居民居住证", "Residence permit, Hong Kong, Macau and Taiwan"),
+    ("外国人永久居留身份证", "Foreign permanent resident's card"),
+)
+_is_email = validate.Email()
+
+
+def parse_email(text: str, _formats: Sequence[str] = ()) -> str:
+    """Validate an email address. Raises CellUnreadable."""
+    try:
+        return _is_email(text_up_to(200)(text, ()))
+    except ValidationError:
+        raise CellUnreadable(zh="邮箱地址", en="an email address") from None
+
+
+def _parse_number(text: str, _formats: Sequence[str] = ()) -> str:
+    if not is_volunteer_number(number := parse_code(text)):
+        raise CellUnreadable(zh="12位志愿者编号", en="a 12-digit volunteer number")
+    return number
+
+
+def _parse_slots(text: str, _formats: Sequence[str] = ()) -> list[str]:
+    slots = {label: slot for slot, labels in WEEKLY_SLOTS.items() for label in labels}
+    try:
+        return list(dict.fromkeys(slots[label] for label in parse_list(text)))
+    except KeyError:
+        raise CellUnreadable(zh="时段，如 周六上午", en="times such as Saturday morning") from None
+
+
+_MOVED = ("由“数据迁出”填写。", "Filled in by Move out.")
+COLUMNS = (
+    Column("name", "姓名", "Name", "证件上的真实姓名。", "As on the ID document.", required=True,
+           example="王小芳", also=("志愿者姓名", "真实姓名", "名字", "Full name")),
+    Column("sex", "性别", "Sex", "与证件一致；居民身份证可不填。",
+           "As on the ID document. Optional with a resident identity card.",
+           choices={"female": ("女", "Female", "女性", "F"), "male": ("男", "Male", "男性", "M")},
+           example="女", also=("Gender",)),
+    Column("birth_date", "出生日期", "Birth date", "与证件一致；居民身份证可不填。",
+           "As on the ID document. Optional with a resident card.", parse=possible_dates,
+           example="1980-02-01", also=("出生年月", "出生年月日", "生日", "Date of birth")),
+    Column("identity_kind", "证件类型", "Document", "空白为居民身份证。",
+           "Leave blank for a resident identity card.",
+           choices=dict(zip(KINDS, _DOCUMENT_LABELS, strict=True)), example="居民身份证",
+           also=("证件种类", "证件名称")),
+    Column("identity_number", "证件号码", "Document number", "加密保存。",
+           "Stored encrypted.", parse=parse_code, secret=True,
+           example="110101198002010027",
+           also=("证件号", "身份证号码", "身份证号", "身份证", "居民身份证号码", "居民身份证号",
+                 "公民身份号码", "公民身份证号码", "身份证件号码", "身份号码", "ID number")),
+    Column("identity_country", "签发国", "Issuing country", "只有护照需要，三个字母。",
+           "For passports: three letters.", parse=text_up_to(3), example="CHN"),
+    Column("residence_code", "居住区域代码", "Area of residence",
+           "区划代码：区县6位、镇街9位或村社区12位；空白为所属组织的区域。",
+           "Area code (GB/T 2260): 6 digits for a district, 9 for a town, 12 for a "
+           "village. Defaults to the organisation's area.", parse=parse_code,
+           example="310101", also=("居住地代码", "居住地区划代码", "区划代码", "行政区划代码")),
+    Column("phone", "手机号", "Phone", "没有手机可不填。境外号码以+和国家代码开头。",
+           "Leave blank if there is none. Start foreign numbers with + and the country code.",
+           parse=parse_code,
+           example="13800138000",
+           also=("手机号码", "手机", "移动电话", "联系电话", "电话号码", "电话", "联系方式",
+                 "Phone number", "Mobile")),
+    Column("email", "邮箱", "E-mail", "可不填。", "Optional.", parse=parse_email,
+           also=("电子邮箱", "邮箱地址", "电子邮件", "Email")),
+    Column("wants_email", "接收邮件", "Wants e-mail", "空白为否。", "Defaults to no.",
+           parse=parse_yes_no, choices={}, example="否"),
+    Column("language", "语言", "Language", "空白为中文。", "Defaults to Chinese.",
+           choices={"zh": ("中文", "Chinese", "简体中文"), "en": ("英文", "English")},
+           example="中文"),
+    Column("skills", "技能", "Skills", "用顿号或逗号隔开。", "Comma-separated.", parse=parse_list,
+           example="急救、手语", also=("特长", "专业特长", "技能特长")),
+    Column("service_kinds", "服务类别", "Kinds of service", "用顿号或逗号隔开。",
+           "Comma-separated.", parse=parse_list, example="助老、儿童",
+           also=("服务类型", "志愿服务类别", "服务意向")),
+    Column("consent", "本人同意", "Consent",
+           "志愿者本人已阅读并同意个人信息处理说明（记录办法第六条）。",
+           "The volunteer has read and accepted the privacy notice (Order 67, article 6).",
+           required=True, parse=parse_yes_no, example="是", same_for_all=True,
+           also=("是否同意", "本人是否同意", "知情同意", "同意", "是否同意个人信息处理说明",
+                 "是否已阅读并同意个人信息处理说明", "我已阅读并同意个人信息处理说明",
+                 "本人已阅读并同意个人信息处理说明")),
+    Column("organisation", "所属组织", "Organisation",
+           "名称、区划代码或编号，须在所选组织之内；空白为所选组织。",
+           "Name, area code or ID within the selected organisation, which is the default.",
+           parse=parse_code, also=("所属单位", "所属妇联")),
+    Column("team", "志愿服务队", "Team", "服务队名称，须在所选组织之内。",
+           "Name of a team in the selected organisation.",
+           also=("所属队伍", "所在队伍", "志愿者队伍", "服务队", "队伍")),
+    Column("guardian_name", "监护人姓名", "Guardian", "未满14周岁须填写。", "For children.",
+           also=("监护人",)),
+    Column("guardian_relation", "监护人关系", "Guardian's relation", "与志愿者的关系。",
+           "Relationship to the volunteer.", also=("与监护人关系", "与监护人的关系"),
+           choices={"father": ("父亲", "father", "父"), "mother": ("母亲", "mother", "母"),
+                    "grandparent": ("祖父母", "grandparent", "祖父", "祖母", "外祖父", "外祖母"),
+                    "sibling": ("兄姐", "sibling", "兄", "姐"), "other": ("其他", "other")}),
+    Column("guardian_phone", "监护人电话", "Guardian's phone", "", "", parse=parse_code,
+           also=("监护人手机号", "监护人手机号码", "监护人手机", "监护人联系电话")),
+    Column("guardian_accompanies", "成年人陪同", "Accompanied",
+           "未满10周岁参加活动须由成年人陪同。", "An adult must accompany young children.",
+           parse=parse_yes_no),
+    Column("external_id", "编号", "Id", "在原系统中的编号。", "The ID in the source system.",
+           parse=parse_code, listed=False),
+    Column("source", "来源", "Source", "名单出自哪个系统。", "The system the list is from.",
+           parse=text_up_to(60), listed=False, same_for_all=True),
+    Column("number", "爱心计时编号", "Kindhours number", *_MOVED, parse=_parse_number,
+           listed=False),
+    Column("status", "迁出时状态", "Status when exported", *_MOVED, listed=False,
+           choices={"active": ("正常", "Active"), "suspended": ("已暂停", "Suspended"),
+                    "left": ("已退出", "Left")}),
+    Column("by_name_only", "仅按姓名登记", "Entered by name only", *_MOVED, parse=parse_yes_no,
+           listed=False),
+    Column("availability", "每周可服务时段", "Weekly availability", *_MOVED, parse=_parse_slots,
+           listed=False),
+    Column("accepts_invitations", "接收活动邀请", "Accepts invitations", *_MOVED,
+           parse=parse_yes_no, listed=False),
+    Column("accepts_messages", "接收群发消息", "Accepts office messages", *_MOVED,
+           parse=parse_yes_no, listed=False),
+)  # fmt: skip

@@ -1,0 +1,144 @@
+"""Pages for self-registration and for registration by a coordinator."""
+
+from typing import Any
+
+from flask import Response, request
+from marshmallow import fields, validate
+
+from services.volunteers.accounts.api import Secret
+from services.volunteers.accounts.pages import cookies
+from services.volunteers.accounts.pages.sign_in import (
+    check_password_confirmation,
+    sign_in_with_password,
+)
+from services.volunteers.context import Context
+from services.volunteers.organisations.pages import picker
+from services.volunteers.people.domain import documents, volunteers
+from services.volunteers.people.pages import labels as labels_pages
+from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.records.pages import labels
+from services.volunteers.registration.api import Entry, RegistrationInput
+from services.volunteers.registration.operations import (
+    Registration,
+    complete_registration,
+    enter_volunteer,
+    register_volunteer,
+)
+from shared.contracts.volunteer_fields import FIELDS
+from shared.pages import Form, Pages, done, show, t
+from shared.pages.return_urls import safe_local_url
+from shared.web import allow, current, current_or_none
+from shared.web.problems import language
+from shared.web.schemas import Text
+
+_DEFAULTS = {"identity": {"kind": documents.RESIDENT_CARD}}
+
+
+class EntryPage(Entry):
+    """The form with which a coordinator registers a volunteer."""
+
+    sex = fields.String(load_default=None, validate=validate.OneOf(volunteers.SEXES))
+    birth_date = Text(load_default=None, max=20)
+    residence_code = Text(load_default=None, max=20)
+
+
+class RegistrationPage(RegistrationInput):
+    """The self-registration form, with password confirmation."""
+
+    sex = fields.String(load_default=None, validate=validate.OneOf(volunteers.SEXES))
+    birth_date = Text(load_default=None, max=20)
+    residence_code = Text(load_default=None, max=20)
+    password_again = Secret(required=True)
+
+
+def pages(context: Context) -> Pages:
+    """Build the blueprint for /register and /office/people/enter."""
+    routes = Pages("register", __name__)
+
+    @routes.route("/register", methods=["GET", "POST"])
+    @allow("public", secret=True)
+    def register() -> Response:
+        """Register a volunteer and sign them in."""
+        form = _build_form()
+        if picker.submit_unless_search(form, lambda: _register(form)):
+            person, password = form.result
+            response = done(
+                safe_local_url(request.args.get("next")),
+                f"注册成功，{person['name']}！您的志愿者编号是 {person['number']}。",
+                f"Welcome, {person['name']}! Your volunteer number is {person['number']}.",
+            )
+            return cookies.start_session(
+                response,
+                sign_in_with_password(person["number"], password, context=context),
+                context.settings,
+            )
+        return _render_page(
+            "registration/register.html",
+            t("注册成为志愿者", "Register as a volunteer"),
+            form,
+            context,
+        )
+
+    def _register(form: Form) -> tuple[Volunteer, str]:
+        fields = form.load(RegistrationPage())
+        check_password_confirmation(fields, "password")
+        values = complete_registration({**fields, "language": language()}, store=context.store)
+        return register_volunteer(Registration(**values), context=context), fields["password"]
+
+    @routes.route("/office/people/enter", methods=["GET", "POST"])
+    @allow("coordinator", secret=True)
+    def register_on_behalf() -> Response:
+        """Register a volunteer on their behalf. They set a password with a sign-in code."""
+        form = _build_form()
+        if picker.submit_unless_search(form, lambda: _enter(form)):
+            return done(
+                f"/office/people/{form.result['_id']}",
+                f"已登记 {form.result['name']}。需要登录时，请为其开具登录码。",
+                f"{form.result['name']} has been added. Issue a code if they need to sign in.",
+            )
+        paths = current().paths("coordinator")
+        return _render_page(
+            "registration/enter.html", t("代为登记", "Add volunteer"), form, context, paths
+        )
+
+    def _enter(form: Form) -> Volunteer:
+        registration = Registration(
+            **complete_registration(form.load(EntryPage()), store=context.store)
+        )
+        return enter_volunteer(registration, actor=current(), context=context)
+
+    return routes
+
+
+def _build_form() -> Form:
+    return Form({**_DEFAULTS, "organisation_id": request.args.get("organisation", "")})
+
+
+def _render_page(
+    template: str, title: str, form: Form, context: Context, paths: list[str] | None = None
+) -> Response:
+    """Render the form. ``paths`` limits the organisations that a coordinator can select."""
+    if "consent_version" in form.errors:
+        form.errors["consent_version"] = [t("请阅读并勾选同意。", "Tick the box to agree.")]
+    return show(
+        template,
+        title=title,
+        status=form.status,
+        back=("/office/people", t("志愿者", "Volunteers")) if paths is not None else None,
+        form=form,
+        profile_fields=FIELDS,
+        choice=picker.build_picker(context.store, form, paths),
+        settings=context.settings,
+        signed_in=current_or_none() is not None,
+        **_select_options(),
+    )
+
+
+def _select_options() -> dict[str, Any]:
+    """Return the form's select options in the current language."""
+    return {
+        "kinds": labels.options(labels_pages.DOCUMENTS),
+        "sexes": labels.options(labels_pages.SEXES, volunteers.SEXES),
+        "relations": labels.options(labels_pages.RELATIONS),
+        "languages": labels.options(labels_pages.LANGUAGES),
+    }

@@ -1,0 +1,1 @@
+"""Carry volunteers, teams and roles along when an organisation moves or merges."""

@@ -1,0 +1,1 @@
+"""Grant and revoke roles, and audit how their holders use them."""

@@ -1,0 +1,91 @@
+"""Grant and revoke roles within an organisation subtree."""
+
+from dataclasses import dataclass
+
+from pymongo.client_session import ClientSession
+
+from services.volunteers.context import Context
+from services.volunteers.organisations.store.queries import retry_on_conflict
+from services.volunteers.people.domain import roles
+from services.volunteers.people.operations import check_not_last_administrator
+from services.volunteers.records.domain.types import RoleGrant, Volunteer, VolunteerChanges
+from services.volunteers.teams.domain import NotActive
+from shared.auth import Identity
+from shared.storage.repeats import is_retry
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RoleAssignment:
+    """A role, its holder and the root of the subtree where it applies."""
+
+    volunteer_id: str
+    role: str
+    organisation_id: str
+
+
+def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context) -> Volunteer:
+    """Grant a role and return the holder. It takes effect with their next token.
+
+    Permission is checked against the actor's stored roles. Raises OwnRole, RoleNotYours, NotActive.
+    """
+    if assignment.volunteer_id == actor.volunteer_id:
+        raise roles.OwnRole(field="volunteer_id")
+
+    def work() -> Volunteer:
+        organisation = context.store.organisations.get_active(
+            assignment.organisation_id, field="organisation_id"
+        )
+        grantor = context.store.people.get_actor(actor.volunteer_id)
+        roles.check_can_grant(grantor["grants"], assignment.role, organisation["path"])
+        person = context.store.people.get(assignment.volunteer_id)
+        if is_retry(person):
+            return person
+        if person["status"] != "active":
+            is_managed = actor.reaches("coordinator", person["organisation_path"])
+            raise NotActive(name=person["name"] if is_managed else person["number"])
+        by, at = actor.volunteer_id, context.clock()
+        grant: RoleGrant = {
+            "role": assignment.role,
+            "organisation_id": organisation["_id"],
+            "organisation_path": organisation["path"],
+            "by": by,
+            "at": at,
+        }
+        changes: VolunteerChanges = {
+            "grants": roles.with_role(person["grants"], grant),
+            "role_history": [
+                *roles.history(person),
+                roles.history_entry("given", grant, by=by, at=at),
+            ],
+        }
+        return context.store.people.change(person, changes, told="details", at=at)
+
+    return retry_on_conflict(work)
+
+
+def revoke_role(assignment: RoleAssignment, *, actor: Identity, context: Context) -> Volunteer:
+    """Revoke a role, if held, and return the volunteer.
+
+    Their access tokens are revoked but their sessions continue. Anyone may give up their own role.
+    Raises RoleNotYours, LastAdministrator.
+    """
+
+    def work(session: ClientSession) -> Volunteer:
+        organisation = context.store.organisations.get(assignment.organisation_id, session)
+        person = context.store.people.get(assignment.volunteer_id, session)
+        if assignment.volunteer_id != actor.volunteer_id:
+            grantor = context.store.people.get_actor(actor.volunteer_id, session)
+            roles.check_can_grant(grantor["grants"], assignment.role, organisation["path"])
+        remaining = roles.without_role(
+            person["grants"], assignment.role, assignment.organisation_id
+        )
+        if remaining == person["grants"]:
+            return person
+        revoked = [grant for grant in person["grants"] if grant not in remaining]
+        check_not_last_administrator({**person, "grants": revoked}, context.store, session)
+        at = context.clock()
+        context.store.token_revocations.revoke(person["_id"], at, session)
+        changes = roles.revocation_changes(person, remaining, by=actor.volunteer_id, at=at)
+        return context.store.people.change(person, changes, told="details", at=at, session=session)
+
+    return context.store.transaction(work)

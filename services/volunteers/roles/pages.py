@@ -1,0 +1,149 @@
+"""Pages for listing, assigning and removing roles."""
+
+from urllib.parse import urlencode
+
+from flask import Response, request
+from marshmallow import fields, validate
+
+from services.volunteers.context import Context
+from services.volunteers.organisations import views as organisations_views
+from services.volunteers.organisations.pages import picker
+from services.volunteers.people import views as people_views
+from services.volunteers.people.domain import roles
+from services.volunteers.people.operations import authorise_access_audit, log_list_access
+from services.volunteers.people.pages import labels
+from services.volunteers.people.pages.lookup import find_volunteer_id
+from services.volunteers.people.views import VolunteerSummary
+from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.records.pages import labels as labels_pages
+from services.volunteers.records.pages.queries import parse_query
+from services.volunteers.roles import views as roles_views
+from services.volunteers.roles.api import GrantInput, GrantsArgs
+from services.volunteers.roles.operations import RoleAssignment, grant_role, revoke_role
+from shared.auth import Identity
+from shared.pages import Form, Pages, done, show, t
+from shared.web import allow, current
+from shared.web.schemas import CursorArgs, Id, Input, Text
+
+
+class GivingPage(Input):
+    """The role assignment form. ``number`` accepts a volunteer number or name."""
+
+    number = Text(required=True, max=60)
+    role = fields.String(required=True, validate=validate.OneOf(roles.ROLES))
+    organisation_id = Id(required=True)
+
+
+def pages(context: Context) -> Pages:
+    """Build the /office/grants blueprint."""
+    routes = Pages("grants", __name__, url_prefix="/office/grants")
+
+    @routes.get("")
+    @allow("coordinator")
+    def list_grants() -> Response:
+        """List the role holders in the caller's scope."""
+        args = parse_query(GrantsArgs(), "organisation_id", "cursor")
+        organisation_id = args.pop("organisation_id")
+        paths = current().paths("coordinator")
+        if organisation_id:
+            path = context.store.organisations.get(organisation_id)["path"]
+            current().must_reach("coordinator", path)
+            paths = [path]
+        results = roles_views.list_role_holders(
+            context.store, paths=paths, reader=current(), **args
+        )
+        organisation_ids = [
+            grant["organisation_id"] for item in results["items"] for grant in item["roles"]
+        ]
+        next_params = {"organisation_id": organisation_id or "", "cursor": results["next_cursor"]}
+        form = Form(request.args.to_dict())
+        return show(
+            "roles/grants.html",
+            title=t("权限管理", "Roles and permissions"),
+            back=("/office/people", t("志愿者", "Volunteers")),
+            form=form,
+            results=results,
+            places=organisations_views.get_by_ids(context.store, organisation_ids),
+            names=labels.ROLES,
+            revocable_roles=_grantable_roles(current()),
+            choice=picker.build_picker(context.store, form, current().paths("coordinator")),
+            next_url="?" + urlencode(next_params) if results["next_cursor"] else "",
+        )
+
+    @routes.get("/<string:volunteer_id>/uses")
+    @allow("coordinator")
+    def list_data_accesses(volunteer_id: str) -> Response:
+        """List the volunteer data that a role holder has accessed."""
+        actor, args = current(), parse_query(CursorArgs(), "cursor")
+        person = authorise_access_audit(volunteer_id, actor=actor, context=context)
+        results = people_views.list_by_actor(
+            volunteer_id, context.store, paths=actor.paths("coordinator"), **args
+        )
+        return show(
+            "roles/uses.html",
+            title=t(f"{person['name']}的访问记录", f"Data accessed by {person['name']}"),
+            back=(f"/office/people/{volunteer_id}", person["name"]),
+            results=results,
+            actions=labels.AUDIT_ACTIONS,
+            retention_days=context.settings.accesses_days,
+        )
+
+    @routes.route("/new", methods=["GET", "POST"])
+    @allow("coordinator")
+    def assign_role() -> Response:
+        """Assign a role, effective from the holder's next token (within 15 minutes)."""
+        candidates: list[VolunteerSummary] = []
+        form = Form({"number": request.args.get("number", ""), "role": "organiser"})
+        if picker.submit_unless_search(form, lambda: _grant(form, candidates)):
+            name = form.result["name"]
+            return done(
+                "/office/grants",
+                f"已授予 {name}，15分钟内生效；本人重新登录立即生效。",
+                f"{name} will have the role within 15 minutes, or as soon as they sign in again.",
+            )
+        candidate_ids = [candidate["volunteer_id"] for candidate in candidates]
+        log_list_access(candidate_ids, actor=current(), context=context)
+        return show(
+            "roles/grant_new.html",
+            title=t("授予角色", "Assign a role"),
+            status=form.status,
+            back=("/office/grants", t("权限管理", "Roles and permissions")),
+            form=form,
+            candidates=candidates,
+            roles=labels_pages.options(labels.ROLES, _grantable_roles(current())),
+            choice=picker.build_picker(context.store, form, current().paths("coordinator")),
+        )
+
+    def _grant(form: Form, candidates: list[VolunteerSummary]) -> Volunteer:
+        values = form.load(GivingPage())
+        volunteer_id = find_volunteer_id(values.pop("number"), "number", candidates, context)
+        assignment = RoleAssignment(volunteer_id=volunteer_id, **values)
+        return grant_role(assignment, actor=current(), context=context)
+
+    @routes.post("/withdraw")
+    @allow("organiser")
+    def remove_role() -> Response:
+        """Remove a volunteer's role or the caller's own."""
+        form = Form()
+        is_own = request.form.get("volunteer_id") == current().volunteer_id
+        next_url = "/me" if is_own else "/office/grants"
+        if form.attempt(lambda: _revoke(form)):
+            return done(next_url, "角色已撤销。", "The role has been removed.")
+        return show(
+            "roles/not_taken.html",
+            title=t("无法撤销角色", "The role could not be removed"),
+            status=form.status,
+            back=(next_url, t("返回", "Back")),
+            form=form,
+        )
+
+    def _revoke(form: Form) -> Volunteer:
+        assignment = RoleAssignment(**form.load(GrantInput()))
+        return revoke_role(assignment, actor=current(), context=context)
+
+    return routes
+
+
+def _grantable_roles(actor: Identity) -> list[str]:
+    """Return the roles to offer, based on the token. The operation does the full check."""
+    return list(roles.ROLES) if actor.has("administrator") else ["organiser"]

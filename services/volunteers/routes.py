@@ -1,0 +1,104 @@
+"""The API and page blueprints of the volunteers service, and its section of the status page."""
+
+from flask_smorest import Blueprint
+
+from services.volunteers.accounts import api as accounts_api
+from services.volunteers.accounts.pages import consent, security, sign_in, tour
+from services.volunteers.context import Context
+from services.volunteers.directory import api as directory_api
+from services.volunteers.directory import pages as directory_pages
+from services.volunteers.duplicates import api as duplicates_api
+from services.volunteers.duplicates import pages as duplicates_pages
+from services.volunteers.earlier_hours import api as earlier_hours_api
+from services.volunteers.earlier_hours import pages as earlier_hours_pages
+from services.volunteers.moving import api as moving_api
+from services.volunteers.moving import pages as moving_pages
+from services.volunteers.office import pages as office_pages
+from services.volunteers.organisations import api as organisations_api
+from services.volunteers.organisations.pages import tree
+from services.volunteers.privacy import api as privacy_api
+from services.volunteers.privacy import pages as privacy_pages
+from services.volunteers.profiles import api as profiles_api
+from services.volunteers.profiles.pages import office, own
+from services.volunteers.registration import api as registration_api
+from services.volunteers.registration import pages as registration_pages
+from services.volunteers.roles import api as roles_api
+from services.volunteers.roles import pages as roles_pages
+from services.volunteers.site import pages as site_pages
+from services.volunteers.store import Store
+from services.volunteers.teams import api as teams_api
+from services.volunteers.teams import pages as teams_pages
+from shared.pages import Both, Pages
+from shared.watch.pages import pages as health_pages
+
+_HANDLER_LABELS = {
+    "volunteers.register_entered": Both("登记现场录入人员", "Registering people entered by name"),
+    "volunteers.confirm_clock": Both("接收服务器时间确认", "Receiving clock confirmations"),
+    "volunteers.log_hours_read": Both("记录时长查阅日志", "Logging who viewed hours"),
+    "volunteers.keep_sending": Both("更新邮件与短信设置", "Updating email and SMS settings"),
+    "volunteers.collect_data_replies": Both(
+        "办结个人信息请求", "Completing personal data requests"
+    ),
+    "volunteers.merge_organisation": Both("合并组织", "Merging organisations"),
+    "volunteers.replicate_service": Both("更新名录中的时长", "Updating the directory's totals"),
+}
+
+
+def api_blueprints(context: Context) -> list[Blueprint]:
+    """Return the service's API blueprints."""
+    return [
+        registration_api.blueprint(context),
+        profiles_api.me_blueprint(context),
+        directory_api.blueprint(context),
+        duplicates_api.blueprint(context),
+        profiles_api.guardians_blueprint(context),
+        profiles_api.people_blueprint(context),
+        privacy_api.blueprint(context),
+        accounts_api.recovery_blueprint(context),
+        accounts_api.sessions_blueprint(context),
+        accounts_api.second_factors_blueprint(context),
+        organisations_api.blueprint(context),
+        teams_api.blueprint(context),
+        roles_api.blueprint(context),
+        earlier_hours_api.blueprint(context),
+        *moving_api.blueprints(context),
+    ]
+
+
+def page_blueprints(context: Context) -> list[Pages]:
+    """Return the service's page blueprints."""
+    return [
+        site_pages.setup_pages(context),
+        sign_in.sign_in_pages(context),
+        sign_in.password_reset_pages(context),
+        sign_in.renewal_pages(context),
+        tour.pages(context),
+        registration_pages.pages(context),
+        own.me_pages(context),
+        consent.pages(context),
+        privacy_pages.pages(context),
+        security.my_account_pages(context),
+        security.second_factor_pages(context),
+        directory_pages.directory_pages(context),
+        directory_pages.action_pages(context),
+        own.availability_pages(context),
+        office.qualifications_pages(context),
+        office.person_pages(context),
+        office.person_change_pages(context),
+        duplicates_pages.pages(context),
+        office.guardians_pages(context),
+        teams_pages.team_list_pages(context),
+        teams_pages.team_pages(context),
+        tree.pages(context),
+        roles_pages.pages(context),
+        earlier_hours_pages.pages(context),
+        *moving_pages.pages(context),
+        site_pages.settings_pages(context),
+        office_pages.pages(context),
+        _status_pages(context.store),
+    ]
+
+
+def _status_pages(store: Store) -> Pages:
+    """Build the status blueprint. See shared.watch.pages."""
+    return health_pages("volunteers", Both("志愿者", "Volunteers"), _HANDLER_LABELS, store.database)

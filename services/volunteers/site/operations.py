@@ -1,0 +1,298 @@
+"""Create an installation's first organisations and accounts, and update the site's settings.
+
+Called directly by the set-up tooling, since no user exists yet. Rerunning it is safe and does not
+overwrite later edits.
+"""
+
+import base64
+import hashlib
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any
+
+from pymongo.client_session import ClientSession
+
+from services.volunteers.context import Context
+from services.volunteers.organisations.domain.tree import check_placement, parse_area_code
+from services.volunteers.organisations.operations import new_node
+from services.volunteers.organisations.store.queries import retry_on_conflict
+from services.volunteers.organisations.store.tree import is_district
+from services.volunteers.people.domain import documents
+from services.volunteers.people.domain.documents import (
+    GuardianNeeded,
+    TooYoung,
+    build_external_key,
+    placeholder_document,
+)
+from services.volunteers.people.domain.roles import ROLES
+from services.volunteers.records.domain.types import Organisation, RoleGrant, Volunteer
+from services.volunteers.registration.operations import Registration, build_person
+from services.volunteers.site.domain import (
+    AdministratorTooYoung,
+    AlreadySetUp,
+    RequiredWithoutIdentity,
+    SetupLinkInvalid,
+)
+from services.volunteers.store import Store
+from shared.auth import Identity
+from shared.ids import command_id, id_from, new_id
+from shared.phones import parse_phone
+from shared.pictures import resize_logo
+
+
+@dataclass(frozen=True, slots=True)
+class InitialAccount:
+    """An account to create during bootstrap.
+
+    ``registration`` holds the Registration fields except organisation and consent. ``organisation``
+    is a name in the tree, and ``roles`` are (role, organisation name) pairs.
+    """
+
+    registration: Mapping[str, Any]
+    organisation: str
+    roles: Sequence[tuple[str, str]] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class BootstrapPlan:
+    """The organisations and accounts to create.
+
+    ``tree`` is {"name", "level", "code"?, "children"?: […]}, with unique names.
+    """
+
+    tree: Mapping[str, Any]
+    people: Sequence[InitialAccount]
+
+
+@dataclass(frozen=True, slots=True)
+class BootstrapResult:
+    """The resulting organisations by name, and accounts in plan order."""
+
+    organisations: dict[str, Organisation]
+    people: list[Volunteer]
+
+
+def bootstrap_installation(plan: BootstrapPlan, *, context: Context) -> BootstrapResult:
+    """Create the plan's missing records in one transaction and return the current records.
+
+    Raises a Refusal if the plan is invalid, and AlreadySetUp after set-up in the browser.
+    """
+    store, at = context.store, context.clock()
+    tree: dict[str, Organisation] = {}
+    new_nodes = list(_missing_nodes(plan.tree, None, (), tree, store, at))
+    ids = [first_person_id(person, context) for person in plan.people]
+    new_people = [
+        build_first_person(person, tree, context)
+        for person, person_id in zip(plan.people, ids, strict=True)
+        if store.people.find(person_id) is None
+    ]
+
+    def work(session: ClientSession) -> None:
+        store.organisations.lock(session)
+        if store.setup.completed_by(session):
+            raise AlreadySetUp()
+        for node in new_nodes:
+            store.organisations.insert(node, at, session)
+        for person in new_people:
+            store.people.insert(person, session)
+        name_site(plan.tree["name"], store, at, session)
+        store.setup.revoke_links(session)
+
+    if new_nodes or new_people or not store.site.get()["revision"]:
+        store.transaction(work)
+    return BootstrapResult(tree, [store.people.get(person_id) for person_id in ids])
+
+
+def name_site(name: str, store: Store, at: datetime, session: ClientSession) -> None:
+    """Name the site after its first organisation, unless it has settings already."""
+    if not (site := store.site.get(session))["revision"]:
+        store.site.change(site, {"name": name}, at, session)
+
+
+def _missing_nodes(
+    planned: Mapping[str, Any],
+    parent: Organisation | None,
+    ancestor_names: tuple[str, ...],
+    tree: dict[str, Organisation],
+    store: Store,
+    at: datetime,
+) -> Iterator[Organisation]:
+    """Add the planned node and its descendants to ``tree``; yield those not stored yet."""
+    name = planned["name"]
+    if name in tree:
+        raise ValueError(f"duplicate organisation name in the plan: {name}")
+    names = (*ancestor_names, name)
+    node_id = id_from("first organisation", *names)
+    node = store.organisations.find(node_id)
+    if node is None:
+        check_placement(planned["level"], parent)
+        code = parse_area_code(planned["level"], planned.get("code"), is_district)
+        node = new_node(node_id, name, planned["level"], code, parent, at)
+        yield node
+    tree[name] = node
+    for child in planned.get("children", ()):
+        yield from _missing_nodes(child, node, names, tree, store, at)
+
+
+def first_person_id(planned: InitialAccount, context: Context) -> str:
+    """Derive the id from phone and name, so that a second run finds the record."""
+    phone = parse_phone(planned.registration["phone"], context.settings.phone_region)
+    return id_from("first person", phone, planned.registration["name"])
+
+
+def build_first_person(
+    planned: InitialAccount, tree: Mapping[str, Organisation], context: Context
+) -> Volunteer:
+    """Validate a person and build the record with roles and password. Needs no database."""
+    at, organisation = context.clock(), tree[planned.organisation]
+    registration = Registration(
+        **planned.registration,
+        organisation_id=organisation["_id"],
+        consent_version=context.settings.consent_version,
+    )
+    person = build_person(
+        registration,
+        person_id=first_person_id(planned, context),
+        organisation=organisation,
+        context=context,
+        at=at,
+        by=None,
+    )
+    person["grants"] = [first_grant(role, tree[name], at) for role, name in planned.roles]
+    if registration.password is not None:
+        person["password_hash"] = context.store.passwords.hash(registration.password)
+    return context.store.people.prepare_insert(person, at)
+
+
+def first_grant(role: str, organisation: Organisation, at: datetime) -> RoleGrant:
+    """Build a role grant issued by the system rather than by a user."""
+    if role not in ROLES:
+        raise ValueError(f"unknown role: {role}")
+    return {
+        "role": role,
+        "organisation_id": organisation["_id"],
+        "organisation_path": organisation["path"],
+        "by": None,
+        "at": at,
+    }
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OfficeSetup:
+    """The set-up form. The organisation's fields are empty when an organisation exists."""
+
+    federation: str = ""
+    level: str = ""
+    code: str | None = None
+    name: str
+    phone: object
+    identity: dict[str, str] | None = field(repr=False)
+    birth_date: str | None
+    sex: str | None
+    password: str = field(repr=False)
+    consent_version: str | None
+    language: str
+
+
+def issue_setup_link(public_url: str, *, context: Context) -> str | None:
+    """Return a new link to the set-up page, or None once there is an administrator."""
+    if context.store.people.has_administrator():
+        return None
+    return context.store.setup.add_link(public_url, context.clock())
+
+
+def check_link(token: str, context: Context, session: ClientSession | None = None) -> None:
+    """Raise AlreadySetUp or SetupLinkInvalid unless the token may set up this installation."""
+    if context.store.people.has_administrator(session):
+        raise AlreadySetUp()
+    if not context.store.setup.is_valid(token, context.clock(), session):
+        raise SetupLinkInvalid()
+
+
+def set_up_office(token: str, form: OfficeSetup, *, context: Context) -> Volunteer:
+    """Write organisation, administrator and site name in one transaction; return the administrator.
+
+    An organisation without an administrator, which a failed ``first-people`` of an earlier release
+    left behind, is adopted. Raises AlreadySetUp, SetupLinkInvalid and refusals that name a field.
+    """
+    store, at, person_id = context.store, context.clock(), command_id()
+
+    def work(session: ClientSession) -> Volunteer:
+        store.organisations.lock(session)
+        if store.setup.completed_by(session) == person_id:  # the same form, sent twice
+            return store.people.get(person_id, session)
+        check_link(token, context, session)
+        root = store.organisations.find_root(session)
+        if root is None:
+            code = parse_area_code(form.level, form.code, is_district)
+            root = new_node(new_id(), form.federation, form.level, code, None, at)
+            store.organisations.insert(root, at, session)
+        registration = _build_registration(form, root["_id"], person_id)
+        person = build_person(
+            registration, person_id=person_id, organisation=root, context=context, at=at, by=None
+        )
+        person["grants"] = [first_grant("administrator", root, at)]
+        person["password_hash"] = store.passwords.hash(form.password)
+        store.people.insert(store.people.prepare_insert(person, at), session)
+        name_site(root["name"], store, at, session)
+        store.setup.complete(person_id, at, session)
+        return person
+
+    try:
+        return store.transaction(work)
+    except (TooYoung, GuardianNeeded):
+        raise AdministratorTooYoung(field="birth_date") from None
+
+
+def _build_registration(form: OfficeSetup, organisation_id: str, person_id: str) -> Registration:
+    if form.identity:
+        document = documents.parse_document(documents.RESIDENT_CARD, form.identity["number"])
+    else:
+        document = placeholder_document(build_external_key(organisation_id, "set-up", person_id))
+    birth_date, sex = form.birth_date or document.birth_date(), form.sex or document.sex()
+    if not birth_date or not sex:
+        raise RequiredWithoutIdentity(field="sex" if birth_date else "birth_date")
+    return Registration(
+        name=form.name,
+        sex=sex,
+        birth_date=str(birth_date),
+        identity={},
+        document=document,
+        residence_code=None,
+        phone=form.phone,
+        organisation_id=organisation_id,
+        consent_version=form.consent_version,
+        language=form.language,
+        password=form.password,
+    )
+
+
+def change_site(
+    fields: dict[str, Any],
+    *,
+    actor: Identity,
+    context: Context,
+    logo: bytes = b"",
+    without_logo: bool = False,
+) -> None:
+    """Save the site settings idempotently.
+
+    ``logo`` is the uploaded file. If it is empty, the current logo is kept unless ``without_logo``
+    is set. Raises OutOfScope, PhotoTooLarge, NotAPhoto.
+    """
+    actor.must_reach("administrator", context.store.organisations.root()["path"])
+    changes = dict(fields)
+    if logo:
+        picture = resize_logo(logo)
+        version = hashlib.sha256(picture).hexdigest()[:12]
+        changes |= {"logo": base64.b64encode(picture).decode(), "logo_version": version}
+    elif without_logo:
+        changes |= {"logo": None, "logo_version": ""}
+
+    def write() -> None:
+        before = context.store.site.get()
+        if any(before[name] != value for name, value in changes.items()):
+            context.store.site.change(before, changes, context.clock())
+
+    retry_on_conflict(write)

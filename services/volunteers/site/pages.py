@@ -1,0 +1,188 @@
+"""The set-up page, the site settings, the style guide, and the public contact and privacy pages."""
+
+from flask import Response, make_response, redirect, request
+from marshmallow import fields, validate
+
+from services.volunteers.accounts.api import Phone, Secret
+from services.volunteers.accounts.operations.sessions import SessionTokens
+from services.volunteers.accounts.pages import cookies
+from services.volunteers.accounts.pages.sign_in import (
+    check_password_confirmation,
+    sign_in_with_password,
+)
+from services.volunteers.context import Context
+from services.volunteers.people.domain.volunteers import SEXES
+from services.volunteers.people.pages import labels as labels_pages
+from services.volunteers.records.pages import labels
+from services.volunteers.registration.api import DocumentInput
+from services.volunteers.site.domain import AlreadySetUp, SetupLinkInvalid
+from services.volunteers.site.operations import OfficeSetup, change_site, check_link, set_up_office
+from services.volunteers.site.store import LINK_HOURS
+from shared.contracts.volunteers import COLOURS
+from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages.error_pages import status_of
+from shared.web import allow, current, current_or_none
+from shared.web.problems import language
+from shared.web.revisions import lock_for_edit
+from shared.web.schemas import Input, Prose, Text
+
+_LEVELS = ("city", "county", "town", "village", "unit")
+
+
+class AdministratorPage(Input):
+    """The form for the first administrator's account."""
+
+    name = Text(required=True, max=60)
+    phone = Phone(required=True)
+    identity = fields.Nested(DocumentInput(only=("number",)), load_default=None)
+    birth_date = Text(load_default=None, max=20)
+    sex = fields.String(load_default=None, validate=validate.OneOf(SEXES))
+    password = Secret(required=True)
+    password_again = Secret(required=True)
+    consent_version = Text(load_default=None, max=20)
+
+
+class SetupPage(AdministratorPage):
+    """The administrator form plus the root organisation's name, level and area code."""
+
+    federation = Text(required=True, max=40)
+    level = fields.String(required=True, validate=validate.OneOf(_LEVELS))
+    code = Text(load_default=None, max=20)
+
+
+def setup_pages(context: Context) -> Pages:
+    """Build the /setup blueprint."""
+    routes = Pages("setup", __name__)
+
+    @routes.before_app_request
+    def redirect_until_set_up() -> Response | None:
+        """Redirect sign-in and registration to the set-up page until an organisation exists."""
+        is_entry = request.method == "GET" and request.path in ("/sign-in", "/register")
+        if is_entry and context.store.organisations.find_root() is None:
+            return make_response(redirect("/setup", 303))
+        return None
+
+    @routes.route("/setup", methods=["GET", "POST"])
+    @allow("public", secret=True)
+    def setup() -> Response:
+        """Create the organisation and its administrator, and sign the administrator in."""
+        token, form = request.args.get("token", ""), Form()
+        root = context.store.organisations.find_root()
+        schema = AdministratorPage() if root else SetupPage()
+        if form.sent and form.attempt(lambda: _submit(token, form, schema, context)):
+            response = done(
+                "/setup", "单位和管理员账号已创建。", "Organisation and account created."
+            )
+            return cookies.start_session(response, form.result, context.settings)
+        title = t("初始设置", "Set up Kindhours")
+        caller = current_or_none()
+        if caller and not form.sent and caller.volunteer_id == context.store.setup.completed_by():
+            return show("site/setup_done.html", title=title, number=caller.number)
+        try:
+            check_link(token, context)
+        except (AlreadySetUp, SetupLinkInvalid) as refusal:
+            return show(
+                "site/setup_closed.html",
+                title=title,
+                status=status_of(refusal) if token or form.sent else 200,
+                reason=refusal.text(language()),
+                is_set_up=isinstance(refusal, AlreadySetUp),
+                has_token=bool(token),
+                was_sent=form.sent,
+                link_hours=LINK_HOURS,
+            )
+        return show(
+            "site/setup.html",
+            title=title,
+            status=form.status,
+            form=form,
+            root=root,
+            settings=context.settings,
+            levels=labels.options(labels.LEVELS, _LEVELS),
+            sexes=labels.options(labels_pages.SEXES),
+        )
+
+    return routes
+
+
+def _submit(token: str, form: Form, schema: Input, context: Context) -> SessionTokens:
+    values = form.load(schema)
+    check_password_confirmation(values, "password")
+    person = set_up_office(token, OfficeSetup(**values, language=language()), context=context)
+    return sign_in_with_password(person["number"], values["password"], context)
+
+
+class SitePage(Input):
+    """The site settings form. The logo upload is handled separately."""
+
+    name = Text(required=True, max=40)
+    name_en = Text(load_default="", min=0, max=80)
+    colour = fields.String(required=True, validate=validate.OneOf(COLOURS))
+    welcome = Prose(load_default="", min=0, max=200)
+    welcome_en = Prose(load_default="", min=0, max=300)
+    contact = Text(load_default="", min=0, max=100)
+    privacy = Prose(load_default="", min=0, max=5000)
+    filing = Text(load_default="", min=0, max=60)  # the ICP registration number (备案号)
+
+
+def settings_pages(context: Context) -> Pages:
+    """Build the blueprint. Only top-level administrators can edit the settings."""
+    routes = Pages("settings", __name__)
+
+    @routes.get("/about")
+    @allow("public")
+    def about() -> Response:
+        """Show the site operator's contact details and privacy notice."""
+        return show(
+            "site/about.html",
+            title=t("联系与隐私", "Contact and privacy"),
+            settings=context.settings,
+            privacy=context.store.site.get()["privacy"],
+        )
+
+    @routes.get("/office/settings/looks")
+    @allow("coordinator")
+    def show_style_guide() -> Response:
+        """Show the style guide with every UI component."""
+        return show(
+            "style_guide.html",
+            title=t("界面样式", "Style guide"),
+            form=Form(),
+            colours=labels.options(labels_pages.COLOURS),
+            pictures=[
+                ("elderly", t("助老", "Older people")),
+                ("children", t("关爱儿童", "Children")),
+                ("green", t("环境保护", "Environment")),
+            ],
+        )
+
+    @routes.route("/office/settings", methods=["GET", "POST"])
+    @allow("administrator")
+    def edit_settings() -> Response:
+        """Show and save the site settings."""
+        current().must_reach("administrator", context.store.organisations.root()["path"])
+        lock_for_edit("site")
+        site = context.store.site.get()
+        form = EditForm({name: site.get(name) for name in SitePage().fields}, record=site)
+
+        def change() -> None:
+            logo = request.files.get("logo")
+            change_site(
+                form.load(SitePage()),
+                actor=current(),
+                context=context,
+                logo=logo.read() if logo else b"",
+                without_logo="without_logo" in request.form,
+            )
+
+        if form.sent and form.attempt(change):
+            return done("/office/settings", "已保存。", "Saved.")
+        return show(
+            "site/settings.html",
+            title=t("网站设置", "Site settings"),
+            status=form.status,
+            form=form,
+            colours=labels.options(labels_pages.COLOURS),
+        )
+
+    return routes

@@ -1,0 +1,109 @@
+"""The ``site`` collection with the name and branding, and ``setup`` with the set-up links.
+
+_id           "site"
+name …        the published text fields defined in shared.site
+privacy       str, the organisation's own privacy text; may be empty
+logo          str, PNG in base64, or None; logo_version: str, a hash of the logo
+revision, outbox
+
+a link        _id: SHA-256 of its token; expires_at
+completion    _id: "completed"; administrator_id; at
+"""
+
+import hashlib
+import secrets
+from datetime import datetime, timedelta
+from typing import Any
+
+from pymongo.client_session import ClientSession
+from pymongo.errors import DuplicateKeyError
+
+from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX, save
+from shared.contracts.volunteers import SiteChanged
+from shared.refusal import Changed
+from shared.site import COLLECTION, ID, TEXT_FIELDS
+from shared.storage.mongo import Db, Document
+from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
+
+INDEXES = [outbox_index()]
+DEFAULTS: Document = {
+    "_id": ID,
+    **dict.fromkeys(TEXT_FIELDS, ""),
+    "colour": "red",
+    "privacy": "",
+    "logo": None,
+    "logo_version": "",
+    "revision": 0,
+}
+
+SETUP = "setup"
+LINK_HOURS = 24
+_COMPLETED = "completed"
+
+
+class SiteSettings:
+    """The site settings repository, which returns defaults until settings are saved."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database[COLLECTION]
+
+    def get(self, session: ClientSession | None = None) -> Document:
+        return self._rows.find_one({"_id": ID}, WITHOUT_OUTBOX, session=session) or dict(DEFAULTS)
+
+    def change(
+        self,
+        before: Document,
+        changes: dict[str, Any],
+        at: datetime,
+        session: ClientSession | None = None,
+    ) -> None:
+        """Save with site_changed in one write. Raises Changed on a write conflict."""
+        after = {**before, **changes, "revision": before["revision"] + 1}
+        event = _build_event(after, at)
+        if before["revision"]:
+            save(self._rows, before, changes, [event], session)
+            return
+        try:
+            self._rows.insert_one({**after, "outbox": [event]}, session=session)
+        except DuplicateKeyError:
+            raise Changed from None
+
+
+def _build_event(site: Document, at: datetime) -> OutboxEntry:
+    payload = {name: site[name] for name in (*TEXT_FIELDS, "logo", "logo_version", "revision")}
+    return outbox_entry(SiteChanged, ID, {"site_id": ID, **payload}, at=at)
+
+
+class Setup:
+    """Set-up state. Tokens are stored as hashes, so a backup holds no usable link."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database[SETUP]
+
+    def add_link(self, public_url: str, at: datetime) -> str:
+        """Create a link and return its URL. Earlier links stay valid until they expire."""
+        token = secrets.token_urlsafe(24)
+        self._rows.delete_many({"expires_at": {"$lte": at}})
+        self._rows.insert_one({"_id": _hash(token), "expires_at": at + timedelta(hours=LINK_HOURS)})
+        return f"{public_url.rstrip('/')}/setup?token={token}"
+
+    def is_valid(self, token: str, at: datetime, session: ClientSession | None = None) -> bool:
+        query = {"_id": _hash(token), "expires_at": {"$gt": at}}
+        return self._rows.find_one(query, session=session) is not None
+
+    def revoke_links(self, session: ClientSession | None = None) -> None:
+        self._rows.delete_many({"_id": {"$ne": _COMPLETED}}, session=session)
+
+    def complete(self, administrator_id: str, at: datetime, session: ClientSession) -> None:
+        self.revoke_links(session)
+        record = {"administrator_id": administrator_id, "at": at}
+        self._rows.replace_one({"_id": _COMPLETED}, record, upsert=True, session=session)
+
+    def completed_by(self, session: ClientSession | None = None) -> str | None:
+        """Return the id of the administrator whom the set-up page created, if it was used."""
+        record = self._rows.find_one({"_id": _COMPLETED}, session=session)
+        return record["administrator_id"] if record else None
+
+
+def _hash(token: str) -> str:
+    return hashlib.sha256(token.encode()).hexdigest()

@@ -1,0 +1,1 @@
+"""Volunteer teams, with their leaders and members."""

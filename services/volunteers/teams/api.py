@@ -1,0 +1,134 @@
+"""API routes for teams and their members."""
+
+from flask_smorest import Blueprint
+from marshmallow import Schema, fields, validate
+
+from services.volunteers.context import Context
+from services.volunteers.people.domain import volunteers
+from services.volunteers.records.api import MAX_LIST_LENGTH, PageFields, text_field, texts_field
+from services.volunteers.records.domain.types import Team, TeamChanges
+from services.volunteers.teams import views as teams_views
+from services.volunteers.teams.operations import (
+    NewTeam,
+    change_team,
+    create_team,
+    join_team,
+    leave_team,
+)
+from services.volunteers.teams.views import TeamView
+from shared.json_types import JsonDict
+from shared.paging import CursorPage
+from shared.web import allow, current
+from shared.web.revisions import Tagged, etag, if_match
+from shared.web.schemas import CursorArgs, Id, Input, Text
+
+
+class TeamAnswer(Schema):
+    team_id = text_field()
+    name = text_field()
+    organisation_id = text_field()
+    organisation_path = text_field()
+    leader_ids = texts_field()
+    status = text_field()
+    revision = fields.Integer(required=True)
+
+
+class TeamsAnswer(PageFields):
+    items = fields.List(fields.Nested(TeamAnswer()), required=True)
+
+
+class VolunteersArgs(CursorArgs):
+    q = Text(load_default=None, max=50)
+    phone_tail = Text(load_default=None, validate=validate.Regexp(r"\d{3,15}\Z"))
+    number = Text(load_default=None, validate=validate.Regexp(r"\d{12}\Z"))
+    status = fields.String(load_default=None, validate=validate.OneOf(volunteers.STATUSES))
+    team_id = Id(load_default=None)
+    organisation_id = Id(load_default=None)
+    unverified = fields.Boolean(
+        load_default=False,
+        metadata={"description": "Only imported volunteers without an ID document."},
+    )
+    provisional = fields.Boolean(
+        load_default=False,
+        metadata={"description": "Only volunteers whose password, set by code, is unconfirmed."},
+    )
+    sort = fields.String(load_default="name", validate=validate.OneOf(("name", "newest")))
+
+
+class TeamsArgs(CursorArgs):
+    organisation_id = Id(load_default=None)
+    status = fields.String(load_default="active", validate=validate.OneOf(("active", "dissolved")))
+
+
+class NewTeamInput(Input):
+    name = Text(required=True, max=100)
+    organisation_id = Id(required=True)
+    leader_ids = fields.List(Id(), load_default=list, validate=MAX_LIST_LENGTH)
+
+
+class TeamInput(Input):
+    name = Text(max=100)
+    leader_ids = fields.List(Id(), validate=MAX_LIST_LENGTH)
+    status = fields.String(validate=validate.OneOf(("dissolved", "active")))
+
+
+def blueprint(context: Context) -> Blueprint:
+    """Build the /teams blueprint."""
+    routes = Blueprint("teams", __name__, url_prefix="/api/v1/teams")
+
+    @routes.get("")
+    @allow("volunteer")
+    @routes.arguments(TeamsArgs(), location="query")
+    @routes.response(200, TeamsAnswer())
+    def teams(args: JsonDict) -> CursorPage[TeamView]:
+        """List the teams of an organisation and its sub-organisations."""
+        return teams_views.list_teams(context.store, **args)
+
+    def load(team_id: str) -> Team:
+        return context.store.teams.get(team_id)
+
+    @routes.get("/<string:team_id>")
+    @allow("volunteer")
+    @routes.response(200, TeamAnswer())
+    def team(team_id: str) -> Tagged:
+        """Get a team.
+
+        To list its members, use GET /volunteers?team_id=…
+        """
+        team = load(team_id)
+        return teams_views.serialise_team(team), etag(team)
+
+    @routes.post("")
+    @allow("coordinator")
+    @routes.arguments(NewTeamInput())
+    @routes.response(201, TeamAnswer())
+    def add_team(fields: JsonDict) -> TeamView:
+        """Create a team. Its leaders become members."""
+        new_team = NewTeam(**fields)
+        return teams_views.serialise_team(create_team(new_team, actor=current(), context=context))
+
+    @routes.patch("/<string:team_id>")
+    @allow("coordinator")
+    @routes.arguments(TeamInput())
+    @routes.response(200, TeamAnswer())
+    @if_match(load)
+    def update_team(fields: TeamChanges, team_id: str) -> Tagged:
+        """Rename a team, change its leaders, or dissolve it."""
+        team = change_team(team_id, fields, actor=current(), context=context)
+        return teams_views.serialise_team(team), etag(team)
+
+    @routes.put("/<string:team_id>/members/<string:volunteer_id>")
+    @allow("volunteer")
+    @routes.response(204)
+    def add_member(team_id: str, volunteer_id: str) -> None:
+        """Add a volunteer to a team that you manage or lead."""
+        join_team(team_id, volunteer_id, actor=current(), context=context)
+
+    @routes.delete("/<string:team_id>/members/<string:volunteer_id>")
+    @allow("volunteer")
+    @routes.response(204)
+    def remove_member(team_id: str, volunteer_id: str) -> None:
+        """Remove a member, or leave the team yourself."""
+        leave_team(team_id, volunteer_id, actor=current(), context=context)
+
+    return routes

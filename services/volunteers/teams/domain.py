@@ -1,0 +1,108 @@
+"""Rules for team membership and leadership."""
+
+from collections.abc import Sequence
+from typing import Any, Final
+
+from services.volunteers.records.domain.types import Team, Volunteer
+from shared.refusal import Conflict, Invalid
+
+MAX_LEADERS = 10
+MAX_TEAMS = 20
+
+
+class TeamDissolved(Conflict):
+    """Raised on an attempt to join or edit a dissolved team."""
+
+    zh = "该服务队已解散。"
+    en = "This team has been dissolved."
+
+
+class TeamExists(Conflict):
+    """Raised when the organisation has a team of this name."""
+
+    zh = "该组织已有同名服务队。"
+    en = "This organisation already has a team with this name."
+
+
+class NotActive(Conflict):
+    """Raised when a suspended or former volunteer would join or lead a team."""
+
+    zh = "{name}的志愿者状态不是“正常”，不能加入服务队或担任队长。"
+    en = "{name} is not an active volunteer and cannot join or lead a team."
+
+
+class Outsider(Conflict):
+    """Raised when a volunteer from another organisation would join the team."""
+
+    zh = "该志愿者不属于本队所在的组织，您也无权管理该志愿者。"
+    en = "This volunteer belongs to an organisation that you do not manage."
+
+
+class LeaderStays(Conflict):
+    """Raised when a leader would leave the team before another takes over."""
+
+    zh = "队长不能直接退出，请先更换队长。"
+    en = "A leader cannot leave the team. Appoint another leader first."
+
+
+class TooManyLeaders(Invalid):
+    """Raised when a team would exceed the maximum number of leaders."""
+
+    zh = "队长最多{most}人。"
+    en = "A team can have up to {most} leaders."
+
+
+class TooManyTeams(Conflict):
+    """Raised when a volunteer would exceed the maximum number of teams."""
+
+    zh = "一名志愿者最多加入{most}支服务队。"
+    en = "A volunteer can join up to {most} teams."
+
+
+def check_leaders(leader_ids: Sequence[str]) -> list[str]:
+    """Return the leader IDs in order, without duplicates. Raises TooManyLeaders."""
+    unique = list(dict.fromkeys(leader_ids))
+    if len(unique) > MAX_LEADERS:
+        raise TooManyLeaders(field="leader_ids", most=MAX_LEADERS)
+    return unique
+
+
+def check_belongs(team: Team, person: Volunteer, in_charge: bool) -> None:
+    """Raise Outsider if the volunteer is outside the team's organisation subtree.
+
+    The check is skipped if the caller manages both (``in_charge``).
+    """
+    if not in_charge and not person["organisation_path"].startswith(team["organisation_path"]):
+        raise Outsider()
+
+
+def join(team: Team, person: Volunteer) -> list[str]:
+    """Return the team IDs after joining. Raises TeamDissolved, NotActive, TooManyTeams."""
+    if team["status"] != "active":
+        raise TeamDissolved()
+    if person["status"] != "active":
+        raise NotActive(name=person["name"])
+    teams: list[str] = [*dict.fromkeys([*person["team_ids"], team["_id"]])]
+    if len(teams) > MAX_TEAMS:
+        raise TooManyTeams(most=MAX_TEAMS)
+    return teams
+
+
+def leave(team: Team, person: Volunteer) -> list[str]:
+    """Return the team IDs after leaving. Raises LeaderStays."""
+    if team["status"] == "active" and person["_id"] in team["leader_ids"]:
+        raise LeaderStays()
+    return [team_id for team_id in person["team_ids"] if team_id != team["_id"]]
+
+
+def event_payload(team: Team) -> dict[str, Any]:
+    """Build the payload of the team_changed event."""
+    keys: Final = (
+        "name",
+        "organisation_id",
+        "organisation_path",
+        "leader_ids",
+        "status",
+        "revision",
+    )
+    return {"team_id": team["_id"], **{key: team[key] for key in keys}}

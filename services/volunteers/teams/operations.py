@@ -1,0 +1,163 @@
+"""Create, edit, dissolve and restore teams, and add and remove their members."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+
+from pymongo.client_session import ClientSession
+
+from services.volunteers.context import Context
+from services.volunteers.organisations.store.queries import changed_fields, retry_on_conflict
+from services.volunteers.people.store.people import UnknownVolunteer
+from services.volunteers.records.domain.types import Team, TeamChanges, Volunteer, VolunteerChanges
+from services.volunteers.store import Store
+from services.volunteers.teams import domain as teams_domain
+from shared.auth import Identity
+from shared.ids import command_id
+from shared.refusal import Invalid
+from shared.storage.repeats import is_retry
+
+
+class NoSuchLeader(Invalid):
+    """Raised when the input names a leader who is not registered."""
+
+    zh = "所选队长不是已注册的志愿者。"
+    en = "The selected leader is not a registered volunteer."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NewTeam:
+    """Input for a new team. Leaders become members."""
+
+    name: str
+    organisation_id: str
+    leader_ids: Sequence[str] = ()
+
+
+def create_team(details: NewTeam, *, actor: Identity, context: Context) -> Team:
+    """Create a team. Raises OutOfScope, TeamExists, NoSuchLeader, NotActive, Outsider."""
+    team_id = command_id()
+    leaders = teams_domain.check_leaders(details.leader_ids)
+
+    def work(session: ClientSession) -> Team:
+        if existing := context.store.teams.find(team_id, session):
+            return existing
+        at = context.clock()
+        organisation = context.store.organisations.get_active(
+            details.organisation_id, session, field="organisation_id"
+        )
+        actor.must_reach("coordinator", organisation["path"])
+        team: Team = {
+            "_id": team_id,
+            "name": details.name,
+            "organisation_id": organisation["_id"],
+            "organisation_path": organisation["path"],
+            "leader_ids": leaders,
+            "status": "active",
+            "revision": 1,
+            "created_at": at,
+        }
+        context.store.teams.insert(team, at, session)
+        _add_leaders_as_members(team, leaders, actor, context.store, session, at)
+        return team
+
+    return context.store.transaction(work)
+
+
+def change_team(team_id: str, patch: TeamChanges, *, actor: Identity, context: Context) -> Team:
+    """Apply a partial update of name, leader_ids or status and return the team.
+
+    New leaders become members. A dissolved team stays in its members' records. Raises OutOfScope,
+    TeamDissolved, TeamExists, NoSuchLeader, NotActive, Outsider.
+    """
+
+    def work(session: ClientSession) -> Team:
+        at = context.clock()
+        team = context.store.teams.get(team_id, session)
+        actor.must_reach("coordinator", team["organisation_path"])
+        if is_retry(team):
+            return team
+        if team["status"] != "active":
+            if patch.get("status") != "active":
+                raise teams_domain.TeamDissolved()
+            # A team can only be restored in an active organisation.
+            context.store.organisations.get_active(team["organisation_id"], session, field="status")
+        updates = patch.copy()
+        if "leader_ids" in patch:
+            updates["leader_ids"] = teams_domain.check_leaders(patch["leader_ids"])
+            _add_leaders_as_members(team, updates["leader_ids"], actor, context.store, session, at)
+        changes = changed_fields(team, updates)
+        if not changes:
+            return team
+        return context.store.teams.change(team, changes, at=at, session=session)
+
+    return context.store.transaction(work)
+
+
+def _add_leaders_as_members(
+    team: Team,
+    leaders: Sequence[str],
+    actor: Identity,
+    store: Store,
+    session: ClientSession,
+    at: datetime,
+) -> None:
+    for leader_id in leaders:
+        try:
+            person = store.people.get(leader_id, session)
+        except UnknownVolunteer:
+            raise NoSuchLeader(field="leader_ids") from None
+        teams_domain.check_belongs(
+            team, person, actor.reaches("organiser", person["organisation_path"])
+        )
+        team_ids = teams_domain.join(team, person)
+        if team_ids != person["team_ids"]:
+            changes: VolunteerChanges = {"team_ids": team_ids}
+            store.people.change(person, changes, told="teams", at=at, session=session)
+
+
+def join_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
+    """Add a member idempotently and return their record.
+
+    The actor must lead the team or manage its organisation. Raises OutOfScope, Outsider,
+    TeamDissolved, NotActive, TooManyTeams.
+    """
+
+    def work() -> Volunteer:
+        team = context.store.teams.get(team_id)
+        _check_actor(team, actor)
+        person = context.store.people.get(volunteer_id)
+        in_charge = actor.reaches("organiser", person["organisation_path"])
+        teams_domain.check_belongs(team, person, in_charge)
+        return _save(person, teams_domain.join(team, person), context)
+
+    return retry_on_conflict(work)
+
+
+def leave_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
+    """Remove a member; anyone may remove themselves.
+
+    Raises OutOfScope, and LeaderStays if the member still leads the team.
+    """
+
+    def work() -> Volunteer:
+        team = context.store.teams.get(team_id)
+        if actor.volunteer_id != volunteer_id:
+            _check_actor(team, actor)
+        person = context.store.people.get(volunteer_id)
+        return _save(person, teams_domain.leave(team, person), context)
+
+    return retry_on_conflict(work)
+
+
+def _check_actor(team: Team, actor: Identity) -> None:
+    if actor.volunteer_id not in team["leader_ids"]:
+        actor.must_reach("organiser", team["organisation_path"])
+
+
+def _save(person: Volunteer, team_ids: list[str], context: Context) -> Volunteer:
+    if team_ids == person["team_ids"]:
+        return person
+    return context.store.people.change(
+        person, {"team_ids": team_ids}, told="teams", at=context.clock()
+    )

@@ -1,0 +1,289 @@
+"""Pages for listing, creating and dissolving teams, and for managing members and leaders."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Any
+from urllib.parse import urlencode
+
+from flask import Response, request
+from marshmallow import fields
+
+from services.volunteers.context import Context
+from services.volunteers.organisations import views as organisations_views
+from services.volunteers.organisations.pages import picker
+from services.volunteers.people import views as people_views
+from services.volunteers.people.operations import log_list_access
+from services.volunteers.people.pages.lookup import find_volunteer_id
+from services.volunteers.people.store.search import Search
+from services.volunteers.people.views import VolunteerSummary
+from services.volunteers.records.domain.types import Team, TeamChanges, Volunteer
+from services.volunteers.records.pages.queries import parse_query
+from services.volunteers.store import Store
+from services.volunteers.teams import views as teams_views
+from services.volunteers.teams.api import NewTeamInput, TeamsArgs, VolunteersArgs
+from services.volunteers.teams.operations import (
+    NewTeam,
+    change_team,
+    create_team,
+    join_team,
+    leave_team,
+)
+from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.paging import CountedPage
+from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
+from shared.web.schemas import Id, Input, Text
+
+
+class WhoPage(Input):
+    """The form that finds a volunteer by number or name."""
+
+    who = Text(required=True, max=60)
+
+
+class MemberPage(Input):
+    """The form that selects a volunteer by ID and sets whether they lead the team."""
+
+    volunteer_id = Id(required=True)
+    leads = fields.Boolean(load_default=False)
+
+
+def team_pages(context: Context) -> Pages:
+    """Build the /office/teams/{id} blueprint."""
+    routes = Pages("team", __name__, url_prefix="/office/teams")
+
+    def render_page(
+        team_id: str, form: Form, candidates: Sequence[VolunteerSummary] = ()
+    ) -> Response:
+        team = get_managed_team(team_id, context.store)
+        members = _search(context.store, team_id=team_id)
+        listed_people = [*members["items"], *candidates]
+        ids = [person["volunteer_id"] for person in listed_people]
+        log_list_access(ids, actor=current(), context=context)
+        nodes = organisations_views.get_by_ids(context.store, [team["organisation_id"]])
+        return show(
+            "teams/team.html",
+            title=team["name"],
+            status=form.status,
+            back=("/office/teams", t("服务队", "Teams")),
+            team=team,
+            form=form,
+            members=members,
+            candidates=candidates,
+            organisation=organisations_views.build_breadcrumbs(context.store, list(nodes.values())),
+            next_url=f"?cursor={members['next_cursor']}" if members["next_cursor"] else "",
+        )
+
+    @routes.get("/<string:team_id>")
+    @allow("coordinator")
+    def show_team(team_id: str) -> Response:
+        """Show the team and those of its members who are in the caller's scope."""
+        return render_page(team_id, Form())
+
+    actions = TeamActions(context, render_page)
+    _add_join_route(routes, actions)
+    _add_remove_route(routes, actions)
+    _add_leaders_route(routes, actions)
+    return routes
+
+
+@dataclass(frozen=True, slots=True)
+class TeamActions:
+    """Helpers shared by the team page's action routes."""
+
+    context: Context
+    render_page: Callable[..., Response]
+
+    def operation_kwargs(self) -> dict[str, Any]:
+        """Return the actor and context arguments for an operation."""
+        return {"actor": current(), "context": self.context}
+
+    def run(self, team_id: str, form: Form, action: Callable[[], Any]) -> Response:
+        """Run an action, then redirect on success or render the page with its errors."""
+        if form.attempt(action):
+            return done(f"/office/teams/{team_id}", "服务队已修改。", "The team has been updated.")
+        return self.render_page(team_id, form)
+
+
+def get_managed_team(team_id: str, store: Store) -> Team:
+    """Return a team that the caller manages. Raises UnknownTeam, OutOfScope."""
+    team = store.teams.get(team_id)
+    current().must_reach("coordinator", team["organisation_path"])
+    return team
+
+
+def _add_join_route(routes: Pages, actions: TeamActions) -> None:
+    @routes.post("/<string:team_id>/add")
+    @allow("coordinator")
+    def add_member(team_id: str) -> Response:
+        """Add a member by number or name, or from a list of matching candidates."""
+        form = Form()
+        candidates: list[VolunteerSummary] = []
+
+        def join() -> Volunteer:
+            if "volunteer_id" in request.form:
+                volunteer_id = form.load(MemberPage())["volunteer_id"]
+            else:
+                volunteer_id = find_volunteer_id(
+                    form.load(WhoPage())["who"], "who", candidates, actions.context
+                )
+            return join_team(team_id, volunteer_id, **actions.operation_kwargs())
+
+        if form.attempt(join):
+            return done(f"/office/teams/{team_id}", "已加入。", "Member added.")
+        return actions.render_page(team_id, form, candidates)
+
+
+def _add_remove_route(routes: Pages, actions: TeamActions) -> None:
+    @routes.post("/<string:team_id>/remove")
+    @allow("coordinator")
+    def remove_member(team_id: str) -> Response:
+        """Remove a member."""
+        form = Form()
+
+        def leave() -> Volunteer:
+            volunteer_id = form.load(MemberPage())["volunteer_id"]
+            return leave_team(team_id, volunteer_id, **actions.operation_kwargs())
+
+        return actions.run(team_id, form, leave)
+
+
+def _add_leaders_route(routes: Pages, actions: TeamActions) -> None:
+    @routes.post("/<string:team_id>/leaders")
+    @allow("coordinator")
+    def update_leaders(team_id: str) -> Response:
+        """Appoint or remove a team leader."""
+        form = Form()
+
+        def change() -> Team:
+            values = form.load(MemberPage())
+            volunteer_id, current_ids = (
+                values["volunteer_id"],
+                actions.context.store.teams.get(team_id)["leader_ids"],
+            )
+            others = [leader_id for leader_id in current_ids if leader_id != volunteer_id]
+            leader_ids = [*others, volunteer_id] if values["leads"] else others
+            return change_team(team_id, {"leader_ids": leader_ids}, **actions.operation_kwargs())
+
+        return actions.run(team_id, form, change)
+
+
+def _search(store: Store, **filters: Any) -> CountedPage[VolunteerSummary]:
+    args = parse_query(VolunteersArgs(), *(("cursor",) if "team_id" in filters else ()), **filters)
+    del args["organisation_id"]
+    return people_views.search(Search(paths=current().paths("coordinator"), **args), store)
+
+
+class NamePage(Input):
+    """The rename form."""
+
+    name = Text(required=True, max=100)
+
+
+def team_list_pages(context: Context) -> Pages:
+    """Build the /office/teams blueprint."""
+    routes = Pages("teams", __name__, url_prefix="/office/teams")
+    _add_list_route(routes, context.store)
+    _add_create_route(routes, context)
+    _add_edit_routes(routes, context)
+    return routes
+
+
+def _add_list_route(routes: Pages, store: Store) -> None:
+    @routes.get("")
+    @allow("coordinator")
+    def list_teams() -> Response:
+        """List the teams in the caller's scope, optionally filtered by organisation."""
+        args = parse_query(TeamsArgs(), "organisation_id", "cursor", "status")
+        paths = current().paths("coordinator")
+        if args["organisation_id"]:
+            path = store.organisations.get(args["organisation_id"])["path"]
+            current().must_reach("coordinator", path)
+        results = teams_views.list_teams(store, paths=paths, **args)
+        form = Form(request.args.to_dict())
+        names = organisations_views.get_by_ids(
+            store, [team["organisation_id"] for team in results["items"]]
+        )
+        next_params = {
+            "status": args["status"],
+            "organisation_id": args["organisation_id"] or "",
+            "cursor": results["next_cursor"],
+        }
+        return show(
+            "teams/teams.html",
+            title=t("服务队", "Teams"),
+            back=("/office/people", t("志愿者", "Volunteers")),
+            form=form,
+            results=results,
+            names=names,
+            dissolved=args["status"] == "dissolved",
+            choice=picker.build_picker(store, form, paths),
+            next_url="?" + urlencode(next_params) if results["next_cursor"] else "",
+        )
+
+
+def _add_create_route(routes: Pages, context: Context) -> None:
+    @routes.route("/new", methods=["GET", "POST"])
+    @allow("coordinator")
+    def add_team() -> Response:
+        """Create a team."""
+        form = Form({"organisation_id": request.args.get("organisation", "")})
+        if picker.submit_unless_search(form, lambda: _create(form)):
+            return done(
+                f"/office/teams/{form.result['_id']}",
+                "服务队已创建。现在可以添加成员，再从成员中选定队长。",
+                "Team created. You can now add members and appoint leaders.",
+            )
+        return show(
+            "teams/team_new.html",
+            title=t("新建服务队", "Create a team"),
+            status=form.status,
+            back=("/office/teams", t("服务队", "Teams")),
+            form=form,
+            choice=picker.build_picker(context.store, form, current().paths("coordinator")),
+        )
+
+    def _create(form: Form) -> Team:
+        details = NewTeam(**form.load(NewTeamInput()))
+        return create_team(details, actor=current(), context=context)
+
+
+def _add_edit_routes(routes: Pages, context: Context) -> None:
+    def change(team_id: str, fields: TeamChanges) -> Team:
+        return change_team(team_id, fields, actor=current(), context=context)
+
+    @routes.route("/<string:team_id>/rename", methods=["GET", "POST"])
+    @allow("coordinator")
+    def rename(team_id: str) -> Response:
+        """Rename a team."""
+        lock_for_edit(team_id)
+        team = get_managed_team(team_id, context.store)
+        form = EditForm({"name": team["name"]}, record=team)
+        if form.sent and form.attempt(
+            lambda: change(team_id, {"name": form.load(NamePage())["name"]})
+        ):
+            return done(
+                f"/office/teams/{team_id}", "服务队名称已修改。", "The team has been renamed."
+            )
+        return show(
+            "organisations/rename.html",
+            title=t("修改服务队名称", "Rename team"),
+            status=form.status,
+            back=(f"/office/teams/{team_id}", team["name"]),
+            form=form,
+            code=False,
+        )
+
+    @routes.post("/<string:team_id>/dissolve")
+    @allow("coordinator")
+    def dissolve(team_id: str) -> Response:
+        """Dissolve a team, keeping its record."""
+        change(team_id, {"status": "dissolved"})
+        return done("/office/teams", "服务队已解散。", "The team has been dissolved.")
+
+    @routes.post("/<string:team_id>/restore")
+    @allow("coordinator")
+    def restore(team_id: str) -> Response:
+        """Reactivate a dissolved team with its members."""
+        change(team_id, {"status": "active"})
+        return done(f"/office/teams/{team_id}", "服务队已恢复。", "The team has been restored.")

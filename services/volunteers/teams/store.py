@@ -1,0 +1,141 @@
+"""The ``teams`` collection. Membership is stored on each volunteer's record."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import datetime
+from typing import cast
+
+from pymongo import ASCENDING, IndexModel
+from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
+from pymongo.errors import DuplicateKeyError
+
+from services.volunteers.organisations.domain.tree import split_path
+from services.volunteers.organisations.store.queries import (
+    WITHOUT_OUTBOX,
+    fetch_page,
+    save,
+    starts_with,
+    with_event,
+    within,
+)
+from services.volunteers.records.domain.types import Organisation, Team, TeamChanges
+from services.volunteers.teams.domain import TeamExists, event_payload
+from shared import paging
+from shared.contracts.volunteers import TeamChanged
+from shared.refusal import NotFound
+from shared.storage.mongo import Db
+from shared.storage.outbox import outbox_entry, outbox_index
+
+COLLECTION = "teams"
+INDEXES = [
+    IndexModel(
+        [("organisation_id", ASCENDING), ("name", ASCENDING)],
+        name="name_in_organisation",
+        unique=True,
+        partialFilterExpression={"status": "active"},
+    ),
+    IndexModel([("ancestors", ASCENDING), ("name", ASCENDING), ("_id", ASCENDING)]),
+    IndexModel([("organisation_path", ASCENDING)]),
+    IndexModel([("leader_ids", ASCENDING)], name="leaders"),
+    outbox_index(),
+]
+
+
+class UnknownTeam(NotFound):
+    """Raised when there is no such team."""
+
+    zh = "该服务队不存在。"
+    en = "Team not found."
+
+
+class Teams:
+    """The team repository."""
+
+    def __init__(self, database: Db) -> None:
+        self.collection = cast(Collection[Team], database[COLLECTION])
+
+    def get(self, team_id: str, session: ClientSession | None = None) -> Team:
+        """Return the team without its outbox. Raises UnknownTeam."""
+        team = self.find(team_id, session)
+        if team is None:
+            raise UnknownTeam()
+        return team
+
+    def find(self, team_id: str, session: ClientSession | None = None) -> Team | None:
+        """Return the team without its outbox, or None."""
+        return self.collection.find_one({"_id": team_id}, WITHOUT_OUTBOX, session=session)
+
+    def led_by(self, volunteer_id: str, session: ClientSession | None = None) -> list[Team]:
+        """Return the teams that a volunteer leads."""
+        return list(
+            self.collection.find({"leader_ids": volunteer_id}, WITHOUT_OUTBOX, session=session)
+        )
+
+    def find_by_name(self, name: str, scope: str) -> list[Team]:
+        """Return the active teams with this name under ``scope``."""
+        query = {"organisation_path": starts_with(scope), "name": name, "status": "active"}
+        return list(self.collection.find(query, WITHOUT_OUTBOX))
+
+    def list_page(
+        self,
+        paths: Sequence[str],
+        *,
+        under: Organisation | None,
+        status: str | None,
+        cursor: str | None,
+        limit: int,
+    ) -> tuple[list[Team], str | None]:
+        """Return a page of teams by name and the next cursor. Raises CursorInvalid."""
+        conditions = [within(paths)]
+        if under:
+            conditions.append({"ancestors": under["_id"]})
+        if status:
+            conditions.append({"status": status})
+        if cursor:
+            name, last = paging.decode(cursor, 2)
+            conditions.append(
+                {"$or": [{"name": {"$gt": name}}, {"name": name, "_id": {"$gt": last}}]}
+            )
+        results = self.collection.find({"$and": conditions}, WITHOUT_OUTBOX)
+        return fetch_page(results.sort([("name", 1), ("_id", 1)]), limit, "name", "_id")
+
+    def search(self, term: str, paths: Sequence[str], limit: int) -> list[Team]:
+        """Find the active teams within ``paths`` by name prefix."""
+        query = {**within(paths), "name": starts_with(term), "status": "active"}
+        return list(self.collection.find(query, WITHOUT_OUTBOX).sort("name", 1).limit(limit))
+
+    def names(self, ids: Iterable[str]) -> dict[str, str]:
+        """Map team IDs to names, skipping dissolved teams."""
+        query = {"_id": {"$in": list(ids)}, "status": "active"}
+        return {row["_id"]: row["name"] for row in self.collection.find(query, {"name": 1})}
+
+    def iter_in_subtree(self, path: str) -> Iterator[Team]:
+        """Yield the teams whose stored path is at or below ``path``."""
+        yield from self.collection.find({"organisation_path": starts_with(path)}, WITHOUT_OUTBOX)
+
+    def insert(self, team: Team, at: datetime, session: ClientSession | None = None) -> None:
+        """Add a team with its event. Raises TeamExists."""
+        record: Team = {**team, "ancestors": split_path(team["organisation_path"])}
+        event = outbox_entry(TeamChanged, team["_id"], event_payload(team), at=at)
+        try:
+            self.collection.insert_one(with_event(record, event), session=session)
+        except DuplicateKeyError:
+            raise TeamExists(field="name") from None
+
+    def change(
+        self,
+        team: Team,
+        changes: TeamChanges,
+        *,
+        at: datetime,
+        session: ClientSession | None = None,
+    ) -> Team:
+        """Save changes with team_changed in one write. Raises TeamExists, Changed."""
+        if "organisation_path" in changes:
+            changes = {**changes, "ancestors": split_path(changes["organisation_path"])}
+        after: Team = {**team, **changes, "revision": team["revision"] + 1}
+        event = outbox_entry(TeamChanged, team["_id"], event_payload(after), at=at)
+        try:
+            return save(self.collection, team, changes, [event], session)
+        except DuplicateKeyError:
+            raise TeamExists(field="name") from None

@@ -1,0 +1,57 @@
+"""List, search and serialise teams."""
+
+from collections.abc import Sequence
+from typing import TypedDict
+
+from services.volunteers.records.domain.types import Team
+from services.volunteers.store import Store
+from shared.paging import CursorPage
+
+
+class TeamView(TypedDict):
+    """A team as shown on pages and in API responses."""
+
+    team_id: str
+    name: str
+    organisation_id: str
+    organisation_path: str
+    leader_ids: list[str]
+    status: str
+    revision: int
+
+
+def serialise_team(team: Team) -> TeamView:
+    return {
+        "team_id": team["_id"],
+        "name": team["name"],
+        "organisation_id": team["organisation_id"],
+        "organisation_path": team["organisation_path"],
+        "leader_ids": team["leader_ids"],
+        "status": team["status"],
+        "revision": team["revision"],
+    }
+
+
+def list_teams(
+    store: Store,
+    *,
+    organisation_id: str | None,
+    status: str | None,
+    cursor: str | None,
+    limit: int,
+    paths: Sequence[str] = ("/",),
+) -> CursorPage[TeamView]:
+    """Return a page of teams in an organisation's subtree and within ``paths``, by name.
+
+    Raises CursorInvalid.
+    """
+    under = store.organisations.get(organisation_id) if organisation_id else None
+    rows, next_cursor = store.teams.list_page(
+        paths, under=under, status=status, cursor=cursor, limit=limit
+    )
+    return {"items": [serialise_team(row) for row in rows], "next_cursor": next_cursor}
+
+
+def search_teams(store: Store, term: str, paths: Sequence[str], *, limit: int) -> list[TeamView]:
+    """Search the active teams within ``paths`` by name prefix."""
+    return [serialise_team(team) for team in store.teams.search(term, paths, limit)]
