@@ -11,7 +11,7 @@ from datetime import timedelta
 from deploy.example.language import Language, choose_language, translate
 from services.activities import settings as own_settings
 from services.activities.context import Context
-from services.activities.operations.news.write_news import WriteNews, write_news
+from services.activities.news.operations import WriteNews, write_news
 from services.activities.store import Store
 from shared.auth import Grant, Identity
 from shared.settings import read

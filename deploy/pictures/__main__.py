@@ -17,7 +17,7 @@ from deploy.pictures.scenes import scenes
 
 ROOT = Path(__file__).resolve().parents[2]
 PICTURES = ROOT / "docs" / "pictures"
-PAGES = ROOT / "services" / "activities" / "static"
+PAGES = ROOT / "services" / "activities" / "news" / "static"
 
 
 def drawings() -> dict[Path, str]:

@@ -1,4 +1,4 @@
-"""Assemble the activity and home page illustrations, stored in services/activities/static."""
+"""Assemble the activity and home page illustrations in services/activities/news/static."""
 
 from deploy.pictures import indoors as i
 from deploy.pictures import outdoors as o

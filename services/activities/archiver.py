@@ -3,9 +3,9 @@
 from functools import partial
 
 from services.activities import settings
+from services.activities.annual_archives.views import list_entries
 from services.activities.context import Context
 from services.activities.store import Store
-from services.activities.views.annual_archive import list_entries
 from shared.archives.builder import build_packages
 from shared.archives.process import builder_process
 from shared.storage.archives import ArchiveStore

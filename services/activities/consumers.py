@@ -7,23 +7,22 @@ duplicate and out-of-order events change nothing.
 
 from functools import partial
 
+from services.activities.attendance.operations.corrections import accept_correction
 from services.activities.context import Context
-from services.activities.operations.courses.join_added_lessons import join_added_lessons
-from services.activities.operations.courses.keep_revocation import keep_revocation
-from services.activities.operations.courses.settle_course import settle_course
-from services.activities.operations.keep_organisation import keep_organisation
-from services.activities.operations.keep_volunteer import keep_volunteer
-from services.activities.operations.presence.accept_correction import accept_correction
-from services.activities.operations.presence.keep_credit import keep_credit
-from services.activities.operations.publishing.follow_closures import follow_closures
-from services.activities.operations.sign_ups.apply_voiding import apply_voiding
-from services.activities.operations.sign_ups.recheck_eligibility import (
-    recheck_activity,
-    recheck_teams,
+from services.activities.courses.operations.lessons import join_added_lessons
+from services.activities.courses.operations.results import (
+    replicate_revocations,
+    update_course_results,
 )
-from services.activities.operations.sign_ups.reschedule_sign_ups import reschedule_sign_ups
+from services.activities.credits.operations import replicate_credits
+from services.activities.profile_changes.operations.replication import replicate_volunteers
+from services.activities.publishing.operations.organisation_closure import follow_closures
+from services.activities.replicas.operations import replicate_organisations
+from services.activities.sign_ups.operations.eligibility import recheck_activity, recheck_teams
+from services.activities.sign_ups.operations.rescheduling import reschedule_sign_ups
 from services.activities.store import OUTBOXES
 from services.activities.store.inventory import INVENTORY
+from services.activities.voiding.operations import apply_voiding
 from shared import site
 from shared.clock_guard import save_confirmations
 from shared.copies import replication_handler
@@ -38,10 +37,10 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
     """Return the handlers, keyed by their names in the event catalogue."""
 
     def on_volunteers(batch: Batch) -> None:
-        keep_volunteer([event["data"] for event in batch.events], context=context)
+        replicate_volunteers([event["data"] for event in batch.events], context=context)
 
     def on_organisations(batch: Batch) -> None:
-        keep_organisation([event["data"] for event in batch.events], store=context.store)
+        replicate_organisations([event["data"] for event in batch.events], store=context.store)
         follow_closures(
             {event["data"]["organisation_id"] for event in batch.events}, context=context
         )
@@ -68,7 +67,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
 
     def on_attendance(batch: Batch) -> None:
         apply_voiding(batch.events, context=context)  # attendance that raced with a voiding
-        settle_course(batch.events, context=context)
+        update_course_results(batch.events, context=context)
 
     return {
         "activities.handle_data_request": data_request_handler(
@@ -93,9 +92,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "activities.accept_correction": Handler(on_correction_accepted),
         "activities.settle_course": Handler(on_attendance, gathers=True),
         "activities.keep_revocation": Handler(
-            lambda batch: keep_revocation(batch.events, context=context)
+            lambda batch: replicate_revocations(batch.events, context=context)
         ),
         "activities.keep_credit": Handler(
-            lambda batch: keep_credit(batch.events, context=context), gathers=True
+            lambda batch: replicate_credits(batch.events, context=context), gathers=True
         ),
     }

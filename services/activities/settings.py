@@ -4,8 +4,8 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from services.activities.domain.records import Shift
-from services.activities.domain.reminder_times import remind_at
+from services.activities.programme.domain.records import Shift
+from services.activities.sign_ups.domain.reminder_times import remind_at
 from shared.settings import environment
 
 

@@ -4,7 +4,7 @@ from pathlib import Path
 
 from flask import Flask
 
-from services.activities import http, pages
+from services.activities import routes
 from services.activities.context import Context
 from services.activities.settings import ActivitySettings
 from services.activities.settings import read as read_own
@@ -28,11 +28,11 @@ def create(
     app = create_app(
         settings,
         title="Activities",
-        blueprints=http.blueprints(context),
+        blueprints=routes.api_blueprints(context),
         database=context.store.database,
         clock=context.clock,
     )
-    register_pages(app, pages.blueprints(context), service="activities", folder=_FOLDER)
+    register_pages(app, routes.page_blueprints(context), service="activities", folder=_FOLDER)
     return app
 
 

@@ -11,9 +11,9 @@ JOURNEY = (ROOT / "docs" / "architecture.md").read_text(encoding="utf-8")
 STOP = re.compile(r"^### (\d+)\. \[([^\]]+)\]\(\.\./([^)]+)\) · (.+)$", re.MULTILINE)
 STOPS = [(file, words.split(", ")) for _, file, _, words in STOP.findall(JOURNEY)]
 ROAD = (
-    "services/activities/http/",
-    "services/activities/operations/presence/check_out.py",
-    "services/activities/domain/",
+    "services/activities/attendance/api/",
+    "services/activities/attendance/operations/check_out.py",
+    "services/activities/sign_ups/domain/",
     "shared/contracts/activities.py",
     "shared/relay.py",
     "shared/contracts/catalogue.py",

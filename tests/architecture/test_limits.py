@@ -5,11 +5,12 @@ from collections import Counter
 
 import pytest
 
-from services.activities.domain import message_rules, weeks
-from services.activities.domain.import_rows import MAX_SHIFTS
-from services.activities.http.attendance_inputs import MAX_ROLL_CALL_ROWS
-from services.activities.operations.presence.sync_taps import MAX_TAPS
-from services.activities.pages import activity_form
+from services.activities.attendance.api.schemas import MAX_ROLL_CALL_ROWS
+from services.activities.import_export.domain.rows import MAX_SHIFTS
+from services.activities.messages import domain as messages_domain
+from services.activities.offline_roll_call.operations.sync import MAX_TAPS
+from services.activities.programme.domain import weekly_series
+from services.activities.publishing.pages import form
 from services.activities.settings import ActivitySettings
 from services.hours.domain.amendments import proofs
 from services.hours.domain.certificates.period import MAX_YEARS
@@ -38,12 +39,12 @@ LIMITS = {
     "[Photo](#photos)": (pictures.MEGABYTES, *set(pictures.MEGAPIXELS.values())),
     "WeChat download links": (downloads.LINK_MINUTES, downloads.MAX_FILES_PER_PERSON),
     "Errors per import": [MAX_PROBLEMS],
-    "Shifts per activity": [MAX_SHIFTS, activity_form.MAX_SHIFTS, activity_form.MAX_ROLES],
+    "Shifts per activity": [MAX_SHIFTS, form.MAX_SHIFTS, form.MAX_ROLES],
     "Shift length": [OWN.longest_shift_hours],
-    "Weekly repeats": [weeks.MAX_WEEKS],
+    "Weekly repeats": [weekly_series.MAX_WEEKS],
     "Message to participants": [
-        message_rules.MAX_MESSAGE_LENGTH,
-        message_rules.MAX_RECIPIENTS,
+        messages_domain.MAX_MESSAGE_LENGTH,
+        messages_domain.MAX_RECIPIENTS,
         OWN.messages_a_day,
     ],
     "Photos per activity": [OWN.photos],

@@ -4,7 +4,7 @@ import json
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from services.activities.domain.codes import Codes
+from services.activities.attendance.domain.codes import Codes
 from services.activities.store import Store
 from shared.clock import system_clock
 from shared.ids import id_from, new_id

@@ -9,7 +9,7 @@ from pathlib import Path
 from PIL import Image, ImageFilter
 from playwright.sync_api import Locator, Page
 
-_SCRIPTS = Path("services/activities/static")
+_SCRIPTS = Path("services/activities/offline_roll_call/static")
 _READ = """async (address) => {
   const picture = new Image();
   picture.src = address;
@@ -69,7 +69,7 @@ def pictured(shown: Locator, view: View | None = None) -> bytes:
 
 def teach(page: Page) -> None:
     """Give an empty page the reader that our own pages have."""
-    for name in ("qr_text.js", "qr_sight.js"):
+    for name in ("qr_decoder.js", "qr_locator.js"):
         page.add_script_tag(path=_SCRIPTS / name)
 
 

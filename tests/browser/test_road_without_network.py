@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 
 from deploy.local.keys import load_or_generate
-from services.activities.domain.personal_codes import PersonalCodes
+from services.activities.offline_roll_call.domain.personal_codes import PersonalCodes
 from tests.browser.organising import go_on_site, held, seen_well
 from tests.browser.scene import Person, Plain, Scene
 from tests.browser.visits import Visits

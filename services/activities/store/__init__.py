@@ -7,33 +7,35 @@ from zlib import crc32
 
 from pymongo.client_session import ClientSession
 
-from services.activities.store import activities, messages, people, sign_ups
-from services.activities.store.access_log import AccessLog
-from services.activities.store.activities import Activities
-from services.activities.store.attendance import Attendance
-from services.activities.store.credits import Credits
+from services.activities.attendance.store.attendance import Attendance
+from services.activities.attendance.store.on_site import OnSite
+from services.activities.browsing.store import Programme
+from services.activities.closing.store import Photos
+from services.activities.courses.store import Learners
+from services.activities.credits.store import Credits
+from services.activities.invitations.store import Invitations
+from services.activities.messages import store as messages_store
+from services.activities.messages.store import Messages
+from services.activities.news.store import News
+from services.activities.office.store import Overview
+from services.activities.profile_changes.store import MergedSignUps
+from services.activities.programme.store import activities
+from services.activities.programme.store.activities import Activities
+from services.activities.programme.store.places import Places
+from services.activities.programme.store.series import SeriesQueries
+from services.activities.replicas.store import people
+from services.activities.replicas.store.organisations import Replicas
+from services.activities.replicas.store.people import People
+from services.activities.rosters.store.access_log import AccessLog
+from services.activities.rosters.store.rosters import Rosters
+from services.activities.sign_ups.store import sign_ups
+from services.activities.sign_ups.store.organiser_queries import OrganiserQueries
+from services.activities.sign_ups.store.propagation import SignUpSync
+from services.activities.sign_ups.store.reminders import Reminders
+from services.activities.sign_ups.store.sign_ups import OwnSignUps, SignUps
 from services.activities.store.format import FORMAT
 from services.activities.store.inventory import INVENTORY
-from services.activities.store.invitations import Invitations
-from services.activities.store.learners import Learners
-from services.activities.store.merged_sign_ups import MergedSignUps
-from services.activities.store.messages import Messages
-from services.activities.store.news import News
-from services.activities.store.onsite import OnSite
-from services.activities.store.organiser_queries import OrganiserQueries
-from services.activities.store.overview import Overview
-from services.activities.store.own_sign_ups import OwnSignUps
-from services.activities.store.people import People
-from services.activities.store.photos import Photos
-from services.activities.store.places import Places
-from services.activities.store.programme import Programme
-from services.activities.store.reminders import Reminders
-from services.activities.store.replicas import Replicas
-from services.activities.store.rosters import Rosters
-from services.activities.store.series import SeriesQueries
-from services.activities.store.sign_up_sync import SignUpSync
-from services.activities.store.sign_ups import SignUps
-from services.activities.store.voiding import Voiding
+from services.activities.voiding.store import Voiding
 from shared.clock import Clock, system_clock
 from shared.merges import Merges
 from shared.storage.batching import Batcher
@@ -48,7 +50,7 @@ _LOCK_COUNT = 64
 OUTBOXES = (
     sign_ups.COLLECTION,
     activities.COLLECTION,
-    messages.COLLECTION,
+    messages_store.COLLECTION,
     people.COLLECTION,
     DATA_REPLIES,
 )

@@ -5,27 +5,19 @@ CONTRIBUTING.md explains how to add a migration.
 
 from typing import cast
 
-from services.activities.domain.case_links import TASK, with_year
-from services.activities.domain.payloads import activity_data
-from services.activities.domain.records import Activity
-from services.activities.store import (
-    access_log,
-    activities,
-    attendance,
-    invitations,
-    learners,
-    messages,
-    news,
-    organiser_queries,
-    people,
-    photos,
-    places,
-    reminders,
-    replicas,
-    rosters,
-    series,
-    sign_ups,
-)
+from services.activities.attendance.store import attendance
+from services.activities.closing import store as closing_store
+from services.activities.courses import store as courses_store
+from services.activities.invitations import store as invitations_store
+from services.activities.messages import store as messages_store
+from services.activities.news import store as news_store
+from services.activities.programme.domain.case_links import TASK, with_year
+from services.activities.programme.domain.payloads import activity_data
+from services.activities.programme.domain.records import Activity
+from services.activities.programme.store import activities, places, series
+from services.activities.replicas.store import organisations, people
+from services.activities.rosters.store import access_log, rosters
+from services.activities.sign_ups.store import organiser_queries, reminders, sign_ups
 from shared import copies
 from shared.clock import system_clock
 from shared.contracts.activities import ActivityClosed
@@ -60,10 +52,10 @@ def _republish_closed(database: Db, progress: Progress) -> None:
 
 STEPS = (
     Migration(2, "items of the plan have a year", _add_plan_item_years),
-    Migration(3, "photos are attachments", photos.move_images_to_attachments),
+    Migration(3, "photos are attachments", closing_store.move_images_to_attachments),
     Migration(4, "closed activities publish their summaries", _republish_closed),
 )
-_COLLECTIONS = (activities, places, sign_ups, people, access_log, messages, photos)
+_COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store, closing_store)
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,
@@ -71,14 +63,17 @@ FORMAT = Format(
         store.INDEXES,
         jobs.INDEXES,
         copies.INDEXES,
-        replicas.INDEXES,
+        organisations.INDEXES,
         {module.COLLECTION: module.INDEXES for module in _COLLECTIONS},
         {sign_ups.COLLECTION: attendance.INDEXES + rosters.INDEXES},
-        {invitations.COLLECTION: invitations.INDEXES, "roster_views": saved_views.INDEXES},
-        attachments.indexes(photos.FILES),
-        news.INDEXES,
+        {
+            invitations_store.COLLECTION: invitations_store.INDEXES,
+            "roster_views": saved_views.INDEXES,
+        },
+        attachments.indexes(closing_store.FILES),
+        news_store.INDEXES,
         organiser_queries.INDEXES,
-        learners.INDEXES,
+        courses_store.INDEXES,
         series.INDEXES,
         reminders.INDEXES,
     ),

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from services.activities.domain.questions import FORM_FIELDS
+from services.activities.sign_ups.domain.questions import FORM_FIELDS
 from shared.storage.inventory import Inventory, Personal, derived
 from shared.storage.mongo import Db
 

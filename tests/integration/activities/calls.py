@@ -4,7 +4,7 @@ import io
 from dataclasses import dataclass
 from typing import Any
 
-from services.activities.operations.publishing.import_activities import import_activities
+from services.activities.import_export.operations.importer import import_activities
 from tests.integration.activities.office import Office
 from tests.integration.activities.samples import (
     COUNTY,

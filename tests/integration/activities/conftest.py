@@ -7,7 +7,7 @@ import pytest
 from pymongo import MongoClient
 
 from services.activities import wsgi
-from services.activities.operations.sign_ups import reschedule_sign_ups as rescheduling
+from services.activities.sign_ups.operations import rescheduling
 from services.activities.store import Store
 from shared.ids import new_id
 from shared.settings import Settings

@@ -1,7 +1,6 @@
 """The life of an activity: draft, publication, copy, the end; and whose it is."""
 
-from services.activities.operations.publishing.close_activity import close_old
-from services.activities.operations.publishing.end_activities import end_activities
+from services.activities.closing.operations.closing import close_overdue_activities, end_activities
 from shared.ids import new_id
 from shared.storage import kernel
 from tests.integration.activities.office import Office
@@ -88,7 +87,7 @@ def test_the_job_closes_after_some_days(office: Office) -> None:
     for days, status in ((9, "ended"), (4, "closed")):
         office.clock.advance(days=days)
         end_activities(context=office.context)
-        close_old(context=office.context)
+        close_overdue_activities(context=office.context)
         found = office.ask("GET", f"/activities/{activity['activity_id']}").json
         assert found["status"] == status
 

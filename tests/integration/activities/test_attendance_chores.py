@@ -4,8 +4,10 @@ from typing import Any
 
 import pytest
 
-from services.activities.operations.presence.close_forgotten import close_forgotten
-from services.activities.operations.presence.mark_no_shows import mark_no_shows
+from services.activities.attendance.operations.after_shift import (
+    close_forgotten_check_ins,
+    mark_no_shows,
+)
 from tests.integration.activities.office import Office
 from tests.integration.activities.site import Site, at_once
 from tests.integration.activities.test_check_in import problem
@@ -13,7 +15,7 @@ from tests.integration.activities.test_check_in import problem
 
 def jobs(office: Office, **more: Any) -> tuple[int, int]:
     parts = {"context": office.context, **more}
-    return close_forgotten(**parts), mark_no_shows(**parts)
+    return close_forgotten_check_ins(**parts), mark_no_shows(**parts)
 
 
 def test_forgotten_ones_close_at_the_shift_s_end_and_absentees_are_marked(office: Office) -> None:

@@ -2,9 +2,10 @@
 
 from functools import partial
 
-from services.activities.operations.sign_ups import sign_up as signing_up
-from services.activities.store.attendance import Attendance
-from services.activities.store.bookings import Bookings
+from services.activities.attendance.store.attendance import Attendance
+from services.activities.sign_ups.operations import placement
+from services.activities.sign_ups.operations import sign_up as signing_up
+from services.activities.sign_ups.store.bookings import Bookings
 from shared.ids import id_from
 from shared.storage.kernel import RESPONSES
 from tests.batches import in_one_batch
@@ -74,7 +75,7 @@ def test_a_batch_of_refusals_writes_nothing(office):
 def test_a_sign_up_that_cannot_be_stored_does_not_fail_the_others(office, monkeypatch):
     shift_id, _ = ids(office.published())
     first, broken, last = office.volunteers(3)
-    build = signing_up.build_sign_up
+    build = placement.build_sign_up
 
     def build_unstorable(*arguments):
         row = build(*arguments)

@@ -6,7 +6,7 @@ import pytest
 from pymongo.errors import AutoReconnect
 from werkzeug.test import TestResponse
 
-from services.activities.store.attendance import Attendance
+from services.activities.attendance.store.attendance import Attendance
 from tests.integration.activities.office import Office
 from tests.integration.activities.site import Site
 

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from services.activities.domain.sign_up_rules import ShiftFull, TimesOverlap
-from services.activities.operations.sign_ups.sign_up import SignUpRequest, sign_up
+from services.activities.sign_ups.domain.rules import ShiftFull, TimesOverlap
+from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
 from tests.integration.activities.office import Office
 from tests.integration.activities.samples import ORGANISER, ids, problem, shift_fields
 

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from services.activities.operations.sign_ups.waitlist import sweep_waitlists
+from services.activities.sign_ups.operations.waitlist import sweep_waitlists
 from shared.contracts.envelope import Event
 from shared.ids import id_from
 from tests.contexts import context_of

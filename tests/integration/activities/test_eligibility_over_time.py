@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.activities.operations.sign_ups.waitlist import sweep_waitlists
+from services.activities.sign_ups.operations.waitlist import sweep_waitlists
 from services.notifications.messages.domain.builders import build_message
 from shared.contracts import hours_rewards
 from shared.ids import id_from

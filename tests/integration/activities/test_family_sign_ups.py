@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.activities.operations.sign_ups.waitlist import sweep_waitlists
+from services.activities.sign_ups.operations.waitlist import sweep_waitlists
 from tests.integration.activities.pages.organising import organiser
 from tests.integration.activities.pages.reading import form_to, words
 from tests.integration.activities.samples import ids, problem, shift_fields

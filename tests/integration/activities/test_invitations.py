@@ -2,7 +2,7 @@
 
 from concurrent.futures import ThreadPoolExecutor
 
-from services.activities.domain.invitations import weekly_slots
+from services.activities.invitations.domain import weekly_slots
 from shared.contracts.activities_invitations import InvitationSent
 from tests.integration.activities.office import OTHER, PATHS, ids, shift_fields
 from tests.pages import open_browser

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from services.activities.operations.presence.mark_no_shows import mark_no_shows
+from services.activities.attendance.operations.after_shift import mark_no_shows
 from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected, HoursCredited
 from shared.ids import new_id

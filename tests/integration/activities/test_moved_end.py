@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from services.activities.operations.presence.close_forgotten import close_forgotten
-from services.activities.store.sign_ups import SignUps
+from services.activities.attendance.operations.after_shift import close_forgotten_check_ins
+from services.activities.sign_ups.store.sign_ups import SignUps
 from shared.storage.mongo import Document
 from tests.integration.activities.office import Office
 from tests.integration.activities.samples import COUNTY, PATHS, kept
@@ -47,7 +47,7 @@ class Moving(Site):
     def forget(self) -> Document:
         """It is the next day; what the system recorded for her."""
         self.later(days=1)
-        assert close_forgotten(context=self.office.context) == 1
+        assert close_forgotten_check_ins(context=self.office.context) == 1
         [event] = self.recorded()
         return dict(event["data"])
 

@@ -5,9 +5,10 @@ from typing import Any
 
 import pytest
 
-from services.activities.domain.courses import DEFAULT_TERMS, required_lesson_count
-from services.activities.operations.courses.expiry_reminders import remind_of_end
-from services.activities.operations.publishing.end_activities import end_activities
+from services.activities.closing.operations.closing import end_activities
+from services.activities.courses.operations.results import remind_of_expiry
+from services.activities.programme.domain.courses import DEFAULT_TERMS
+from services.activities.sign_ups.domain.enrolment import required_lesson_count
 from services.notifications.messages.domain.builders import build_message
 from shared.contracts.envelope import Event
 from shared.dates import add_months
@@ -113,13 +114,13 @@ def test_she_is_told_once_before_it_ends_with_the_next_course(school: Course) ->
     school.attend(1)
     office.clock.now = office.at(hours=30)
     [told] = school.passes()
-    remind_of_end(context=office.context)
+    remind_of_expiry(context=office.context)
     assert office.publish_events() == []
     office.clock.now = office.at(days=365 * 2 - 20)
     following = course(office)
     office.publish_events()
     for _ in range(2):
-        remind_of_end(context=office.context)
+        remind_of_expiry(context=office.context)
     [due] = office.publish_events()
     assert (due["data"]["until"], due["data"]["next_course"]) == (
         told["data"]["until"],
@@ -145,7 +146,7 @@ def test_without_a_qualification_nothing_ends_and_nobody_is_held_up(
     older = {"_id": talk.her, "earned.activity_id": talk.key}
     office.store.people.rows.update_one(older, {"$set": {"earned.$.until": ends["急救证"]}})
     assert "参加下一期" not in words(browser(office, talk.her).get("/my/courses"))
-    remind_of_end(context=office.context)
+    remind_of_expiry(context=office.context)
     told = office.publish_events()
     assert [one["data"]["volunteer_id"] for one in told] == [aid.her]
 
@@ -175,7 +176,7 @@ def test_what_the_office_has_attested_does_not_end(school: Course) -> None:
     assert len(school.passes()) == 1
     office.volunteer(school.her, qualifications=["急救证"], revision=2)
     office.clock.now = office.at(days=365 * 2 - 20)
-    remind_of_end(context=office.context)
+    remind_of_expiry(context=office.context)
     assert office.publish_events() == []
 
 

@@ -5,7 +5,7 @@ from unittest.mock import patch
 
 import pytest
 
-from services.activities.store import photos
+from services.activities.closing import store as closing_store
 from shared.clock import system_clock
 
 
@@ -18,10 +18,13 @@ def test_an_interrupted_migration_keeps_every_image(office):
     store = office.store
     database, old = store.database, [photo(0), photo(1)]
     database.photos.insert_many(old)
-    with patch.object(photos, "transaction", side_effect=SystemExit), pytest.raises(SystemExit):
-        photos.move_images_to_attachments(database, lambda *_: None)
+    with (
+        patch.object(closing_store, "transaction", side_effect=SystemExit),
+        pytest.raises(SystemExit),
+    ):
+        closing_store.move_images_to_attachments(database, lambda *_: None)
     for _ in range(2):
-        photos.move_images_to_attachments(database, lambda *_: None)
+        closing_store.move_images_to_attachments(database, lambda *_: None)
     later = {"added_at": system_clock() + timedelta(days=2)}
     assert not store.photos.insert(photo(1) | later)
     assert all(row.items() <= store.photos.get("a", row["_id"]).items() for row in old)

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from services.activities import store as room
-from services.activities.store.places import Places
+from services.activities.programme.store.places import Places
 from shared.storage import mongo
 from tests.integration.activities.office import Office
 from tests.integration.activities.samples import ids, kept, problem, shift_fields

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from services.activities.operations.publishing.close_activity import close_old
+from services.activities.closing.operations.closing import close_overdue_activities
 from tests.integration.activities.office import Office
 from tests.integration.activities.pages.organising import organiser
 from tests.integration.activities.pages.reading import form_to
@@ -76,12 +76,12 @@ def test_a_closed_activity_is_reopened_and_closes_itself_again_later(office: Off
     ]
     office.clock.now = office.at(days=200)
     page = form_to(organiser(office).get(f"/organise/{key}/archive"), "/reopen").submit().follow()
-    close_old(context=office.context)
+    close_overdue_activities(context=office.context)
     form = form_to(page, "/summary")
     form["summary"] = "补写的总结"
     form.submit(status=303)
     office.clock.now = office.at(days=200)
-    close_old(context=office.context)
+    close_overdue_activities(context=office.context)
     activity = office.store.activities.require(key)
     assert (activity["status"], activity["summary"]) == ("closed", "补写的总结")
 

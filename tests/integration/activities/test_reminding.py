@@ -5,8 +5,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.activities.domain.reminder_times import remind_at
-from services.activities.operations.sign_ups.remind import remind
+from services.activities.sign_ups.domain.reminder_times import remind_at
+from services.activities.sign_ups.operations.reminders import remind
 from tests.integration.activities.office import Office
 from tests.integration.activities.samples import ids, kept, kinds, shift_fields
 from tests.integration.activities.site import Site

@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from services.activities.store.activities import Activities
+from services.activities.programme.store.activities import Activities
 from tests.integration.activities.samples import kept, shift_fields
 from tests.integration.activities.test_series import read, repeat
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.activities.operations.rosters.emergency_contacts import delete_expired_contacts
+from services.activities.sign_ups.operations.emergency_contacts import delete_expired_contacts
 from shared.ids import id_from
 from tests.integration.activities.pages.organising import organiser
 from tests.integration.activities.pages.reading import form_to, reader, words

@@ -4,10 +4,10 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.activities.operations.presence.mark_no_shows import mark_no_shows
-from services.activities.operations.publishing.end_activities import end_activities
-from services.activities.operations.sign_ups import apply_voiding
-from services.activities.store.sign_ups import Change
+from services.activities.attendance.operations.after_shift import mark_no_shows
+from services.activities.closing.operations.closing import end_activities
+from services.activities.sign_ups.store.sign_ups import Change
+from services.activities.voiding import operations as voiding_operations
 from services.notifications.messages.domain.builders import build_group_message
 from services.registers.domain.lines.activities import activity_rows
 from tests.integration.activities.pages.organising import organiser
@@ -92,10 +92,10 @@ def test_an_interrupted_voiding_resumes(office, site, monkeypatch):
         save(updates, session)
 
     with monkeypatch.context() as patch:
-        patch.setattr(apply_voiding, "BATCH_SIZE", 2)
+        patch.setattr(voiding_operations, "BATCH_SIZE", 2)
         patch.setattr(office.store.voiding, "save", save_once)
         with pytest.raises(KeyboardInterrupt):
-            apply_voiding.apply_voiding(events, context=office.context)
+            voiding_operations.apply_voiding(events, context=office.context)
     office.hand_over(events)
     assert sorted(event["data"]["volunteer_id"] for event in site.recorded()) == sorted(
         site.people[:3]

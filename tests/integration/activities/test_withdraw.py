@@ -1,6 +1,6 @@
 """Giving a place back, and who has it then."""
 
-from services.activities.operations.sign_ups.waitlist import promote_waitlisted, sweep_waitlists
+from services.activities.sign_ups.operations.waitlist import promote_waitlisted, sweep_waitlists
 from services.activities.store import Store
 from tests.commands import counted
 from tests.contexts import context_of

@@ -10,7 +10,7 @@ from flask.testing import FlaskClient
 
 import services.activities.wsgi
 import services.volunteers.wsgi
-from services.activities.operations.publishing.import_activities import import_activities
+from services.activities.import_export.operations.importer import import_activities
 from services.activities.settings import ActivitySettings
 from services.activities.store import Store as ActivityStore
 from services.volunteers.moving.operations.jobs import run_imports

@@ -4,7 +4,7 @@ import io
 from importlib import import_module
 from zipfile import ZipFile
 
-from services.activities.operations.publishing.import_activities import import_activities
+from services.activities.import_export.operations.importer import import_activities
 from services.hours.cases.record_imports import import_records
 from services.registers.cases.imports import run_imports as run_register_imports
 from services.registers.settings import RegistersSettings

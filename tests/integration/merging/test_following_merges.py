@@ -5,10 +5,10 @@ from hashlib import sha256
 
 import pytest
 
-from services.activities.domain.taps import Tap
-from services.activities.operations.presence.prepare_roster import prepare_roster
-from services.activities.operations.presence.sync_taps import Batch, sync_taps
-from services.activities.operations.publishing.end_activities import end_activities
+from services.activities.closing.operations.closing import end_activities
+from services.activities.offline_roll_call.domain.taps import Tap
+from services.activities.offline_roll_call.operations.download import prepare_roster
+from services.activities.offline_roll_call.operations.sync import Batch, sync_taps
 from services.hours.operations.merges import follow_merges
 from services.hours.views.ledger.wallet_statement import wallet_statement
 from services.volunteers.earlier_hours.operations.decisions import import_hours

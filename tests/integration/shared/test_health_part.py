@@ -9,7 +9,7 @@ from kombu import Connection
 
 from deploy.health.probes import Installation
 from deploy.health.watcher import check_health
-from services.activities.pages import health as activities
+from services.activities import routes as activities
 from services.hours.pages import health as hours
 from services.notifications import routes as notifications
 from services.notifications.wsgi import create

@@ -19,7 +19,7 @@ OF_AN_ACTIVITY: Edits = {
         '    RecordField(name="point"',
         '    RecordField(name="meeting_point", zh="集合地点", en="meeting point", on_roster=True),',
     ),
-    "services/activities/templates/activities/organise/sheet.html": (
+    "services/activities/publishing/templates/form.html": (
         "{{ ui.said(form, said.address",
         "{{ ui.said(form, said.meeting_point) }}",
     ),

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from services.activities.views import presence
+from services.activities.attendance import views as attendance_views
 from shared.ids import id_from
 from shared.settings import Settings
 from tests.conftest import SettableClock
@@ -94,7 +94,7 @@ def mend(site: Site, shift: dict[str, Any], drawn: Random) -> None:
 def of_activities(site: Site, who: str) -> tuple[int, int]:
     """(minutes that count, shifts she came to) as her phone and the roster say."""
     rows = list(site.office.store.sign_ups.rows.find({"volunteer_id": who}))
-    given = {row["_id"]: presence.summarise_attendance(row) for row in rows}
+    given = {row["_id"]: attendance_views.summarise_attendance(row) for row in rows}
     for row in rows:
         for one in given[row["_id"]].intervals:
             if row["start"] - GRACE <= one["check_in_at"] and one["check_out_at"] <= row["end"]:

@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from deploy.verify import attendance, ledger, messages
-from services.activities.domain.credits import Credit, back_entry_interval
+from services.activities.credits.domain import Credit, back_entry_interval
 from services.hours.operations.amendments.approve_back_entry import approve_back_entry
 from services.hours.settings import HoursSettings
 from services.hours.store import Store

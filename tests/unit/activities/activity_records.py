@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 from itertools import count
 from typing import Any
 
-from services.activities.domain import drafting
+from services.activities.programme.domain import validation
 
 NOW = datetime(2026, 11, 21, 1, 0, tzinfo=UTC)
 
@@ -49,4 +49,4 @@ def activity(*shifts: dict[str, Any], **more: Any) -> dict[str, Any]:
         "revision": 2,
     }
     numbers = count(1)
-    return drafting.normalise_activity(fields | more, lambda: str(next(numbers)))
+    return validation.normalise_activity(fields | more, lambda: str(next(numbers)))

@@ -7,16 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.activities.domain.attendance import (
-    CheckOutForgotten,
-    NotCheckedIn,
-    OwnAttendance,
-    attendance_data,
-    auto_close_interval,
-    close_interval,
-    may_check_out,
-)
-from services.activities.domain.corrections import (
+from services.activities.attendance.domain.corrections import (
     CheckOutBeforeCheckIn,
     Correction,
     NoSuchAttendance,
@@ -24,6 +15,15 @@ from services.activities.domain.corrections import (
     OutsideShift,
     OverlapsAnother,
     apply_correction,
+)
+from services.activities.sign_ups.domain.intervals import (
+    CheckOutForgotten,
+    NotCheckedIn,
+    OwnAttendance,
+    attendance_data,
+    auto_close_interval,
+    close_interval,
+    may_check_out,
 )
 from shared.contracts.activities import AttendanceRecorded
 from shared.refusal import Changed, Refusal

@@ -4,11 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.activities.domain.calendar_keys import (
-    NoSuchCalendar,
-    calendar_key,
-    read_calendar_key,
-)
+from services.activities.calendar_feed.domain import NoSuchCalendar, calendar_key, read_calendar_key
 
 HER = "0f" * 12
 KEY = calendar_key(b"secret", HER, 3)

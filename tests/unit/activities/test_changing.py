@@ -4,7 +4,9 @@ from typing import Any
 
 import pytest
 
-from services.activities.domain import drafting, edit_effects, edit_rules, lifecycle, sign_up_rules
+from services.activities.programme.domain import lifecycle, validation
+from services.activities.publishing.domain import edit_rules
+from services.activities.sign_ups.domain import edit_effects, rules
 from shared.refusal import Refusal
 from tests.unit.activities.activity_records import NOW, activity, at, shift
 from tests.unit.activities.test_placing import row
@@ -100,14 +102,14 @@ def test_foreign_ids_are_refused() -> None:
     with pytest.raises(edit_rules.UnknownShift):
         merged(old, shifts=[same(old, roles=[{"role_id": "foreign", "name": "a", "places": 1}])])
     twice = merged(old, shifts=[same(old), same(old)])
-    with pytest.raises(drafting.ShiftTwice):
-        drafting.validate_activity(twice, 24, 100)
+    with pytest.raises(validation.ShiftTwice):
+        validation.validate_activity(twice, 24, 100)
 
 
 def test_the_last_shift_cannot_be_cancelled_twice_or_afterwards() -> None:
     held = activity()
     gone = lifecycle.with_shift_cancelled(held, "1", "雨", NOW)
-    assert drafting.span(gone) == {"starts_at": None, "ends_at": None}
+    assert validation.span(gone) == {"starts_at": None, "ends_at": None}
     with pytest.raises(lifecycle.AlreadyOver):
         lifecycle.with_shift_cancelled({**held, "shifts": gone}, "1", "雨", NOW)
     with pytest.raises(lifecycle.AlreadyOver):
@@ -144,7 +146,7 @@ def test_the_fate_of_a_sign_up(
 ) -> None:
     entries: list[Any] = []
     for start, end, name in busy:
-        entries = sign_up_rules.add_busy_time(entries, row(start, end, name), NOW)
+        entries = rules.add_busy_time(entries, row(start, end, name), NOW)
     held = {"shift_id": mine["shift_id"], "end": at(6), "cancelled": cancelled}
     now = {"status": "published", "shifts": [held]}
     assert edit_effects.decide_outcome(mine, now, TARGET, {"busy": entries}) == fate

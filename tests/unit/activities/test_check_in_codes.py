@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.activities.domain.codes import (
+from services.activities.attendance.domain.codes import (
     TOKEN_LENGTH,
     CodeExpired,
     CodeNotOurs,

@@ -5,7 +5,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.activities.domain import eligibility
+from services.activities.sign_ups.domain import eligibility
 from shared.dates import age_on
 from shared.refusal import Refusal
 from tests.unit.activities.activity_records import NOW, activity, at, shift

@@ -1,6 +1,6 @@
 """What events say that the shifts of an activity give."""
 
-from services.activities.domain.role_credits import credit_types_by_shift
+from services.activities.programme.domain.role_credits import credit_types_by_shift
 
 SERVES, LEARNS = {"name": "志愿者"}, {"name": "学员", "gives": "training"}
 

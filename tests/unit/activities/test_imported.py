@@ -6,8 +6,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.activities.domain.clock_times import TimesUnclear
-from services.activities.domain.import_rows import (
+from services.activities.import_export.domain.clock_times import TimesUnclear
+from services.activities.import_export.domain.rows import (
     DayMissing,
     EndBeforeStart,
     EndWithoutTime,
@@ -20,12 +20,12 @@ from services.activities.domain.import_rows import (
     TooManyShifts,
     activity_from_rows,
 )
-from services.activities.domain.lifecycle import InThePast
-from services.activities.operations.publishing.import_columns import (
+from services.activities.import_export.operations.columns import (
     COLUMNS,
     parse_date_cell,
     parse_time_cell,
 )
+from services.activities.programme.domain.lifecycle import InThePast
 from shared.imports.columns import CellUnreadable
 
 ZONE = ZoneInfo("Asia/Shanghai")

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.activities.domain import sign_up_rules
+from services.activities.sign_ups.domain import rules
 from tests.unit.activities.activity_records import NOW, activity, at
 
 ZONE = ZoneInfo("Asia/Shanghai")
@@ -34,27 +34,27 @@ def row(start: float, end: float, name: str = "r", **more: Any) -> dict[str, Any
     [(1, 2, False), (2, 4, True), (3, 3.5, True), (0, 9, True), (4, 5, False), (1, 2.01, True)],
 )
 def test_overlap_is_more_than_touching(start: float, end: float, clashes: bool) -> None:
-    busy = sign_up_rules.add_busy_time([], row(2, 4, "other"), NOW)
-    assert (sign_up_rules.find_clash(busy, row(start, end)) is not None) is clashes
+    busy = rules.add_busy_time([], row(2, 4, "other"), NOW)
+    assert (rules.find_clash(busy, row(start, end)) is not None) is clashes
 
 
 def test_the_refusal_names_the_other_place() -> None:
-    busy = sign_up_rules.add_busy_time([], row(2, 4, "other"), NOW)
-    with pytest.raises(sign_up_rules.TimesOverlap) as no:
-        sign_up_rules.reserve_busy_time(busy, row(3, 5), NOW, ZONE)
+    busy = rules.add_busy_time([], row(2, 4, "other"), NOW)
+    with pytest.raises(rules.TimesOverlap) as no:
+        rules.reserve_busy_time(busy, row(3, 5), NOW, ZONE)
     assert no.value.text("zh") == "时间与已报名的“讲座”（2026-11-21 11:00至2026-11-21 13:00）重叠。"
 
 
 def test_a_place_does_not_clash_with_itself() -> None:
-    busy = sign_up_rules.add_busy_time([], row(2, 4), NOW)
-    assert sign_up_rules.reserve_busy_time(busy, row(3, 5), NOW, ZONE)[0]["start"] == at(3)
-    assert sign_up_rules.remove_busy_time(busy, row(2, 4)) == []
+    busy = rules.add_busy_time([], row(2, 4), NOW)
+    assert rules.reserve_busy_time(busy, row(3, 5), NOW, ZONE)[0]["start"] == at(3)
+    assert rules.remove_busy_time(busy, row(2, 4)) == []
 
 
 def test_what_is_over_is_forgotten() -> None:
-    busy = sign_up_rules.add_busy_time([], row(-3, 0, "old"), NOW)
-    busy = sign_up_rules.add_busy_time(busy, row(-3, 0.1, "now"), NOW)
-    kept = sign_up_rules.add_busy_time(busy, row(5, 6), NOW)
+    busy = rules.add_busy_time([], row(-3, 0, "old"), NOW)
+    busy = rules.add_busy_time(busy, row(-3, 0.1, "now"), NOW)
+    kept = rules.add_busy_time(busy, row(5, 6), NOW)
     assert [entry["sign_up_id"] for entry in kept] == ["now", "r"]
 
 
@@ -68,14 +68,12 @@ def test_whatever_is_asked_for_nothing_ever_overlaps(asked: list[tuple[int, int,
     for number, (start, length, leave) in enumerate(asked):
         wanted = row(start, start + length, str(number))
         try:
-            busy = sign_up_rules.reserve_busy_time(
-                busy, wanted, datetime(2020, 1, 1, tzinfo=UTC), ZONE
-            )
-        except sign_up_rules.TimesOverlap:
+            busy = rules.reserve_busy_time(busy, wanted, datetime(2020, 1, 1, tzinfo=UTC), ZONE)
+        except rules.TimesOverlap:
             assert any(e["start"] < wanted["end"] and wanted["start"] < e["end"] for e in busy)
             continue
         if leave:
-            busy = sign_up_rules.remove_busy_time(busy, wanted)
+            busy = rules.remove_busy_time(busy, wanted)
     held = sorted((entry["start"], entry["end"]) for entry in busy)
     assert all(one[1] <= other[0] for one, other in pairwise(held))
 
@@ -94,12 +92,12 @@ def test_the_deadline_binds_who_has_a_place(status: str, minutes_before: int, fi
     now = at(49) - timedelta(minutes=minutes_before)
     asked = row(49, 51, status=status)
     call = {"name": "王", "phone": "123"}
-    until = sign_up_rules.withdraw_until(activity(), asked, GRACE)
+    until = rules.withdraw_until(activity(), asked, GRACE)
     if fine:
-        sign_up_rules.check_withdrawal(asked, until, call, now, ZONE)
+        rules.check_withdrawal(asked, until, call, now, ZONE)
     else:
-        with pytest.raises(sign_up_rules.TooLateToWithdraw) as no:
-            sign_up_rules.check_withdrawal(asked, until, call, now, ZONE)
+        with pytest.raises(rules.TooLateToWithdraw) as no:
+            rules.check_withdrawal(asked, until, call, now, ZONE)
         assert "王" in no.value.text("en")
 
 
@@ -108,21 +106,21 @@ def test_the_deadline_binds_who_has_a_place(status: str, minutes_before: int, fi
     [
         (None, False, None),
         ("withdrawn", False, None),
-        ("declined", False, sign_up_rules.WasDeclined),
+        ("declined", False, rules.WasDeclined),
         ("declined", True, None),
-        ("accepted", False, sign_up_rules.AlreadySignedUp),
-        ("waitlisted", False, sign_up_rules.AlreadySignedUp),
+        ("accepted", False, rules.AlreadySignedUp),
+        ("waitlisted", False, rules.AlreadySignedUp),
         ("waitlisted", True, None),
         ("applied", True, None),
-        ("accepted", True, sign_up_rules.AlreadySignedUp),
+        ("accepted", True, rules.AlreadySignedUp),
         ("cancelled", False, None),
-        ("no_show", False, sign_up_rules.AlreadySignedUp),
+        ("no_show", False, rules.AlreadySignedUp),
     ],
 )
 def test_signing_up_again(old: str | None, walk_in: bool, no: type[Exception] | None) -> None:
     before = None if old is None else row(1, 2, status=old)
     if no is None:
-        sign_up_rules.check_can_sign_up_again(before, walk_in=walk_in)
+        rules.check_can_sign_up_again(before, walk_in=walk_in)
     else:
         with pytest.raises(no):
-            sign_up_rules.check_can_sign_up_again(before, walk_in=walk_in)
+            rules.check_can_sign_up_again(before, walk_in=walk_in)

@@ -14,7 +14,7 @@ from deploy.example.annual_events import occurrences
 from deploy.example.language import choose_language, translate
 from deploy.example.office_work import last_reported_day
 from deploy.example.plan_items import plan_items
-from services.activities.domain.summaries import summary_excerpt
+from services.activities.programme.domain.payloads import summary_excerpt
 from services.registers.domain.figures import period_of
 from services.registers.domain.plan import pro_rata_goal
 from services.registers.pages.report import default_period

@@ -4,8 +4,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.activities.domain.import_rows import activity_from_rows
-from services.activities.operations.publishing.import_columns import COLUMNS as ACTIVITIES
+from services.activities.import_export.domain.rows import activity_from_rows
+from services.activities.import_export.operations.columns import COLUMNS as ACTIVITIES
 from services.volunteers.registration.domain import COLUMNS as VOLUNTEERS
 from shared.imports.extraction import extract_table
 from shared.refusal import Refusal

@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 from PIL import Image
 
-from services.activities.domain import photos
-from services.activities.operations.presence.close_forgotten import close_forgotten
+from services.activities.attendance.operations.after_shift import close_forgotten_check_ins
+from services.activities.closing import domain as closing_domain
 from shared import pictures
 from tests.integration.activities.office import Office
 from tests.integration.activities.pages.organising import browser
@@ -88,7 +88,7 @@ def test_nobody_checks_herself_out(evening: Evening) -> None:
 
 def test_a_forgotten_check_out_is_corrected_with_a_reason(evening: Evening) -> None:
     evening.site.later(hours=2)
-    close_forgotten(context=evening.office.context)
+    close_forgotten_check_ins(context=evening.office.context)
     form = form_to(evening.page(), evening.site.row(0)["intervals"][0]["attendance_id"])
     form["check_out_at"], form["reason"] = "2026-11-23T23:59", "同组的人看到她先走了"
     wrong = form.submit(status=409)
@@ -102,7 +102,7 @@ def test_a_forgotten_check_out_is_corrected_with_a_reason(evening: Evening) -> N
 
 def test_an_interval_that_does_not_count_is_voided(evening: Evening) -> None:
     evening.site.later(hours=2)
-    close_forgotten(context=evening.office.context)
+    close_forgotten_check_ins(context=evening.office.context)
     form = form_to(evening.page(), evening.site.row(0)["intervals"][0]["attendance_id"])
     form["reason"] = "登记错误，人没有来"
     form.submit("void", value="on").follow()
@@ -117,7 +117,7 @@ def test_a_photo_is_made_small_upright_and_says_nothing_of_the_phone(evening: Ev
     found = evening.chief.get(shown["src"])
     assert found.content_type == "image/jpeg"
     image = Image.open(io.BytesIO(found.body))
-    assert image.size == (1000, photos.LONGEST_SIDE), "it lay on its side"
+    assert image.size == (1000, closing_domain.LONGEST_SIDE), "it lay on its side"
     assert len(image.getexif()) == 0
     assert b"Secret Phone" not in found.body
     # A browser that keeps it asks each time whether it still may: phones are shared.

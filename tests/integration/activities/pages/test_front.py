@@ -7,7 +7,7 @@ import pytest
 from PIL import Image
 from webtest import Upload
 
-from services.activities.domain.illustrations import (
+from services.activities.news.domain import (
     DEFAULT_ILLUSTRATION,
     ILLUSTRATION_KEYWORDS,
     choose_illustration,

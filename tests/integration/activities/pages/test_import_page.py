@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from webtest import Upload
 
-from services.activities.operations.publishing.import_activities import import_activities
+from services.activities.import_export.operations.importer import import_activities
 from tests.integration.activities.office import COUNTY, ORGANISER, OTHER, PATHS, TOWN, Office
 from tests.integration.activities.pages.reading import form_to, reader, words
 from tests.integration.activities.samples import shift_fields

@@ -5,7 +5,7 @@ import io
 import pytest
 from python_calamine import CalamineWorkbook
 
-from services.activities.operations.presence.mark_no_shows import mark_no_shows
+from services.activities.attendance.operations.after_shift import mark_no_shows
 from shared.ids import id_from
 from tests.integration.activities.office import COUNTY, PATHS, Office, ids, shift_fields
 from tests.integration.activities.pages.organising import browser, organiser

@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 
 from icalendar import Calendar
 
-from services.activities.domain.calendar_keys import NoSuchCalendar
+from services.activities.calendar_feed.domain import NoSuchCalendar
 from tests.integration.activities.office import Office
 from tests.integration.activities.pages.reading import form_to, reader
 from tests.integration.activities.samples import ids, kept, shift_fields

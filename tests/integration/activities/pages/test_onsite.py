@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from services.activities.domain.personal_codes import hash_code
-from services.activities.operations.presence.prepare_roster import personal_codes
+from services.activities.offline_roll_call.domain.personal_codes import hash_code
+from services.activities.offline_roll_call.operations.download import personal_codes
 from tests.integration.activities.office import Office
 from tests.integration.activities.pages.reading import reader, words
 from tests.integration.activities.samples import (

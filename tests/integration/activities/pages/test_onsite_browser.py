@@ -9,7 +9,7 @@ from flask import Flask
 from playwright.sync_api import Browser, Page, expect
 from werkzeug.serving import BaseWSGIServer, make_server
 
-from services.activities.operations.presence.prepare_roster import personal_codes
+from services.activities.offline_roll_call.operations.download import personal_codes
 from shared.pages import cookies
 from tests.integration.activities.office import Office
 from tests.integration.activities.samples import COUNTY, PATHS

@@ -4,9 +4,11 @@ from datetime import timedelta
 
 import pytest
 
-from services.activities.domain.taps import Tap
-from services.activities.operations.presence.close_forgotten import close_forgotten
-from services.activities.operations.presence.mark_no_shows import mark_no_shows
+from services.activities.attendance.operations.after_shift import (
+    close_forgotten_check_ins,
+    mark_no_shows,
+)
+from services.activities.offline_roll_call.domain.taps import Tap
 from tests.integration.activities.office import Office
 from tests.integration.activities.pages.phone import Phone, words
 from tests.integration.activities.site import CHIEF, Site, at_once
@@ -149,7 +151,7 @@ def test_in_the_evening_the_absent_were_there_and_the_forgotten_went(office: Off
     left = office.clock.now
     site.later(hours=5)
     parts = {"context": office.context}
-    assert (close_forgotten(**parts), mark_no_shows(**parts)) == (1, 2)
+    assert (close_forgotten_check_ins(**parts), mark_no_shows(**parts)) == (1, 2)
     assert words(phone.send()) == ["done"] * 3
     assert [site.row(at)["intervals"][-1]["check_out_at"] for at in (0, 1)] == [left, left]
     assert [site.row(at)["intervals"][-1]["revision"] for at in (0, 1)] == [1, 2]

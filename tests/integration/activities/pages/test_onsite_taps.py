@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from services.activities.operations.presence.prepare_roster import personal_codes, prepare_roster
+from services.activities.offline_roll_call.operations.download import personal_codes, prepare_roster
 from shared.auth import Grant, Identity
 from shared.refusal import Refusal
 from tests.integration.activities.office import Office

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from services.activities.views import roster_choices
+from services.activities.rosters import views as rosters_views
 from shared.storage.mongo import Document
 from tests.integration.activities.office import COUNTY, ORGANISER, OTHER, PATHS, TOWN, Office
 from tests.integration.activities.pages.reading import form_to, reader, words
@@ -61,7 +61,7 @@ def test_of_many_activities_those_nearest_to_now_can_be_chosen(
         fields = [shift_fields(office, hours=hours)]
         office.published(title=f"{hours} 小时后", organisation_id=COUNTY, shifts=fields)
     office.published(title="镇里的", organisation_id=TOWN, shifts=[shift_fields(office, hours=600)])
-    monkeypatch.setattr(roster_choices, "MAX_CHOICES", 4)
+    monkeypatch.setattr(rosters_views, "MAX_CHOICES", 4)
     desk = reader(office, ORGANISER, COORDINATOR)
 
     def offered(query: str) -> list[str]:

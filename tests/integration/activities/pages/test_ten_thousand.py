@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
+from services.activities.sign_ups.store.roster_query import RosterQuery
 from services.activities.store import Store
-from services.activities.store.rosters import RosterQuery
 from shared.ids import id_from
 from shared.storage.mongo import Document
 from tests.integration.activities.office import Office

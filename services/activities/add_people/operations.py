@@ -1,0 +1,295 @@
+"""Identify the people on an organiser's list and add them to a shift, in advance or on site.
+
+A new person is created in the same transaction as their sign-up, so a rejected line leaves nothing
+behind. A preview runs that transaction and rolls it back.
+
+Existing volunteers are matched by name, phone or volunteer number. Others are registered by name,
+and their hours are held until staff confirm their identity.
+"""
+
+from collections import Counter
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import date, datetime
+
+from pymongo.client_session import ClientSession
+
+from services.activities.add_people.domain import MoreToKnow, NumberOfNewPerson, UnclearName
+from services.activities.attendance.domain.check_in_rules import check_in_refusal
+from services.activities.attendance.domain.roll_call import RollCallEntry
+from services.activities.attendance.operations.proofs import get_check_in_rules
+from services.activities.attendance.operations.roll_call import Roll, call_roll, log_search
+from services.activities.context import Context
+from services.activities.programme.domain.records import Activity, counter_id
+from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.sign_ups.domain.intervals import (
+    check_can_still_check_out,
+    check_not_own_attendance,
+)
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.rules import AlreadySignedUp
+from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up_in_transaction
+from shared.auth import Identity
+from shared.context import command_key
+from shared.contracts.activities import PersonEntered
+from shared.ids import id_from, new_id
+from shared.people.details import PersonDetails, parse_person
+from shared.people.directory import Directory
+from shared.people.matching import Match, PersonNotFound, match_person
+from shared.refusal import Refusal
+from shared.storage.mongo import Document
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
+
+_EVENT_FIELDS = ("volunteer_id", "name", "sex", "birth_date", "phone", "organisation_id")
+
+
+@dataclass(frozen=True, slots=True)
+class PersonLine:
+    """A line as ``written``, and the organiser's choice: ``volunteer_id``, or a ``new`` person."""
+
+    written: str = ""
+    volunteer_id: str | None = None
+    new: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class LineOutcome:
+    """The outcome of a line.
+
+    ``status`` is done, repeated (already had a place), choose (among ``candidates``), unknown
+    (nobody matches and the line does not describe a new person) or refused.
+    """
+
+    status: str
+    person: Document | None = None
+    candidates: Sequence[Document] = ()
+    refusal: Refusal | None = None
+    details: PersonDetails | None = None
+    is_new: bool = False
+
+
+class _RollBack(Exception):
+    """Raised to abort the transaction of a preview."""
+
+
+class _ConcurrentRegistration(Exception):
+    """Raised when another request has just registered the same new person."""
+
+
+def check_new_person(details: PersonDetails, today: date) -> date:
+    """Require the details of a new person, and return their birth date."""
+    born = details.birth_date(today)
+    if details.number:
+        raise NumberOfNewPerson(number=details.number)
+    if details.words and not details.has_clean_name:
+        raise UnclearName(text=" / ".join(details.words))
+    if not (details.words and details.sex and born):
+        raise MoreToKnow()
+    return born
+
+
+class Admission:
+    """The state of one list while its lines are processed in order."""
+
+    def __init__(
+        self, activity: Activity, shift_id: str, by: Identity, context: Context, *, dry_run: bool
+    ) -> None:
+        self._activity, self._by, self._context, self._dry_run = activity, by, context, dry_run
+        self._store = context.store
+        paths = by.paths("organiser")
+        if not by.reaches("organiser", activity["organisation_path"]):
+            paths.append(activity["organisation_path"])  # the caller is the person in charge
+        roster_ids = self._store.sign_ups.volunteer_ids_for_shift(shift_id)
+        self._directory = Directory(
+            self._store.people.rows, paths, context.today, roster_ids=roster_ids
+        )
+        self._unsaved: dict[str, PersonDetails | None] = {}
+        self._previewed_people: list[Document] = []
+        self._previewed_places: Counter[str] = Counter()
+
+    def process(
+        self, line: PersonLine, index: int, enter: Callable[[Document], str]
+    ) -> LineOutcome:
+        """Identify the line's person and pass them to ``enter``, which returns the outcome."""
+        entry = LineOutcome("refused")
+        try:
+            entry = self._identify(line, index)
+            return replace(entry, status=enter(entry.person)) if entry.person else entry
+        except _ConcurrentRegistration:
+            return self.process(line, index, enter)
+        except Refusal as refusal:
+            return LineOutcome("refused", refusal=refusal, details=entry.details)
+
+    def give_place(
+        self,
+        person: Document,
+        request: SignUpRequest,
+        came_at: datetime | None,
+        left_at: datetime | None = None,
+    ) -> None:
+        """Sign the person up, unless the sign-up or a check-in at ``came_at`` would be refused."""
+        check_not_own_attendance(self._by.volunteer_id, person["_id"])
+
+        def work(session: ClientSession) -> None:
+            if person["_id"] in self._unsaved:
+                self._register(person, session)
+            for place_id, taken in self._previewed_places.items():
+                self._store.places.adjust_counts(place_id, session, taken=taken)
+            row = sign_up_in_transaction(request, self._context, session)
+            if came_at:
+                self._check_attendance(row, came_at, left_at, session)
+            if self._dry_run:
+                self._previewed_places[counter_id(row["shift_id"], row["role_id"])] += 1
+                self._previewed_people.append(person)
+                raise _RollBack
+
+        if person not in self._previewed_people:
+            with suppress(_RollBack, AlreadySignedUp):  # a concurrent request may have won
+                self._store.transaction(work, lock_key=request.shift_id)
+
+    def log_access(self, shift_id: str, entries: Sequence[LineOutcome]) -> None:
+        """Log how many people the response shows without putting them on the roster."""
+        count = sum(len(entry.candidates) for entry in entries)
+        if self._dry_run:
+            count += sum(bool(entry.person) and not entry.is_new for entry in entries)
+        if count:
+            log_search(shift_id, "", count, self._activity, self._by, self._context)
+
+    def _identify(self, line: PersonLine, index: int) -> LineOutcome:
+        if line.volunteer_id:
+            if chosen := self._store.people.get(line.volunteer_id):
+                return LineOutcome("done", dict(chosen))
+            raise PersonNotFound(text=line.volunteer_id)
+        if not line.new and (holders := self._directory.holders_of(line.written)):
+            return LineOutcome(
+                "done", holders[0], details=PersonDetails(number=holders[0]["number"])
+            )
+        details = parse_person(line.written, self._context.today)
+        command = command_key.get()
+        person_id = id_from("entered", command, str(index)) if command else new_id()
+        if registered := self._store.people.get(person_id):  # the command is being retried
+            return LineOutcome("done", dict(registered), details=details, is_new=True)
+        match = Match() if line.new else self._match(details)
+        if match.person:
+            return LineOutcome("done", match.person, details=details)
+        if match.candidates:
+            return LineOutcome("choose", candidates=match.candidates, details=details)
+        try:
+            person = self._new_person(person_id, details)
+        except Refusal as refusal:
+            return LineOutcome("unknown", refusal=refusal, details=details)
+        self._unsaved[person_id] = None if line.new else details
+        return LineOutcome("done", person, details=details, is_new=True)
+
+    def _match(self, details: PersonDetails) -> Match:
+        match = self._directory.match(details)
+        if match.person or match.candidates:
+            return match
+        return Match(match_person(details, self._previewed_people, self._context.today).person)
+
+    def _new_person(self, person_id: str, details: PersonDetails) -> Document:
+        born = check_new_person(details, self._context.today)
+        return {
+            "_id": person_id,
+            "volunteer_id": person_id,
+            "name": details.name,
+            "sex": details.sex,
+            "birth_date": born.isoformat(),
+            "phone": details.phone,
+            "organisation_id": self._activity["organisation_id"],
+            "organisation_path": self._activity["organisation_path"],
+            "number": "",
+            "pinyin": [],
+            "status": "active",
+            "team_ids": [],
+            "qualifications": [],
+            "revision": 0,
+            "identified": False,
+        }
+
+    def _register(self, person: Document, session: ClientSession) -> None:
+        if not self._store.people.insert_if_missing(person, session):
+            return
+        data = {name: person[name] for name in _EVENT_FIELDS}
+        data["entered_by"] = self._by.volunteer_id
+        event = outbox_entry(PersonEntered, self._activity["_id"], data, at=self._context.clock())
+        self._store.activities.add_event(self._activity["_id"], event, session)
+        # That write locked the activity, so a concurrent entry of the same person is visible now.
+        details = self._unsaved[person["_id"]]
+        if details and self._directory.match_exact(details).person:
+            raise _ConcurrentRegistration
+
+    def _check_attendance(
+        self, row: SignUp, came_at: datetime, left_at: datetime | None, session: ClientSession
+    ) -> None:
+        rules, person_id = get_check_in_rules(self._context.settings), row["volunteer_id"]
+        pairs = self._store.attendance.lock_and_count_check_ins(
+            row["activity_id"], [person_id], rules.day(came_at), session
+        )
+        if refusal := check_in_refusal(row, came_at, rules, pairs=pairs[person_id]):
+            raise refusal
+        if left_at:
+            check_can_still_check_out(row, left_at)
+
+
+@dataclass(frozen=True, slots=True)
+class EnterPeople:
+    """A request to add people to a shift.
+
+    ``word`` records how they confirmed, such as "by phone". ``here`` also checks them in.
+
+    ``over_places`` allows exceeding the role's capacity. ``dry_run`` previews without saving.
+    """
+
+    shift_id: str
+    people: Sequence[PersonLine]
+    by: Identity
+    word: str
+    role_id: str | None = None
+    here: bool = False
+    over_places: bool = False
+    dry_run: bool = False
+
+
+def enter_people(message: EnterPeople, *, context: Context) -> list[LineOutcome]:
+    """Return one outcome per line, in order. Raises NoSuchShift, OutOfScope."""
+    activity = get_managed_activity_by_shift(message.shift_id, message.by, context.store)
+    admission = Admission(activity, message.shift_id, message.by, context, dry_run=message.dry_run)
+    entered_ids: set[str] = set()
+
+    def enter(person: Document) -> str:
+        if person["_id"] in entered_ids:
+            return "repeated"
+        outcome = _sign_up(person, message, admission, context)
+        entered_ids.add(person["_id"])
+        return outcome
+
+    entries = [admission.process(line, index, enter) for index, line in enumerate(message.people)]
+    admission.log_access(message.shift_id, entries)
+    return entries
+
+
+def _sign_up(person: Document, message: EnterPeople, admission: Admission, context: Context) -> str:
+    """Sign the person up, and check them in if they are on site."""
+    check_not_own_attendance(message.by.volunteer_id, person["_id"])
+    request = SignUpRequest(
+        shift_id=message.shift_id,
+        volunteer_id=person["_id"],
+        role_id=message.role_id,
+        signed_up_by=message.by.volunteer_id,
+        entered=message.word,
+        over_places=message.over_places,
+    )
+    before = context.store.sign_ups.get_for_shift(message.shift_id, person["_id"])
+    had_place = before is not None and before["status"] == "accepted" and not is_retry(before)
+    if not had_place:
+        admission.give_place(person, request, context.clock() if message.here else None)
+    if message.dry_run or not message.here:
+        return "repeated" if had_place else "done"
+    call = RollCallEntry("in", volunteer_id=person["_id"])
+    [outcome] = call_roll(Roll(message.shift_id, [call], message.by), context=context)
+    if outcome.refusal:
+        raise outcome.refusal
+    return outcome.status

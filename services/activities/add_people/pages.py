@@ -1,0 +1,251 @@
+"""The "Add people" page, and the pasted list of people that it shares with the sign-in sheet."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from datetime import date
+
+from flask import Response, request
+
+from services.activities.add_people.api import MAX_PEOPLE
+from services.activities.add_people.operations import (
+    EnterPeople,
+    LineOutcome,
+    PersonLine,
+    check_new_person,
+    enter_people,
+)
+from services.activities.attendance.api.schemas import problem_slug
+from services.activities.attendance.pages.dashboard import check_in_phase
+from services.activities.context import Context
+from services.activities.programme.operations.shift_overview import get_shift_overview
+from services.activities.sign_ups.domain.roster_rows import format_phone
+from shared.dates import ADULT_AGE, age_on
+from shared.pages import Both, Form, Pages, show, t
+from shared.people.details import PersonDetails, count_companions
+from shared.people.lists import EmptyList, TooManyPeople, split_people
+from shared.people.matching import differences
+from shared.refusal import Refusal
+from shared.storage.mongo import Document
+from shared.web import allow, current
+from shared.web.problems import language
+
+_LABELS = {
+    "name": Both("姓名", "name"),
+    "number": Both("编号", "number"),
+    "phone": Both("手机号", "phone"),
+    "sex": Both("性别", "sex"),
+    "birth_date": Both("年龄", "age"),
+    "female": Both("女", "female"),
+    "male": Both("男", "male"),
+}
+
+_CONSENT_LABELS = {
+    "phone": Both("电话中同意", "Agreed by phone"),
+    "here": Both("当面同意", "Agreed in person"),
+    "list": Both("本人在报名表上签字", "Signed on a list"),
+}
+
+
+@dataclass(slots=True)
+class PeopleList:
+    """The submitted lines, and the text that was left out."""
+
+    people: list[PersonLine] = field(default_factory=list)
+    ignored: list[str] = field(default_factory=list)
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """A line on the page. ``options`` are the values and labels of its radio buttons.
+
+    ``entry`` is the outcome of processing the line, and ``understood`` shows the details parsed
+    from it.
+    """
+
+    index: int
+    text: str
+    entry: LineOutcome
+    understood: str
+    person: str
+    options: list[tuple[str, str]]
+    choice: str
+    problem: str | None
+    reason: str | None
+    notes: list[str]
+
+    @property
+    def is_accepted(self) -> bool:
+        return self.entry.status in ("done", "repeated")
+
+
+def read_people(field_name: str) -> PeopleList:
+    """Read the text area and the reviewed rows. Raises TooManyPeople."""
+    pasted = split_people(request.form.get(field_name, ""), limit=MAX_PEOPLE, field_name=field_name)
+    people = [PersonLine(line) for line in pasted.lines]
+    for name, text in request.form.items():
+        choice = request.form.get(name.replace("row.", "who.", 1), "")
+        if name.startswith("row.") and choice != "skip" and (text.strip() or choice):
+            chosen_id = None if choice in ("", "new") else choice
+            people.append(PersonLine(text, chosen_id, new=choice == "new"))
+    if len(people) > MAX_PEOPLE:
+        raise TooManyPeople(field=field_name, limit=MAX_PEOPLE)
+    return PeopleList(people, pasted.ignored)
+
+
+def build_rows(
+    people: Sequence[PersonLine], entries: Sequence[LineOutcome], context: Context
+) -> list[Row]:
+    """Describe each line. Without ``entries`` the form was refused, and the lines stay as typed."""
+    outcomes = entries or [LineOutcome("unknown")] * len(people)
+    return [
+        _build_row(index, line, entry, context)
+        for index, (line, entry) in enumerate(zip(people, outcomes, strict=True))
+    ]
+
+
+def _build_row(index: int, line: PersonLine, entry: LineOutcome, context: Context) -> Row:
+    details, refusal = entry.details, entry.refusal
+    parts = _describe_details(details) if details else []
+    person = _describe_person(entry.person, None, context) if entry.person else ""
+    new_person = t("登记为新人员", "New person")
+    candidates = list(entry.candidates)
+    if line.volunteer_id and (chosen := context.store.people.get(line.volunteer_id)):
+        candidates = [dict(chosen)]
+    options = [(row["_id"], _describe_person(row, details, context)) for row in candidates]
+    obstacle = _new_person_refusal(details, context.today) if details else None
+    if entry.person:
+        options.append(("", new_person if entry.is_new else person))
+    elif obstacle or (refusal and not details and not candidates):
+        options.append(("", t("我已修改上面的内容", "I have corrected the line above")))
+    elif not entry.candidates:
+        options.append(("", t("按上面填写的内容登记", "Use the line above")))
+    can_be_new = details is not None and obstacle is None
+    if can_be_new and (line.new or ((candidates or entry.person) and not entry.is_new)):
+        options.append(("new", new_person))
+    return Row(
+        index=index,
+        text=", ".join(parts) if details and details.has_identity_number else line.written,
+        entry=entry,
+        understood=" · ".join(parts),
+        person=person,
+        options=[*options, ("skip", t("跳过", "Skip"))],
+        choice="new" if line.new and can_be_new else line.volunteer_id or "",
+        problem=problem_slug(refusal) if refusal else None,
+        reason=refusal.text(language()) if refusal else None,
+        notes=_notes(line, entry, obstacle, context.today),
+    )
+
+
+def _new_person_refusal(details: PersonDetails, today: date) -> Refusal | None:
+    try:
+        check_new_person(details, today)
+    except Refusal as refusal:
+        return refusal
+    return None
+
+
+def _notes(
+    line: PersonLine, entry: LineOutcome, obstacle: Refusal | None, today: date
+) -> list[str]:
+    """List the follow-up that a line needs."""
+    notes = []
+    if count := count_companions(line.written):
+        notes.append(
+            t(
+                f"“+{count}”未登记，同行人员请每人另写一行。",
+                f"“+{count}” is not added. Enter each companion on their own line.",
+            )
+        )
+    elif obstacle and entry.candidates:
+        notes.append(t("如果是新人员：", "If this is someone new: ") + obstacle.text(language()))
+    born = entry.person["birth_date"] if entry.person and entry.is_new else None
+    if born and age_on(date.fromisoformat(born), today) < ADULT_AGE:
+        notes.append(
+            t(
+                "未成年人：未满规定年龄（默认14周岁）的，须由管理员登记监护人同意。",
+                "Minor: the office must record a guardian's consent for a child "
+                "under the age limit (14 by default).",
+            )
+        )
+    return notes
+
+
+def _describe_details(details: PersonDetails) -> list[str]:
+    """List the details in words that the parser reads back."""
+    parts = [
+        *details.words,
+        details.sex and str(_LABELS[details.sex]),
+        t(f"{details.age}岁", f"age {details.age}") if details.age else None,
+        details.born and t(f"{details.born}出生", f"born {details.born}"),
+        details.phone,
+        details.number,
+    ]
+    return [part for part in parts if part]
+
+
+def _describe_person(person: Document, details: PersonDetails | None, context: Context) -> str:
+    organisation = context.store.copies.organisation(person["organisation_id"]) or {}
+    phone = format_phone(person["phone"], whole=False)
+    parts = [person["name"], organisation.get("name"), phone, person["number"]]
+    if details and (names := differences(details, person, context.today)):
+        labels = [str(_LABELS[name]) for name in names]
+        parts.append(t(f"{'、'.join(labels)}不一致", f"different {', '.join(labels)}"))
+    return " · ".join(part for part in parts if part)
+
+
+def pages(context: Context) -> Pages:
+    """Build the page: paste a list, check its preview (``?preview``), then confirm it."""
+    routes = Pages("entering", __name__, url_prefix="/onsite")
+
+    @routes.route("/<string:shift_id>/enter", methods=["GET", "POST"])
+    @allow("volunteer")
+    def submit_list(shift_id: str) -> Response:
+        """Show the form, preview the pasted list or add the people on it."""
+        form = Form()
+        shift = get_shift_overview(shift_id, current(), context=context)
+        is_preview, pasted = "preview" in request.args, PeopleList()
+
+        def submit() -> list[LineOutcome]:
+            nonlocal pasted
+            pasted = read_people("people")
+            if not pasted.people and "people" in request.form:
+                raise EmptyList(field="people")
+            return _add_people(shift_id, pasted.people, form, context, dry_run=is_preview)
+
+        succeeded = form.sent and form.attempt(submit)
+        rows = build_rows(pasted.people, form.result or [], context)
+        state = check_in_phase(shift, context.clock())
+        return show(
+            "add_people/add_people.html",
+            title=t("登记人员", "Add people"),
+            status=form.status,
+            back=(f"/onsite/{shift_id}", t("现场", "On site")),
+            shift=shift,
+            state=state,
+            form=form,
+            done=[row for row in rows if row.is_accepted and not is_preview],
+            open_rows=[row for row in rows if is_preview or not row.is_accepted],
+            ignored=pasted.ignored,
+            is_preview=is_preview,
+            consent_labels=_CONSENT_LABELS,
+            arrived=form.ticked("here") if form.sent else state == "open",
+            fresh=not form.sent or succeeded,
+        )
+
+    return routes
+
+
+def _add_people(
+    shift_id: str, people: list[PersonLine], form: Form, context: Context, *, dry_run: bool
+) -> list[LineOutcome]:
+    message = EnterPeople(
+        shift_id,
+        people,
+        current(),
+        word=str(_CONSENT_LABELS.get(form.value("word"), _CONSENT_LABELS["here"])),
+        role_id=form.value("role_id") or None,
+        here=form.ticked("here"),
+        over_places=form.ticked("over_places"),
+        dry_run=dry_run,
+    )
+    return enter_people(message, context=context)

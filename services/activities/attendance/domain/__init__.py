@@ -1,0 +1,1 @@
+"""Rules and record types for attendance. No I/O."""

@@ -1,0 +1,169 @@
+"""Check-in rules, evaluated so that the most helpful error comes first.
+
+The store enforces the same rules in the filter of one conditional write; these functions explain
+why that write was refused. A test keeps the two consistent.
+
+A "pair" is one check-in with its check-out; their number per day is limited.
+"""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from zoneinfo import ZoneInfo
+
+from services.activities.programme.domain.records import Shift
+from services.activities.sign_ups.domain.eligibility import format_local_time
+from services.activities.sign_ups.domain.records import SignUp
+from shared.refusal import Conflict, Forbidden, Refusal, TooMany
+
+
+class NotSignedUp(Conflict):
+    """Raised when a person has no sign-up for the shift."""
+
+    zh = "您没有报名这个场次，请先报名，或请现场负责人登记。"
+    en = "You have not signed up for this shift. Sign up first, or ask the organiser on site."
+
+
+class NotAccepted(Conflict):
+    """Raised when the sign-up is pending, waitlisted, withdrawn or declined."""
+
+    zh = "您的报名目前是“{status_zh}”，只有已录取的报名才能签到。"
+    en = "Your sign-up status is “{status}”. You can only check in if you have been accepted."
+
+
+class ShiftCancelled(Conflict):
+    """Raised when checking in to a cancelled shift."""
+
+    zh = "这个场次已取消。"
+    en = "This shift was cancelled."
+
+
+class TooEarly(Conflict):
+    """Raised before check-in opens."""
+
+    zh = "签到将于{opens}开始，请届时再来。"
+    en = "Check-in opens at {opens}. Please come back then."
+
+
+class TooLate(Conflict):
+    """Raised when the shift is over."""
+
+    zh = "这个场次已于{end}结束，不能再签到。"
+    en = "This shift ended at {end}. Check-in has closed."
+
+
+class PairsUsed(Conflict):
+    """Raised when a volunteer has reached the activity's daily check-in limit."""
+
+    zh = "您今天在本活动已签到{limit}次，达到每天上限。"
+    en = "You have reached today's check-in limit for this activity ({limit})."
+
+
+class OwnCode(Forbidden):
+    """Raised when the organiser who displayed the check-in code tries to use it."""
+
+    zh = "您展示过本场次的签到码，不能自己扫码签到，请另一位负责人为您点名。"
+    en = (
+        "You displayed this shift's check-in code, so you cannot use it yourself. Ask "
+        "another organiser to check you in by roll call."
+    )
+
+
+class TooManyTries(TooMany):
+    """Raised after too many incorrect check-in codes."""
+
+    zh = "签到码输错次数过多，请{seconds}秒后再试，或直接扫描二维码。"
+    en = "Too many incorrect codes. Try again in {seconds} s, or scan the QR code instead."
+
+
+@dataclass(frozen=True, slots=True)
+class CheckInRules:
+    """The installation's check-in settings.
+
+    ``pairs_a_day`` is the daily check-in limit. ``tries`` is the number of wrong codes allowed
+    within ``tries_window``.
+    """
+
+    zone: ZoneInfo
+    pairs_a_day: int
+    tries: int
+    tries_window: timedelta
+
+    def day(self, at: datetime) -> str:
+        """Return the local date of a check-in, such as "2025-11-22"."""
+        return at.astimezone(self.zone).date().isoformat()
+
+
+STATUS_ZH = {
+    "applied": "待审核",
+    "waitlisted": "候补中",
+    "declined": "未录取",
+    "withdrawn": "已取消报名",
+    "no_show": "缺席",
+}
+
+
+def check_in_refusal(
+    row: SignUp | None, now: datetime, rules: CheckInRules, *, pairs: int | None = None
+) -> Refusal | None:
+    """Return the error that prevents check-in, or None if it is allowed or already done.
+
+    ``pairs`` is today's check-in count across the whole activity; it defaults to this sign-up's
+    count. The rules apply to every check-in method, including roll call.
+    """
+    if row is None:
+        return NotSignedUp()
+    status = row["status"]
+    if status == "cancelled":
+        return ShiftCancelled()
+    if status == "no_show" or (status == "accepted" and now >= row["end"] and not row["open"]):
+        return TooLate(end=format_local_time(row["end"], rules.zone))
+    if status != "accepted":
+        return NotAccepted(status=status, status_zh=STATUS_ZH[status])
+    if row["open"]:
+        return None
+    if now < row["opens_at"]:
+        return TooEarly(opens=format_local_time(row["opens_at"], rules.zone))
+    if (count_check_ins(row, rules.day(now)) if pairs is None else pairs) >= rules.pairs_a_day:
+        return PairsUsed(limit=rules.pairs_a_day)
+    return None
+
+
+def own_code_refusal(row: SignUp) -> Refusal | None:
+    """Return OwnCode if this volunteer has displayed the shift's check-in code."""
+    return OwnCode() if row.get("shows_code") else None
+
+
+def lockout_refusal(row: SignUp, now: datetime, rules: CheckInRules) -> Refusal | None:
+    """Return TooManyTries while the volunteer is locked out of this shift for guessing codes."""
+    tries = row.get("tries")
+    if not tries or tries["count"] < rules.tries:
+        return None
+    remaining = tries["since"] + rules.tries_window - now
+    return (
+        TooManyTries(seconds=max(1, round(remaining.total_seconds())))
+        if remaining > timedelta()
+        else None
+    )
+
+
+def count_check_ins(row: SignUp, day: str) -> int:
+    """Count the sign-up's check-ins on a local date."""
+    return int(row.get("pairs", {}).get(day, 0))
+
+
+def shares_a_day(
+    shift_id: str, shifts: Iterable[Shift], early: timedelta, rules: CheckInRules
+) -> bool:
+    """Return whether another shift accepts check-ins on the same local date as this one.
+
+    ``early`` is how long before a shift starts its check-in opens.
+    """
+    days = {
+        shift["shift_id"]: (rules.day(shift["start"] - early), rules.day(shift["end"]))
+        for shift in shifts
+    }
+    first, last = days[shift_id]
+    return any(
+        begin <= last and first <= end for other, (begin, end) in days.items() if other != shift_id
+    )

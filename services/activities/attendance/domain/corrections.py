@@ -1,0 +1,194 @@
+"""Rules for correcting recorded attendance.
+
+A correction needs a reason, an author other than the volunteer, and times within the shift's
+check-in window (see Order 67 of 2021, articles 12 and 13). Earlier revisions stay in the interval's
+``history``.
+"""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Final
+from zoneinfo import ZoneInfo
+
+from services.activities.attendance.domain.records import BACK_ENTRY
+from services.activities.sign_ups.domain.eligibility import format_local_time
+from services.activities.sign_ups.domain.intervals import check_not_own_attendance
+from services.activities.sign_ups.domain.records import Interval, SignUp
+from shared.refusal import Changed, Conflict, Invalid, NotFound
+
+_HISTORY_FIELDS: Final = (
+    "check_in_at",
+    "check_out_at",
+    "checked_in_by",
+    "checked_out_by",
+    "recorded_by",
+    "reason",
+    "void",
+    "revision",
+)
+
+
+class NoSuchAttendance(NotFound):
+    """Raised when no interval has this id, or it is not closed yet."""
+
+    zh = "没有这条考勤记录，或尚未签退。"
+    en = "This attendance record does not exist or has no check-out yet."
+
+
+class CheckOutBeforeCheckIn(Invalid):
+    """Raised when an interval would end before it begins."""
+
+    zh = "签退时间不能早于签到时间。"
+    en = "The check-out cannot be before the check-in."
+
+
+class OutsideShift(Conflict):
+    """Raised when a corrected time is outside the shift and its grace periods."""
+
+    zh = "更正后的时间须在{opens}至{closes}之间。"
+    en = "The corrected times must be between {opens} and {closes}."
+
+
+class NotOverYet(Conflict):
+    """Raised when a corrected check-out lies in the future."""
+
+    zh = "签退时间不能晚于现在。"
+    en = "The check-out cannot be in the future."
+
+
+class EnteredAfterwards(Conflict):
+    """Raised for a back-entry, whose approval and evidence belong to the hours service."""
+
+    zh = "这段时间是补录的，请在“补录”中办理。"
+    en = "This attendance is a back-entry. Correct it under “Back-entries”."
+
+
+class ActivityVoided(Conflict):
+    """Raised when attendance at a voided activity would change."""
+
+    zh = "该活动已作废。如需更正考勤，请先恢复活动。"
+    en = "This activity was voided. Restore it before correcting its attendance."
+
+
+class OverlapsAnother(Conflict):
+    """Raised when the corrected interval would overlap another one of the same sign-up."""
+
+    zh = "更正后的时间与同一场次的另一条考勤（{begin}至{end}）重叠。"
+    en = "The corrected times overlap another attendance record for this shift ({begin} to {end})."
+
+
+@dataclass(frozen=True, slots=True)
+class Correction:
+    """A requested correction. A ``void`` interval keeps its times but no longer counts."""
+
+    reason: str
+    check_in_at: datetime | None = None
+    check_out_at: datetime | None = None
+    void: bool = False
+    revision: int | None = None  # expected revision; None skips the check
+
+
+def find_interval(row: SignUp, attendance_id: str) -> Interval:
+    """Return a copy of the interval with this id. Raises NoSuchAttendance."""
+    for interval in row["intervals"]:
+        if interval["attendance_id"] == attendance_id:
+            return interval.copy()
+    raise NoSuchAttendance()
+
+
+def apply_correction(
+    row: SignUp,
+    attendance_id: str,
+    correction: Correction,
+    *,
+    by: str,
+    now: datetime,
+    zone: ZoneInfo,
+) -> Interval | None:
+    """Validate a correction and return the revised interval, or None if nothing changes.
+
+    Raises NoSuchAttendance, OwnAttendance, EnteredAfterwards, Changed, CheckOutBeforeCheckIn,
+    OutsideShift, NotOverYet, OverlapsAnother, ActivityVoided.
+    """
+    interval = find_interval(row, attendance_id)
+    check_not_own_attendance(by, row["volunteer_id"])
+    if row.get("voided"):
+        raise ActivityVoided()
+    if interval["checked_in_by"] == BACK_ENTRY:
+        raise EnteredAfterwards()
+    begin = correction.check_in_at or interval["check_in_at"]
+    end = correction.check_out_at or interval["check_out_at"]
+    new: Interval = {**interval, "check_in_at": begin, "check_out_at": end, "void": correction.void}
+    if new == interval:
+        return None
+    if correction.revision not in (None, interval["revision"]):
+        raise Changed()
+    if not correction.void:
+        _check_within_window(row, interval, begin, end, zone)
+        _check_order_and_overlap(row, attendance_id, begin, end, now=now, zone=zone)
+    return revise_interval(interval, new, by, correction.reason, now)
+
+
+def _check_within_window(
+    row: SignUp, interval: Interval, begin: datetime, end: datetime, zone: ZoneInfo
+) -> None:
+    """Check changed times only, because the shift may have moved since the others were recorded."""
+    opens, closes = row["opens_at"], row["closes_at"]
+    for field, time, recorded in (
+        ("check_in_at", begin, interval["check_in_at"]),
+        ("check_out_at", end, interval["check_out_at"]),
+    ):
+        if time != recorded and not opens <= time <= closes:
+            raise OutsideShift(
+                field=field,
+                opens=format_local_time(opens, zone),
+                closes=format_local_time(closes, zone),
+            )
+
+
+def _check_order_and_overlap(
+    row: SignUp,
+    attendance_id: str,
+    begin: datetime,
+    end: datetime,
+    *,
+    now: datetime,
+    zone: ZoneInfo,
+) -> None:
+    if end < begin:
+        raise CheckOutBeforeCheckIn(field="check_out_at")
+    if end > now:
+        raise NotOverYet(field="check_out_at")
+    origins = row.get("attendance_origins", {})
+    for other in row["intervals"]:
+        if origins.get(other["attendance_id"]) != origins.get(attendance_id):
+            continue  # merged records may overlap; the ledger counts that time once
+        is_disjoint = end <= other["check_in_at"] or other["check_out_at"] <= begin
+        if other["attendance_id"] != attendance_id and not other["void"] and not is_disjoint:
+            times = (
+                format_local_time(other["check_in_at"], zone),
+                format_local_time(other["check_out_at"], zone),
+            )
+            raise OverlapsAnother(field="check_in_at", begin=times[0], end=times[1])
+    if row["open"] and end > row["open"]["at"]:
+        begin_open = format_local_time(row["open"]["at"], zone)
+        raise OverlapsAnother(field="check_out_at", begin=begin_open, end="…")
+
+
+def revise_interval(
+    interval: Interval, new: Interval, by: str | None, reason: str, now: datetime
+) -> Interval:
+    """Return the next revision of an interval, with the current one in its history."""
+    before: dict[str, object] = {field: interval[field] for field in _HISTORY_FIELDS}
+    in_changed = new["check_in_at"] != interval["check_in_at"]
+    out_changed = new["check_out_at"] != interval["check_out_at"]
+    return {
+        **new,
+        "checked_in_by": "correction" if in_changed else interval["checked_in_by"],
+        "checked_out_by": "correction" if out_changed else interval["checked_out_by"],
+        "recorded_by": by,
+        "reason": reason,
+        "revision": interval["revision"] + 1,
+        "corrected_at": now,
+        "history": [*interval.get("history", []), before],
+    }

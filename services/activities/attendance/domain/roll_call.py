@@ -1,0 +1,128 @@
+"""Roll-call entries and their outcomes, and the rules for undoing one recorded by mistake."""
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from services.activities.attendance.domain.check_in_rules import (
+    CheckInRules,
+    NotSignedUp,
+    check_in_refusal,
+)
+from services.activities.attendance.domain.corrections import revise_interval
+from services.activities.attendance.domain.records import OFFLINE, CheckInView
+from services.activities.sign_ups.domain.intervals import check_not_own_attendance, may_check_out
+from services.activities.sign_ups.domain.records import Interval, SignUp
+from shared.refusal import Conflict, NotFound, Refusal
+
+ORGANISER_METHODS = ("roll_call", "walk_in", OFFLINE)
+REASON = "误点撤销 · tapped by mistake"
+
+
+class NoSuchVolunteer(NotFound):
+    """Raised for an unknown volunteer number or id."""
+
+    zh = "没有编号为“{number}”的志愿者。"
+    en = "There is no volunteer with the number “{number}”."
+
+
+class CalledTwice(Conflict):
+    """Raised when one roll call checks the same person both in and out."""
+
+    zh = "同一份名单中此人既签到又签退，请分两次提交。"
+    en = "This roll call checks the same person both in and out. Submit the two separately."
+
+
+@dataclass(frozen=True, slots=True)
+class RollCallEntry:
+    """A request to check one volunteer "in" or "out".
+
+    The volunteer is identified by ``sign_up_id``, ``volunteer_id`` or ``number``. A ``walk_in`` is
+    first signed up for ``role_id``, even beyond its capacity if ``over_places`` is set. ``came_at``
+    is the arrival time when it is recorded later.
+    """
+
+    action: str
+    sign_up_id: str | None = None
+    volunteer_id: str | None = None
+    number: str | None = None
+    walk_in: bool = False
+    role_id: str | None = None
+    over_places: bool = False
+    came_at: datetime | None = None
+
+    @property
+    def method(self) -> str:
+        """Return the check-in method, one of CHECK_WAYS."""
+        return "walk_in" if self.walk_in else "roll_call"
+
+
+@dataclass(frozen=True, slots=True)
+class Outcome:
+    """An entry's result: "done", "repeated" (already recorded) or "refused" (see ``refusal``)."""
+
+    status: str
+    attendance: CheckInView | None = None
+    refusal: Refusal | None = None
+
+
+def refused_outcome(error: Refusal) -> Outcome:
+    return Outcome("refused", refusal=error)
+
+
+def duplicate_outcome(first: Outcome, same_action: bool) -> Outcome:
+    """Return the outcome for a volunteer who is listed twice in one roll call."""
+    if not same_action:
+        return refused_outcome(CalledTwice())
+    return first if first.status == "refused" else Outcome("repeated", first.attendance)
+
+
+def needs_write(
+    action: str,
+    row: SignUp | None,
+    recorder: str,
+    now: datetime,
+    rules: CheckInRules,
+    pairs: int | None,
+) -> bool:
+    """Validate a check-in or check-out; return False if it is already recorded.
+
+    ``pairs`` is as in check_in_refusal. Raises NotSignedUp, OwnAttendance and the check-in and
+    check-out errors.
+    """
+    if row is None:
+        raise NotSignedUp()
+    check_not_own_attendance(recorder, row["volunteer_id"])
+    if action == "out":
+        return may_check_out(row, now)
+    if error := check_in_refusal(row, now, rules, pairs=pairs):
+        raise error
+    return not row["open"]
+
+
+class NothingToUndo(Conflict):
+    """Raised when the last check-in or check-out is too old or was not made by an organiser."""
+
+    zh = "只能撤销{minutes}分钟内由负责人点名的最后一次签到或签退；其他情况请用更正。"
+    en = (
+        "You can only undo the last check-in or check-out made by an organiser, within "
+        "{minutes} minutes. Correct the attendance record instead."
+    )
+
+
+def undoable_action(row: SignUp, now: datetime, minutes: int) -> str | None:
+    """Return which action can be undone: "in", "out" or None."""
+    since = now - timedelta(minutes=minutes)
+    if opened := row["open"]:
+        return "in" if opened["by"] in ORGANISER_METHODS and opened["at"] >= since else None
+    if not row["intervals"] or now > row["closes_at"]:
+        return None
+    last = row["intervals"][-1]
+    is_undoable = (
+        last["checked_out_by"] in ORGANISER_METHODS and last["revision"] == 1 and not last["void"]
+    )
+    return "out" if is_undoable and last["check_out_at"] >= since else None
+
+
+def void_interval(interval: Interval, by: str, now: datetime) -> Interval:
+    """Return the next revision of the interval, marked void."""
+    return revise_interval(interval, {**interval, "void": True}, by, REASON, now)

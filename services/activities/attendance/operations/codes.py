@@ -1,0 +1,98 @@
+"""Generate a shift's current check-in code, and match typed digits to a volunteer's shift."""
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import TypedDict
+
+from services.activities.attendance.domain.check_in_rules import (
+    ShiftCancelled,
+    lockout_refusal,
+    shares_a_day,
+)
+from services.activities.attendance.domain.codes import WrongDigits
+from services.activities.attendance.operations.proofs import get_check_in_codes, get_check_in_rules
+from services.activities.context import Context
+from services.activities.programme.domain.lifecycle import check_status, find_shift
+from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from shared.auth import Identity
+from shared.ids import id_from
+from shared.refusal import Conflict
+
+
+class DisplayedCode(TypedDict):
+    url: str  # content of the QR code
+    digits: str
+    at: datetime
+    next_at: datetime  # when the next code replaces it
+    valid_until: datetime
+
+
+def show_code(shift_id: str, identity: Identity, *, context: Context) -> DisplayedCode:
+    """Return the current code and bar the caller from using this shift's codes themselves.
+
+    Raises NoSuchShift, OutOfScope, WrongStatus, ShiftCancelled.
+    """
+    now = context.clock()
+    activity = get_managed_activity_by_shift(shift_id, identity, context.store)
+    check_status(activity, "published", "ended")
+    if find_shift(activity, shift_id)["cancelled"] is not None:
+        raise ShiftCancelled()
+    context.store.people.mark_code_presenter(identity.volunteer_id, shift_id)
+    context.store.attendance.mark_code_presenter(id_from(shift_id, identity.volunteer_id))
+    codes = get_check_in_codes(context.settings)
+    early = timedelta(minutes=context.settings.check_in_opens_minutes)
+    shared_day = shares_a_day(
+        shift_id, activity["shifts"], early, get_check_in_rules(context.settings)
+    )
+    code = codes.at(shift_id, now, shared_day=shared_day)
+    next_at = codes.next_at(code)
+    return {
+        "url": f"{context.url}/c/{codes.token(code)}",
+        "digits": codes.digits(code),
+        "at": now,
+        "next_at": next_at,
+        "valid_until": next_at + timedelta(seconds=context.settings.code_seconds),
+    }
+
+
+class NoShiftNow(Conflict):
+    """Raised when none of the volunteer's shifts is open for check-in or check-out."""
+
+    zh = "您现在没有可以签到的场次。若已到现场，请先报名，或请负责人登记。"
+    en = (
+        "None of your shifts is open for check-in. If you are on site, sign up first or "
+        "ask the organiser."
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class ChooseShift:
+    """A request to find the shift for the code that a volunteer typed."""
+
+    volunteer_id: str
+    digits: str
+
+
+def choose_shift(message: ChooseShift, *, context: Context) -> str:
+    """Return the id of the shift whose current code matches the digits.
+
+    If none matches, return the checked-in or earliest shift, against which the failed attempt is
+    counted. A lockout on one shift applies to all, so more sign-ups do not give more guesses.
+
+    Raises NoShiftNow, TooManyTries.
+    """
+    now = context.clock()
+    rows = context.store.own_sign_ups.list_open_for_attendance(message.volunteer_id, now)
+    if not rows:
+        raise NoShiftNow()
+    for row in rows:
+        if error := lockout_refusal(row, now, get_check_in_rules(context.settings)):
+            raise error
+    codes = get_check_in_codes(context.settings)
+    for row in rows:
+        try:
+            return codes.read_digits(row["shift_id"], message.digits, now).shift_id
+        except WrongDigits:
+            continue
+    shift_id: str = rows[0]["shift_id"]
+    return shift_id

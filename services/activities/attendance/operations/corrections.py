@@ -1,0 +1,90 @@
+"""Correct or void attendance: by an organiser with a reason, or on a volunteer's request.
+
+The volunteer requests a correction in the hours service, where one person checks it and another
+approves it (Order 67, articles 12 and 13).
+"""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from services.activities.attendance.domain.corrections import (
+    Correction,
+    NoSuchAttendance,
+    apply_correction,
+    find_interval,
+)
+from services.activities.attendance.domain.records import CheckOutView
+from services.activities.attendance.operations.check_out import serialise_interval
+from services.activities.context import Context
+from services.activities.programme.operations.permissions import require_activity_manager
+from services.activities.sign_ups.domain.intervals import attendance_data
+from shared.auth import Identity
+from shared.contracts.activities import AttendanceRecorded
+from shared.contracts.envelope import Event
+from shared.messaging.outcomes import Done, Hold, Outcome, Poison
+from shared.refusal import Changed, Refusal
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
+
+_ATTEMPTS = 3
+
+
+def correct_attendance(
+    attendance_id: str, correction: Correction, identity: Identity, *, context: Context
+) -> CheckOutView:
+    """Apply a correction and return the interval. Repeating it changes nothing.
+
+    Raises NoSuchAttendance, OutOfScope, OwnAttendance, Changed and the errors in
+    ``domain.corrections``.
+    """
+    now = context.clock()
+    row = context.store.attendance.get_by_attendance_id(attendance_id)
+    activity = context.store.activities.get(row["activity_id"]) if row else None
+    if not row or not activity:
+        raise NoSuchAttendance()
+    require_activity_manager(identity, activity)
+    if is_retry(row):
+        return serialise_interval(row, find_interval(row, attendance_id))
+    by = identity.volunteer_id
+    interval = apply_correction(row, attendance_id, correction, by=by, now=now, zone=context.zone)
+    if interval is None:
+        return serialise_interval(row, find_interval(row, attendance_id))
+    event = outbox_entry(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
+    if not context.store.attendance.correct(row, interval, event):
+        raise Changed()
+    return serialise_interval(row, interval)
+
+
+def accept_correction(events: Sequence[Event], *, context: Context) -> list[Outcome]:
+    """Apply each correction once; an interval stores the ids of those already applied.
+
+    An impossible correction (missing attendance, overlapping times) is dead-lettered with the
+    reason.
+    """
+    return [_apply_event(event["data"], context) for event in events]
+
+
+def _apply_event(data: Mapping[str, Any], context: Context) -> Outcome:
+    begin, end = (datetime.fromisoformat(data[name]) for name in ("check_in_at", "check_out_at"))
+    correction = Correction(data["reason"], begin, end)
+    key, by = data["attendance_id"], data["decided_by"]
+    for _ in range(_ATTEMPTS):
+        row = context.store.attendance.get_by_attendance_id(key)
+        if row is None:
+            return Poison(f"there is no attendance {key} to correct")
+        applied_ids = find_interval(row, key).get("corrections", [])
+        if data["correction_id"] in applied_ids:
+            return Done()
+        now = context.clock()
+        try:
+            interval = apply_correction(row, key, correction, by=by, now=now, zone=context.zone)
+        except Refusal as error:
+            return Poison(f"attendance {key} cannot be corrected: {error}")
+        if interval is None:
+            return Done()
+        interval["corrections"] = [*applied_ids, data["correction_id"]]
+        event = outbox_entry(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
+        if context.store.attendance.correct(row, interval, event):
+            return Done()
+    raise Hold(f"attendance {key} is being corrected concurrently")

@@ -1,0 +1,126 @@
+"""Verify that a volunteer is on site, by QR token, six-digit code or location."""
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from services.activities.attendance.domain.check_in_rules import (
+    CheckInRules,
+    NotSignedUp,
+    lockout_refusal,
+    shares_a_day,
+)
+from services.activities.attendance.domain.codes import Codes, WrongDigits
+from services.activities.context import Context
+from services.activities.programme.domain.location import LocationNotAllowed, Point, check_distance
+from services.activities.programme.domain.not_found import NoSuchShift
+from services.activities.programme.domain.records import required
+from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.settings import ActivitySettings
+from services.activities.sign_ups.domain.intervals import OwnAttendance
+from shared.auth import Identity
+from shared.ids import id_from
+
+
+@dataclass(frozen=True, slots=True)
+class Claim:
+    """A volunteer's evidence of being on site.
+
+    It is either ``token``, or ``shift_id`` with ``digits`` or ``phone`` (the phone's position, to
+    ``accuracy`` metres). ``device`` is the device id and ``by`` is the caller.
+    """
+
+    volunteer_id: str
+    token: str | None = None
+    shift_id: str | None = None
+    digits: str | None = None
+    phone: Point | None = None
+    accuracy: float = 0.0
+    device: str | None = None
+    by: Identity | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Proof:
+    """A verified claim.
+
+    ``method`` is one of CHECK_WAYS, ``shared_day`` is as in domain/codes.py, and ``distance`` is
+    in metres, for check-in by location.
+    """
+
+    shift_id: str
+    method: str
+    shared_day: bool
+    distance: int | None = None
+
+    @property
+    def by_code(self) -> bool:
+        return self.method in ("qr", "code")
+
+
+def prove_presence(claim: Claim, now: datetime, *, context: Context) -> Proof:
+    """Verify a claim. A valid token or code needs no database access.
+
+    Raises CodeNotOurs, CodeExpired, NotSignedUp, WrongDigits, TooManyTries, NoSuchShift,
+    OwnAttendance, LocationNotAllowed, LocationTooVague, TooFarAway.
+    """
+    codes = get_check_in_codes(context.settings)
+    if claim.token is not None:
+        code = codes.read_token(claim.token, now)
+        return Proof(code.shift_id, "qr", code.shared_day)
+    shift_id = str(claim.shift_id)
+    if claim.digits is not None:
+        try:
+            code = codes.read_digits(shift_id, claim.digits, now)
+        except WrongDigits:
+            if context.store.sign_ups.get_by_current_command(claim.volunteer_id):
+                raise  # a retry of a successful request does not count as a guess
+            _record_failed_attempt(id_from(shift_id, claim.volunteer_id), now, context)
+            raise
+        return Proof(shift_id, "code", code.shared_day)
+    return _verify_location(claim, shift_id, context)
+
+
+def _record_failed_attempt(sign_up_id: str, now: datetime, context: Context) -> None:
+    """Count a wrong code on the sign-up itself, so that check-in needs no extra read."""
+    rules = get_check_in_rules(context.settings)
+    row = context.store.attendance.record_failed_attempt(sign_up_id, now, rules.tries_window)
+    if row is None:  # same error as for a correct code, so that uncounted guesses reveal nothing
+        raise NotSignedUp()
+    if error := lockout_refusal(row, now, rules):
+        raise error
+
+
+def _verify_location(claim: Claim, shift_id: str, context: Context) -> Proof:
+    activity = context.store.activities.get_by_shift(shift_id)
+    if activity is None:
+        raise NoSuchShift()
+    if claim.by is not None and can_manage_activity(claim.by, activity):
+        raise OwnAttendance()  # managers can edit the location, so it proves nothing for them
+    if not activity["check_in"]["location"] or claim.phone is None:
+        raise LocationNotAllowed(field="shift_id")
+    longitude, latitude = required(activity["point"])["coordinates"]
+    distance = check_distance(
+        claim.phone,
+        claim.accuracy,
+        Point(latitude, longitude),
+        radius=required(activity["check_in"]["radius"]),
+        max_error=context.settings.location_accuracy_metres,
+    )
+    early = timedelta(minutes=context.settings.check_in_opens_minutes)
+    shared_day = shares_a_day(
+        shift_id, activity["shifts"], early, get_check_in_rules(context.settings)
+    )
+    return Proof(shift_id, "location", shared_day, round(distance))
+
+
+def get_check_in_codes(settings: ActivitySettings) -> Codes:
+    return Codes(settings.code_secret.encode(), settings.code_seconds)
+
+
+def get_check_in_rules(settings: ActivitySettings) -> CheckInRules:
+    return CheckInRules(
+        zone=settings.zone,
+        pairs_a_day=settings.pairs_a_day,
+        tries=settings.code_tries,
+        tries_window=timedelta(minutes=settings.code_tries_minutes),
+    )

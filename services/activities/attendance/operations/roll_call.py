@@ -1,0 +1,400 @@
+"""Roll call: check up to 500 people in or out in one write, undo an entry, or find a walk-in.
+
+Each entry has its own outcome. One that is already recorded is reported as "repeated", so retries
+and concurrent self check-ins create no duplicates. Organisers cannot record their own attendance.
+
+Only the last action can be undone. A check-in has published no event, so it is simply removed. For
+a check-out, the interval is voided and the check-in reopened at its original time. A later
+automatic check-out is capped at the undone one's time, so undoing never adds minutes.
+
+A search for a walk-in is recorded in the access log.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import TypedDict
+
+from pymongo.client_session import ClientSession
+
+from services.activities.attendance.domain.check_in_rules import (
+    CheckInRules,
+    NotSignedUp,
+    shares_a_day,
+)
+from services.activities.attendance.domain.records import CheckInView
+from services.activities.attendance.domain.roll_call import (
+    NoSuchVolunteer,
+    NothingToUndo,
+    Outcome,
+    RollCallEntry,
+    duplicate_outcome,
+    needs_write,
+    refused_outcome,
+    undoable_action,
+    void_interval,
+)
+from services.activities.attendance.operations.check_in import serialise_check_in
+from services.activities.attendance.operations.check_out import (
+    build_check_out,
+    serialise_interval,
+    serialise_latest_attendance,
+)
+from services.activities.attendance.operations.proofs import get_check_in_rules
+from services.activities.attendance.store.updates import CheckInUpdate, CheckOutUpdate
+from services.activities.context import Context
+from services.activities.programme.domain.records import Activity, required
+from services.activities.programme.operations.permissions import (
+    get_managed_activity_by_shift,
+    require_activity_manager,
+)
+from services.activities.sign_ups.domain import rules
+from services.activities.sign_ups.domain.intervals import (
+    attendance_data,
+    check_not_own_attendance,
+    close_interval,
+    new_check_in,
+)
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.roster_rows import format_phone
+from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
+from services.activities.store import Store
+from shared.auth import Identity
+from shared.contracts.activities import AttendanceRecorded
+from shared.identity_numbers import redact
+from shared.ids import id_from, new_id
+from shared.refusal import Changed, Invalid, Refusal
+from shared.storage.mongo import Busy, Document
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
+
+_ATTEMPTS = 3
+_NO_SIGN_UP_NEEDED = ("accepted", "no_show", "cancelled")
+AttendanceWrites = dict[str, CheckInUpdate | CheckOutUpdate]
+
+MAX_RESULTS = 20
+_MIN_QUERY_LENGTH = 2
+
+
+@dataclass(frozen=True, slots=True)
+class Roll:
+    """A roll call request: the shift, one entry per volunteer (``calls``) and the organiser."""
+
+    shift_id: str
+    calls: Sequence[RollCallEntry]
+    by: Identity
+
+
+def call_roll(roll: Roll, *, context: Context) -> list[Outcome]:
+    """Return one outcome per entry, in order. Raises NoSuchShift, OutOfScope, Busy."""
+    activity = get_managed_activity_by_shift(roll.shift_id, roll.by, context.store)
+    resolved_ids = resolve_roll_call(roll.shift_id, roll.calls, roll.by, context=context)
+    rules, early = (
+        get_check_in_rules(context.settings),
+        timedelta(minutes=context.settings.check_in_opens_minutes),
+    )
+    processor = _RollCallProcessor(
+        context.store, activity["_id"], roll.shift_id, roll.by.volunteer_id, context.clock(), rules
+    )
+    if shares_a_day(roll.shift_id, activity["shifts"], early, rules):
+        return context.store.transaction(
+            lambda session: processor.apply(roll.calls, resolved_ids, session)
+        )
+    return processor.apply(roll.calls, resolved_ids, None)
+
+
+@dataclass(slots=True)
+class _RollCallProcessor:
+    """A processor that applies a roll call to sign-ups, retrying after concurrent changes."""
+
+    store: Store
+    activity_id: str
+    shift_id: str
+    recorder: str
+    now: datetime
+    rules: CheckInRules
+
+    def apply(
+        self,
+        calls: Sequence[RollCallEntry],
+        resolved_ids: Sequence[str | Refusal],
+        session: ClientSession | None,
+    ) -> list[Outcome]:
+        """Apply the entries. With a session, the daily check-in limit spans all shifts."""
+        written: set[str] = set()  # attendance ids from earlier attempts, reported as "done"
+        for _ in range(_ATTEMPTS):
+            writes: AttendanceWrites = {}
+            outcomes = self._plan_writes(calls, resolved_ids, writes, written, session)
+            if not writes or self.store.attendance.write(list(writes.values()), session):
+                return outcomes
+            written |= {
+                outcome.attendance["attendance_id"] for outcome in outcomes if outcome.attendance
+            }
+        raise Busy(seconds=1)
+
+    def _plan_writes(
+        self,
+        calls: Sequence[RollCallEntry],
+        resolved_ids: Sequence[str | Refusal],
+        writes: AttendanceWrites,
+        written: set[str],
+        session: ClientSession | None,
+    ) -> list[Outcome]:
+        ids = [resolved_id for resolved_id in resolved_ids if isinstance(resolved_id, str)]
+        rows = self.store.attendance.get_many_in_shift(self.shift_id, ids, session)
+        check_in_counts = self._count_check_ins(rows, session)
+        first: dict[str, tuple[str, Outcome]] = {}
+        outcomes = []
+        for call, resolved_id in zip(calls, resolved_ids, strict=True):
+            if isinstance(resolved_id, Refusal):
+                outcomes.append(refused_outcome(resolved_id))
+            elif resolved_id in first:
+                action, before = first[resolved_id]
+                outcomes.append(duplicate_outcome(before, action == call.action))
+            else:
+                outcome = self._process_entry(
+                    call, rows.get(resolved_id), writes, check_in_counts, written
+                )
+                first[resolved_id] = (call.action, outcome)
+                outcomes.append(outcome)
+        return outcomes
+
+    def _count_check_ins(
+        self, rows: dict[str, SignUp], session: ClientSession | None
+    ) -> dict[str, int] | None:
+        if session is None:
+            return None
+        people, day = [row["volunteer_id"] for row in rows.values()], self.rules.day(self.now)
+        return dict(
+            self.store.attendance.lock_and_count_check_ins(self.activity_id, people, day, session)
+        )
+
+    def _process_entry(
+        self,
+        call: RollCallEntry,
+        row: SignUp | None,
+        writes: AttendanceWrites,
+        check_in_counts: dict[str, int] | None,
+        written: set[str],
+    ) -> Outcome:
+        if row and is_retry(row) and (row["open"] or row["intervals"]):
+            return Outcome("done", serialise_latest_attendance(row))
+        check_in_count = (
+            check_in_counts.get(row["volunteer_id"], 0)
+            if row and check_in_counts is not None
+            else None
+        )
+        try:
+            is_new = needs_write(
+                call.action, row, self.recorder, self.now, self.rules, check_in_count
+            )
+        except Refusal as error:
+            return refused_outcome(error)
+        assert row is not None  # noqa: S101 (needs_write refuses a missing row)
+        if is_new:
+            write = self._build_write(call, row)
+            writes[row["_id"]] = write
+            return Outcome("done", _serialise_write(row, write))
+        attendance = required(serialise_latest_attendance(row))
+        return Outcome("done" if attendance["attendance_id"] in written else "repeated", attendance)
+
+    def _build_write(self, call: RollCallEntry, row: SignUp) -> CheckInUpdate | CheckOutUpdate:
+        if call.action == "out":
+            interval = close_interval(required(row["open"]), self.now, call.method, self.recorder)
+            return build_check_out(row, interval, self.now)
+        opened = new_check_in(new_id(), self.now, call.method, self.recorder)
+        marks = ("walk_in",) if call.walk_in else ()
+        day = self.rules.day(self.now)
+        return CheckInUpdate(row["_id"], opened, day, self.rules.pairs_a_day, marks=marks)
+
+
+def _serialise_write(row: SignUp, write: CheckInUpdate | CheckOutUpdate) -> CheckInView:
+    return (
+        serialise_check_in(row, write.opened)
+        if isinstance(write, CheckInUpdate)
+        else serialise_interval(row, write.interval)
+    )
+
+
+def resolve_roll_call(
+    shift_id: str, calls: Sequence[RollCallEntry], by: Identity, *, context: Context
+) -> list[str | Refusal]:
+    """Return a sign-up id or an error for each entry."""
+    numbers = [call.number for call in calls if call.number]
+    ids_by_number = context.store.attendance.volunteer_ids_by_number(numbers) if numbers else {}
+    resolved: list[str | Refusal] = []
+    for call in calls:
+        volunteer_id = call.volunteer_id or ids_by_number.get(call.number or "")
+        if call.sign_up_id:
+            resolved.append(call.sign_up_id)
+        elif volunteer_id:
+            resolved.append(id_from(shift_id, volunteer_id))
+        else:
+            resolved.append(NoSuchVolunteer(field="number", number=call.number))
+    walk_ins = [index for index, call in enumerate(calls) if call.walk_in and call.action == "in"]
+    rows = (
+        context.store.attendance.get_many_in_shift(
+            shift_id, (str(resolved[index]) for index in walk_ins)
+        )
+        if walk_ins
+        else {}
+    )
+    for index in walk_ins:
+        row = rows.get(str(resolved[index]))
+        volunteer_id = calls[index].volunteer_id or ids_by_number.get(calls[index].number or "")
+        if volunteer_id and (row is None or row["status"] not in _NO_SIGN_UP_NEEDED):
+            try:
+                _sign_up_walk_in(shift_id, calls[index], volunteer_id, by, context)
+            except rules.AlreadySignedUp:  # promoted or added by a concurrent request
+                continue
+            except Refusal as error:
+                resolved[index] = error
+    return resolved
+
+
+def _sign_up_walk_in(
+    shift_id: str, call: RollCallEntry, volunteer_id: str, by: Identity, context: Context
+) -> None:
+    """Sign a walk-in up. Raises OwnAttendance and the refusals of sign_up."""
+    check_not_own_attendance(by.volunteer_id, volunteer_id)
+    message = SignUpRequest(
+        shift_id=shift_id,
+        volunteer_id=volunteer_id,
+        role_id=call.role_id,
+        signed_up_by=by.volunteer_id,
+        walk_in=True,
+        over_places=call.over_places,
+        came_at=call.came_at,
+    )
+    sign_up(message, context=context)
+
+
+@dataclass(frozen=True, slots=True)
+class UndoCall:
+    """A request to undo the last roll call action on a sign-up."""
+
+    sign_up_id: str
+    by: Identity
+
+
+def undo_call(message: UndoCall, *, context: Context) -> SignUp:
+    """Undo the last action and return the sign-up as it was before the undo.
+
+    Raises NotSignedUp, OutOfScope, OwnAttendance, NothingToUndo, Changed.
+    """
+    now, recorder = context.clock(), message.by.volunteer_id
+    row = context.store.sign_ups.get(message.sign_up_id)
+    activity = context.store.activities.get(row["activity_id"]) if row else None
+    if not row or not activity:
+        raise NotSignedUp()
+    require_activity_manager(message.by, activity)
+    check_not_own_attendance(recorder, row["volunteer_id"])
+    if is_retry(row):
+        return row
+    action = undoable_action(row, now, context.settings.undo_minutes)
+    if action is None:
+        raise NothingToUndo(minutes=context.settings.undo_minutes)
+    day = (
+        get_check_in_rules(context.settings).day(required(row["open"])["at"])
+        if action == "in"
+        else ""
+    )
+    saved = (
+        context.store.on_site.undo_check_in(row, day)
+        if day
+        else _reopen(row, recorder, now, context.store)
+    )
+    if not saved:
+        raise Changed()
+    return row
+
+
+def _reopen(row: SignUp, recorder: str, now: datetime, store: Store) -> bool:
+    last = row["intervals"][-1]
+    voided = void_interval(last, recorder, now)
+    opened = new_check_in(new_id(), last["check_in_at"], last["checked_in_by"], last["recorded_by"])
+    opened["until"] = last["check_out_at"]
+    event = outbox_entry(AttendanceRecorded, row["_id"], attendance_data(row, voided), at=now)
+    return store.on_site.undo_check_out(row, voided, opened, event)
+
+
+class TooShort(Invalid):
+    """Raised when the query is too short to narrow the results."""
+
+    zh = "请至少输入{letters}个字符：姓名、拼音、完整手机号或志愿者编号。"
+    en = "Enter at least {letters} characters: a name, a full phone number or a volunteer number."
+
+
+class WalkInMatch(TypedDict):
+    volunteer_id: str
+    name: str
+    number: str
+    phone: str | None  # masked
+    status: str | None  # of their sign-up for the shift
+    there: bool  # currently checked in
+
+
+def find_walk_in(
+    text: str, shift_id: str, identity: Identity, *, context: Context
+) -> list[WalkInMatch]:
+    """Return matching volunteers, with masked phones and their sign-up status for the shift.
+
+    A full volunteer number matches in any organisation. Names and phones match only within the
+    caller's organisations, or the activity's if the caller has none.
+
+    Raises NoSuchShift, OutOfScope, TooShort.
+    """
+    activity = get_managed_activity_by_shift(shift_id, identity, context.store)
+    query = " ".join(text.split())
+    if len(query) < _MIN_QUERY_LENGTH:
+        raise TooShort(field="q", letters=_MIN_QUERY_LENGTH)
+    scopes = identity.paths("organiser") or [activity["organisation_path"]]
+    people = context.store.on_site.search_volunteers(
+        query, _phone_variants(query), scopes, MAX_RESULTS
+    )
+    ids = {person["_id"]: id_from(shift_id, person["_id"]) for person in people}
+    rows = context.store.attendance.get_many_in_shift(shift_id, ids.values())
+    log_search(shift_id, query, len(people), activity, identity, context)
+    return [_serialise_match(person, rows.get(ids[person["_id"]])) for person in people]
+
+
+def _serialise_match(person: Document, row: SignUp | None) -> WalkInMatch:
+    return {
+        "volunteer_id": person["_id"],
+        "name": person["name"],
+        "number": person["number"],
+        "phone": format_phone(person["phone"], whole=False),
+        "status": row["status"] if row else None,
+        "there": bool(row and row["open"]),
+    }
+
+
+def log_search(
+    shift_id: str,
+    query: str,
+    result_count: int,
+    activity: Activity,
+    identity: Identity,
+    context: Context,
+) -> None:
+    """Write an access-log entry. Call this before returning the results."""
+    context.store.access_log.append(
+        identity.volunteer_id,
+        context.clock(),
+        {
+            "number": identity.number,
+            "scope": activity["organisation_path"],
+            "filter": {"shift_id": shift_id, "text": redact(query)},
+            "form": "walk_in",
+            "rows": result_count,
+            "whole_phones": 0,
+        },
+    )
+
+
+def _phone_variants(text: str) -> list[str]:
+    """Return the possible stored forms of a phone number, or [] if the text is not one."""
+    digits = text.replace(" ", "").replace("-", "").removeprefix("+")
+    if not (digits.isascii() and digits.isdigit() and 7 <= len(digits) <= 15):
+        return []
+    return [f"+{digits}", f"+86{digits}"]

@@ -1,0 +1,85 @@
+"""The page on which an organiser corrects or voids an attendance."""
+
+from typing import Any, Final
+
+from flask import Response, request
+
+from services.activities.attendance import views as attendance_views
+from services.activities.attendance.api.schemas import CorrectionInput, NothingCorrected
+from services.activities.attendance.domain.corrections import Correction
+from services.activities.attendance.operations.corrections import correct_attendance
+from services.activities.context import Context
+from services.activities.sign_ups.domain.records import Interval, SignUp
+from services.activities.sign_ups.pages.labels import METHOD_LABELS
+from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages.form_data import form_to_json
+from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
+
+HREF = "/organise/attendances"
+_TIME_FIELDS: Final = ("check_in_at", "check_out_at")
+
+
+def pages(context: Context) -> Pages:
+    """Build the page. The office's page for an hours entry also posts its form here."""
+    routes = Pages("correcting", __name__, url_prefix=HREF)
+
+    @routes.route("/<string:attendance_id>", methods=["GET", "POST"])
+    @allow("volunteer")
+    def edit_attendance(attendance_id: str) -> Response:
+        """Show and correct the recorded times. The hours service then recalculates the hours."""
+        lock_for_edit(attendance_id)
+        row, interval = attendance_views.get_managed_interval(
+            attendance_id, current(), store=context.store
+        )
+        form = attendance_form(interval)
+
+        def submit() -> Any:
+            correction = _parse_correction(form, interval)
+            return correct_attendance(attendance_id, correction, current(), context=context)
+
+        if form.sent and form.attempt(submit):
+            return done(
+                f"{HREF}/{attendance_id}",
+                "已更正，时长将重新计算，本人会收到通知。",
+                "Attendance corrected. Hours will be recalculated and the volunteer notified.",
+            )
+        return correction_page(row, interval, form)
+
+    return routes
+
+
+def correction_page(row: SignUp, interval: Interval, form: Form) -> Response:
+    return show(
+        "attendance/correction.html",
+        title=t("更正考勤时间", "Correct attendance"),
+        status=form.status,
+        back=(f"/organise/{row['activity_id']}", row["activity_title"]),
+        row=row,
+        interval=interval,
+        form=form,
+        method_labels=METHOD_LABELS,
+    )
+
+
+def attendance_form(interval: Interval, *, sent: bool | None = None) -> EditForm:
+    values = {name: interval[name] for name in (*_TIME_FIELDS, "void")}
+    return EditForm(values, record=interval, sent=sent)
+
+
+def _parse_correction(form: Form, interval: Interval) -> Correction:
+    """Parse the submitted correction. An unchanged time keeps its seconds.
+
+    Raises ValidationError, NothingCorrected.
+    """
+    values = form_to_json(schema := CorrectionInput(), request.form) | {
+        "revision": interval["revision"]
+    }
+    if values.get("void"):
+        values = {name: value for name, value in values.items() if name not in _TIME_FIELDS}
+    else:
+        unchanged = [name for name in _TIME_FIELDS if request.form.get(name) == form.first[name]]
+        if len(unchanged) == len(_TIME_FIELDS) and not interval["void"]:
+            raise NothingCorrected(field="check_out_at")
+        values |= {name: interval[name].isoformat() for name in _TIME_FIELDS if name in unchanged}
+    return Correction(**schema.load(values))

@@ -1,0 +1,198 @@
+"""Attendance stored on sign-ups: open, close and correct intervals, each in a single write."""
+
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from datetime import datetime, timedelta
+from typing import cast
+
+from pymongo import ASCENDING, IndexModel, ReturnDocument, UpdateOne
+from pymongo.client_session import ClientSession
+
+from services.activities.attendance.store.updates import (
+    CheckInUpdate,
+    CheckOutUpdate,
+    IntervalUpdate,
+)
+from services.activities.sign_ups.domain.intervals import first_check_in_time
+from services.activities.sign_ups.domain.records import Interval, SignUp
+from shared.storage.batching import Batcher, Call
+from shared.storage.mongo import Db, Document
+from shared.storage.outbox import OutboxEntry
+from shared.storage.repeats import push_command_id
+
+INDEXES = [
+    IndexModel(
+        [("closes_at", ASCENDING)],
+        name="open",
+        partialFilterExpression={"open.at": {"$exists": True}},
+    ),
+    IndexModel(
+        [("status", ASCENDING), ("first_in_at", ASCENDING), ("closes_at", ASCENDING)],
+        name="never_came",
+    ),
+    IndexModel(
+        [("intervals.attendance_id", ASCENDING)],
+        name="attendance",
+        partialFilterExpression={"intervals.attendance_id": {"$exists": True}},
+    ),
+]
+_NO_EVENTS = {"outbox": 0}
+AttendanceUpdate = CheckInUpdate | CheckOutUpdate | IntervalUpdate
+
+
+def _build_write(update: AttendanceUpdate) -> UpdateOne:
+    return UpdateOne(update.filter(), update.change(), hint="_id_")
+
+
+class Attendance:
+    """Repository of attendance. Conditional writes return whether their condition matched."""
+
+    def __init__(self, database: Db, batches: Batcher) -> None:
+        self._batches = batches
+        self.rows = database["sign_ups"]
+        self._people = database["people"]
+
+    def check_in(self, entry: CheckInUpdate, session: ClientSession | None = None) -> bool:
+        """Record a check-in with one conditional write and no read.
+
+        Outside a transaction, concurrent check-ins share a round trip.
+        """
+        if session:
+            return self.write([entry], session)
+        return self._batches.submit("check-in", entry, self._check_in_batch)
+
+    def _check_in_batch(self, calls: Sequence[Call[CheckInUpdate]]) -> list[bool]:
+        writes = [call.run(_build_write, call.item) for call in calls]
+        matched = self.rows.bulk_write(writes, ordered=False).matched_count
+        if matched in (0, len(writes)):
+            return [bool(matched)] * len(writes)
+        # MongoDB does not report which writes matched. A check-in may already be closed again.
+        query = {"_id": {"$in": [call.item.sign_up_id for call in calls]}}
+        stored = {
+            attendance["attendance_id"]
+            for row in self.rows.find(query, ["open", "intervals"])
+            for attendance in (row["open"], *row["intervals"])
+            if attendance
+        }
+        return [call.item.opened["attendance_id"] in stored for call in calls]
+
+    def check_out(self, calls: Sequence[Call[CheckOutUpdate]]) -> bool:
+        """Record check-outs and their events in one round trip. Return whether all matched."""
+        writes = [call.run(_build_write, call.item) for call in calls]
+        return self.rows.bulk_write(writes, ordered=False).matched_count == len(writes)
+
+    def write(
+        self, moves: Sequence[AttendanceUpdate], session: ClientSession | None = None
+    ) -> bool:
+        """Apply several updates in one round trip. Return False if any condition did not match."""
+        writes = [_build_write(update) for update in moves]
+        result = self.rows.bulk_write(writes, ordered=False, session=session)
+        return result.matched_count == len(writes)
+
+    def lock_and_count_check_ins(
+        self, activity_id: str, volunteer_ids: Sequence[str], day: str, session: ClientSession
+    ) -> Counter[str]:
+        """Lock these volunteers and count their check-ins on ``day`` across the activity."""
+        id_filter = {"$in": list(volunteer_ids)}
+        self._people.update_many({"_id": id_filter}, {"$inc": {"turn": 1}}, session=session)
+        rows = self.rows.find(
+            {"volunteer_id": id_filter, "activity_id": activity_id},
+            {"volunteer_id": 1, f"pairs.{day}": 1},
+            session=session,
+        )
+        pairs: Counter[str] = Counter()
+        for row in rows:
+            pairs[row["volunteer_id"]] += row.get("pairs", {}).get(day, 0)
+        return pairs
+
+    def get_many_in_shift(
+        self, shift_id: str, sign_up_ids: Iterable[str], session: ClientSession | None = None
+    ) -> dict[str, SignUp]:
+        """Return these sign-ups by id, ignoring any that belong to another shift."""
+        query = {"_id": {"$in": list(sign_up_ids)}, "shift_id": shift_id}
+        rows = self.rows.find(query, _NO_EVENTS, session=session)
+        return cast(dict[str, SignUp], {row["_id"]: row for row in rows})
+
+    def volunteer_ids_by_number(self, numbers: Sequence[str]) -> dict[str, str]:
+        """Map volunteer numbers to volunteer ids."""
+        people = self._people.find({"number": {"$in": list(numbers)}}, {"number": 1})
+        return {person["number"]: person["_id"] for person in people}
+
+    def get_by_attendance_id(self, attendance_id: str) -> SignUp | None:
+        return cast(
+            SignUp | None,
+            self.rows.find_one({"intervals.attendance_id": attendance_id}, _NO_EVENTS),
+        )
+
+    def correct(
+        self,
+        row: SignUp,
+        interval: Interval,
+        event: OutboxEntry,
+        session: ClientSession | None = None,
+    ) -> bool:
+        """Replace an interval with its next revision. Return False on a revision conflict.
+
+        A volunteer left without attendance counts as absent; a no-show who gains some does not.
+        """
+        key = interval["attendance_id"]
+        previous = {"attendance_id": key, "revision": interval["revision"] - 1}
+        change: Document = {
+            "$set": {"intervals.$": dict(interval)},
+            "$push": {"outbox": event, **push_command_id()},
+            "$addToSet": {"marks": "corrected"},
+        }
+        others = [other for other in row["intervals"] if other["attendance_id"] != key]
+        if first_check_in := first_check_in_time(row, [*others, interval]):
+            change["$set"]["first_in_at"] = first_check_in
+            if row["status"] == "no_show":
+                change["$set"]["status"] = "accepted"
+        else:
+            change["$unset"] = {"first_in_at": ""}
+        result = self.rows.update_one(
+            {"_id": row["_id"], "intervals": {"$elemMatch": previous}}, change, session=session
+        )
+        return result.matched_count == 1
+
+    def record_failed_attempt(
+        self, sign_up_id: str, now: datetime, window: timedelta
+    ) -> SignUp | None:
+        """Count an incorrect code within ``window``. Return the updated sign-up, if it exists."""
+        in_window = {"$gt": ["$tries.since", now - window]}
+        incremented = {"since": "$tries.since", "count": {"$add": ["$tries.count", 1]}}
+        return cast(
+            SignUp | None,
+            self.rows.find_one_and_update(
+                {"_id": sign_up_id},
+                [
+                    {
+                        "$set": {
+                            "tries": {"$cond": [in_window, incremented, {"since": now, "count": 1}]}
+                        }
+                    }
+                ],
+                {"tries": 1},
+                return_document=ReturnDocument.AFTER,
+            ),
+        )
+
+    def mark_code_presenter(self, sign_up_id: str) -> None:
+        """Record on the sign-up, if it exists, that the volunteer displays the check-in code.
+
+        A later sign-up takes the flag from the person's ``shown`` list.
+        """
+        self.rows.update_one({"_id": sign_up_id}, {"$set": {"shows_code": True}})
+
+    def list_forgotten_check_outs(self, now: datetime, limit: int) -> list[SignUp]:
+        """Return sign-ups still checked in after check-out has closed, oldest first."""
+        query = {"open.at": {"$exists": True}, "closes_at": {"$lt": now}}
+        return cast(
+            list[SignUp],
+            list(self.rows.find(query, _NO_EVENTS, limit=limit, hint="open").sort("closes_at")),
+        )
+
+    def list_no_shows(self, now: datetime, limit: int) -> list[SignUp]:
+        """Return accepted sign-ups of finished shifts without any check-in, oldest first."""
+        query = {"status": "accepted", "first_in_at": None, "closes_at": {"$lt": now}}
+        rows = self.rows.find(query, _NO_EVENTS, limit=limit, hint="never_came")
+        return cast(list[SignUp], list(rows.sort("closes_at")))

@@ -1,0 +1,125 @@
+"""Check-in and check-out as conditional updates: a MongoDB filter and change for one sign-up.
+
+A "move" is any of these updates. ``pairs`` counts a sign-up's check-ins per day, up to
+``pairs_a_day``. ``marks`` are flags shown on the roster.
+"""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from services.activities.programme.domain.records import required
+from services.activities.sign_ups.domain.records import Interval, OpenCheckIn, SignUp
+from shared.storage.mongo import Document
+from shared.storage.outbox import OutboxEntry
+from shared.storage.repeats import FIELD as COMMANDS
+from shared.storage.repeats import push_command_id
+
+
+@dataclass(frozen=True, slots=True)
+class CheckInUpdate:
+    """A check-in update: the sign-up, its new ``open`` value and the limits to enforce.
+
+    ``tries``: the limit on incorrect codes since ``tries_since``; None unless a code was typed.
+    ``command``: the idempotency id, if any; a retry has no effect, even after a check-out.
+    ``offline``: recorded offline; requires that no later attendance exists, and clears a no-show.
+    """
+
+    sign_up_id: str
+    opened: OpenCheckIn
+    day: str
+    pairs_a_day: int
+    by_code: bool = False
+    tries: int | None = None
+    tries_since: datetime | None = None
+    marks: tuple[str, ...] = ()
+    command: str = ""
+    offline: bool = False
+
+    def filter(self) -> Document:
+        """Express the rules of attendance/domain/check_in_rules.py as the write's condition."""
+        now = self.opened["at"]
+        query: Document = {
+            "_id": self.sign_up_id,
+            "status": "accepted",
+            "open": None,
+            "opens_at": {"$lte": now},
+            "end": {"$gt": now},
+            f"pairs.{self.day}": {"$not": {"$gte": self.pairs_a_day}},
+        }
+        if self.command:
+            query[COMMANDS] = {"$ne": self.command}
+        if self.offline:
+            query["status"] = {"$in": ["accepted", "no_show"]}
+            query["intervals.check_out_at"] = {"$not": {"$gt": now}}
+        if self.by_code:
+            query["shows_code"] = {"$ne": True}
+        if self.tries is not None:
+            query["$nor"] = [
+                {"tries.count": {"$gte": self.tries}, "tries.since": {"$gt": self.tries_since}}
+            ]
+        return query
+
+    def change(self) -> Document:
+        change: Document = {
+            "$set": {"open": dict(self.opened)},
+            "$inc": {f"pairs.{self.day}": 1},
+            "$min": {"first_in_at": self.opened["at"]},
+        }
+        if commands := push_command_id():
+            change["$push"] = commands
+        if self.offline:
+            change["$set"]["status"] = "accepted"
+        if self.marks:
+            change["$addToSet"] = {"marks": {"$each": list(self.marks)}}
+        return change
+
+
+@dataclass(frozen=True, slots=True)
+class CheckOutUpdate:
+    """A check-out update: the sign-up as read, the completed interval, its event and flags."""
+
+    row: SignUp
+    interval: Interval
+    event: OutboxEntry
+    marks: tuple[str, ...] = ()
+
+    @property
+    def sign_up_id(self) -> str:
+        return str(self.row["_id"])
+
+    def filter(self) -> Document:
+        opened = required(self.row["open"])["attendance_id"]
+        return {"_id": self.sign_up_id, "open.attendance_id": opened}
+
+    def change(self) -> Document:
+        change: Document = {
+            "$set": {"open": None},
+            "$push": {"intervals": dict(self.interval), "outbox": self.event, **push_command_id()},
+        }
+        if self.marks:
+            change["$addToSet"] = {"marks": {"$each": list(self.marks)}}
+        return change
+
+
+@dataclass(frozen=True, slots=True)
+class IntervalUpdate:
+    """A check-in and check-out in one update, which stores both command ids."""
+
+    entry: CheckInUpdate
+    interval: Interval
+    event: OutboxEntry
+    check_out_command: str
+
+    @property
+    def sign_up_id(self) -> str:
+        return self.entry.sign_up_id
+
+    def filter(self) -> Document:
+        return self.entry.filter()
+
+    def change(self) -> Document:
+        change = self.entry.change()
+        del change["$set"]["open"]
+        commands = {"$each": [self.entry.command, self.check_out_command], "$slice": -8}
+        pushed = {"intervals": dict(self.interval), "outbox": self.event, COMMANDS: commands}
+        return {key: value for key, value in change.items() if value} | {"$push": pushed}

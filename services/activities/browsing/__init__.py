@@ -1,0 +1,1 @@
+"""The public pages: home page, search, monthly calendar and an activity's details."""

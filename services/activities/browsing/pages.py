@@ -1,0 +1,335 @@
+"""The public pages: home, search, monthly calendar, and an activity with its sign-up button."""
+
+from calendar import Calendar
+from collections.abc import Mapping
+from datetime import date, datetime, time, timedelta
+from typing import Any
+from urllib.parse import urlencode
+
+from flask import Response, redirect, request
+
+from services.activities.browsing import views as browsing_views
+from services.activities.browsing.views import add_card_pictures, get_illustrations
+from services.activities.context import Context
+from services.activities.news import views as news_views
+from services.activities.programme import views as programme_views
+from services.activities.programme.api import ActivitiesArgs
+from services.activities.programme.domain import courses, role_credits
+from services.activities.programme.domain.records import Activity, ActivityView
+from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.programme.store.series import series_of
+from services.activities.programme.views import get_visible_activity
+from services.activities.sign_ups import views as sign_ups_views
+from services.activities.sign_ups.api.schemas import SignUpInput
+from services.activities.sign_ups.domain.questions import AnswerMissing, has_form
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
+from services.activities.sign_ups.operations.form import list_children
+from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
+from services.activities.sign_ups.pages.labels import CONFIRMATIONS, can_check_in_or_out, state
+from services.activities.store import Store
+from shared.auth import Identity
+from shared.json_types import JsonDict
+from shared.pages import Both, Form, Pages, done, show, t
+from shared.web import allow, current, current_or_none
+
+_MAX_CARDS, _MAX_SATURDAY_CARDS, _MAX_NEWS, _MAX_KINDS = 9, 6, 3, 8
+
+_PAGE_SIZE = 20
+_PERIOD_LABELS: Mapping[str, Both] = {
+    "": Both("任何时间", "Any time"),
+    "today": Both("今天", "Today"),
+    "saturday": Both("本周六", "This Saturday"),
+    "weekend": Both("周末", "This weekend"),
+    "week": Both("本周", "This week"),
+    "next": Both("下周", "Next week"),
+    "month": Both("30天内", "Within 30 days"),
+}
+_FILTER_NAMES = ("q", "when", "kind", "district", "near", "free", "place")
+
+_YEARS = range(2000, 2101)
+
+
+def home_pages(context: Context) -> Pages:
+    routes = Pages("front", __name__)
+
+    @routes.get("/")
+    @allow("public")
+    def show_home() -> Response:
+        now, caller = context.clock(), current_or_none()
+        next_sign_up = (
+            context.store.own_sign_ups.get_next(caller.volunteer_id, now) if caller else None
+        )
+        return show(
+            "browsing/home.html",
+            title=t("近期志愿活动", "Volunteering near you"),
+            heading=False,
+            next_sign_up=next_sign_up,
+            state=state,
+            can_check_in=next_sign_up is not None and can_check_in_or_out(next_sign_up, now),
+            picture=None if caller else news_views.get_banner_picture_id(store=context.store),
+            news=news_views.list_published_news(store=context.store, now=now, limit=_MAX_NEWS),
+            **_featured_activities(now, context),
+        )
+
+    return routes
+
+
+def _featured_activities(now: datetime, context: Context) -> dict[str, Any]:
+    """Return this Saturday's and other upcoming activities, without duplicates."""
+    store, saturday = context.store, parse_period("saturday", now.astimezone(context.zone))
+    begin, end = saturday or (now, now)
+    saturday_cards = browsing_views.list_cards_between(
+        begin, end, store=store, now=now, limit=_MAX_SATURDAY_CARDS
+    )
+    upcoming = browsing_views.list_upcoming_cards(
+        store=store, now=now, limit=_MAX_CARDS + len(saturday_cards)
+    )
+    saturday_series = {card["series"] for card in saturday_cards}
+    others = [card for card in upcoming if card["series"] not in saturday_series][:_MAX_CARDS]
+    return {
+        "saturday": browsing_views.add_card_pictures(saturday_cards, store=store),
+        "on": begin,
+        "cards": browsing_views.add_card_pictures(others, store=store),
+        "kinds": store.programme.kinds(now)[:_MAX_KINDS],
+        "why_none": ""
+        if saturday_cards or others
+        else browsing_views.empty_list_reason(store=store, now=now),
+    }
+
+
+def search_pages(context: Context) -> Pages:
+    """Build the search page. Unknown filters are ignored."""
+    routes = Pages("find", __name__)
+
+    @routes.get("/activities")
+    @allow("public")
+    def show_search_results() -> Response:
+        now, caller = context.clock(), current_or_none()
+        filters = {name: request.args.get(name, "").strip()[:50] for name in _FILTER_NAMES}
+        bounds = parse_period(filters["when"], now.astimezone(context.zone))
+        args = _build_list_args(filters, bounds, caller, context.store)
+        page = programme_views.search_activities(args, caller, store=context.store, now=now)
+        return show(
+            "browsing/search.html",
+            title=t("找活动", "Find an activity"),
+            cards=add_card_pictures(
+                _build_cards(page["items"], now, bounds, context.store), store=context.store
+            ),
+            filters=filters,
+            place=context.store.copies.case(filters["place"]),
+            days={name: str(text) for name, text in _PERIOD_LABELS.items()},
+            picked=bounds[0] if bounds and filters["when"] not in _PERIOD_LABELS else None,
+            kinds=context.store.programme.kinds(now),
+            districts=browsing_views.list_districts(store=context.store, now=now),
+            **_pagination_links(filters, page["next_cursor"]),
+        )
+
+    return routes
+
+
+def _build_cards(
+    items: list[ActivityView], now: datetime, bounds: tuple[datetime, datetime] | None, store: Store
+) -> list[browsing_views.ActivityCard]:
+    """Build one card per activity or series, omitting series shown on an earlier page."""
+    cards = browsing_views.collapse_series(browsing_views.build_cards(items, now, bounds))
+    if not request.args.get("cursor"):
+        return cards
+    since = bounds[0] if bounds else now
+    first_in_series = {
+        card["series"]: store.series.next_activity_id(card["series"], since)
+        for card in cards
+        if card["weekly"]
+    }
+    return [
+        card for card in cards if first_in_series.get(card["series"]) in (None, card["activity_id"])
+    ]
+
+
+def _pagination_links(filters: Mapping[str, str], cursor: str | None) -> dict[str, Any]:
+    """Return the URLs of the next and first pages, preserving the filters."""
+    active = {name: text for name, text in filters.items() if text}
+    first_url = f"/activities?{urlencode(active)}" if request.args.get("cursor") else None
+    next_url = f"/activities?{urlencode({**active, 'cursor': cursor})}" if cursor else None
+    return {"next_page": next_url, "first_page": first_url, "filtered": bool(active)}
+
+
+def _build_list_args(
+    filters: Mapping[str, str],
+    bounds: tuple[datetime, datetime] | None,
+    caller: Identity | None,
+    store: Store,
+) -> JsonDict:
+    """Convert the page's filters to the arguments of the activity list view."""
+    district = filters["district"]
+    if filters["near"] and caller:
+        district = browsing_views.get_home_district(caller.volunteer_id, store=store) or ""
+    query = {
+        "q": filters["q"],
+        "kind": filters["kind"],
+        "organisation_id": district if len(district) == 24 else "",
+        "place_id": filters["place"] if len(filters["place"]) == 24 else "",
+        "cursor": request.args.get("cursor", ""),
+        "free": "true" if filters["free"] else "",
+    }
+    args: JsonDict = ActivitiesArgs().load({name: text for name, text in query.items() if text})
+    args["limit"] = _PAGE_SIZE
+    if bounds:
+        args["from_"], args["to"] = bounds
+    return args
+
+
+def parse_period(when: str, local: datetime) -> tuple[datetime, datetime] | None:
+    """Return the start and end of a date filter, or None for any time.
+
+    ``when`` is today, saturday, weekend, week, next, month or a date such as 2026-11-22. ``local``
+    is the current time in the office's time zone.
+    """
+    midnight = datetime.combine(local.date(), time(), local.tzinfo)
+    monday = midnight - timedelta(days=midnight.weekday())
+    saturday = midnight + timedelta(days=(5 - midnight.weekday()) % 7)
+    weekend = monday + timedelta(days=5)
+    periods = {
+        "today": (local, midnight + timedelta(days=1)),
+        "saturday": (max(local, saturday), saturday + timedelta(days=1)),
+        "weekend": (max(local, weekend), monday + timedelta(days=7)),
+        "week": (local, monday + timedelta(days=7)),
+        "next": (monday + timedelta(days=7), monday + timedelta(days=14)),
+        "month": (local, midnight + timedelta(days=30)),
+    }
+    if when in periods:
+        return periods[when]
+    try:
+        begin = datetime.combine(date.fromisoformat(when), time(), local.tzinfo)
+    except ValueError:
+        return None
+    plausible = abs(begin.year - local.year) <= 50
+    return (begin, begin + timedelta(days=1)) if plausible else None
+
+
+def calendar_pages(context: Context) -> Pages:
+    routes = Pages("month", __name__)
+
+    @routes.get("/calendar")
+    @allow("public")
+    def show_month() -> Response:
+        today = context.today
+        first = parse_month(request.args.get("month", ""), today)
+        name = t(f"{first.year}年{first.month}月", f"{first:%B %Y}")
+        return show(
+            "browsing/calendar.html",
+            title=t(f"活动日历：{name}", f"Calendar: {name}"),
+            name=name,
+            weeks=Calendar().monthdatescalendar(first.year, first.month),
+            days=browsing_views.shifts_by_day(first, context),
+            month=first.month,
+            today=today,
+            previous_month=f"{first - timedelta(days=1):%Y-%m}",
+            next_month=f"{browsing_views.first_of_next_month(first):%Y-%m}",
+        )
+
+    return routes
+
+
+def parse_month(text: str, today: date) -> date:
+    """Return the first day of a month such as 2026-11, or of the current month if it is invalid."""
+    try:
+        first_day = date.fromisoformat(f"{text}-01")
+    except ValueError:
+        return today.replace(day=1)
+    return first_day if first_day.year in _YEARS else today.replace(day=1)
+
+
+def activity_pages(context: Context) -> Pages:
+    routes = Pages("one_activity", __name__, url_prefix="/activities")
+
+    def render_page(activity_id: str, form: Form) -> Response:
+        now, caller = context.clock(), current_or_none()
+        stored = get_visible_activity(activity_id, caller, store=context.store)
+        activity = sign_ups_views.get_activity_details(stored, caller, context=context, now=now)
+        return show(
+            "browsing/activity.html",
+            title=activity["title"],
+            status=form.status,
+            back=("/activities", t("全部活动", "All activities")),
+            activity=activity,
+            pictured=get_illustrations([activity], store=context.store)[0],
+            teams=_team_names(activity["team_ids"], context.store),
+            form=form,
+            has_form=has_form(stored),
+            has_children=caller is not None and bool(list_children(caller, context)),
+            can_manage=caller is not None and can_manage_activity(caller, stored),
+            state=state,
+            check_in_time=can_check_in_or_out,
+            now=now,
+            grace_minutes=context.settings.withdrawal_grace_minutes,
+            other_dates=_other_dates(stored, now, context.store),
+            lesson_counts=_lesson_counts_by_role(
+                stored, {shift["shift_id"]: shift["mine"] for shift in activity["shifts"]}, now
+            ),
+        )
+
+    @routes.get("/<string:activity_id>")
+    @allow("public")
+    def show_activity(activity_id: str) -> Response:
+        return render_page(activity_id, Form())
+
+    @routes.post("/<string:activity_id>/shifts/<string:shift_id>/sign-up")
+    @allow("volunteer", provisional=True)
+    def submit_sign_up(activity_id: str, shift_id: str) -> Any:
+        form = Form()
+
+        def submit() -> Any:
+            role_id = form.load(SignUpInput())["role_id"]
+            message = SignUpRequest(shift_id, current().volunteer_id, role_id)
+            try:
+                row = sign_up(message, context=context)
+            except AnswerMissing:
+                return redirect(f"/activities/shifts/{shift_id}/form?role_id={role_id or ''}", 303)
+            notice = CONFIRMATIONS[row["status"]]
+            return done(f"/my/shifts/{row['_id']}", notice.zh, notice.en)
+
+        return form.result if form.attempt(submit) else render_page(activity_id, form)
+
+    @routes.get("/<string:activity_id>/shifts/<string:shift_id>/sign-up")
+    @allow("public")
+    def redirect_to_activity(activity_id: str, shift_id: str) -> Any:
+        """Redirect a browser that requests the form's URL after sign-in or a reload."""
+        return redirect(f"/activities/{activity_id}#s-{shift_id}", 303)
+
+    return routes
+
+
+def _lesson_counts_by_role(
+    activity: Activity, own_by_shift: Mapping[str, SignUp | None], now: datetime
+) -> dict[str, int]:
+    """Map each learner role's ID to the number of lessons that its button signs up for.
+
+    The first upcoming lesson's button covers them all; later ones get 0 and have no button. Empty
+    if the learner already has some lessons, as they then sign up lesson by lesson.
+    """
+    upcoming = [shift for shift in courses.lessons(activity) if shift["start"] > now]
+    own = (own_by_shift[shift["shift_id"]] for shift in upcoming)
+    if any(row and row["status"] in ACTIVE_STATUSES for row in own):
+        return {}
+    counts: dict[str, int] = {}
+    for lesson in upcoming:
+        for role in lesson["roles"]:
+            if (
+                role_credits.get_credit_type(role) == role_credits.TRAINING
+                and role["role_id"] not in counts
+            ):
+                others = courses.other_upcoming_lessons(activity, lesson["shift_id"], role, now)
+                counts |= {role["role_id"]: 1 + len(others), **{key: 0 for _, key in others}}
+    return counts
+
+
+def _other_dates(activity: Activity, now: datetime, store: Store) -> list[Activity]:
+    """Return the other upcoming published activities in the series."""
+    weeks = store.series.list_activities(series_of(activity), now)
+    upcoming = [week for week in weeks if week["status"] == "published"]
+    return [week for week in upcoming if week["_id"] != activity["_id"]]
+
+
+def _team_names(team_ids: list[str], store: Store) -> list[str]:
+    return [team["name"] for team in store.copies.teams(team_ids).values()] if team_ids else []

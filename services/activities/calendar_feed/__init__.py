@@ -1,0 +1,1 @@
+"""A volunteer's shifts as an iCalendar feed at a secret URL."""

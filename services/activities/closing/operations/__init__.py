@@ -1,0 +1,1 @@
+"""Use cases for closing an activity."""

@@ -1,0 +1,110 @@
+"""End an activity after its last shift, close it, or reopen it for corrections.
+
+Ending records the course results. Closing locks the archive.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any
+
+from services.activities.closing.operations.archive import archive_changes
+from services.activities.context import Context
+from services.activities.courses.operations.results import record_course_results
+from services.activities.programme.domain import lifecycle, payloads
+from services.activities.programme.domain.lifecycle import is_over
+from services.activities.programme.domain.records import Activity, ActivityChanges
+from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.programme.operations.retries import retry_on_conflict
+from services.activities.store import Store
+from shared.auth import Identity
+from shared.contracts.activities import ActivityChanged, ActivityClosed
+from shared.refusal import Changed
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
+
+
+def end_activities(*, context: Context) -> None:
+    """End every finished activity. One edited concurrently is left for the next run."""
+    now = context.clock()
+    for activity in context.store.activities.list_due_to_end(now):
+        if is_over(activity, now):
+            record_course_results(activity, context=context)
+            changes: ActivityChanges = {"status": "ended", "ended_at": activity["ends_at"]}
+            context.store.activities.save(activity, changes)
+
+
+@dataclass(frozen=True, slots=True)
+class CloseActivity:
+    """A request to close an activity, optionally saving its results and summary.
+
+    ``seen`` is the revision that the caller last read.
+    """
+
+    activity_id: str
+    by: Identity
+    results: Mapping[str, Any] | None = None
+    seen: int | None = None
+    summary: str | None = None
+
+
+@retry_on_conflict
+def close_activity(message: CloseActivity, *, context: Context) -> Activity:
+    """Close and return the activity.
+
+    Raises NoSuchActivity, OutOfScope, NotOver, WrongStatus, Changed.
+    """
+    activity, now = (
+        get_activity_in_scope(message.activity_id, message.by, context.store),
+        context.clock(),
+    )
+    if is_retry(activity):
+        return activity
+    lifecycle.check_closable(activity, now)
+    archive_fields = archive_changes(activity, message.results, message.summary, message.seen)
+    closed = _close(activity, context.store, now, archive_fields)
+    if closed is None:
+        raise Changed()
+    return closed
+
+
+@retry_on_conflict
+def reopen_activity(activity_id: str, by: Identity, *, context: Context) -> Activity:
+    """Undo a closing, so that the summary and photos can change. Figures stay as they are.
+
+    Raises NoSuchActivity, OutOfScope, WrongStatus.
+    """
+    activity, now = get_activity_in_scope(activity_id, by, context.store), context.clock()
+    if is_retry(activity):
+        return activity
+    lifecycle.check_status(activity, "closed")
+    changes: ActivityChanges = {"status": "ended", "reopened_at": now}
+    reopened: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
+    event = outbox_entry(
+        ActivityChanged, activity_id, payloads.activity_data(reopened, changes=["status"]), at=now
+    )
+    if not context.store.activities.save(activity, changes, [event]):
+        raise Changed()
+    return reopened
+
+
+def close_overdue_activities(*, context: Context) -> None:
+    """Close activities that ended more than ``close_after_days`` ago.
+
+    The record is due within 10 working days of the activity (Measures, article 11).
+    """
+    now = context.clock()
+    for activity in context.store.activities.ended_before(
+        now - timedelta(days=context.settings.close_after_days)
+    ):
+        _close(activity, context.store, now)
+
+
+def _close(
+    activity: Activity, store: Store, now: datetime, archive_fields: ActivityChanges | None = None
+) -> Activity | None:
+    ended_at = activity["ended_at"] or activity["ends_at"]
+    changes: ActivityChanges = {"status": "closed", "ended_at": ended_at, **(archive_fields or {})}
+    closed: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
+    event = outbox_entry(ActivityClosed, activity["_id"], payloads.activity_data(closed), at=now)
+    return closed if store.activities.save(activity, changes, [event]) else None

@@ -1,0 +1,1 @@
+"""Pages for closing an activity."""

@@ -1,0 +1,55 @@
+"""Export a course's learners in the official roster layout (学员花名册)."""
+
+from datetime import date
+
+from services.activities.context import Context
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.roster_rows import format_phone
+from services.activities.sign_ups.operations.roster_access import (
+    Criteria,
+    authorise_roster,
+    log_roster_access,
+)
+from shared.auth import Identity
+from shared.dates import age_on
+from shared.tables import write_xlsx
+
+_COLUMNS = (
+    ("序号", "No."),
+    ("姓名", "Name"),
+    ("性别", "Sex"),
+    ("学历", "Education"),
+    ("年龄", "Age"),
+    ("身份证号码", "Identity number"),
+    ("联系电话", "Phone"),
+    ("户口所在地", "Household"),
+)
+"""Columns that this service has no data for are left blank, to be filled in by hand."""
+_ENROLLED_STATUSES = ("accepted", "no_show")
+
+
+def export_learners(activity_id: str, by: Identity, language: str, *, context: Context) -> bytes:
+    """Return an Excel file with one row per learner and their age at their first lesson.
+
+    Raises NoSuchRoster, OutOfScope.
+    """
+    criteria = Criteria(activity_id=activity_id, statuses=_ENROLLED_STATUSES)
+    access, label_index = authorise_roster(criteria, by, store=context.store), int(language == "en")
+    rows: dict[str, SignUp] = {}
+    for row in context.store.learners.list_sign_ups(activity_id):
+        if row["status"] in _ENROLLED_STATUSES:
+            rows.setdefault(row["volunteer_id"], row)
+    people, table_rows, unmasked_phones = context.store.people.get_many(rows), [], 0
+    for number, (volunteer_id, row) in enumerate(rows.items(), 1):
+        born, day = people[volunteer_id]["birth_date"], row["start"].astimezone(context.zone).date()
+        age = age_on(date.fromisoformat(born), day) if born else ""
+        phone = format_phone(row["phone"], access.whole_phone(row))
+        unmasked_phones += access.whole_phone(row)
+        table_rows.append([number, row["name"], "", "", age, "", phone or "", ""])
+    workbook = write_xlsx(
+        [labels[label_index] for labels in _COLUMNS],
+        table_rows,
+        ("学员花名册", "Learners")[label_index],
+    )
+    log_roster_access(criteria, access, by, "xlsx", len(table_rows), unmasked_phones, context)
+    return workbook

@@ -1,0 +1,180 @@
+"""Enrol learners in lessons added later, excuse an absence, or mark a learner present.
+
+Training earns no service hours, so marking a learner present needs no back-entry or evidence. The
+organiser's id is recorded.
+"""
+
+from collections import defaultdict
+from typing import Any
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.courses.domain import has_missed_lesson
+from services.activities.programme.domain import courses
+from services.activities.programme.domain.not_found import NoSuchSignUp
+from services.activities.programme.domain.records import Activity
+from services.activities.programme.operations.permissions import require_activity_manager
+from services.activities.sign_ups.domain import edit_effects, eligibility, enrolment, rules
+from services.activities.sign_ups.domain.intervals import (
+    attendance_data,
+    check_not_own_attendance,
+    close_interval,
+    new_check_in,
+)
+from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
+from services.activities.sign_ups.domain.terminations import Termination, termination_fields
+from services.activities.sign_ups.operations.placement import (
+    PlacementMode,
+    allocate_place,
+    build_sign_up,
+    carried_fields,
+)
+from services.activities.sign_ups.operations.sign_up import EVENTS
+from services.activities.sign_ups.operations.waitlist import placement_event_data
+from services.activities.sign_ups.store.bookings import Bookings
+from services.activities.sign_ups.store.sign_ups import Change
+from shared.auth import Identity
+from shared.contracts.activities import AttendanceRecorded
+from shared.ids import command_id, id_from
+from shared.refusal import Changed, Conflict
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
+
+_PLACEMENT_MODES: dict[str, PlacementMode] = {
+    "applied": "organiser_chooses",
+    "waitlisted": "waitlist",
+}
+
+_CHECK_IN_METHOD = "correction"
+
+
+def join_added_lessons(activity_id: str, *, context: Context) -> None:
+    """Sign learners up for new lessons with their current status, as capacity allows.
+
+    Each learner is notified once per resulting status. Safe to rerun.
+    """
+    activity = context.store.activities.require(activity_id)
+    if activity["status"] == "published":
+        for volunteer_id in learners_to_enrol(activity, context=context):
+            _enrol_learner(activity_id, volunteer_id, context)
+
+
+def learners_to_enrol(activity: Activity, *, context: Context) -> list[str]:
+    """Return the ids of learners missing from an upcoming lesson, accepted learners first."""
+    now = context.clock()
+    if not courses.upcoming_lesson_ids(activity, now):
+        return []
+    learners: defaultdict[str, list[SignUp]] = defaultdict(list)
+    for row in context.store.learners.list_sign_ups(activity["_id"]):
+        learners[row["volunteer_id"]].append(row)
+    ranked = [
+        (enrolment.enrolment_status(rows, now) != "accepted", rows[0]["signed_up_at"], volunteer_id)
+        for volunteer_id, rows in learners.items()
+        if enrolment.lessons_added_since_enrolment(activity, rows, now)
+    ]
+    return [volunteer_id for *_, volunteer_id in sorted(ranked)]
+
+
+def _enrol_learner(activity_id: str, volunteer_id: str, context: Context) -> None:
+    store, settings, now = context.store, context.settings, context.clock()
+
+    def work(session: ClientSession) -> None:
+        activity = store.activities.require(activity_id, session)
+        person = store.people.get(volunteer_id, session)
+        if person is None or person["status"] != "active" or activity["status"] != "published":
+            return
+        sign_up_ids = [
+            id_from(lesson["shift_id"], volunteer_id) for lesson in courses.lessons(activity)
+        ]
+        rows = store.sign_ups.list_by_ids(sign_up_ids, session)
+        mode = _PLACEMENT_MODES.get(enrolment.enrolment_status(rows, now), "first_come")
+        bookings = Bookings(store, session)
+        new_sign_ups: list[tuple[SignUp, dict[str, Any]]] = []
+        for shift, role in enrolment.lessons_added_since_enrolment(activity, rows, now):
+            row = build_sign_up(None, activity, shift, role, person, None, now, settings)
+            row |= carried_fields(rows[-1])
+            row["team_waived"] = any(map(eligibility.is_team_waived, rows))
+            placement = allocate_place(row, None, mode, bookings.counters)
+            row |= {"status": placement.status, "queue": placement.queue}
+            extra: dict[str, Any] = {"done_by": "organiser"}
+            extra |= {"position": placement.position} if placement.position else {}
+            if placement.status == "accepted":
+                extra |= edit_effects.overlap_event_data(row, row, person)
+                person["busy"] = rules.add_busy_time(person["busy"], row, now)
+            new_sign_ups.append((row, extra))
+        bookings.set_busy(volunteer_id, person["busy"])
+        lessons = enrolment.lessons_per_notification(
+            (row for row, _ in new_sign_ups), by_status=True
+        )
+        for row, extra in new_sign_ups:
+            lesson_count = lessons[row["_id"]]
+            if lesson_count > 1:
+                extra["lessons"] = lesson_count
+            data = placement_event_data(
+                {"revision": 0, **row}, activity, settings, person["busy"], **extra
+            )
+            event = (
+                outbox_entry(EVENTS[row["status"]], row["_id"], data, at=now)
+                if lesson_count
+                else None
+            )
+            bookings.save(row, None, event)
+        bookings.flush()
+
+    store.transaction(work)
+
+
+class NotAbsent(Conflict):
+    """Raised when the learner was not absent from the lesson."""
+
+    zh = "只能更正缺席该课次的学员。"
+    en = "You can only do this for a learner who was absent from a lesson."
+
+
+def excuse_absence(sign_up_id: str, by: Identity, *, context: Context) -> SignUp:
+    """Excuse an absence and return the sign-up.
+
+    Raises NoSuchSignUp, OutOfScope, NotAbsent, Changed.
+    """
+    row = get_absent_sign_up(sign_up_id, by, context=context)
+    if is_retry(row):
+        return row
+    fields = termination_fields(row, Termination("withdrawn", "organiser"))
+    if not context.store.sign_ups.save(Change(row, fields)):
+        raise Changed()
+    return {**row, **fields}
+
+
+def get_absent_sign_up(sign_up_id: str, by: Identity, *, context: Context) -> SignUp:
+    """Load the sign-up for a missed lesson, or one that this command has already updated.
+
+    Raises NoSuchSignUp, OutOfScope, NotAbsent.
+    """
+    row = context.store.sign_ups.get(sign_up_id)
+    if row is None:
+        raise NoSuchSignUp()
+    require_activity_manager(by, context.store.activities.require(row["activity_id"]))
+    if not (is_retry(row) or has_missed_lesson(row, context.clock())):
+        raise NotAbsent()
+    return row
+
+
+def mark_learner_present(sign_up_id: str, by: Identity, *, context: Context) -> SignUp:
+    """Record attendance for the whole lesson and return the sign-up.
+
+    Raises NoSuchSignUp, OutOfScope, NotAbsent, OwnAttendance, Changed.
+    """
+    row, recorder = get_absent_sign_up(sign_up_id, by, context=context), by.volunteer_id
+    check_not_own_attendance(recorder, row["volunteer_id"])
+    if is_retry(row):
+        return row
+    opened = new_check_in(command_id(), row["start"], _CHECK_IN_METHOD, recorder)
+    interval = close_interval(opened, row["end"], _CHECK_IN_METHOD, recorder)
+    fields: SignUpChanges = {"status": "accepted", "first_in_at": row["start"]}
+    event = outbox_entry(
+        AttendanceRecorded, row["_id"], attendance_data(row, interval), at=context.clock()
+    )
+    if not context.store.sign_ups.save(Change(row, fields, [event], interval)):
+        raise Changed()
+    return {**row, **fields}

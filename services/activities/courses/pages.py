@@ -1,0 +1,140 @@
+"""Course pages: a learner's courses, and the organiser's attendance sheet with its exports."""
+
+from collections.abc import Callable
+from typing import Any
+
+from flask import Response
+
+from services.activities.context import Context
+from services.activities.courses import views as courses_views
+from services.activities.courses.operations.learner_export import export_learners
+from services.activities.courses.operations.lessons import excuse_absence, mark_learner_present
+from services.activities.programme.views import get_managed_activity
+from services.activities.rosters.api import download_response
+from services.activities.sign_ups.operations.withdrawal import leave_course
+from shared.english import agree
+from shared.pages import Both, Form, Pages, done, show, t
+from shared.pages.words import day
+from shared.tables import write_xlsx
+from shared.web import allow, current
+from shared.web.problems import language
+
+ATTENDANCE_BADGES = {
+    "present": (Both("到", "Present"), "success"),
+    "late": (Both("迟到", "Late"), "warning"),
+    "early": (Both("早退", "Left early"), "warning"),
+    "excused": (Both("告假", "Excused"), "secondary"),
+    "absent": (Both("缺席", "Absent"), "danger"),
+}
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("learning", __name__)
+
+    def render_page(form: Form) -> Response:
+        courses = courses_views.my_courses(
+            current().volunteer_id, context=context, now=context.clock()
+        )
+        return show(
+            "courses/my_courses.html",
+            title=t("我的课程", "My courses"),
+            courses=courses,
+            attendance_badges=ATTENDANCE_BADGES,
+            form=form,
+            status=form.status,
+        )
+
+    @routes.get("/my/courses")
+    @allow("volunteer")
+    def show_my_courses() -> Response:
+        return render_page(Form())
+
+    @routes.post("/my/courses/<string:activity_id>/leave")
+    @allow("volunteer", provisional=True)
+    def withdraw_from_course(activity_id: str) -> Any:
+        form, volunteer_id = Form(), current().volunteer_id
+        if not form.attempt(lambda: leave_course(activity_id, volunteer_id, context=context)):
+            return render_page(form)
+        count = len(form.result)
+        en = agree(f"You have left the course: {count} lesson[s] cancelled.", count)
+        return done("/my/courses", f"已退出课程，已取消{count}个课次的报名。", en)
+
+    _add_attendance_routes(routes, context)
+    return routes
+
+
+def _add_attendance_routes(routes: Pages, context: Context) -> None:
+    def render_page(activity_id: str, form: Form) -> Response:
+        activity = get_managed_activity(activity_id, current(), store=context.store)
+        return show(
+            "courses/lessons.html",
+            title=t("出勤簿", "Attendance sheet"),
+            status=form.status,
+            back=(f"/organise/{activity_id}", activity["title"]),
+            activity=activity,
+            sheet=courses_views.attendance_sheet(activity, context=context, now=context.clock()),
+            form=form,
+            attendance_badges=ATTENDANCE_BADGES,
+        )
+
+    def apply_correction(
+        operation: Callable[..., Any], activity_id: str, sign_up_id: str, zh: str, en: str
+    ) -> Response:
+        form = Form()
+        if not form.attempt(lambda: operation(sign_up_id, current(), context=context)):
+            return render_page(activity_id, form)
+        return done(f"/organise/{activity_id}/lessons", zh, en)
+
+    @routes.get("/organise/<string:activity_id>/lessons")
+    @allow("volunteer")
+    def show_attendance_sheet(activity_id: str) -> Response:
+        return render_page(activity_id, Form())
+
+    @routes.post("/organise/<string:activity_id>/lessons/<string:sign_up_id>/excuse")
+    @allow("volunteer")
+    def excuse_learner(activity_id: str, sign_up_id: str) -> Any:
+        return apply_correction(
+            excuse_absence, activity_id, sign_up_id, "已改为告假。", "Marked as excused."
+        )
+
+    @routes.post("/organise/<string:activity_id>/lessons/<string:sign_up_id>/was-there")
+    @allow("volunteer")
+    def record_present(activity_id: str, sign_up_id: str) -> Any:
+        return apply_correction(
+            mark_learner_present, activity_id, sign_up_id, "已记为到课。", "Marked as present."
+        )
+
+    _add_export_routes(routes, context)
+
+
+def _add_export_routes(routes: Pages, context: Context) -> None:
+    @routes.get("/organise/<string:activity_id>/lessons.xlsx")
+    @allow("volunteer")
+    def export_attendance(activity_id: str) -> Response:
+        activity = get_managed_activity(activity_id, current(), store=context.store)
+        sheet = courses_views.attendance_sheet(activity, context=context, now=context.clock())
+        headings = [t("姓名", "Name"), t("编号", "Number")]
+        headings += [str(day(lesson["start"])) for lesson in sheet["lessons"]]
+        headings += [t("到课节数", "Lessons attended"), t("结果", "Result")]
+        workbook = write_xlsx(
+            headings, map(_export_row, sheet["learners"]), t("出勤簿", "Attendance")
+        )
+        return download_response(
+            workbook, "xlsx", f"{context.today:%Y%m%d}", ("出勤簿", "attendance")
+        )
+
+    @routes.get("/organise/<string:activity_id>/learners.xlsx")
+    @allow("volunteer")
+    def download_learner_roster(activity_id: str) -> Response:
+        """Export the learner roster with ages and phone numbers, as required for reporting."""
+        workbook = export_learners(activity_id, current(), language(), context=context)
+        return download_response(
+            workbook, "xlsx", f"{context.today:%Y%m%d}", ("学员花名册", "learners")
+        )
+
+
+def _export_row(learner: dict[str, Any]) -> list[object]:
+    statuses = [cell["standing"] if cell else "" for cell in learner["cells"]]
+    labels = [str(ATTENDANCE_BADGES[status][0]) if status else "" for status in statuses]
+    passed = t("通过", "passed") if learner["passed"] else ""
+    return [learner["name"], learner["number"], *labels, learner["attended"], passed]

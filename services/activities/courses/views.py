@@ -1,0 +1,167 @@
+"""Course views: a learner's progress and the organiser's attendance sheet (出勤簿).
+
+``standing`` is a learner's attendance status at a lesson, such as "present" or "excused".
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from datetime import datetime, timedelta
+from typing import Literal
+
+from services.activities.context import Context
+from services.activities.courses import domain as courses_domain
+from services.activities.programme.domain import courses
+from services.activities.programme.domain.records import Activity, Shift
+from services.activities.sign_ups.domain import enrolment
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
+from shared.json_types import JsonDict
+
+_MAX_SUGGESTIONS = 5
+
+
+class LessonView(Shift):
+    """A lesson with the learner's sign-up and attendance status."""
+
+    row: SignUp
+    standing: str
+
+
+def my_courses(volunteer_id: str, *, context: Context, now: datetime) -> JsonDict:
+    """Return a learner's courses as {learning, passed, open, today}.
+
+    ``learning``: courses in progress, with their lessons.
+    ``passed``: passes, latest first, with the next course if the qualification expires soon.
+    ``open``: activities that the earned qualifications make the learner eligible for.
+    """
+    store, today = context.store, context.today
+    rows = _group_by(
+        store.learners.list_for_person(volunteer_id, now - timedelta(days=366)), "activity_id"
+    )
+    activities = store.activities.get_many(rows)
+    learning = [
+        _course_progress(activity, rows[key], context, now) for key, activity in activities.items()
+    ]
+    person = store.people.get(volunteer_id) or {"qualifications": []}
+    earned = enrolment.valid_passes(person)
+    expiry_horizon = (today + timedelta(days=60)).isoformat()
+    for result in earned:
+        expires_soon = (
+            result["qualification"] and result["until"] and result["until"] <= expiry_horizon
+        )
+        result["following"] = (
+            store.learners.next_course(result["qualification"], now) if expires_soon else None
+        )
+    qualifications = enrolment.qualifications_on(person, today)
+    names = sorted(
+        {result["qualification"] for result in earned if result["qualification"]} & qualifications
+    )
+    candidates = store.learners.list_activities_requiring(names, now) if names else []
+    return {
+        "learning": sorted(filter(None, learning), key=lambda course: course["next"]["start"]),
+        "passed": sorted(earned, key=lambda result: result["date"], reverse=True),
+        "open": [
+            activity for activity in candidates if set(activity["qualifications"]) <= qualifications
+        ][:_MAX_SUGGESTIONS],
+        "today": today.isoformat(),
+    }
+
+
+def _course_progress(
+    activity: Activity, rows: Iterable[SignUp], context: Context, now: datetime
+) -> JsonDict | None:
+    """Return the learner's progress in a course, or None if they have no lessons left."""
+    by_shift = {row["shift_id"]: row for row in rows}
+    lessons: list[LessonView] = [
+        {
+            **lesson,
+            "row": by_shift[lesson["shift_id"]],
+            "standing": _attendance_status(lesson, by_shift[lesson["shift_id"]], context, now),
+        }
+        for lesson in courses.lessons(activity)
+        if lesson["shift_id"] in by_shift
+    ]
+    upcoming = [
+        lesson
+        for lesson in lessons
+        if lesson["end"] > now and lesson["row"]["status"] in ACTIVE_STATUSES
+    ]
+    if not upcoming or activity["status"] == "cancelled":
+        return None
+    terms, total = (
+        courses.get_course_terms(activity) or courses.DEFAULT_TERMS,
+        len(courses.lessons(activity)),
+    )
+    return {
+        "activity": activity,
+        "terms": terms,
+        "lessons": lessons,
+        "next": upcoming[0],
+        "whole": total,
+        "needed": enrolment.required_lesson_count(terms, total),
+        "been": sum(
+            courses_domain.has_attended(lesson, lesson["row"], context.settings.lesson_percent)
+            for lesson in lessons
+        ),
+    }
+
+
+def attendance_sheet(activity: Activity, *, context: Context, now: datetime) -> JsonDict:
+    """Return a course's attendance sheet as {lessons, learners}, with learners sorted by name.
+
+    A learner is {name, number, volunteer_id, cells, attended, passed}. A cell is {standing,
+    sign_up_id, attendance_id}, or None for a lesson before the learner joined.
+    """
+    lessons, min_percent = courses.lessons(activity), context.settings.lesson_percent
+    learners = []
+    by_volunteer = _group_by(context.store.learners.list_sign_ups(activity["_id"]), "volunteer_id")
+    revoked = {
+        volunteer_id
+        for volunteer_id, person in context.store.people.get_many(by_volunteer).items()
+        for entry in person.get("earned", ())
+        if entry["activity_id"] == activity["_id"] and entry.get("revoked")
+    }
+    for volunteer_id, rows in by_volunteer.items():
+        by_shift = {row["shift_id"]: row for row in rows if row["status"] != "declined"}
+        pairs = [(lesson, by_shift.get(lesson["shift_id"])) for lesson in lessons]
+        if not by_shift:
+            continue
+        outcome = courses_domain.course_result(activity, rows, min_percent, context.zone) or {}
+        learners.append(
+            {
+                **{name: rows[0][name] for name in ("name", "number", "volunteer_id")},
+                "cells": [_attendance_cell(lesson, row, context, now) for lesson, row in pairs],
+                "attended": outcome["attended"],
+                "passed": not outcome["void"] and volunteer_id not in revoked,
+            }
+        )
+    return {"lessons": lessons, "learners": learners}
+
+
+def _attendance_cell(
+    lesson: Shift, row: SignUp | None, context: Context, now: datetime
+) -> JsonDict | None:
+    if row is None:
+        return None
+    attendance_ids = [
+        interval["attendance_id"] for interval in row["intervals"] if not interval["void"]
+    ]
+    return {
+        "standing": _attendance_status(lesson, row, context, now),
+        "sign_up_id": row["_id"],
+        "attendance_id": attendance_ids[-1] if attendance_ids else None,
+    }
+
+
+def _attendance_status(lesson: Shift, row: SignUp, context: Context, now: datetime) -> str:
+    grace = timedelta(minutes=context.settings.lesson_grace_minutes)
+    return courses_domain.attendance_status(lesson, row, now, grace)
+
+
+def _group_by(
+    rows: Iterable[SignUp], name: Literal["activity_id", "volunteer_id"]
+) -> dict[str, list[SignUp]]:
+    groups: defaultdict[str, list[SignUp]] = defaultdict(list)
+    for row in rows:
+        groups[row[name]].append(row)
+    return groups

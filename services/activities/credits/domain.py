@@ -1,0 +1,60 @@
+"""Credits published by the hours service, as they appear on the roster.
+
+Back-entries are approved in the hours service, so their credit is also how the roster learns of the
+attendance.
+"""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from services.activities.attendance.domain.records import BACK_ENTRY
+from services.activities.sign_ups.domain.records import Interval, SignUp, SignUpChanges
+
+
+@dataclass(frozen=True, slots=True)
+class Credit:
+    """The minutes currently credited for an attendance.
+
+    ``journal_id`` increases with each update. ``stands`` is False once the credit is reversed.
+    """
+
+    attendance_id: str
+    journal_id: str
+    shift_id: str
+    activity_id: str
+    volunteer_id: str
+    check_in_at: datetime
+    check_out_at: datetime
+    minutes: int
+    stands: bool
+
+
+def back_entry_interval(credit: Credit) -> Interval:
+    """Build the attendance interval for a back-entry."""
+    return {
+        "attendance_id": credit.attendance_id,
+        "check_in_at": credit.check_in_at,
+        "check_out_at": credit.check_out_at,
+        "checked_in_by": BACK_ENTRY,
+        "checked_out_by": BACK_ENTRY,
+        "recorded_by": None,
+        "reason": None,
+        "revision": 1,
+        "void": not credit.stands,
+        "credited": credit.minutes,
+        "journal_id": credit.journal_id,
+    }
+
+
+def back_entry_changes(row: SignUp, credit: Credit) -> SignUpChanges | None:
+    """Return the sign-up fields that a back-entry changes, or None if the event is stale."""
+    intervals = {interval["attendance_id"]: interval for interval in row["intervals"]}
+    before = intervals.get(credit.attendance_id)
+    if before and before["journal_id"] >= credit.journal_id:
+        return None
+    intervals[credit.attendance_id] = back_entry_interval(credit)
+    marks = [mark for mark in row["marks"] if mark != BACK_ENTRY]
+    changes: SignUpChanges = {"intervals": list(intervals.values()), "marks": [*marks, BACK_ENTRY]}
+    if credit.stands and not row.get("voided"):
+        changes["status"] = "accepted"
+    return changes

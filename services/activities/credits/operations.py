@@ -1,0 +1,107 @@
+"""Replicate credited minutes from the hours service onto the roster.
+
+A back-entry's credit also adds the attendance, and a sign-up if the volunteer had none.
+"""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from datetime import datetime
+
+from services.activities.attendance.domain.corrections import find_interval
+from services.activities.attendance.domain.records import BACK_ENTRY
+from services.activities.context import Context
+from services.activities.credits.domain import Credit, back_entry_changes
+from services.activities.profile_changes.operations.merges import follow_merges
+from services.activities.programme.domain.records import Shift
+from services.activities.sign_ups.domain import payloads
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.voiding import domain as voiding_domain
+from shared.contracts.envelope import Event
+from shared.contracts.hours import HoursCorrected
+from shared.ids import id_from
+from shared.messaging.outcomes import Hold
+
+
+def replicate_credits(events: Sequence[Event], *, context: Context) -> None:
+    """Store each attendance's latest credit by journal id, ignoring duplicates and event order.
+
+    Takes one round trip if all attendances exist. Raises Hold on a concurrent write or if the
+    volunteer is not replicated yet.
+    """
+    latest: dict[str, Credit] = {}
+    for credit in map(_parse_credit, events):
+        before = latest.get(credit.attendance_id)
+        if before is None or before.journal_id < credit.journal_id:
+            latest[credit.attendance_id] = credit
+    for credit in context.store.credits.apply_credits(latest.values()):
+        _apply_to_holder(credit, context)
+        follow_merges([credit.volunteer_id], context=context)
+
+
+def _apply_to_holder(credit: Credit, context: Context) -> None:
+    """Apply a back-entry, or a credit whose attendance a merge has moved to another sign-up."""
+    row = context.store.attendance.get_by_attendance_id(credit.attendance_id)
+    if row is None:
+        _apply_back_entry(credit, None, context)
+    elif find_interval(row, credit.attendance_id)["checked_in_by"] == BACK_ENTRY:
+        _apply_back_entry(credit, row, context)
+    elif context.store.credits.apply_credits([replace(credit, volunteer_id=row["volunteer_id"])]):
+        raise Hold(f"attendance {credit.attendance_id} is being moved")
+
+
+def _parse_credit(event: Event) -> Credit:
+    data = event["data"]
+    names = ("attendance_id", "journal_id", "shift_id", "activity_id", "minutes")
+    is_reversed = event["type"] == HoursCorrected.type and data["minutes"] == 0
+    return Credit(
+        **{name: data[name] for name in names},
+        volunteer_id=data.get("merged_from") or data["volunteer_id"],
+        check_in_at=datetime.fromisoformat(data["check_in_at"]),
+        check_out_at=datetime.fromisoformat(data["check_out_at"]),
+        stands=not is_reversed,
+    )
+
+
+def _apply_back_entry(credit: Credit, row: SignUp | None, context: Context) -> None:
+    """Add a back-entry to the volunteer's sign-up, creating the sign-up if needed."""
+    row = row or context.store.sign_ups.get(id_from(credit.shift_id, credit.volunteer_id))
+    if row is None:
+        row = _new_sign_up(credit, context)
+    if row is None:
+        return
+    changes = back_entry_changes(row, credit)
+    if changes and not context.store.credits.save_back_entry(row, changes):
+        raise Hold(f"the sign-up for attendance {credit.attendance_id} is being updated")
+
+
+def _new_sign_up(credit: Credit, context: Context) -> SignUp | None:
+    """Build a sign-up for a back-entry, or return None if the activity or shift is unknown."""
+    activity = context.store.activities.get(credit.activity_id)
+    shifts: Iterable[Shift] = activity["shifts"] if activity else ()
+    shift = next(
+        (candidate for candidate in shifts if candidate["shift_id"] == credit.shift_id), None
+    )
+    if activity is None or shift is None:
+        return None
+    person = context.store.people.get(credit.volunteer_id)
+    if person is None:
+        raise Hold(f"volunteer {credit.volunteer_id} is not known here yet")
+    row: SignUp = {
+        "_id": id_from(credit.shift_id, credit.volunteer_id),
+        **payloads.fields_from_activity(
+            activity, shift, shift["roles"][0], context.settings.window
+        ),
+        **payloads.fields_from_volunteer(person),
+        "status": "accepted",
+        "queue": None,
+        "marks": [],
+        "signed_up_at": credit.check_in_at,
+        "signed_up_by": credit.volunteer_id,
+        "reason": None,
+        "open": None,
+        "intervals": [],
+        "revision": 0,
+    }
+    if activity.get("voided"):  # the back-entry was approved just before the voiding
+        row |= voiding_domain.void_sign_up(row, activity, context.clock()).fields
+    return row

@@ -1,0 +1,79 @@
+"""Minutes credited by the hours service, stored on the attendance intervals of sign-ups."""
+
+from collections.abc import Collection
+
+from pymongo import UpdateOne
+from pymongo.errors import DuplicateKeyError
+
+from services.activities.attendance.domain.records import BACK_ENTRY
+from services.activities.credits.domain import Credit
+from services.activities.sign_ups.domain.intervals import first_check_in_time
+from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
+from services.activities.sign_ups.store import sign_ups
+from shared.ids import id_from
+from shared.storage.mongo import Db
+
+
+class Credits:
+    """Repository of credited minutes and back-entries. Its writes publish no events."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database[sign_ups.COLLECTION]
+
+    def apply_credits(self, new_credits: Collection[Credit]) -> list[Credit]:
+        """Store the credits for attendance recorded by this service, and return the others.
+
+        Takes one round trip, plus a read if any credit is unknown or already applied.
+        """
+        if not new_credits:
+            return []
+        writes = [_build_credit_write(credit) for credit in new_credits]
+        if self._rows.bulk_write(writes, ordered=False).modified_count == len(new_credits):
+            return []
+        rows = self._rows.find(
+            {"_id": {"$in": [_sign_up_id(credit) for credit in new_credits]}}, {"intervals": 1}
+        )
+        known = {
+            interval["attendance_id"]
+            for row in rows
+            for interval in row["intervals"]
+            if interval["checked_in_by"] != BACK_ENTRY
+        }
+        return [credit for credit in new_credits if credit.attendance_id not in known]
+
+    def save_back_entry(self, row: SignUp, changes: SignUpChanges) -> bool:
+        """Store a back-entry, inserting the sign-up if its revision is 0; False on a conflict."""
+        first_check_in = first_check_in_time(row, changes["intervals"])
+        if row["revision"] == 0:
+            first = {"first_in_at": first_check_in} if first_check_in else {}
+            try:
+                self._rows.insert_one({**row, **changes, **first, "revision": 1, "outbox": []})
+            except DuplicateKeyError:
+                return False
+            return True
+        change = sign_ups.Change(row, changes).update()
+        change["$inc"] = {"revision": 1}  # makes a concurrent writer of the interval read again
+        if first_check_in:
+            change["$set"]["first_in_at"] = first_check_in
+        else:
+            change["$unset"] = {"first_in_at": ""}
+        return self._rows.update_one(sign_ups.unchanged_filter(row), change).matched_count == 1
+
+
+def _sign_up_id(credit: Credit) -> str:
+    return id_from(credit.shift_id, credit.volunteer_id)
+
+
+def _build_credit_write(credit: Credit) -> UpdateOne:
+    """Build the write to the credit's interval, unless that has this journal or a later one.
+
+    The conditions are array filters, because a filter on ``_id`` alone skips the query planner.
+    """
+    outdated = {
+        "it.attendance_id": credit.attendance_id,
+        "it.checked_in_by": {"$ne": BACK_ENTRY},
+        "it.journal_id": {"$not": {"$gte": credit.journal_id}},
+    }
+    fields = {"credited": credit.minutes, "journal_id": credit.journal_id}
+    change = {"$set": {f"intervals.$[it].{name}": value for name, value in fields.items()}}
+    return UpdateOne({"_id": _sign_up_id(credit)}, change, array_filters=[outdated])

@@ -1,1 +1,0 @@
-"""The rules of activities, sign-ups and attendance. Plain Python, no database."""

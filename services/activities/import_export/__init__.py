@@ -1,0 +1,1 @@
+"""Import activities from a spreadsheet, and export them for another installation."""

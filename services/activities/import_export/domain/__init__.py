@@ -1,0 +1,1 @@
+"""Rules and record types for importing and exporting activities. No I/O."""

@@ -1,0 +1,259 @@
+"""Convert imported spreadsheet rows into an activity.
+
+Each row is one role in one shift, and an activity's rows are consecutive. A past activity is
+accepted only if marked for archiving, and becomes a closed record flagged ``imported``.
+"""
+
+from collections.abc import Mapping, Sequence
+from datetime import date, datetime, time, timedelta, tzinfo
+from typing import Any
+
+from services.activities.import_export.domain.clock_times import is_single_time, parse_times
+from services.activities.programme.domain import role_credits
+from services.activities.programme.domain.lifecycle import InThePast
+from shared.refusal import Invalid
+
+Values = Mapping[str, Any]
+Times = tuple[datetime, datetime]
+Moment = tuple[date | None, str]
+"""A cell's date and its unparsed time text."""
+ARCHIVE = "archive"
+MAX_SHIFTS = 200
+_ROUNDING_HOURS = 0.06  # 1:20 is often written as 1.3
+_DEFAULT_ROLE = "志愿者"
+_SHARED_COLUMNS = [
+    "title",
+    "kind",
+    "description",
+    "risks",
+    "address",
+    "latitude",
+    "longitude",
+    "map",
+    "contact",
+]
+
+
+class DayMissing(Invalid):
+    zh, en = "缺少日期。", "The date is missing."
+
+
+class TimesDiffer(Invalid):
+    """Raised when a row's columns give conflicting dates or times."""
+
+    zh = "同一行各列的日期或时间不一致。"
+    en = "The columns in this row have conflicting dates or times."
+
+
+class NotArchived(InThePast):
+    """Raised when a past activity is not marked for archiving."""
+
+    zh = (
+        "只能发布将来的活动。如需导入历史档案，"
+        "请在“对应各列”中或增加一列，把“已结束的活动”填为“归档”。"
+    )
+    en = (
+        "Only future activities can be published. "
+        "To import past ones, "
+        "set “Past activities” to “archive”, in a column or under Match columns."
+    )
+
+
+class DurationDiffers(Invalid):
+    """Raised when the stated duration does not match the start and end."""
+
+    zh = "起止时间相隔{hours:g}小时，与时长不符。请更正或清空时长；中间休息的请分两行填写。"
+    en = (
+        "Start and end are {hours:g} hours apart, which is not the duration given. "
+        "Correct or clear the duration; for a break, use two rows."
+    )
+
+
+class TimeMissing(Invalid):
+    zh = "缺少时间：请填写起止时间，如 09:00-12:00，或开始时间和时长。"
+    en = "The time is missing. Enter a range such as 09:00-12:00, or a start time and duration."
+
+
+class EndWithoutTime(Invalid):
+    """Raised when the end has a date but no time, which is how spreadsheets show midnight."""
+
+    zh = "结束时间只有日期：若在午夜结束，请在开始的日期后写24:00；否则请补上时间。"
+    en = (
+        "The end has a date but no time. Add the time, or for midnight enter the start date "
+        "followed by 24:00."
+    )
+
+
+class PeriodNotShift(Invalid):
+    """Raised when a row gives a date range, from which shifts cannot be inferred."""
+
+    zh = "从{first}到{last}是一段时期而不是一个场次：每个场次请单独写一行。"
+    en = "{first} to {last} is a date range, not a shift. Use one row for each shift."
+
+
+class EndBeforeStart(Invalid):
+    zh = "结束日期早于开始日期。"
+    en = "The end date is before the start date."
+
+
+class PlacesMissing(Invalid):
+    """Raised when the number of people needed is missing."""
+
+    zh = "请填写所需人数，至少1人。"
+    en = "Enter the number of people needed (at least 1)."
+
+
+class RowsDiffer(Invalid):
+    """Raised when an activity's rows disagree on a value that they must share."""
+
+    zh = "同一活动的各行在此列内容不一致。"
+    en = "This column must have the same value in every row of the activity."
+
+
+class TooManyShifts(Invalid):
+    zh = "一个活动最多{most}个场次。"
+    en = "An activity can have at most {most} shifts."
+
+
+class HalfPoint(Invalid):
+    """Raised when the latitude or the longitude is missing or invalid."""
+
+    zh = "经度和纬度须同时填写，且在有效范围内。"
+    en = "Enter both a valid latitude and a valid longitude."
+
+
+def activity_from_rows(rows: Sequence[Values], zone: tzinfo, now: datetime) -> dict[str, Any]:
+    """Return the fields of a draft, or of a closed record for a past activity.
+
+    ``zone`` applies unless the rows specify a time zone. Raises the errors defined above, and
+    InThePast for an activity that has started and is not being archived.
+    """
+    rows = [{**row, **_parse_schedule(row)} for row in rows]
+    fields: dict[str, Any] = {name: _common_value(rows, name) for name in _SHARED_COLUMNS}
+    zone = rows[0]["timezone"] or zone
+    fields["point"] = _parse_point(fields.pop("latitude"), fields.pop("longitude"))
+    first, last = _date_range(rows, zone)
+    archived = rows[0]["past"] == ARCHIVE and (last <= now or _have_ended(rows, zone, now))
+    if last <= now and not archived:
+        raise NotArchived(field="date")
+    timed = [row for row in rows if row["times"] or not archived]
+    fields["shifts"] = _build_shifts(timed, zone, archived)
+    if len(fields["shifts"]) > MAX_SHIFTS:
+        raise TooManyShifts(field="times", most=MAX_SHIFTS)
+    starts = min((shift["start"] for shift in fields["shifts"]), default=first)
+    if not archived and starts <= now:
+        raise InThePast(field="date")
+    fields = {name: value for name, value in fields.items() if value is not None}
+    if not archived:
+        return fields | {"status": "draft"}
+    ends = max((shift["end"] for shift in fields["shifts"]), default=last)
+    if counts := [
+        {
+            "start": _shift_times(row, zone)[0] if row["times"] else starts,
+            "count": row["volunteers"],
+        }
+        for row in rows
+        if row.get("volunteers")
+    ]:
+        fields["head_counts"] = counts
+    return fields | {"status": "closed", "starts_at": starts, "ends_at": ends, "ended_at": ends}
+
+
+def _have_ended(rows: Sequence[Values], zone: tzinfo, now: datetime) -> bool:
+    return all(row["times"] and _shift_times(row, zone)[1] <= now for row in rows)
+
+
+def _parse_schedule(row: Values) -> dict[str, Any]:
+    """Extract a row's date, end date and times from whichever columns hold them."""
+    empty: Moment = (None, "")
+    begins = [row[name] or empty for name in ("date", "times", "starts")]
+    ends = [row[name] or empty for name in ("ends", "end_date")]
+    days, last_days = ({day for day, _ in moments if day} for moments in (begins, ends))
+    if not days:
+        raise DayMissing(field="date")
+    if len(days) > 1 or len(last_days) > 1:
+        raise TimesDiffer(field="times")
+    try:
+        times = _agreed_times(
+            [clock for _, clock in begins if clock], [clock for _, clock in ends if clock]
+        )
+    except Invalid as error:
+        error.field = "times"
+        raise
+    return {"date": days.pop(), "end_date": next(iter(last_days), None), "times": times}
+
+
+def _agreed_times(starts: Sequence[str], ends: Sequence[str]) -> list[time] | None:
+    """Return the start and end on which all columns agree. Raises TimesDiffer."""
+    readings = []
+    for text in starts:
+        start = text
+        if not ends or not is_single_time(text):
+            readings.append(parse_times(text))
+            start = f"{readings[-1][0]:%H:%M}"
+        readings += [parse_times(f"{start}-{end}") for end in ends]
+    fullest = max(readings, key=len, default=[])
+    if any(reading != fullest[: len(reading)] for reading in readings):
+        raise TimesDiffer
+    return fullest or None
+
+
+def _common_value(rows: Sequence[Values], name: str) -> Any:
+    values = {row[name] for row in rows if row[name] is not None}
+    if len(values) > 1:
+        raise RowsDiffer(field=name)
+    return next(iter(values), None)
+
+
+def _parse_point(latitude: float | None, longitude: float | None) -> dict[str, float] | None:
+    if latitude is None and longitude is None:
+        return None
+    if latitude is None or longitude is None or abs(latitude) > 90 or abs(longitude) > 180:
+        raise HalfPoint(field="latitude")
+    return {"latitude": latitude, "longitude": longitude}
+
+
+def _date_range(rows: Sequence[Values], zone: tzinfo) -> Times:
+    """Return the start of the first day and the end of the last."""
+    for row in rows:
+        if row["end_date"] is not None and row["end_date"] < row["date"]:
+            raise EndBeforeStart(field="end_date")
+    first = min(row["date"] for row in rows)
+    last = max(row["end_date"] or row["date"] for row in rows)
+    start = datetime.combine(first, time(), zone)
+    return start, datetime.combine(last + timedelta(days=1), time(), zone)
+
+
+def _build_shifts(rows: Sequence[Values], zone: tzinfo, archived: bool) -> list[dict[str, Any]]:
+    shifts: dict[Times, dict[str, Any]] = {}
+    for row in rows:
+        start, end = _shift_times(row, zone)
+        places = row["places"] or row.get("volunteers") or 0
+        if not places and not archived:
+            raise PlacesMissing(field="places")
+        shift = shifts.setdefault((start, end), {"start": start, "end": end, "roles": []})
+        role = {"name": row["role"] or _DEFAULT_ROLE, "places": places}
+        shift["roles"].append(role | role_credits.credit_type_field(row))
+    return list(shifts.values())
+
+
+def _shift_times(row: Values, zone: tzinfo) -> Times:
+    """Return a shift's start and end. An end at or before the start falls on the next day."""
+    times, hours = row["times"] or (), row["hours"]
+    if len(times) == 1 and not hours and row["ends"]:
+        raise EndWithoutTime(field="ends")
+    if not times or (len(times) == 1 and not hours) or len(times) > 2:
+        raise TimeMissing(field="times")
+    start = datetime.combine(row["date"], times[0], zone)
+    if len(times) == 1:
+        end = start + timedelta(minutes=round(hours * 60))
+    else:
+        end = datetime.combine(row["date"], times[1], zone)
+        end += timedelta(days=end <= start)
+    span = (end - start) / timedelta(hours=1)
+    if hours and abs(span - hours) > _ROUNDING_HOURS:
+        raise DurationDiffers(field="hours", hours=round(span, 2))
+    last = row["end_date"]
+    if last is not None and last not in (row["date"], end.date()):
+        raise PeriodNotShift(field="end_date", first=row["date"], last=last)
+    return start, end

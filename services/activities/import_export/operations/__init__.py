@@ -1,0 +1,1 @@
+"""Use cases for importing and exporting activities."""

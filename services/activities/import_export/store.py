@@ -1,0 +1,29 @@
+"""Stream the activities of an organisation and those below it, for the full data export."""
+
+from collections import Counter
+from collections.abc import Iterator
+from typing import cast
+
+from services.activities.programme.domain.records import Activity
+from services.activities.programme.store import activities
+from services.activities.sign_ups.store import sign_ups
+from shared.copies import subtree_conditions
+from shared.storage.mongo import Db
+
+
+def iter_activities(database: Db, path: str) -> Iterator[Activity]:
+    """Yield the dated activities that are not void, earliest first."""
+    query = {
+        "$or": subtree_conditions("organisation_path", [path]),
+        "voided": None,
+        "starts_at": {"$ne": None},
+    }
+    rows = database[activities.COLLECTION].find(query, {"outbox": 0}, allow_disk_use=True)
+    return cast(Iterator[Activity], rows.sort("starts_at"))
+
+
+def count_attendees(database: Db, activity_id: str) -> Counter[tuple[str, str]]:
+    """Count the people with a valid attendance, by shift id and role id."""
+    query = {"activity_id": activity_id, "intervals.void": False}
+    rows = database[sign_ups.COLLECTION].find(query, ["shift_id", "role_id"])
+    return Counter((row["shift_id"], row["role_id"]) for row in rows)

@@ -1,0 +1,151 @@
+"""Pages for inviting volunteers to a shift, and for replying to an invitation."""
+
+from flask import Response, request
+
+from services.activities.context import Context
+from services.activities.invitations import operations as invitations_operations
+from services.activities.invitations import views as invitations_views
+from services.activities.invitations.api import InvitationsInput
+from services.activities.invitations.domain import INVITATIONS_PER_WEEK
+from services.activities.invitations.operations import (
+    InvitationResult,
+    Skipped,
+    Vacancy,
+    decline_invitation,
+    get_vacancy,
+    invite_people,
+)
+from services.activities.programme.domain.lifecycle import find_shift
+from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from shared.pages import Both, Form, Pages, done, fragment, show, t
+from shared.web import allow, current
+
+_REASONS = {
+    "qualified": Both("具备所需资格", "Has the required qualifications"),
+    "team_member": Both("指定服务队队员", "In a selected team"),
+    "available": Both("该时段通常有空", "Usually available at this time"),
+    "similar_activity": Both(
+        "近一年参加过同类活动", "Attended a similar activity in the past year"
+    ),
+    "recently_active": Both("近一年参加过活动", "Active in the past year"),
+    "same_organisation": Both("属于主办单位", "Belongs to the host organisation"),
+    "no_clash": Both("无时间冲突", "No other shift at this time"),
+}
+_OBSTACLES = {
+    "unknown": Both(
+        "不在您的管理范围内，或资料尚未同步", "Outside your organisations, or not synchronised yet"
+    ),
+    "signed_up": Both("已报名", "Signed up"),
+    "sign_up_ended": Both("报名已取消、未录取或缺席", "Sign-up cancelled, declined or missed"),
+    "not_active": Both("已停用或退出", "Suspended or left"),
+    "no_account": Both("仅登记了姓名", "Entered by name only"),
+    "already_invited": Both("已邀请过", "Already invited"),
+    "opted_out": Both("本人不接收邀请", "Opted out of invitations"),
+    "unavailable": Both("该时段没有空", "Not available at this time"),
+    "limit_reached": Both(
+        f"7天内已收到{INVITATIONS_PER_WEEK}次邀请",
+        f"Invited {INVITATIONS_PER_WEEK} times in the past 7 days",
+    ),
+    "not_in_team": Both("不是指定服务队队员", "Not in a selected team"),
+    "too_young": Both("未达到年龄要求", "Below the minimum age"),
+    "too_old": Both("超过年龄上限", "Above the maximum age"),
+    "qualification_missing": Both("活动当天不具备所需资格", "Not qualified on the day"),
+    "busy": Both("同一时间已有其他场次", "Has another shift at this time"),
+}
+_REPLIES = {
+    "pending": Both("未答复", "No reply yet"),
+    "declined": Both("已谢绝", "Declined"),
+    **{status: _OBSTACLES[status] for status in ("signed_up", "sign_up_ended")},
+}
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("invitations", __name__)
+
+    @routes.route("/organise/shifts/<string:shift_id>/invite", methods=["GET", "POST"])
+    @allow("organiser")
+    def invite(shift_id: str) -> Response:
+        """Suggest people, preview a result posted by the directory, or send the invitations."""
+        activity = get_managed_activity_by_shift(shift_id, current(), context.store)
+        first_role = find_shift(activity, shift_id)["roles"][0]
+        role_id = request.args.get("role_id") or first_role["role_id"]
+        vacancy, form = get_vacancy(shift_id, role_id, current(), context), Form(name="invite")
+
+        def submit() -> InvitationResult:
+            body = form.load(InvitationsInput())
+            return invite_people(vacancy, body["volunteer_ids"], body["note"], context=context)
+
+        if form.sent and not form.list("volunteer_ids"):
+            form.wrong("volunteer_ids", t("请至少勾选一人。", "Select at least one person."))
+        elif form.sent and form.attempt(submit):
+            return done(f"{request.path}?role_id={role_id}", *_confirmation(form.result))
+        return _render_invite_page(vacancy, form, context)
+
+    @routes.get("/activities/parts/open-shifts")
+    @allow("organiser")
+    def show_open_shifts() -> Response:
+        """Render the buttons of the directory's invitation form."""
+        roles = invitations_views.list_roles_to_fill(current(), context)
+        return fragment(
+            "invitations/open_shifts.html", roles=roles, limit=invitations_views.MAX_OPEN_ROLES
+        )
+
+    @routes.get("/activities/parts/invitations/<string:shift_id>")
+    @allow("volunteer")
+    def show_invitation(shift_id: str) -> Response:
+        """Render the reply buttons inside the invitation's message."""
+        rows = invitations_views.list_own_invitations(current().volunteer_id, context)
+        matching = [row for row in rows if row["shift_id"] == shift_id]
+        return fragment("invitations/invitations.html", invitations=matching)
+
+    @routes.post("/my/shifts/invitations/<string:shift_id>/decline")
+    @allow("volunteer")
+    def decline(shift_id: str) -> Response:
+        decline_invitation(shift_id, current().volunteer_id, context=context)
+        return done(
+            "/my/shifts",
+            "已谢绝邀请。如改变主意，仍可在活动页面报名。",
+            "Invitation declined. You can still sign up on the activity's page.",
+        )
+
+    return routes
+
+
+def _confirmation(result: InvitationResult) -> tuple[str, str]:
+    sent, skipped = len(result["invited"]), len(result["skipped"])
+    zh, en = f"已邀请{sent}人。", f"Invitations sent: {sent}."
+    if skipped:
+        reasons = dict.fromkeys(_OBSTACLES[row["reason"]] for row in result["skipped"])
+        zh += f"另有{skipped}人未邀请：{'；'.join(reason.zh for reason in reasons)}。"
+        en += f" Not invited: {skipped} ({'; '.join(reason.en for reason in reasons)})."
+    return zh, en
+
+
+def _render_invite_page(vacancy: Vacancy, form: Form, context: Context) -> Response:
+    listing, is_preview = Form(), "volunteer_ids" in request.form
+
+    def list_people() -> tuple[list[invitations_operations.Suggestion], list[Skipped]]:
+        if not is_preview:
+            return invitations_operations.suggest_people(vacancy, context), []
+        ids = listing.load(InvitationsInput(only=("volunteer_ids",)))["volunteer_ids"]
+        return invitations_operations.preview_invitations(vacancy, ids, context)
+
+    people, skipped = listing.result if listing.attempt(list_people) else ([], [])
+    return show(
+        "invitations/invite.html",
+        title=t("邀请志愿者", "Invite volunteers"),
+        status=max(form.status, listing.status) if listing.sent else 200,
+        back=(f"/organise/{vacancy.activity['_id']}", vacancy.activity["title"]),
+        vacancy=vacancy,
+        form=form,
+        listing=listing,
+        is_preview=is_preview,
+        people=people,
+        skipped=skipped,
+        sent=invitations_operations.list_sent_invitations(
+            vacancy.shift["shift_id"], current(), context
+        ),
+        reasons=_REASONS,
+        obstacles=_OBSTACLES,
+        replies=_REPLIES,
+    )

@@ -1,0 +1,1 @@
+"""Messages from an organiser to the people signed up for an activity."""

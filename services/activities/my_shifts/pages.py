@@ -1,0 +1,111 @@
+"""Pages on which volunteers view and cancel their own sign-ups."""
+
+from datetime import datetime
+from typing import Any
+
+from flask import Response, redirect, request
+
+from services.activities.attendance import views as attendance_views
+from services.activities.context import Context
+from services.activities.courses.domain import has_missed_lesson
+from services.activities.invitations.views import list_own_invitations
+from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
+from services.activities.sign_ups import views as sign_ups_views
+from services.activities.sign_ups.api.schemas import MineArgs
+from services.activities.sign_ups.domain.questions import has_form
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.roster_rows import UNMET_LABELS, roster_flags
+from services.activities.sign_ups.operations.series import has_later_dates
+from services.activities.sign_ups.operations.withdrawal import Withdraw, withdraw
+from services.activities.sign_ups.pages.labels import METHOD_LABELS, can_check_in_or_out, state
+from shared.pages import Form, Pages, done, show, t
+from shared.web import allow, current
+
+_PAGE_SIZE = 20
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("my_shifts", __name__, url_prefix="/my/shifts")
+
+    @routes.get("")
+    @allow("volunteer")
+    def show_my_shifts() -> Response:
+        now, past = context.clock(), bool(request.args.get("past"))
+        query = {"cursor": request.args["cursor"]} if request.args.get("cursor") else {}
+        args = {**MineArgs().load(query), "past": past, "limit": _PAGE_SIZE}
+        page = sign_ups_views.list_own_sign_ups(
+            args, current().volunteer_id, context=context, now=now
+        )
+        url_prefix = "/my/shifts?past=1&" if past else "/my/shifts?"
+        cursor = page["next_cursor"]
+        return show(
+            "my_shifts/list.html",
+            title=t("我的报名", "My shifts"),
+            items=page["items"],
+            summarise_attendance=attendance_views.summarise_attendance,
+            past=past,
+            invitations=[] if past else list_own_invitations(current().volunteer_id, context),
+            next_page=f"{url_prefix}cursor={cursor}" if cursor else None,
+            first_page=url_prefix[:-1] if query else None,
+            state=state,
+            check_in_time=can_check_in_or_out,
+            missing=_is_attendance_missing,
+            now=now,
+        )
+
+    @routes.get("/<string:sign_up_id>")
+    @allow("volunteer")
+    def show_sign_up(sign_up_id: str) -> Response:
+        return _render_sign_up(sign_up_id, Form(), context)
+
+    @routes.post("/<string:sign_up_id>/withdraw")
+    @allow("volunteer", provisional=True)
+    def cancel_own_sign_up(sign_up_id: str) -> Any:
+        form = Form()
+        message = Withdraw(sign_up_id, current())
+        if form.attempt(lambda: withdraw(message, context=context)):
+            zh = "已取消报名。谢谢您及时告知。"
+            en = "Your sign-up has been cancelled. Thank you for letting us know."
+            return done(f"/my/shifts/{sign_up_id}", zh, en)
+        return _render_sign_up(sign_up_id, form, context)
+
+    @routes.get("/<string:sign_up_id>/withdraw")
+    @allow("volunteer")
+    def redirect_to_sign_up(sign_up_id: str) -> Any:
+        """Redirect a browser that reloads the form's URL."""
+        return redirect(f"/my/shifts/{sign_up_id}", 303)
+
+    return routes
+
+
+def _render_sign_up(sign_up_id: str, form: Form, context: Context) -> Response:
+    now = context.clock()
+    sign_up = sign_ups_views.get_sign_up_details(
+        sign_up_id, current().volunteer_id, context=context, now=now
+    )
+    return show(
+        "my_shifts/shift.html",
+        title=sign_up["activity_title"],
+        status=form.status,
+        back=("/my/shifts", t("我的报名", "My shifts")),
+        sign_up=sign_up,
+        family=context.store.sign_ups.list_family(sign_up)[1:],
+        has_form=has_form(sign_up["activity"]),
+        has_later_dates=has_later_dates(sign_up, sign_up["activity"], context),
+        totals=attendance_views.summarise_attendance(sign_up),
+        method_labels=METHOD_LABELS,
+        unmet=[t(*UNMET_LABELS[mark]) for mark in roster_flags(sign_up) if mark in UNMET_LABELS],
+        form=form,
+        state=state,
+        can_check_in=can_check_in_or_out(sign_up, now),
+        ahead=sign_up["end"] > now,
+        missing=_is_attendance_missing(sign_up, now),
+        missed=has_missed_lesson(sign_up, now),
+    )
+
+
+def _is_attendance_missing(row: SignUp, now: datetime) -> bool:
+    """Return whether an accepted service shift has ended without a valid attendance."""
+    attended = bool(row["open"]) or any(not interval["void"] for interval in row["intervals"])
+    was_expected = get_credit_type(row) == SERVICE and row["status"] in ("accepted", "no_show")
+    return was_expected and row["end"] <= now and not attended

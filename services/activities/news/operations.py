@@ -1,0 +1,92 @@
+"""Create, edit and withdraw news items, and replace default illustrations with uploads."""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from services.activities.context import Context
+from services.activities.news.domain import NoSuchNews
+from services.activities.news.store import FRONT
+from shared.auth import Identity
+from shared.ids import command_id
+from shared.pictures import resize_photo
+from shared.storage.mongo import Document
+
+LONGEST_SIDE = 960
+"""In pixels, matching the page width."""
+
+_MAX_SIDE_BY_SLOT = {FRONT: 1200}
+_DEFAULT_MAX_SIDE = 640  # pixels, for an activity card
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WriteNews:
+    """A news item to save. ``picture`` is an optional upload; ``shown_from`` defaults to now.
+
+    ``about`` is the picture's alternative text. ``news_id`` is given when editing.
+    """
+
+    title: str
+    text: str
+    about: str = ""
+    shown_from: datetime | None = None
+    picture: bytes = b""
+    news_id: str | None = None
+
+
+def write_news(command: WriteNews, *, by: Identity, context: Context) -> str:
+    """Save a news item and return its id.
+
+    Raises NoSuchNews, OutOfScope, PhotoTooLarge, NotAPhoto.
+    """
+    store, now = context.store.news, context.clock()
+    picture = resize_photo(command.picture, LONGEST_SIDE, "picture")[0] if command.picture else None
+    before = (
+        _get_editable_news(command.news_id, by, context) if command.news_id else _new_news_item(by)
+    )
+    texts = {"title": command.title, "text": command.text, "about": command.about}
+    shown_from = command.shown_from or before.get("shown_from", now)
+    news = {**before, **texts, "shown_from": shown_from, "by": by.volunteer_id, "at": now}
+    store.save(news)
+    if picture:
+        store.set_picture(f"news/{news['_id']}", picture)
+    return str(news["_id"])
+
+
+def set_news_withdrawn(news_id: str, withdrawn: bool, *, by: Identity, context: Context) -> None:
+    """Withdraw or restore a news item. Raises NoSuchNews, OutOfScope."""
+    context.store.news.set_withdrawn(_get_editable_news(news_id, by, context)["_id"], withdrawn)
+
+
+def _get_editable_news(news_id: str, by: Identity, context: Context) -> Document:
+    news = context.store.news.get(news_id)
+    if news is None:
+        raise NoSuchNews
+    by.must_reach("coordinator", news["organisation_path"])
+    return news
+
+
+def _new_news_item(by: Identity) -> Document:
+    path = min(by.paths("coordinator"), key=len)
+    organisation_id = path.strip("/").rpartition("/")[2]
+    return {
+        "_id": command_id(),
+        "organisation_id": organisation_id,
+        "organisation_path": path,
+        "taken_back": False,
+    }
+
+
+def change_picture(slot: str, data: bytes | None, *, by: Identity, context: Context) -> None:
+    """Store the uploaded ``data``, or restore the default if it is None.
+
+    Requires a coordinator of the root organisation. Raises OutOfScope, NoPhoto, PhotoTooLarge,
+    NotAPhoto.
+    """
+    root = context.store.copies.root()
+    by.must_reach("coordinator", root["path"] if root else "/")
+    resized = (
+        None
+        if data is None
+        else resize_photo(data, _MAX_SIDE_BY_SLOT.get(slot, _DEFAULT_MAX_SIDE), "picture")[0]
+    )
+    context.store.news.set_picture(slot, resized)

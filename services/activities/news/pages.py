@@ -1,0 +1,166 @@
+"""The public news pages and images, and the office pages that manage them."""
+
+from typing import Any
+
+from flask import Response, abort, request
+from marshmallow import fields, validate
+
+from services.activities.context import Context
+from services.activities.news import views as news_views
+from services.activities.news.operations import (
+    WriteNews,
+    change_picture,
+    set_news_withdrawn,
+    write_news,
+)
+from services.activities.news.store import FRONT
+from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
+from shared.web.schemas import Input, Instant, Prose, Text
+
+_MAX_PUBLIC_NEWS = 30
+
+BASE_PATH = "/office/front"
+_MAX_OFFICE_NEWS = 50
+
+
+def public_pages(context: Context) -> Pages:
+    routes, store = Pages("news", __name__), context.store
+
+    @routes.get("/news")
+    @allow("public")
+    def show_latest_news() -> Response:
+        items = news_views.list_published_news(
+            store=store, now=context.clock(), limit=_MAX_PUBLIC_NEWS
+        )
+        return show("news/list.html", title=t("新闻", "News"), news=items)
+
+    @routes.get("/news/<string:news_id>")
+    @allow("public")
+    def show_item(news_id: str) -> Response:
+        item = news_views.get_news_item(news_id, store=store, now=context.clock())
+        back = ("/news", t("新闻", "News"))
+        return show("news/item.html", title=item["title"], back=back, item=item)
+
+    @routes.get("/news/pictures/<string:picture_id>.jpg")
+    @allow("public")
+    def serve_picture(picture_id: str) -> Response:
+        """Serve an image. It can be cached indefinitely, as a replacement gets a new URL."""
+        data = store.news.picture(picture_id)
+        if data is None:
+            abort(404)
+        response = Response(data, mimetype="image/jpeg")
+        response.headers["Cache-Control"] = "public, max-age=31536000, immutable"
+        return response
+
+    return routes
+
+
+class NewsPage(Input):
+    """The news form. Its image is uploaded as a separate file field."""
+
+    title = Text(required=True, max=60)
+    text = Prose(required=True, max=3000)
+    about = Text(load_default="", min=0, max=100)
+    shown_from = Instant(load_default=None, allow_none=True)
+
+
+class PicturePage(Input):
+    """The image form. ``place`` is "front" or "kind/<activity kind>"."""
+
+    place = fields.String(required=True, validate=validate.Regexp(r"(front|kind/.{1,50})$"))
+
+
+def office_pages(context: Context) -> Pages:
+    """Build the coordinators' pages. Only top-level coordinators can change images."""
+    routes = Pages("front_office", __name__, url_prefix=BASE_PATH)
+    _add_overview_route(routes, context)
+    _add_news_routes(routes, context)
+    _add_image_route(routes, context)
+    return routes
+
+
+def _add_overview_route(routes: Pages, context: Context) -> None:
+    @routes.get("")
+    @allow("coordinator")
+    def show_overview() -> Response:
+        return _render_overview(Form(), context)
+
+
+def _render_overview(form: Form, context: Context) -> Response:
+    store, root = context.store, context.store.copies.root()
+    kinds = store.programme.kinds(context.clock())
+    places = [(FRONT, t("首页大图", "Home page banner"))]
+    return show(
+        "news/office.html",
+        title=t("首页和新闻", "Home page and news"),
+        status=form.status,
+        form=form,
+        news=news_views.list_all_news(store=store, limit=_MAX_OFFICE_NEWS),
+        picture_slots=[*places, *((f"kind/{kind}", kind) for kind in kinds)],
+        custom_pictures=store.news.picture_ids([FRONT, *(f"kind/{kind}" for kind in kinds)]),
+        manages_site=root is not None and current().reaches("coordinator", root["path"]),
+        now=context.clock(),
+    )
+
+
+def _add_news_routes(routes: Pages, context: Context) -> None:
+    @routes.route("/news", methods=["GET", "POST"])
+    @routes.route("/news/<string:news_id>", methods=["GET", "POST"])
+    @allow("coordinator")
+    def edit_news_item(news_id: str | None = None) -> Response:
+        """Create or edit a news item."""
+        if news_id:
+            lock_for_edit(news_id)
+        news_item = context.store.news.get(news_id) if news_id else None
+        form = EditForm(news_item, record=news_item) if news_item else Form()
+
+        def act() -> str:
+            values: dict[str, Any] = form.load(NewsPage())
+            message = WriteNews(**values, picture=_read_upload(), news_id=news_id)
+            return write_news(message, by=current(), context=context)
+
+        if form.sent and form.attempt(act):
+            return done(
+                BASE_PATH, "已保存，首页会显示。", "Saved. It will appear on the home page."
+            )
+        return show(
+            "news/form.html",
+            title=t("发布新闻", "Add news item")
+            if news_item is None
+            else t("修改新闻", "Edit news item"),
+            status=form.status,
+            back=(BASE_PATH, t("首页和新闻", "Home page and news")),
+            form=form,
+        )
+
+    @routes.post("/news/<string:news_id>/<any('back','again'):way>")
+    @allow("coordinator")
+    def withdraw_or_restore(news_id: str, way: str) -> Response:
+        set_news_withdrawn(news_id, way == "back", by=current(), context=context)
+        if way == "back":
+            return done(BASE_PATH, "已撤回，首页不再显示。", "News item withdrawn.")
+        return done(BASE_PATH, "已恢复显示。", "News item restored.")
+
+
+def _add_image_route(routes: Pages, context: Context) -> None:
+    @routes.post("/pictures")
+    @allow("coordinator")
+    def update_picture() -> Response:
+        """Replace an image or restore the default."""
+        form = Form()
+
+        def act() -> None:
+            place = form.load(PicturePage())["place"]
+            data = None if "ours" in request.form else _read_upload()
+            change_picture(place, data, by=current(), context=context)
+
+        if form.attempt(act):
+            return done(BASE_PATH, "图片已更换。", "Image updated.")
+        return _render_overview(form, context)
+
+
+def _read_upload() -> bytes:
+    upload = request.files.get("picture")
+    return upload.read() if upload else b""

@@ -1,0 +1,120 @@
+"""HTML fragments for the office's to-do, search, organisation, volunteer and team pages."""
+
+from flask import Response, request
+
+from services.activities.attendance import views as attendance_views
+from services.activities.context import Context
+from services.activities.office.views import count_pending_tasks, get_team_overview
+from services.activities.programme import views as programme_views
+from services.activities.programme.api import ActivitiesArgs
+from services.activities.programme.domain.records import ActivityView
+from services.activities.programme.views import list_running
+from services.activities.publishing.domain.organisation_closure import is_recruiting
+from services.activities.replicas.domain import VolunteerReplica
+from services.activities.sign_ups.domain.enrolment import valid_passes
+from services.activities.sign_ups.pages.labels import state
+from services.activities.store import Store
+from shared.auth import OutOfScope
+from shared.pages import Pages, fragment
+from shared.storage.mongo import Document
+from shared.web import allow, current
+
+_MAX_ROWS = 8
+_MAX_RUNNING = 3
+
+
+def overview_pages(context: Context) -> Pages:
+    routes = Pages("office_part", __name__, url_prefix="/activities/parts")
+
+    @routes.get("/office")
+    @allow("organiser")
+    def show_pending_tasks() -> Response:
+        pending = count_pending_tasks(current(), store=context.store, now=context.clock())
+        return fragment("office/to_do.html", pending=pending)
+
+    @routes.get("/on-now")
+    @allow("organiser")
+    def show_running_activities() -> Response:
+        """Render the activities that are open for check-in."""
+        now = context.clock()
+        rows = list_running(current(), _MAX_RUNNING + 1, context=context, now=now)
+        return fragment(
+            "office/on_now.html",
+            rows=rows[:_MAX_RUNNING],
+            has_more=len(rows) > _MAX_RUNNING,
+            now=now,
+            early=context.settings.check_in_opens_minutes,
+        )
+
+    @routes.get("/closure")
+    @allow("administrator")
+    def show_closure_effects() -> Response:
+        """Render the activities that closing ``?organisation_id=`` would cancel."""
+        store, now = context.store, context.clock()
+        organisation = store.copies.organisation(request.args.get("organisation_id", ""))
+        if organisation is None or not current().reaches("administrator", organisation["path"]):
+            raise OutOfScope()
+        subtree = [unit["_id"] for unit in store.copies.within([organisation["path"]])]
+        rows = [row for row in store.activities.unfinished(now, subtree) if is_recruiting(row, now)]
+        return fragment("office/closure.html", rows=rows[:_MAX_ROWS], total=len(rows))
+
+    @routes.get("/search")
+    @allow("organiser")
+    def show_search_results() -> Response:
+        """Render the activities that match ``?q=``, upcoming ones first."""
+        query, caller, now = request.args.get("q", "").strip()[:50], current(), context.clock()
+        matches: list[ActivityView] = []
+        for status in ("published", "ended", "closed"):
+            args = ActivitiesArgs().load({"q": query, "status": status}) if query else None
+            if args and len(matches) < _MAX_ROWS:
+                args["limit"] = _MAX_ROWS - len(matches)
+                matches += programme_views.search_activities(
+                    args, caller, store=context.store, now=now
+                )["items"]
+        return fragment("office/search.html", matches=matches)
+
+    return routes
+
+
+def _earned_qualifications(person: VolunteerReplica) -> list[Document]:
+    """Return the volunteer's valid course passes that grant a qualification."""
+    return [course_pass for course_pass in valid_passes(person) if course_pass["qualification"]]
+
+
+def person_pages(store: Store) -> Pages:
+    """Build the fragment, which the volunteers service embeds in the profile page."""
+    routes = Pages("person_part", __name__, url_prefix="/activities/parts")
+
+    @routes.get("/people/<string:volunteer_id>")
+    @allow("coordinator")
+    def show_volunteer_sign_ups(volunteer_id: str) -> Response:
+        volunteer = store.people.get(volunteer_id)
+        if volunteer is None or not current().reaches(
+            "coordinator", volunteer["organisation_path"]
+        ):
+            raise OutOfScope()  # renders as an empty fragment
+        rows = attendance_views.list_attendance_history(volunteer_id, store=store)
+        return fragment(
+            "office/person.html",
+            rows=rows,
+            state=state,
+            earned=_earned_qualifications(volunteer),
+        )
+
+    return routes
+
+
+def team_pages(context: Context) -> Pages:
+    """Build the fragment, which the volunteers service embeds in the team page."""
+    routes = Pages("team_part", __name__, url_prefix="/activities/parts")
+
+    @routes.get("/teams/<string:team_id>")
+    @allow("coordinator")
+    def show_team_activities(team_id: str) -> Response:
+        record = context.store.copies.teams([team_id]).get(team_id)
+        if record is None or not current().reaches("coordinator", record["organisation_path"]):
+            raise OutOfScope()  # renders as an empty fragment
+        overview = get_team_overview(team_id, context=context, now=context.clock())
+        return fragment("office/team.html", overview=overview)
+
+    return routes

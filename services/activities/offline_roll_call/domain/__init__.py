@@ -1,0 +1,1 @@
+"""Rules and record types for offline roll call. No I/O."""

@@ -1,0 +1,1 @@
+"""Use cases for offline roll call."""

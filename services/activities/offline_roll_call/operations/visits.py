@@ -1,0 +1,259 @@
+"""Apply a visit recorded offline: a check-in, a check-out or both.
+
+LaterRecord is raised if the sign-up already has later attendance.
+"""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from pymongo.client_session import ClientSession
+
+from services.activities.attendance.domain.check_in_rules import CheckInRules, check_in_refusal
+from services.activities.attendance.domain.corrections import Correction, apply_correction
+from services.activities.attendance.domain.records import OFFLINE
+from services.activities.attendance.domain.roll_call import Outcome, refused_outcome
+from services.activities.attendance.operations.check_in import serialise_check_in
+from services.activities.attendance.operations.check_out import (
+    build_check_out,
+    serialise_interval,
+    serialise_latest_attendance,
+)
+from services.activities.attendance.store.updates import (
+    CheckInUpdate,
+    CheckOutUpdate,
+    IntervalUpdate,
+)
+from services.activities.offline_roll_call.domain.taps import LaterRecord, Tap, Visit
+from services.activities.programme.domain.records import required
+from services.activities.sign_ups.domain.intervals import (
+    attendance_data,
+    check_not_own_attendance,
+    close_interval,
+    may_check_out,
+    new_check_in,
+)
+from services.activities.sign_ups.domain.records import Interval, SignUp
+from services.activities.store import Store
+from shared.context import command_key
+from shared.contracts.activities import AttendanceRecorded
+from shared.ids import id_from
+from shared.refusal import Refusal
+from shared.storage.outbox import outbox_entry
+
+_REASON = "离线点名签退 · checked out by offline roll call"
+
+
+class RowChanged(Exception):
+    """Raised when a sign-up changed between reading and writing it."""
+
+
+@dataclass(frozen=True, slots=True)
+class SyncContext:
+    """The shift, organiser and time of an offline sync.
+
+    ``shared`` means that the daily check-in limit spans several shifts.
+    """
+
+    store: Store
+    rules: CheckInRules
+    shift_id: str
+    activity_id: str
+    recorder: str
+    now: datetime
+    shared: bool
+
+
+def tap_command_id(tap: Tap, sync: SyncContext) -> str:
+    """Return the idempotency key that a tap stores on its sign-up."""
+    return id_from("tap", sync.shift_id, sync.recorder, tap.tap_id)
+
+
+def apply_offline_check_out(
+    tap: Tap,
+    at: datetime,
+    row: SignUp,
+    sync: SyncContext,
+    deadline_error: Refusal | None,
+    session: ClientSession | None,
+) -> Outcome:
+    """Apply an offline check-out and return the outcome.
+
+    Raises RowChanged, LaterRecord, the check-out errors, and ``deadline_error`` if given.
+    """
+    if outcome := previous_outcome(tap, row, sync):
+        return outcome
+    check_not_own_attendance(sync.recorder, row["volunteer_id"])
+    if deadline_error:
+        raise deadline_error
+    last = row["intervals"][-1] if row["intervals"] else None
+    if row["open"] and at < row["open"]["at"]:
+        raise LaterRecord()
+    if not row["open"] and last and last["checked_out_by"] == "system":
+        return _correct_auto_check_out(tap, at, row, last, sync, session)
+    if not may_check_out(row, at):
+        return Outcome("repeated", serialise_interval(row, required(last)))
+    interval = close_interval(required(row["open"]), at, OFFLINE, sync.recorder)
+    save_tap(build_check_out(row, interval, sync.now, OFFLINE), tap, sync, session)
+    return Outcome("done", serialise_interval(row, interval))
+
+
+def _correct_auto_check_out(
+    tap: Tap,
+    at: datetime,
+    row: SignUp,
+    last: Interval,
+    sync: SyncContext,
+    session: ClientSession | None,
+) -> Outcome:
+    """Replace an automatic check-out with the tap's time. Raises the errors of a correction."""
+    correction = Correction(_REASON, check_out_at=at)
+    attendance_id = last["attendance_id"]
+    interval = apply_correction(
+        row, attendance_id, correction, by=sync.recorder, now=sync.now, zone=sync.rules.zone
+    )
+    if interval is None:
+        return Outcome("repeated", serialise_interval(row, last))
+    interval["checked_out_by"] = OFFLINE
+    event = outbox_entry(
+        AttendanceRecorded, row["_id"], attendance_data(row, interval), at=sync.now
+    )
+    token = command_key.set(tap_command_id(tap, sync))
+    try:
+        if not sync.store.attendance.correct(row, interval, event, session):
+            raise RowChanged
+    finally:
+        command_key.reset(token)
+    return Outcome("done", serialise_interval(row, interval))
+
+
+def previous_outcome(tap: Tap, row: SignUp, sync: SyncContext) -> Outcome | None:
+    """Return the outcome of a tap that has already been applied, or None."""
+    command = tap_command_id(tap, sync)
+    if command not in row.get("commands", ()):
+        return None
+    if tap.action == "in":
+        for interval in row["intervals"]:
+            if interval["attendance_id"] == command:
+                return Outcome("done", serialise_interval(row, interval))
+    return Outcome("done", serialise_latest_attendance(row))
+
+
+def save_tap(
+    update: CheckInUpdate | CheckOutUpdate | IntervalUpdate,
+    tap: Tap,
+    sync: SyncContext,
+    session: ClientSession | None,
+) -> None:
+    """Save a write under the tap's idempotency key. Raises RowChanged."""
+    token = command_key.set(tap_command_id(tap, sync))
+    try:
+        if not sync.store.attendance.write([update], session):
+            raise RowChanged
+    finally:
+        command_key.reset(token)
+
+
+VisitOutcomes = tuple[Outcome, Outcome | None]
+
+
+def apply_offline_visit(
+    visit: Visit,
+    row: SignUp,
+    sync: SyncContext,
+    deadline_error: Refusal | None,
+    session: ClientSession | None,
+) -> VisitOutcomes | None:
+    """Return the outcomes of the visit's taps, or None if the sign-up changed and must be reread.
+
+    ``deadline_error`` is set after the sync deadline, when new records are refused.
+    """
+    try:
+        if visit.tap.action == "out":
+            return apply_offline_check_out(
+                visit.tap, visit.at, row, sync, deadline_error, session
+            ), None
+        return _check_in(visit, row, sync, deadline_error, session)
+    except RowChanged:
+        return None
+    except Refusal as error:
+        return refused_outcome(error), refused_outcome(error) if visit.out else None
+
+
+def _check_in(
+    visit: Visit,
+    row: SignUp,
+    sync: SyncContext,
+    deadline_error: Refusal | None,
+    session: ClientSession | None,
+) -> VisitOutcomes:
+    existing = previous_outcome(visit.tap, row, sync) or _outcome_if_checked_in(visit, row)
+    if existing is None:
+        _validate_check_in(visit.at, row, sync, deadline_error, session)
+        entry = _build_check_in(visit, row, sync)
+        if visit.out is None:
+            save_tap(entry, visit.tap, sync, session)
+            return Outcome("done", serialise_check_in(row, entry.opened)), None
+        assert visit.left_at is not None  # noqa: S101 (set together with visit.out)
+        may_check_out({**row, "open": entry.opened}, visit.left_at)
+        interval = close_interval(entry.opened, visit.left_at, OFFLINE, sync.recorder)
+        event = outbox_entry(
+            AttendanceRecorded, row["_id"], attendance_data(row, interval), at=sync.now
+        )
+        save_tap(
+            IntervalUpdate(entry, interval, event, tap_command_id(visit.out, sync)),
+            visit.tap,
+            sync,
+            session,
+        )
+        outcome = Outcome("done", serialise_interval(row, interval))
+        return outcome, outcome
+    if visit.out is None or visit.left_at is None:
+        return existing, None
+    try:
+        return existing, apply_offline_check_out(
+            visit.out, visit.left_at, row, sync, deadline_error, session
+        )
+    except Refusal as error:
+        return existing, refused_outcome(error)
+
+
+def _validate_check_in(
+    at: datetime,
+    row: SignUp,
+    sync: SyncContext,
+    deadline_error: Refusal | None,
+    session: ClientSession | None,
+) -> None:
+    """Validate as for a roll call at ``at``. Also raises LaterRecord."""
+    check_not_own_attendance(sync.recorder, row["volunteer_id"])
+    if deadline_error:
+        raise deadline_error
+    if any(interval["check_out_at"] > at for interval in row["intervals"]):
+        raise LaterRecord()
+    check_in_count, day = None, sync.rules.day(at)
+    if session:
+        volunteer_ids = [row["volunteer_id"]]
+        check_in_count = sync.store.attendance.lock_and_count_check_ins(
+            sync.activity_id, volunteer_ids, day, session
+        )[volunteer_ids[0]]
+    effective_row: SignUp = {**row, "status": "accepted"} if row["status"] == "no_show" else row
+    if error := check_in_refusal(effective_row, at, sync.rules, pairs=check_in_count):
+        raise error
+
+
+def _build_check_in(visit: Visit, row: SignUp, sync: SyncContext) -> CheckInUpdate:
+    command = tap_command_id(visit.tap, sync)
+    return CheckInUpdate(
+        sign_up_id=row["_id"],
+        opened=new_check_in(command, visit.at, OFFLINE, sync.recorder),
+        day=sync.rules.day(visit.at),
+        pairs_a_day=sync.rules.pairs_a_day,
+        marks=(OFFLINE, "walk_in") if visit.tap.walk_in else (OFFLINE,),
+        command=command,
+        offline=True,
+    )
+
+
+def _outcome_if_checked_in(visit: Visit, row: SignUp) -> Outcome | None:
+    """Return a "repeated" outcome if the volunteer is already checked in."""
+    return Outcome("repeated", serialise_check_in(row, row["open"])) if row["open"] else None

@@ -1,1 +1,0 @@
-"""Operations on courses: enrolment, lesson attendance, results and qualifications."""

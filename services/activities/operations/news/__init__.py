@@ -1,1 +1,0 @@
-"""Operations on the home page's news items and pictures."""

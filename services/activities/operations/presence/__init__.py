@@ -1,1 +1,0 @@
-"""Operations on attendance: check-in, check-out, roll call, offline sync and corrections."""

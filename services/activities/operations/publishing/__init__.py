@@ -1,1 +1,0 @@
-"""Operations on activities: draft, publish, edit, repeat, cancel, close and import."""

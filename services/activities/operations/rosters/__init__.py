@@ -1,1 +1,0 @@
-"""Operations on rosters: view, print, export and save filters."""

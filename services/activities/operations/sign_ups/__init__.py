@@ -1,1 +1,0 @@
-"""Operations on sign-ups: create, decide, move, withdraw and promote from waitlists."""

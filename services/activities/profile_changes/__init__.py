@@ -1,0 +1,1 @@
+"""Apply changes of a volunteer's profile to their sign-ups: new details, suspension and merges."""

@@ -1,0 +1,100 @@
+"""Replicate volunteers and apply their changes to sign-ups.
+
+A volunteer who is suspended or leaves is withdrawn from their shifts. Lifting a suspension restores
+the sign-ups where places are still free.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from functools import partial
+from typing import Any
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.courses.operations.lessons import join_added_lessons
+from services.activities.profile_changes.operations.merges import follow_merges
+from services.activities.replicas.domain import VolunteerReplica
+from services.activities.sign_ups.domain import payloads, rules
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.terminations import LEAVING, SUSPENSION, Termination
+from services.activities.sign_ups.operations.eligibility import recheck_people
+from services.activities.sign_ups.operations.rescheduling import reschedule_sign_ups
+from services.activities.sign_ups.operations.restoration import restore_sign_ups
+from services.activities.sign_ups.operations.transaction import TransactionContext
+from services.activities.sign_ups.operations.withdrawal import release
+
+_CAUSES = {"suspended": SUSPENSION, "left": LEAVING}
+
+
+def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Context) -> None:
+    """Store the highest revision among VolunteerState payloads, which may be out of order.
+
+    Side effects depend on the updated replica, not the event, so a stale suspension event cancels
+    nothing.
+    """
+    context.store.people.keep(states)
+    new_ids = {
+        state["volunteer_id"]
+        for state in states
+        if state["revision"] == 1 and state.get("identified", True)
+    }
+    existing_ids = {state["volunteer_id"] for state in states} - new_ids
+    existing_ids |= follow_merges(existing_ids, context=context)
+    people = context.store.people.get_many(existing_ids)
+    context.store.sign_up_sync.sync_people(
+        {key: payloads.fields_from_volunteer(person) for key, person in people.items()}
+    )
+    active = {key for key, person in people.items() if person["status"] == "active"}
+    context.store.activities.flag_inactive_in_charge(sorted(set(people) - active), sorted(active))
+    reasons = {(state["volunteer_id"], state["revision"]): state.get("reason") for state in states}
+    for key, person in people.items():
+        if person["status"] != "active" and not person.get("merged_into"):
+            reason = reasons.get((key, person["revision"]))
+            termination = Termination("withdrawn", _CAUSES[person["status"]], reason)
+            _withdraw_from_shifts(person, termination, context)
+    _restore_after_suspension(people.values(), context)
+    recheck_people(active, context=context)
+
+
+def _withdraw_from_shifts(
+    person: VolunteerReplica, termination: Termination, context: Context
+) -> None:
+    """Withdraw the volunteer from all unfinished shifts, checking them out if necessary."""
+
+    def work(sign_up_ids: list[str], session: ClientSession) -> None:
+        rows = context.store.sign_ups.list_by_ids(sign_up_ids, session)
+        active_rows = [row for row in rows if row["status"] in rules.ACTIVE_STATUSES]
+        release(
+            active_rows,
+            termination,
+            TransactionContext(context.store, context.settings, context.clock(), session),
+        )
+
+    unfinished = context.store.sign_ups.list_unfinished(person["_id"], context.clock())
+    for sign_up_ids in _by_activity(unfinished):
+        context.store.transaction(partial(work, sign_up_ids))
+
+
+def _by_activity(rows: Iterable[SignUp]) -> Iterable[list[str]]:
+    """Group sign-up ids by volunteer and activity."""
+    ids: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
+    for row in rows:
+        ids[row["volunteer_id"], row["activity_id"]].append(row["_id"])
+    return ids.values()
+
+
+def _restore_after_suspension(people: Iterable[VolunteerReplica], context: Context) -> None:
+    """Restore active volunteers' sign-ups that a suspension ended."""
+    active = [person["_id"] for person in people if person["status"] == "active"]
+
+    def work(sign_up_ids: list[str], session: ClientSession) -> None:
+        transaction = TransactionContext(context.store, context.settings, context.clock(), session)
+        restore_sign_ups(sign_up_ids, SUSPENSION, transaction)
+
+    ended = context.store.sign_ups.list_ended_by(SUSPENSION, active, context.clock())
+    for sign_up_ids in _by_activity(ended):
+        context.store.transaction(partial(work, sign_up_ids))
+    for activity_id in {row["activity_id"] for row in ended}:
+        reschedule_sign_ups(activity_id, context=context)  # it may have changed meanwhile
+        join_added_lessons(activity_id, context=context)

@@ -1,0 +1,1 @@
+"""Rules and record types for stored activities. No I/O."""

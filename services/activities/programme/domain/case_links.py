@@ -1,0 +1,69 @@
+"""Links from an activity to its plan items, projects and venue."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from services.activities.programme.domain.records import Activity, GeoPoint, Record
+from shared.refusal import Invalid
+
+TASK, PROJECT, PLACE = "task", "project", "place"
+
+
+class UnknownCase(Invalid):
+    """Raised when the linked record is missing, closed or belongs to another organisation."""
+
+    zh = "该工作事项、项目或阵地不存在、已结束或不属于本单位。"
+    en = (
+        "This plan item, project or venue does not exist, is closed or belongs to another "
+        "organisation."
+    )
+
+
+def with_year(case: Record) -> Record:
+    """Fill in the ``year`` of a plan item whose event gave it only as a prefix of the title."""
+    if case["kind"] != TASK or "year" in case:
+        return case
+    return {**case, "year": int(case["title"][:4]), "title": case["title"][5:]}
+
+
+def case_label(case: Record) -> str:
+    """Return the label shown to organisers. Plan items recur, so theirs includes the year."""
+    return f"{case['year']} {case['title']}" if case["kind"] == TASK else str(case["title"])
+
+
+def check_case(case: Record | None, kinds: Iterable[str], paths: Iterable[str], field: str) -> None:
+    """Check that the case is open, of one of ``kinds``, and above or below one of ``paths``.
+
+    ``field`` is the input field to blame. Raises UnknownCase.
+    """
+    is_linkable = case and case["status"] == "open" and case["kind"] in kinds
+    case_path = case["organisation_path"] if case else ""
+    if not is_linkable or not any(
+        case_path.startswith(path) or path.startswith(case_path) for path in paths
+    ):
+        raise UnknownCase(field=field)
+
+
+def apply_venue(venue: Record, fields: Record, before: Activity) -> dict[str, Any]:
+    """Copy a newly chosen venue's address, point and radius into ``fields``.
+
+    Only values that are blank or unchanged from ``before`` are replaced. A point is {latitude,
+    longitude}.
+    """
+    merged = dict(fields)
+    if venue["address"] and merged.get("address", "") in ("", before.get("address", "")):
+        merged["address"] = venue["address"]
+    if location := venue["place"]:
+        if not merged.get("point") or merged["point"] == to_coordinates(before.get("point")):
+            merged["point"] = {name: location[name] for name in ("latitude", "longitude")}
+        check_in = merged.get("check_in") or {"location": False, "radius": None}
+        if check_in["radius"] in (None, before.get("check_in", {}).get("radius")):
+            merged["check_in"] = {**check_in, "radius": location["radius"]}
+    return merged
+
+
+def to_coordinates(point: GeoPoint | None) -> dict[str, float] | None:
+    if not point:
+        return None
+    longitude, latitude = point["coordinates"]
+    return {"latitude": latitude, "longitude": longitude}

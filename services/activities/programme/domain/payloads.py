@@ -1,0 +1,91 @@
+"""Build the payload of an activity's events."""
+
+import re
+from datetime import UTC, datetime
+from typing import Any, Final
+
+from services.activities.programme.domain import courses, role_credits
+from services.activities.programme.domain.records import Activity
+
+_ACTIVITY_FIELDS: Final = (
+    "title",
+    "kind",
+    "organisation_id",
+    "organisation_path",
+    "person_in_charge_id",
+    "address",
+    "status",
+    "revision",
+    "team_ids",
+)
+
+_MAX_BYTES = 360  # 120 Chinese characters, or about as much in English
+_SENTENCE_END = re.compile(r"(?:[。！？]+|[.!?]+(?=\s))[”’）)]*|$")
+_HEADING = re.compile(r"[^。！？.!?，,]{0,30}$")
+_PERSONAL_NUMBER = re.compile(r"\d(?:[ -]?\d){6}")
+
+
+def activity_data(activity: Activity, **extra: Any) -> dict[str, Any]:
+    """Build an activity event payload (ActivityState) from the activity about to be saved."""
+    if counts := activity.get("head_counts"):
+        extra["head_counts"] = [{**row, "start": format_timestamp(row["start"])} for row in counts]
+    if excerpt := summary_excerpt(activity.get("summary") or ""):
+        extra["summary_excerpt"] = excerpt
+    credit_types = role_credits.credit_types_by_shift(activity["shifts"])
+    return {
+        "activity_id": activity["_id"],
+        **{name: activity[name] for name in _ACTIVITY_FIELDS},
+        "shifts": [
+            {
+                "shift_id": shift["shift_id"],
+                "start": format_timestamp(shift["start"]),
+                "end": format_timestamp(shift["end"]),
+                **credit_types[shift["shift_id"]],
+            }
+            for shift in activity["shifts"]
+            if shift["cancelled"] is None
+        ],
+        "held_at": None if activity["shifts"] else _timestamp_or_none(activity["starts_at"]),
+        "place": location_data(activity),
+        "place_id": activity.get("place_id"),
+        "belongs_to": activity.get("belongs_to", []),
+        "results": activity.get("results"),
+        "course": courses.get_course_terms(activity),
+        **extra,
+    }
+
+
+def _timestamp_or_none(moment: datetime | None) -> str | None:
+    return format_timestamp(moment) if moment else None
+
+
+def location_data(activity: Activity) -> dict[str, Any] | None:
+    """Return the activity's coordinates and check-in radius in metres, or None if unset."""
+    if not (point := activity.get("point")):
+        return None
+    longitude, latitude = point["coordinates"]
+    radius = activity["check_in"]["radius"]
+    return {"latitude": float(latitude), "longitude": float(longitude), "radius": radius}
+
+
+def format_timestamp(moment: datetime) -> str:
+    """Format a time as RFC 3339 in UTC with milliseconds."""
+    return moment.astimezone(UTC).isoformat(timespec="milliseconds")
+
+
+def summary_excerpt(summary: str) -> str:
+    """Return the first paragraph's opening sentences, whole and unchanged.
+
+    Headings are skipped. The excerpt stops before anything that may be a phone or ID number.
+    """
+    lines = [line.strip() for line in summary.strip().splitlines()]
+    only_line = lines[0] if len(lines) == 1 else ""
+    paragraph = next((line for line in lines if not _HEADING.match(line)), only_line)
+    excerpt = ""
+    for end in _SENTENCE_END.finditer(paragraph):
+        longer = paragraph[: end.end()]
+        if len(longer.encode()) > _MAX_BYTES or _PERSONAL_NUMBER.search(longer):
+            break
+        if longer.count("“") == longer.count("”") and not longer.endswith((":", "：")):
+            excerpt = longer
+    return excerpt

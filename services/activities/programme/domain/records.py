@@ -1,0 +1,225 @@
+"""Types of activities, shifts and roles. All times are in UTC.
+
+``Activity`` is not total, because queries project subsets of its keys and updates hold only the
+changed ones. A stored document has every key that is not listed as optional.
+"""
+
+from collections.abc import Iterable, Mapping
+from datetime import datetime
+from typing import Any, Generic, NotRequired, TypedDict, TypeVar, cast
+
+from shared.contracts.activity_fields import with_defaults
+
+T = TypeVar("T")
+Record = Mapping[str, Any]
+"""A document or input without a named type."""
+
+
+class Role(TypedDict):
+    """A job within a shift. Its live counts are in programme/store/places.py."""
+
+    role_id: str
+    name: str
+    places: int
+    minimum: NotRequired[int]  # people needed
+    gives: NotRequired[str]  # credit type: training | nothing; absent means service
+    origin: NotRequired[str]  # id of the role it was repeated from
+
+
+class ShiftBase(TypedDict):
+    """The keys that a stored shift and its view share."""
+
+    shift_id: str
+    start: datetime
+    end: datetime
+    cancelled: str | None  # the reason
+    cancelled_at: NotRequired[datetime | None]
+    origin: NotRequired[str]  # id of the shift it was repeated from
+
+
+class Shift(ShiftBase):
+    """A period of an activity that people sign up for."""
+
+    roles: list[Role]
+
+
+class RoleView(Role):
+    """A role with its sign-up counts."""
+
+    taken: int
+    waiting: int
+    applied: int
+    free: int
+
+
+class ShiftView(ShiftBase):
+    """A shift with its roles' sign-up counts."""
+
+    roles: list[RoleView]
+
+
+class GeoPoint(TypedDict):
+    type: str  # "Point"
+    coordinates: list[float]  # longitude, latitude
+
+
+class CheckInOptions(TypedDict):
+    """Settings for check-in by location. Codes and roll call are always allowed."""
+
+    location: bool
+    radius: int | None  # metres around the activity's point
+
+
+class UndoSnapshot(TypedDict):
+    """The values that the last edit replaced."""
+
+    fields: "ActivityChanges"
+    revision: int  # the revision that the edit produced
+    until: datetime  # deadline for undoing it
+
+
+class VoidLogEntry(TypedDict):
+    """A record of who voided or restored an activity, when and why."""
+
+    action: str  # voided | restored
+    reason: str
+    by: str
+    at: datetime
+
+
+class HeadCount(TypedDict):
+    """The number of volunteers that an imported register gives for a session."""
+
+    start: datetime
+    count: int
+
+
+class Question(TypedDict):
+    """An organiser's question on the sign-up form."""
+
+    question_id: str  # derived from the text
+    text: str
+    options: list[str]  # empty: free text
+    required: bool
+
+
+class SignUpForm(TypedDict):
+    """The information that an activity asks for at sign-up."""
+
+    questions: list[Question]
+    emergency_contact: str  # off | optional | required
+
+
+class ActivityBase(TypedDict, total=False):
+    """The keys that a stored activity and its view share."""
+
+    _id: str
+    status: str  # draft | published | cancelled | ended | closed
+    title: str
+    kind: str  # category
+    description: str
+    risks: str  # must be stated when recruiting (Regulations, article 12)
+    bodily_risk: bool
+    insurance: str | None  # required with bodily_risk (article 17)
+    address: str
+    organisation_id: str
+    organisation_path: str
+    person_in_charge_id: str
+    contact: str | None  # public phone number
+    mode: str  # first_come | organiser_chooses
+    opens_at: datetime | None  # sign-up opens; None: on publication
+    closes_at: datetime | None  # sign-up closes; None: when each shift starts
+    withdrawal_minutes: int  # cancellation deadline, before a shift's start
+    minimum_age: int | None  # on the day of the shift
+    maximum_age: int | None
+    qualifications: list[str]  # all are required
+    team_ids: list[str]  # open to members of any of these; empty: everyone
+    check_in: CheckInOptions
+    starts_at: datetime | None  # span of the uncancelled shifts; None in a draft without any
+    ends_at: datetime | None
+    reason: str | None  # for the cancellation
+    search: list[str]  # normalised title and its pinyin
+    copied_from: str | None
+    created_by: str
+    created_at: datetime
+    published_at: datetime | None
+    ended_at: datetime | None
+    revision: int  # increases with every change; the ETag
+
+    # Optional: absent until first set, or in documents from earlier releases.
+    bring: str
+    sign_up_form: SignUpForm
+    place_id: str | None  # the venue
+    belongs_to: list[str]  # plan items and projects
+    course: dict[str, Any] | None  # see courses.DEFAULT_TERMS
+    in_charge_gone: bool  # the person in charge has left or is suspended
+    cancelled_at: datetime | None
+    handed_over_from: str | None  # its organisation before a merger
+    by_closure: bool  # cancelled because its organisation closed
+    before: UndoSnapshot | None
+    summary: str
+    summary_revision: int  # the revision that last wrote the summary
+    results: dict[str, Any]  # {guests: people reached, goods: {name: quantity}, fen}
+    results_revision: int
+    reopened_at: datetime
+    series: str  # id of the first activity in its weekly series
+    exceptions: list[str]  # values edited in this week alone; see weekly_series.py
+    before_series_edit: "ActivityChanges"  # previous values, for a retry of that command
+    drafted_under: str  # id of the command that created it as one of several
+    imported: dict[str, str | None]  # {source, id, job_id}
+    head_counts: list[HeadCount]
+    void_log: list[VoidLogEntry]
+    commands: list[str]  # latest idempotency ids; see shared/storage/repeats.py
+
+
+class Activity(ActivityBase, total=False):
+    """A document of the ``activities`` collection; see also shared/contracts/activity_fields.py."""
+
+    point: GeoPoint | None
+    shifts: list[Shift]  # by start time
+    voided: "ActivityChanges | None"  # optional: status, reason and cancelled_at before voiding
+
+
+ShiftT = TypeVar("ShiftT", bound=ShiftView)
+
+
+class ActivityWithShifts(ActivityBase, Generic[ShiftT], total=False):
+    """An activity as pages and API responses receive it."""
+
+    activity_id: str
+    organisation: str  # its name
+    person_in_charge: dict[str, str]  # {volunteer_id, name}
+    needs_somebody: bool  # needs a new person in charge
+    point: dict[str, float] | None  # {latitude, longitude}
+    shifts: list[ShiftT]
+    take_back_until: datetime | None  # deadline for undoing the last edit
+    voided: bool
+
+
+ActivityView = ActivityWithShifts[ShiftView]
+
+
+ActivityChanges = Activity
+"""The keys of an activity that an update sets."""
+
+
+def required(value: T | None) -> T:
+    """Return a nullable field that the record's state guarantees, such as a published start."""
+    if value is None:
+        raise ValueError("the record lacks a value that its state requires")
+    return value
+
+
+def fill_defaults(activity: Activity) -> Activity:
+    """Return a copy of the activity with defaults for the fields that it predates."""
+    return cast(Activity, with_defaults(activity))
+
+
+def select_fields(activity: Activity, names: Iterable[str]) -> ActivityChanges:
+    """Return the values of fields chosen at run time, with None for absent ones."""
+    return cast(ActivityChanges, {name: activity.get(name) for name in names})
+
+
+def counter_id(shift_id: str, role_id: str) -> str:
+    """Return the id of a role's capacity counter."""
+    return f"{shift_id}:{role_id}"

@@ -1,0 +1,55 @@
+"""Permission checks: an activity is managed by its person in charge and by organisers in scope."""
+
+from pymongo.client_session import ClientSession
+
+from services.activities.programme.domain.not_found import NoSuchActivity, NoSuchShift
+from services.activities.programme.domain.records import Activity
+from services.activities.store import Store
+from shared.auth import Identity, OutOfScope
+
+
+def can_manage_activity(identity: Identity, activity: Activity) -> bool:
+    """Return whether the caller may view and record the activity's attendance."""
+    in_charge = bool(activity["person_in_charge_id"] == identity.volunteer_id)
+    return in_charge or identity.reaches("organiser", activity["organisation_path"])
+
+
+def require_activity_manager(identity: Identity, activity: Activity) -> None:
+    """Raises OutOfScope."""
+    if not can_manage_activity(identity, activity):
+        raise OutOfScope
+
+
+def get_managed_activity_by_shift(shift_id: str, identity: Identity, store: Store) -> Activity:
+    """Return the shift's activity if the caller manages it. Raises NoSuchShift, OutOfScope."""
+    activity = store.activities.get_by_shift(shift_id)
+    if activity is None:
+        raise NoSuchShift
+    require_activity_manager(identity, activity)
+    return activity
+
+
+def require_managed_activity(activity_id: str, identity: Identity, *, store: Store) -> Activity:
+    """Return the activity if the caller manages it. Raises NoSuchActivity, OutOfScope."""
+    activity = store.activities.get(activity_id)
+    if activity is None:
+        raise NoSuchActivity
+    require_activity_manager(identity, activity)
+    return activity
+
+
+def organiser_attribution(volunteer_id: str, store: Store) -> dict[str, str]:
+    """Return the event fields that attribute an action to an organiser."""
+    organiser = store.people.get(volunteer_id)
+    return {"done_by": "organiser"} | ({"done_by_name": organiser["name"]} if organiser else {})
+
+
+def get_activity_in_scope(
+    activity_id: str, by: Identity, store: Store, session: ClientSession | None = None
+) -> Activity:
+    """Return the activity if the caller is its organiser. Raises NoSuchActivity, OutOfScope."""
+    activity = store.activities.get(activity_id, session)
+    if activity is None:
+        raise NoSuchActivity()
+    by.must_reach("organiser", activity["organisation_path"])
+    return activity

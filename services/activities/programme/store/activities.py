@@ -1,0 +1,203 @@
+"""The ``activities`` collection: each ``Activity`` with its shifts, roles and outbox."""
+
+from collections.abc import Iterable, Sequence
+from datetime import datetime
+from typing import Any, cast
+
+from pymongo import ASCENDING, GEOSPHERE, IndexModel
+from pymongo.client_session import ClientSession
+
+from services.activities.programme.domain.records import Activity, ActivityChanges
+from services.activities.programme.store.search import ActivityQuery
+from shared.storage.mongo import Db, Document
+from shared.storage.outbox import OutboxEntry, outbox_index
+from shared.storage.repeats import push_command_id
+
+COLLECTION = "activities"
+_UPCOMING_STATUSES = ("draft", "published")
+INDEXES = [
+    IndexModel([("status", ASCENDING), ("starts_at", ASCENDING), ("_id", ASCENDING)]),
+    IndexModel([("organisation_path", ASCENDING), ("starts_at", ASCENDING)]),
+    IndexModel([("shifts.shift_id", ASCENDING)]),
+    IndexModel(  # covers the filter options, so they are read from the index alone
+        [(name, ASCENDING) for name in ("status", "ends_at", "kind", "organisation_id")]
+    ),
+    IndexModel([("shifts.start", ASCENDING)]),
+    IndexModel([("point", GEOSPHERE)]),
+    IndexModel(
+        [("in_charge_gone", ASCENDING)],
+        name="without_charge",
+        partialFilterExpression={"in_charge_gone": True},
+    ),
+    outbox_index(),
+]
+
+
+_WITH_FREE_PLACE: list[Document] = [
+    {
+        "$lookup": {
+            "from": "places",
+            "localField": "_id",
+            "foreignField": "activity_id",
+            "pipeline": [
+                {"$match": {"$expr": {"$lt": ["$taken", "$places"]}}},
+                {"$limit": 1},
+            ],
+            "as": "free",
+        }
+    },
+    {"$match": {"free": {"$ne": []}}},
+    {"$project": {"free": 0}},
+]
+
+
+class Activities:
+    """Repository of activities. ``save`` uses optimistic locking."""
+
+    def __init__(self, database: Db) -> None:
+        self.rows = database[COLLECTION]
+
+    def get(self, activity_id: str, session: ClientSession | None = None) -> Activity | None:
+        return cast(
+            Activity | None,
+            self.rows.find_one({"_id": activity_id}, {"outbox": 0}, session=session),
+        )
+
+    def require(self, activity_id: str, session: ClientSession | None = None) -> Activity:
+        """Return an activity that must exist. Raises LookupError if the reference is broken."""
+        activity = self.get(activity_id, session)
+        if activity is None:
+            raise LookupError(f"no activity {activity_id}")
+        return activity
+
+    def get_many(self, activity_ids: Iterable[str]) -> dict[str, Activity]:
+        rows = self.rows.find({"_id": {"$in": list(activity_ids)}}, {"outbox": 0})
+        return cast(dict[str, Activity], {row["_id"]: row for row in rows})
+
+    def page(
+        self, query: ActivityQuery, after: Sequence[Any] | None, limit: int, *, free: bool
+    ) -> list[Activity]:
+        """Return matching activities by start time, after the cursor ``after`` [start, id].
+
+        With ``free``, return only activities that have a free place.
+        """
+        pipeline: list[Document] = [{"$match": query.filter()}]
+        if after is not None:
+            start, last = after
+            later = {
+                "$or": [{"starts_at": {"$gt": start}}, {"starts_at": start, "_id": {"$gt": last}}]
+            }
+            pipeline.append({"$match": later})
+        pipeline += [{"$sort": {"starts_at": 1, "_id": 1}}, {"$project": {"outbox": 0}}]
+        if free:
+            pipeline += _WITH_FREE_PLACE
+        return cast(list[Activity], list(self.rows.aggregate([*pipeline, {"$limit": limit}])))
+
+    def get_by_shift(self, shift_id: str, session: ClientSession | None = None) -> Activity | None:
+        """Return the activity that contains the shift."""
+        return cast(
+            Activity | None,
+            self.rows.find_one({"shifts.shift_id": shift_id}, {"outbox": 0}, session=session),
+        )
+
+    def first_published_by(self, volunteer_id: str, *, since: datetime) -> Activity | None:
+        """Return the first activity that this person created and that was published since then."""
+        query = {"created_by": volunteer_id, "published_at": {"$gte": since}}
+        return cast(Activity | None, self.rows.find_one(query, sort=[("published_at", 1)]))
+
+    def insert(self, activity: Activity, events: Sequence[OutboxEntry] = ()) -> None:
+        """Insert an activity. Raises DuplicateKeyError if this command already created it."""
+        self.rows.insert_one({**activity, "outbox": list(events)})
+
+    def insert_all(self, activities: Sequence[Document], session: ClientSession) -> None:
+        """Insert imported activities, which already contain their outboxes."""
+        self.rows.insert_many(activities, session=session)
+
+    def existing_ids(self, ids: Sequence[str]) -> set[str]:
+        """Return the given ids that are already stored."""
+        return {row["_id"] for row in self.rows.find({"_id": {"$in": list(ids)}}, {"_id": 1})}
+
+    def save(
+        self,
+        activity: Activity,
+        changes: ActivityChanges,
+        events: Sequence[OutboxEntry] = (),
+        session: ClientSession | None = None,
+    ) -> bool:
+        """Update the activity and queue its events. Return False on a revision conflict."""
+        result = self.rows.update_one(
+            {"_id": activity["_id"], "revision": activity["revision"]},
+            {
+                "$set": dict(changes),
+                "$inc": {"revision": 1},
+                "$push": {"outbox": {"$each": list(events)}, **push_command_id()},
+            },
+            session=session,
+        )
+        return result.modified_count == 1
+
+    def add_event(self, activity_id: str, event: OutboxEntry, session: ClientSession) -> None:
+        """Add an event to the activity's outbox without changing its revision."""
+        self.rows.update_one({"_id": activity_id}, {"$push": {"outbox": event}}, session=session)
+
+    def discard(self, draft: Activity) -> bool:
+        """Delete a draft. Return False if it has changed since it was read."""
+        unchanged = {"_id": draft["_id"], "revision": draft["revision"], "status": "draft"}
+        return self.rows.delete_one(unchanged).deleted_count == 1
+
+    def move_organisation(self, organisation_id: str, path: str) -> None:
+        """Update the organisation path on an organisation's activities."""
+        self.rows.update_many(
+            {"organisation_id": organisation_id}, {"$set": {"organisation_path": path}}
+        )
+
+    def flag_inactive_in_charge(
+        self, inactive_ids: Sequence[str], active_ids: Sequence[str]
+    ) -> None:
+        """Flag activities whose person in charge is inactive; clear the flag for active ones."""
+        if inactive_ids:
+            to_flag = {
+                "person_in_charge_id": {"$in": list(inactive_ids)},
+                "status": {"$in": [*_UPCOMING_STATUSES]},
+            }
+            self.rows.update_many(to_flag, {"$set": {"in_charge_gone": True}})
+        if active_ids:
+            to_clear = {"in_charge_gone": True, "person_in_charge_id": {"$in": list(active_ids)}}
+            self.rows.update_many(to_clear, {"$set": {"in_charge_gone": False}})
+
+    def unfinished(
+        self, now: datetime, organisation_ids: Iterable[str] | None = None
+    ) -> list[Activity]:
+        """Return activities not yet over that are published or were cancelled by a closure."""
+        states = [{"status": "published"}, {"status": "cancelled", "by_closure": True}]
+        query: Document = {"$or": states, "ends_at": {"$gt": now}}
+        if organisation_ids is not None:
+            query["organisation_id"] = {"$in": [*organisation_ids]}
+        return cast(
+            list[Activity], list(self.rows.find(query, {"outbox": 0}).sort("starts_at", ASCENDING))
+        )
+
+    def ids_to_hand_over(self, merged_ids: Sequence[str], now: datetime) -> list[str]:
+        """List drafts and future activities of merged organisations, or handed over from one."""
+        states = [
+            {"status": "draft"},
+            {"status": {"$in": ["published", "cancelled"]}, "starts_at": {"$gt": now}},
+        ]
+        owners = [{"organisation_id": {"$in": merged_ids}}, {"handed_over_from": {"$ne": None}}]
+        return self.rows.distinct("_id", {"$and": [{"$or": states}, {"$or": owners}]})
+
+    def list_due_to_end(self, now: datetime) -> Iterable[Activity]:
+        """Return published activities whose last shift is over."""
+        return cast(
+            Iterable[Activity],
+            self.rows.find({"status": "published", "ends_at": {"$lte": now}}, {"outbox": 0}),
+        )
+
+    def ended_before(self, moment: datetime) -> Iterable[Activity]:
+        """Return unclosed activities that ended by ``moment`` and were not reopened since."""
+        query = {
+            "status": "ended",
+            "ends_at": {"$lte": moment},
+            "reopened_at": {"$not": {"$gt": moment}},
+        }
+        return cast(Iterable[Activity], self.rows.find(query, {"outbox": 0}))

@@ -1,0 +1,203 @@
+"""The ``places`` collection: one capacity counter for each role of each shift.
+
+    _id          "<shift_id>:<role_id>"
+    activity_id, shift_id, role_id
+    places       int, the capacity; never below ``taken``
+    taken        int, accepted sign-ups
+    waiting      int, waitlisted sign-ups
+    applied      int, applications awaiting the organiser's decision
+    queued       int, the last waitlist number issued; only increases
+    turn         int, increased to lock the counter
+    activity_revision   int
+    started      True once the sweep has seen the shift start; an edit clears it
+
+The counter is also the waitlist's lock. Every transaction that takes, frees, waits for or changes a
+place writes it, so a race cannot leave a place free while someone is waiting.
+"""
+
+from collections import Counter
+from collections.abc import Iterable, Mapping
+
+from pymongo import ASCENDING, IndexModel, UpdateOne
+from pymongo.client_session import ClientSession
+
+from services.activities.programme.domain.records import Activity, counter_id
+from shared.storage.mongo import Db, Document
+
+COLLECTION = "places"
+INDEXES = [
+    IndexModel([("activity_id", ASCENDING)]),
+    IndexModel(
+        [("waiting", ASCENDING)],
+        name="waited_for",
+        partialFilterExpression={"waiting": {"$gt": 0}},
+    ),
+]
+_COUNTS = ("taken", "waiting", "applied", "queued")
+
+
+def _can_claim(counter: Document, count: int) -> bool:
+    return counter["taken"] + count <= counter["places"] and not counter["waiting"]
+
+
+class Places:
+    """Repository of capacity counters. Write them in the same transaction as the sign-ups."""
+
+    def __init__(self, database: Db) -> None:
+        self.rows = database[COLLECTION]
+
+    def get(self, place_id: str, session: ClientSession | None = None) -> Document | None:
+        return self.rows.find_one({"_id": place_id}, session=session)
+
+    def get_many(self, place_ids: list[str]) -> dict[str, Document]:
+        if not place_ids:  # saves a round trip
+            return {}
+        return {row["_id"]: row for row in self.rows.find({"_id": {"$in": place_ids}})}
+
+    def list_for_activities(self, activity_ids: list[str]) -> list[Document]:
+        return list(self.rows.find({"activity_id": {"$in": activity_ids}}))
+
+    def get_for_activity(self, activity_id: str, session: ClientSession) -> dict[str, Document]:
+        """Return an activity's counters, keyed by id."""
+        counters = self.rows.find({"activity_id": activity_id}, session=session)
+        return {row["_id"]: row for row in counters}
+
+    def set_places(self, activity: Activity, revision: int, session: ClientSession) -> None:
+        """Set the capacity of each role of ``activity``; new counters start at zero.
+
+        Unchanged counters are written too, to force a conflict with concurrent sign-ups.
+        """
+        writes = [
+            UpdateOne(
+                {"_id": counter_id(shift["shift_id"], role["role_id"])},
+                {
+                    "$set": {"places": role["places"], "activity_revision": revision},
+                    "$unset": {"started": ""},
+                    "$setOnInsert": {
+                        "activity_id": activity["_id"],
+                        "shift_id": shift["shift_id"],
+                        "role_id": role["role_id"],
+                        **dict.fromkeys(_COUNTS, 0),
+                    },
+                },
+                upsert=True,
+            )
+            for shift in activity["shifts"]
+            for role in shift["roles"]
+        ]
+        self.rows.bulk_write(writes, session=session)
+
+    def remove(self, place_ids: Iterable[str], session: ClientSession) -> None:
+        self.rows.delete_many({"_id": {"$in": list(place_ids)}}, session=session)
+
+    def can_claim_all(self, place_ids: Iterable[str], session: ClientSession) -> bool:
+        """Return whether each role has a free place per mention, and nobody waiting."""
+        needed = Counter(place_ids)
+        counters = self.rows.find({"_id": {"$in": [*needed]}}, session=session)
+        return all(_can_claim(row, needed[row["_id"]]) for row in counters)
+
+    def claim(
+        self, place_id: str, session: ClientSession, *, allow_accept: bool = True
+    ) -> Document:
+        """Apply ``PlaceCounters.claim`` at once."""
+        counters = PlaceCounters(self, session)
+        counter = counters.claim(place_id, allow_accept=allow_accept)
+        counters.flush()
+        return counter
+
+    def lock(self, place_id: str, session: ClientSession) -> Document:
+        """Return a counter, locked for the transaction. Raises LookupError."""
+        counter = self.rows.find_one_and_update(
+            {"_id": place_id}, {"$inc": {"turn": 1}}, session=session
+        )
+        if counter is None:
+            raise LookupError(f"no place counter {place_id}")
+        return counter
+
+    def take(self, place_id: str, session: ClientSession, **deltas: int) -> bool:
+        """Take a free place, bypassing the waitlist, and apply ``deltas`` to the other counts."""
+        result = self.rows.update_one(
+            {"_id": place_id, "$expr": {"$lt": ["$taken", "$places"]}},
+            {"$inc": {"taken": 1, **deltas}},
+            session=session,
+        )
+        return result.modified_count == 1
+
+    def adjust_counts(self, place_id: str, session: ClientSession, **deltas: int) -> None:
+        """Increment or decrement counts, for example ``taken=-1``."""
+        self.rows.update_one({"_id": place_id}, {"$inc": deltas}, session=session)
+
+    def set_counts(
+        self, activity_id: str, counts: Mapping[str, Mapping[str, int]], session: ClientSession
+    ) -> None:
+        """Overwrite the activity's counters from sign-up counts by counter id and status."""
+        writes = []
+        for place_id in self.get_for_activity(activity_id, session):
+            rows = counts.get(place_id, {})
+            numbers = {
+                "taken": rows.get("accepted", 0) + rows.get("no_show", 0),
+                "waiting": rows.get("waitlisted", 0),
+                "applied": rows.get("applied", 0),
+            }
+            writes.append(UpdateOne({"_id": place_id}, {"$set": numbers}))
+        if writes:
+            self.rows.bulk_write(writes, session=session)
+
+    def count_applications(self, activity_ids: list[str]) -> int:
+        """Count the pending applications to these activities."""
+        query = {"activity_id": {"$in": activity_ids}, "applied": {"$gt": 0}}
+        return sum(row["applied"] for row in self.rows.find(query, {"applied": 1}))
+
+    def mark_started(self, place_id: str, session: ClientSession) -> None:
+        """Exclude a counter from ``list_promotable``, as nobody is promoted after the start."""
+        self.rows.update_one({"_id": place_id}, {"$set": {"started": True}}, session=session)
+
+    def list_promotable(self) -> list[Document]:
+        """Return the counters that have both a free place and a waitlist."""
+        return list(
+            self.rows.find(
+                {"waiting": {"$gt": 0}, "started": None, "$expr": {"$lt": ["$taken", "$places"]}},
+                hint="waited_for",
+            )
+        )
+
+
+class PlaceCounters:
+    """The counters of one transaction: locked at first use, changed in memory, written by flush."""
+
+    def __init__(self, places: Places, session: ClientSession) -> None:
+        self._places, self._session = places, session
+        self._locked: dict[str, Document] = {}
+        self.changed: dict[str, Document] = {}
+
+    def get(self, place_id: str) -> Document:
+        if place_id not in self._locked:
+            self._locked[place_id] = self._places.lock(place_id, self._session)
+        return self.changed.get(place_id) or self._locked[place_id]
+
+    def adjust_counts(self, place_id: str, **deltas: int) -> Document:
+        """Increment or decrement counts, for example ``taken=-1``, and return the counter."""
+        counter = self.get(place_id)
+        self.changed[place_id] = counter | {key: counter[key] + deltas[key] for key in deltas}
+        return self.changed[place_id]
+
+    def can_claim_all(self, place_ids: Iterable[str]) -> bool:
+        """Return whether each role has a free place per mention, and nobody waiting."""
+        return all(_can_claim(self.get(key), count) for key, count in Counter(place_ids).items())
+
+    def claim(self, place_id: str, *, allow_accept: bool = True) -> Document:
+        """Take a place, or the next waitlist number if the role is full or others are waiting.
+
+        Returns the updated counter; its ``claimed`` field is True if a place was taken.
+        """
+        if allow_accept and _can_claim(self.get(place_id), 1):
+            return self.adjust_counts(place_id, taken=1) | {"claimed": True}
+        return self.adjust_counts(place_id, waiting=1, queued=1) | {"claimed": False}
+
+    def flush(self) -> None:
+        writes = [
+            UpdateOne({"_id": place_id}, {"$set": {key: counter[key] for key in _COUNTS}})
+            for place_id, counter in self.changed.items()
+        ]
+        if writes:
+            self._places.rows.bulk_write(writes, session=self._session)

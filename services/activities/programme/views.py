@@ -1,0 +1,301 @@
+"""Look up, search and serialise activities, and list an organiser's activities by stage.
+
+``all_units`` widens a list from the caller's own activities to all those of their organisations.
+"""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime, timedelta
+from typing import Any, TypedDict
+
+from services.activities.context import Context
+from services.activities.programme.domain import courses
+from services.activities.programme.domain.case_links import to_coordinates
+from services.activities.programme.domain.location import Point
+from services.activities.programme.domain.not_found import NoSuchActivity
+from services.activities.programme.domain.records import (
+    Activity,
+    ActivityBase,
+    ActivityView,
+    Role,
+    RoleView,
+    Shift,
+    ShiftBase,
+    ShiftView,
+    counter_id,
+    fill_defaults,
+)
+from services.activities.programme.store.search import ActivityQuery
+from services.activities.store import Store
+from shared import paging
+from shared.auth import Identity, OutOfScope
+from shared.refusal import Invalid
+from shared.storage.mongo import Document
+
+_MAX_PER_GROUP = 60
+_PAGE_SIZE = 30
+_MAX_RECENT = 3
+
+
+class HalfAPoint(Invalid):
+    """Raised when a search gives only one of latitude and longitude."""
+
+    zh = "请同时提供纬度和经度。"
+    en = "Provide both latitude and longitude."
+
+
+def get_activity_view(activity_id: str, identity: Identity | None, *, store: Store) -> ActivityView:
+    """Return a serialised activity. Raises NoSuchActivity."""
+    return serialise_activity(get_visible_activity(activity_id, identity, store=store), store)
+
+
+def get_visible_activity(activity_id: str, identity: Identity | None, *, store: Store) -> Activity:
+    """Return an activity. Raises NoSuchActivity, also for a draft the caller may not see."""
+    row = store.activities.get(activity_id)
+    if row is None or (row["status"] == "draft" and not _may_manage(identity, row)):
+        raise NoSuchActivity()
+    return row
+
+
+def search_activities(
+    args: Mapping[str, Any], identity: Identity | None, *, store: Store, now: datetime
+) -> paging.CursorPage[ActivityView]:
+    """Return a page of activities; ``args`` follows ActivitiesArgs.
+
+    Raises OutOfScope if the caller may not list the drafts, HalfAPoint, CursorInvalid.
+    """
+    query = _build_query(args, identity, store, now)
+    after = paging.decode(args["cursor"], 2) if args["cursor"] else None
+    rows = store.activities.page(query, after, args["limit"] + 1, free=args["free"])
+    page = rows[: args["limit"]]
+    has_more = len(rows) > len(page)
+    next_cursor = paging.encode([page[-1]["starts_at"], page[-1]["_id"]]) if has_more else None
+    return {"items": serialise_activities(page, store), "next_cursor": next_cursor}
+
+
+def _build_query(
+    args: Mapping[str, Any], identity: Identity | None, store: Store, now: datetime
+) -> ActivityQuery:
+    if (args["latitude"] is None) != (args["longitude"] is None):
+        raise HalfAPoint(field="latitude" if args["latitude"] is None else "longitude")
+    return ActivityQuery(
+        status=args["status"],
+        since=args["from_"] or (now if args["status"] == "published" else None),
+        until=args["to"],
+        kind=args["kind"],
+        place_id=args["place_id"],
+        text=args["q"],
+        near=None if args["latitude"] is None else Point(args["latitude"], args["longitude"]),
+        radius=args["radius"],
+        paths=_scope_paths(args, identity, store),
+    )
+
+
+def _scope_paths(
+    args: Mapping[str, Any], identity: Identity | None, store: Store
+) -> list[str] | None:
+    """Return the subtrees to list, or None for all. Drafts are limited to the caller's own."""
+    requested_path = None
+    if args["organisation_id"]:
+        organisation = store.copies.organisation(args["organisation_id"])
+        requested_path = organisation["path"] if organisation else f"/{args['organisation_id']}/"
+    if args["status"] != "draft":
+        return None if requested_path is None else [requested_path]
+    own_paths = identity.paths("organiser") if identity else []
+    if not own_paths:
+        raise OutOfScope()
+    if requested_path is None:
+        return own_paths
+    if not any(requested_path.startswith(path) for path in own_paths):
+        raise OutOfScope()
+    return [requested_path]
+
+
+def serialise_activity(row: Activity, store: Store) -> ActivityView:
+    """Serialise one activity for a response."""
+    return serialise_activities([row], store)[0]
+
+
+def serialise_activities(rows: Sequence[Activity], store: Store) -> list[ActivityView]:
+    """Serialise activities with names and place counts, using three queries in total."""
+    counters = {c["_id"]: c for c in store.places.list_for_activities([row["_id"] for row in rows])}
+    contacts = store.people.contacts_by_activity(rows)
+    organisations = store.copies.organisations({row["organisation_id"] for row in rows})
+    return [_serialise(row, counters, contacts, organisations) for row in rows]
+
+
+def _serialise(
+    row: Activity,
+    counters: Mapping[str, Document],
+    contacts: Mapping[str, Document],
+    organisations: Mapping[str, Document],
+) -> ActivityView:
+    in_charge, organisation_id = row["person_in_charge_id"], row["organisation_id"]
+    base: ActivityBase = fill_defaults(row)
+    return {
+        **base,
+        "activity_id": row["_id"],
+        "take_back_until": _undo_deadline(row),
+        "voided": bool(row.get("voided")),
+        "point": to_coordinates(row["point"]),
+        "course": courses.get_course_terms(row),
+        "organisation": organisations[organisation_id]["name"]
+        if organisation_id in organisations
+        else "",
+        "person_in_charge": {
+            "volunteer_id": in_charge,
+            "name": contacts[row["_id"]]["name"],
+        },
+        "contact": (row["contact"] and contacts[row["_id"]]["phone"].replace("—", "")) or None,
+        "needs_somebody": bool(row.get("in_charge_gone")),
+        "shifts": shifts_with_counts(row, counters),
+    }
+
+
+def _undo_deadline(row: Activity) -> datetime | None:
+    before = row.get("before")
+    return before["until"] if before and before["revision"] == row["revision"] else None
+
+
+def shifts_with_counts(row: Activity, counters: Mapping[str, Document]) -> list[ShiftView]:
+    """Return an activity's shifts with each role's counts; ``counters`` is keyed by id."""
+    return [_shift_with_counts(shift, counters) for shift in row["shifts"]]
+
+
+def _shift_with_counts(shift: Shift, counters: Mapping[str, Document]) -> ShiftView:
+    base: ShiftBase = shift
+    return {**base, "roles": [_role_with_counts(shift, role, counters) for role in shift["roles"]]}
+
+
+def _role_with_counts(shift: Shift, role: Role, counters: Mapping[str, Document]) -> RoleView:
+    counter = counters.get(counter_id(shift["shift_id"], role["role_id"]), {})
+    taken, waiting, applied = (counter.get(name, 0) for name in ("taken", "waiting", "applied"))
+    free = max(0, role["places"] - taken)
+    return {**role, "taken": taken, "waiting": waiting, "applied": applied, "free": free}
+
+
+def _may_manage(identity: Identity | None, row: Activity) -> bool:
+    return identity is not None and identity.reaches("organiser", row["organisation_path"])
+
+
+def get_managed_activity(activity_id: str, identity: Identity, *, store: Store) -> Activity:
+    """Return the activity if the caller is its person in charge or an organiser in scope.
+
+    Raises NoSuchActivity, OutOfScope.
+    """
+    activity = store.activities.get(activity_id)
+    if activity is None:
+        raise NoSuchActivity()
+    if activity["person_in_charge_id"] != identity.volunteer_id:
+        identity.must_reach("organiser", activity["organisation_path"])
+    return activity
+
+
+class ActivityCounts(TypedDict):
+    places: int  # capacity
+    taken: int  # accepted sign-ups
+    waiting: int  # waitlisted
+    applied: int  # pending approval
+    missing: int  # people still needed to reach the roles' minimums
+    still_in: int  # not checked out of a finished shift
+    forgotten: int  # automatic check-outs to review
+
+
+class CountedActivity(ActivityView):
+    numbers: ActivityCounts
+
+
+def my_activities(
+    identity: Identity, *, all_units: bool, context: Context, now: datetime
+) -> dict[str, list[CountedActivity]]:
+    """Return the organiser's activities by stage: drafts, running, coming, to_close and done."""
+    owner_filter = _owner_filter(identity, all_units, context.store)
+    find = context.store.organiser_queries.list_in_stage
+    drafts = find(owner_filter, "draft", now, _MAX_PER_GROUP)
+    upcoming = find(owner_filter, "upcoming", now, _MAX_PER_GROUP)
+    to_close = find(owner_filter, "to_close", now, _MAX_PER_GROUP)
+    done = find(owner_filter, "finished", now, _MAX_RECENT)
+    by_id = _with_counts([*drafts, *upcoming, *to_close, *done], context.store, now)
+    early = timedelta(minutes=context.settings.check_in_opens_minutes)
+    running = {row["_id"] for row in upcoming if find_current_shift(row, now, early) is not None}
+
+    def serialise(rows: Sequence[Activity]) -> list[CountedActivity]:
+        return [by_id[row["_id"]] for row in rows]
+
+    return {
+        "drafts": serialise(drafts),
+        "running": serialise([row for row in upcoming if row["_id"] in running]),
+        "coming": serialise([row for row in upcoming if row["_id"] not in running]),
+        "to_close": serialise(to_close),
+        "done": serialise(done),
+    }
+
+
+def list_running(
+    identity: Identity, limit: int, *, context: Context, now: datetime
+) -> list[CountedActivity]:
+    """List activities open for check-in: the caller's own first, then their organisations'."""
+    store = context.store
+    starts_by = now + timedelta(minutes=context.settings.check_in_opens_minutes)
+    rows = {
+        row["_id"]: row
+        for all_units in (False, True)
+        for row in store.organiser_queries.list_running(
+            _owner_filter(identity, all_units, store), now, starts_by, limit
+        )
+    }
+    return list(_with_counts(list(rows.values())[:limit], store, now).values())
+
+
+def list_finished(
+    identity: Identity, page: int, *, all_units: bool, store: Store, now: datetime
+) -> tuple[list[CountedActivity], bool]:
+    """Return a page (from 0) of closed or cancelled activities, latest first, and if more exist."""
+    owner_filter = _owner_filter(identity, all_units, store)
+    rows = store.organiser_queries.list_in_stage(
+        owner_filter, "finished", now, _PAGE_SIZE + 1, skip=page * _PAGE_SIZE
+    )
+    by_id = _with_counts(rows[:_PAGE_SIZE], store, now)
+    return list(by_id.values()), len(rows) > _PAGE_SIZE
+
+
+def list_recent(identity: Identity, *, store: Store) -> list[Activity]:
+    """Return the caller's latest activities, offered as templates to copy."""
+    owner_filter = _owner_filter(identity, False, store)
+    return store.organiser_queries.list_recent(owner_filter, _MAX_RECENT)
+
+
+def find_current_shift(activity: Activity, now: datetime, early: timedelta) -> Shift | None:
+    """Return the first shift that is running or starts within ``early``."""
+    active = [shift for shift in activity["shifts"] if shift["cancelled"] is None]
+    return next((s for s in active if s["start"] - early <= now < s["end"]), None)
+
+
+def _owner_filter(identity: Identity, all_units: bool, store: Store) -> Document:
+    paths = identity.paths("organiser") if all_units else None
+    return store.organiser_queries.owner_filter(identity.volunteer_id, paths or None)
+
+
+def _with_counts(
+    rows: Sequence[Activity], store: Store, now: datetime
+) -> dict[str, CountedActivity]:
+    ids = [row["_id"] for row in rows]
+    ended_ids = [row["_id"] for row in rows if row["ends_at"] and row["ends_at"] <= now]
+    still_in, forgotten = (
+        store.organiser_queries.count_still_checked_in(ids, now),
+        store.organiser_queries.count_forgotten_check_outs(ended_ids),
+    )
+    by_id: dict[str, CountedActivity] = {}
+    for activity in serialise_activities(rows, store):
+        key = activity["activity_id"]
+        roles = [r for s in activity["shifts"] if s["cancelled"] is None for r in s["roles"]]
+        numbers: ActivityCounts = {
+            "places": sum(role["places"] for role in roles),
+            "taken": sum(role["taken"] for role in roles),
+            "waiting": sum(role["waiting"] for role in roles),
+            "applied": sum(role["applied"] for role in roles),
+            "missing": sum(max(0, (role.get("minimum") or 0) - role["taken"]) for role in roles),
+            "still_in": still_in.get(key, 0),
+            "forgotten": forgotten.get(key, 0),
+        }
+        by_id[key] = {**activity, "numbers": numbers}
+    return by_id

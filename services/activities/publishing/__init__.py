@@ -1,0 +1,1 @@
+"""Draft, publish, edit, repeat weekly and cancel activities, and link them to the work plan."""

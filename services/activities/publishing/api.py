@@ -1,0 +1,322 @@
+"""API routes to list, create and edit activities and weekly series, and to change their status."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from flask_smorest import Blueprint
+from marshmallow import Schema, fields, validate
+from marshmallow.fields import Boolean
+
+from services.activities.closing.operations.closing import (
+    CloseActivity,
+    close_activity,
+    reopen_activity,
+)
+from services.activities.context import Context
+from services.activities.programme import views as programme_views
+from services.activities.programme.api import (
+    ActivitiesAnswer,
+    ActivitiesArgs,
+    ActivityAnswer,
+    ActivityFields,
+    EffectsAnswer,
+    NewActivity,
+    Reason,
+    created_response,
+    required_revision,
+)
+from services.activities.programme.domain.records import Activity, ActivityView
+from services.activities.programme.domain.weekly_series import MAX_WEEKS
+from services.activities.programme.views import get_managed_activity
+from services.activities.publishing.operations.cancellation import (
+    CancelActivity,
+    CancelShift,
+    cancel_activity,
+    cancel_shift,
+)
+from services.activities.publishing.operations.drafts import (
+    CopyActivity,
+    DraftActivity,
+    copy_activity,
+    draft_activity,
+)
+from services.activities.publishing.operations.edit_preview import Effects, preview_activity_edit
+from services.activities.publishing.operations.editing import (
+    ChangeActivity,
+    UndoLastEdit,
+    change_activity,
+    undo_last_edit,
+)
+from services.activities.publishing.operations.plan_links import AssignActivity, assign_activity
+from services.activities.publishing.operations.publication import PublishActivity, publish_activity
+from services.activities.publishing.operations.series import (
+    RepeatWeekly,
+    WeekOutcome,
+    cancel_series,
+    change_series,
+    repeat_weekly,
+)
+from services.activities.store import Store
+from shared.json_types import JsonDict
+from shared.paging import CursorPage
+from shared.web import allow, current, current_or_none
+from shared.web.openapi import documents_if_match
+from shared.web.problems import language
+from shared.web.revisions import etag, if_match
+from shared.web.schemas import Id, Input, Instant, WholeNumber, YesNo
+
+
+def activity_blueprint(context: Context) -> Blueprint:
+    routes = Blueprint("activities", __name__, url_prefix="/api/v1/activities")
+
+    @routes.get("")
+    @allow("public")
+    @routes.arguments(ActivitiesArgs(), location="query")
+    @routes.response(200, ActivitiesAnswer())
+    def list_activities(args: JsonDict) -> CursorPage[ActivityView]:
+        """List activities in order of start time."""
+        return programme_views.search_activities(
+            args, current_or_none(), store=context.store, now=context.clock()
+        )
+
+    @routes.get("/<string:activity_id>")
+    @allow("public")
+    @routes.response(200, ActivityAnswer())
+    def get_activity(activity_id: str) -> Any:
+        """Get an activity with its shifts and roles.
+
+        Only organisers can see drafts.
+        """
+        body = programme_views.get_activity_view(
+            activity_id, current_or_none(), store=context.store
+        )
+        return body, 200, etag(body)
+
+    @routes.post("")
+    @allow("organiser")
+    @routes.arguments(NewActivity())
+    @routes.response(201, ActivityAnswer())
+    def create_draft(fields: JsonDict) -> Any:
+        """Create a draft activity."""
+        message = DraftActivity(fields, current())
+        return created_response(draft_activity(message, context=context), context.store)
+
+    @routes.post("/<string:activity_id>/copy")
+    @allow("organiser")
+    @routes.response(201, ActivityAnswer())
+    def create_copy(activity_id: str) -> Any:
+        """Copy an activity to a new draft."""
+        message = CopyActivity(activity_id, current())
+        return created_response(copy_activity(message, context=context), context.store)
+
+    @routes.patch("/<string:activity_id>")
+    @allow("organiser")
+    @documents_if_match
+    @routes.arguments(ActivityFields())
+    @routes.response(200, ActivityAnswer())
+    def update_activity(fields: JsonDict, activity_id: str) -> Any:
+        """Update an activity.
+
+        A list of shifts replaces the existing shifts. Requires If-Match.
+        """
+        message = ChangeActivity(activity_id, required_revision(), fields, current())
+        changed = change_activity(message, context=context)
+        body = programme_views.serialise_activity(changed, context.store)
+        return body, 200, etag(body)
+
+    @routes.post("/<string:activity_id>/effects")
+    @allow("organiser")
+    @routes.arguments(ActivityFields())
+    @routes.arguments(EffectsArgs(), location="query")
+    @routes.response(200, EffectsAnswer())
+    def preview_update(fields: JsonDict, query: JsonDict, activity_id: str) -> Effects:
+        """Preview who an update would affect.
+
+        Accepts the same body as PATCH and saves nothing.
+        """
+        message = ChangeActivity(activity_id, required_revision(), fields, current())
+        return preview_activity_edit(message, context=context, whole_series=query["series"])
+
+    return routes
+
+
+class EffectsArgs(Schema):
+    """Query parameters for previewing the effects of an edit."""
+
+    series = Boolean(load_default=False, metadata={"description": "Include the later weeks."})
+
+
+class BelongsTo(Input):
+    """The ids of the plan items and projects that an activity counts towards."""
+
+    belongs_to = fields.List(Id(), required=True, validate=validate.Length(max=10))
+
+
+def transition_blueprint(context: Context) -> Blueprint:
+    """Build the routes; each returns the updated activity."""
+    routes = Blueprint("steps", __name__, url_prefix="/api/v1")
+
+    @routes.post("/activities/<string:activity_id>/publish")
+    @allow("organiser")
+    @routes.response(200, ActivityAnswer())
+    def publish(activity_id: str) -> Any:
+        """Publish a draft.
+
+        Its shifts must be in the future and its risks must be stated.
+        """
+        message = PublishActivity(activity_id, current())
+        return _activity_response(publish_activity(message, context=context), context.store)
+
+    @routes.post("/activities/<string:activity_id>/cancel")
+    @allow("organiser")
+    @routes.arguments(Reason())
+    @routes.response(200, ActivityAnswer())
+    def cancel(body: JsonDict, activity_id: str) -> Any:
+        """Cancel an activity and notify everyone who signed up.
+
+        An activity that was only logged afterwards is voided.
+        """
+        message = CancelActivity(activity_id, body["reason"], current())
+        return _activity_response(cancel_activity(message, context=context), context.store)
+
+    @routes.post("/activities/<string:activity_id>/close")
+    @allow("organiser")
+    @routes.response(200, ActivityAnswer())
+    def close(activity_id: str) -> Any:
+        """Close an activity that has ended."""
+        message = CloseActivity(activity_id, current())
+        return _activity_response(close_activity(message, context=context), context.store)
+
+    @routes.post("/activities/<string:activity_id>/reopen")
+    @allow("organiser")
+    @routes.response(200, ActivityAnswer())
+    def reopen(activity_id: str) -> Any:
+        """Reopen a closed activity to correct its summary or photos."""
+        return _activity_response(
+            reopen_activity(activity_id, current(), context=context), context.store
+        )
+
+    @routes.post("/shifts/<string:shift_id>/cancel")
+    @allow("organiser")
+    @routes.arguments(Reason())
+    @routes.response(200, ActivityAnswer())
+    def cancel_one_shift(body: JsonDict, shift_id: str) -> Any:
+        """Cancel a shift. Cancelling the last one cancels the activity."""
+        message = CancelShift(shift_id, body["reason"], current())
+        return _activity_response(cancel_shift(message, context=context), context.store)
+
+    @routes.post("/activities/<string:activity_id>/take-back")
+    @allow("organiser")
+    @routes.response(200, ActivityAnswer())
+    def undo_last_change(activity_id: str) -> Any:
+        """Undo the last edit or cancellation.
+
+        Allowed until ``take_back_until``. Sign-ups are restored and the volunteers are notified.
+        """
+        message = UndoLastEdit(activity_id, current())
+        return _activity_response(undo_last_edit(message, context=context), context.store)
+
+    @routes.put("/activities/<string:activity_id>/belongs-to")
+    @allow("organiser")
+    @routes.arguments(BelongsTo())
+    @routes.response(200, ActivityAnswer())
+    @if_match(lambda key: get_managed_activity(key, current(), store=context.store))
+    def link_to_plans(body: JsonDict, activity_id: str) -> Any:
+        """Link an activity to plan items and projects, even after it ends."""
+        message = AssignActivity(activity_id, body["belongs_to"], current())
+        return _activity_response(assign_activity(message, context=context), context.store)
+
+    return routes
+
+
+def _activity_response(activity: Activity, store: Store) -> Any:
+    """Build the 200 response with the activity and its ETag."""
+    body = programme_views.serialise_activity(activity, store)
+    return body, 200, etag(body)
+
+
+class RepeatInput(Input):
+    """A weekly repeat for the next ``times`` weeks. ``weeks`` selects a subset, e.g. 1, 2, 4."""
+
+    times = WholeNumber(required=True, min=1, max=MAX_WEEKS)
+    publish = YesNo(load_default=False)
+    weeks = fields.List(
+        WholeNumber(min=1, max=MAX_WEEKS),
+        load_default=None,
+        allow_none=True,
+        validate=validate.Length(min=1, max=MAX_WEEKS),
+    )
+
+
+class WeekAnswer(Schema):
+    """The outcome for one week: done, repeated (it already existed) or refused, with a ``reason``.
+
+    ``kept`` lists the fields whose week-specific values a series edit preserved.
+    """
+
+    starts_at = Instant(required=True)
+    status = fields.String(required=True)
+    activity_id = fields.String(required=True, allow_none=True)
+    reason = fields.String(required=True, allow_none=True)
+    kept = fields.List(fields.String())
+
+
+class WeeksAnswer(Schema):
+    items = fields.List(fields.Nested(WeekAnswer()), required=True)
+
+
+def series_blueprint(context: Context) -> Blueprint:
+    routes = Blueprint("series", __name__, url_prefix="/api/v1/activities")
+
+    @routes.post("/<string:activity_id>/repeat")
+    @allow("organiser")
+    @routes.arguments(RepeatInput())
+    @routes.response(200, WeeksAnswer())
+    def create_series(body: JsonDict, activity_id: str) -> JsonDict:
+        """Repeat an activity weekly, as drafts or published.
+
+        Weeks that already exist are not duplicated.
+        """
+        message = RepeatWeekly(
+            activity_id, body["times"], body["publish"], current(), body["weeks"]
+        )
+        return _serialise_weeks(repeat_weekly(message, context=context))
+
+    @routes.patch("/<string:activity_id>/series")
+    @allow("organiser")
+    @documents_if_match
+    @routes.arguments(ActivityFields())
+    @routes.response(200, WeeksAnswer())
+    def update_series(body: JsonDict, activity_id: str) -> JsonDict:
+        """Update this and all later activities in the series.
+
+        Requires If-Match.
+        """
+        message = ChangeActivity(activity_id, required_revision(), body, current())
+        return _serialise_weeks(change_series(message, context=context))
+
+    @routes.post("/<string:activity_id>/series/cancel")
+    @allow("organiser")
+    @routes.arguments(Reason())
+    @routes.response(200, WeeksAnswer())
+    def cancel_remaining_weeks(body: JsonDict, activity_id: str) -> JsonDict:
+        """Cancel this and all later activities in the series."""
+        message = CancelActivity(activity_id, body["reason"], current())
+        return _serialise_weeks(cancel_series(message, context=context))
+
+    return routes
+
+
+def _serialise_weeks(weeks: Sequence[WeekOutcome]) -> JsonDict:
+    return {
+        "items": [
+            {
+                "starts_at": week.starts_at,
+                "status": week.status,
+                "activity_id": week.activity and week.activity["_id"],
+                "reason": week.refusal and week.refusal.text(language()),
+                "kept": week.kept,
+            }
+            for week in weeks
+        ]
+    }

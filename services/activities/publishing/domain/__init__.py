@@ -1,0 +1,1 @@
+"""Rules and record types for publishing activities. No I/O."""

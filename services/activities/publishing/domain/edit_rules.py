@@ -1,0 +1,186 @@
+"""Rules for editing a published activity."""
+
+from collections.abc import Callable, Mapping
+from datetime import datetime, timedelta
+
+from services.activities.programme.domain import role_credits
+from services.activities.programme.domain.lifecycle import InThePast, check_complete
+from services.activities.programme.domain.records import (
+    Activity,
+    ActivityChanges,
+    Record,
+    Role,
+    Shift,
+    counter_id,
+)
+from services.activities.programme.domain.validation import normalise_activity
+from services.activities.sign_ups.domain.rules import count_active_sign_ups
+from shared.contracts.activity_fields import FIELDS_BY_NAME
+from shared.refusal import Conflict, Invalid
+
+
+class PlacesTaken(Conflict):
+    """Raised when a role's capacity would drop below the number of accepted sign-ups."""
+
+    zh = "岗位“{role}”已录取{taken}人，名额不能少于{taken}。"
+    en = "Places for “{role}” cannot be fewer than the {taken} already filled."
+
+
+class ShiftInUse(Conflict):
+    """Raised when an edit removes a shift or role that has sign-ups."""
+
+    zh = "该场次或岗位已有人报名，不能删除。请取消该场次，报名者会收到通知。"
+    en = (
+        "You cannot delete a shift or role that has sign-ups. Cancel the shift instead and "
+        "its volunteers will be notified."
+    )
+
+
+class Fixed(Conflict):
+    """Raised when an edit changes a field that is locked after publication."""
+
+    zh = "活动发布后不能修改此项。"
+    en = "This cannot be changed once the activity is published."
+
+
+class UnknownShift(Invalid):
+    """Raised when an edit refers to a shift or role that the activity does not have."""
+
+    zh = "此活动没有这个场次或岗位；新增时不要填写编号。"
+    en = "This activity has no such shift or role. To add one, leave out the ID."
+
+
+def merge(old: Activity, changes: Record, new_id: Callable[[], str]) -> Activity:
+    """Apply ``changes`` to ``old``. A list of shifts replaces all but the cancelled shifts.
+
+    Raises UnknownShift for ids that ``old`` does not have.
+    """
+    merged = {**old, **changes}
+    if "shifts" in changes:
+        before = {shift["shift_id"]: shift for shift in old["shifts"]}
+        cancelled = [s for s in old["shifts"] if s["cancelled"] is not None]
+        for index, shift in enumerate(changes["shifts"]):
+            _check_ids_exist(shift, before, f"shifts.{index}")
+        cancelled_ids = {shift["shift_id"] for shift in cancelled}
+        active_shifts = [
+            _with_stored_values(s, before)
+            for s in changes["shifts"]
+            if s.get("shift_id") not in cancelled_ids
+        ]
+        merged["shifts"] = [*cancelled, *active_shifts]
+    return normalise_activity(merged, new_id)
+
+
+def _with_stored_values(shift: Record, before: Mapping[str, Record]) -> Record:
+    """Fill in the stored values that a submitted shift and its roles omit.
+
+    These are ``origin`` (the id of the original in a weekly series) and ``gives`` (the credit
+    type).
+    """
+    old_shift = before.get(shift.get("shift_id", ""), {"roles": ()})
+    stored = {
+        role["role_id"]: {"gives": role_credits.get_credit_type(role), "origin": role.get("origin")}
+        for role in old_shift["roles"]
+    }
+    roles = [{**stored.get(role.get("role_id"), {}), **role} for role in shift["roles"]]
+    return {"origin": old_shift.get("origin"), **shift, "roles": roles}
+
+
+def _check_ids_exist(shift: Record, before: Mapping[str, Shift], field: str) -> None:
+    shift_id = shift.get("shift_id")
+    if shift_id is not None and shift_id not in before:
+        raise UnknownShift(field=f"{field}.shift_id")
+    role_ids = {role["role_id"] for role in before[shift_id]["roles"]} if shift_id else set()
+    for index, role in enumerate(shift["roles"]):
+        if role.get("role_id") is not None and role["role_id"] not in role_ids:
+            raise UnknownShift(field=f"{field}.roles.{index}.role_id")
+
+
+def move_sign_up_window(old: Activity, new: Activity, now: datetime) -> ActivityChanges:
+    """Move the sign-up window with a rescheduled activity, unless the edit sets the window itself.
+
+    If the activity is postponed, the window closes later by the same amount; if it is brought
+    forward, the window opens earlier. Otherwise nobody could sign up for the new date.
+    """
+    if old["status"] != "published" or not (old["starts_at"] and new["starts_at"]):
+        return {}
+    offset = new["starts_at"] - old["starts_at"]
+    opens, closes = old["opens_at"], old["closes_at"]
+    if offset > timedelta(0) and closes and new["closes_at"] == closes:
+        return {"closes_at": closes + offset}
+    if offset < timedelta(0) and opens and new["opens_at"] == opens and opens > now:
+        return {"opens_at": opens + offset}
+    return {}
+
+
+def check_change(
+    old: Activity, new: Activity, counters: Mapping[str, Record], now: datetime
+) -> list[str]:
+    """Validate an edit to a published activity and return the names of the changed fields.
+
+    ``counters`` is keyed by "shift_id:role_id".
+
+    Raises NotComplete, NoShifts, Fixed, ShiftInUse, InThePast, PlacesTaken.
+    """
+    check_complete(new)
+    for name in ("mode", "organisation_id"):
+        if old[name] != new[name]:
+            raise Fixed(field=name)
+    _check_times(old, new, now)
+    _check_credit_types(old, new)
+    check_places(new, counters)
+    return [name for name in FIELDS_BY_NAME if old.get(name) != new.get(name)]
+
+
+def removed_counter_ids(new: Activity, counters: Mapping[str, Record]) -> list[str]:
+    """Return the ids of the counters whose shift or role is missing from ``new``."""
+    return sorted(set(counters) - set(_roles_by_counter(new)))
+
+
+def _check_times(old: Activity, new: Activity, now: datetime) -> None:
+    """Raise InThePast if a start or end time moves from or into the past."""
+    before = {shift["shift_id"]: shift for shift in old["shifts"]}
+    for index, shift in enumerate(new["shifts"]):
+        old_shift = before.get(shift["shift_id"])
+        for name in ("start", "end"):
+            if old_shift is None or old_shift[name] != shift[name]:
+                moments = [shift[name]] if old_shift is None else [shift[name], old_shift[name]]
+                if min(moments) <= now:
+                    raise InThePast(field=f"shifts.{index}.{name}")
+
+
+def _check_credit_types(old: Activity, new: Activity) -> None:
+    """Raise Fixed if a role's credit type (service, training or none) changes."""
+    old_credit_types = {
+        key: role_credits.get_credit_type(role) for key, (_, role) in _roles_by_counter(old).items()
+    }
+    for key, (field, role) in _roles_by_counter(new).items():
+        if old_credit_types.get(
+            key, role_credits.get_credit_type(role)
+        ) != role_credits.get_credit_type(role):
+            raise Fixed(field=f"{field}.gives")
+
+
+def check_places(new: Activity, counters: Mapping[str, Record]) -> None:
+    """Check the new capacities against existing sign-ups. Raises ShiftInUse, PlacesTaken."""
+    roles = _roles_by_counter(new)
+    for place_id, counter in counters.items():
+        if place_id not in roles and count_active_sign_ups(counter):
+            raise ShiftInUse(field="shifts")
+    for place_id, (field, role) in roles.items():
+        counter = counters.get(place_id, {"taken": 0, "places": 0})
+        taken = counter["taken"]
+        if role["places"] < min(taken, counter["places"]):
+            raise PlacesTaken(field=f"{field}.places", role=role["name"], taken=taken)
+
+
+def _roles_by_counter(activity: Activity) -> dict[str, tuple[str, Role]]:
+    """Map each counter id to the role's input field path and the role."""
+    return {
+        counter_id(shift["shift_id"], role["role_id"]): (
+            f"shifts.{shift_index}.roles.{role_index}",
+            role,
+        )
+        for shift_index, shift in enumerate(activity["shifts"])
+        for role_index, role in enumerate(shift["roles"])
+    }

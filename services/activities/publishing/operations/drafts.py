@@ -1,0 +1,231 @@
+"""Create a draft activity, from scratch or as a copy, or delete it.
+
+Only organisers can see drafts, so nobody is notified.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from typing import Any
+
+from pymongo.errors import DuplicateKeyError
+
+from services.activities.context import Context
+from services.activities.programme.domain import case_links, lifecycle, validation
+from services.activities.programme.domain.not_found import NoSuchActivity
+from services.activities.programme.domain.records import Activity, GeoPoint
+from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.programme.store.search import title_search_keys
+from services.activities.store import Store
+from shared.auth import Identity
+from shared.context import command_key
+from shared.contracts.activity_fields import with_defaults
+from shared.ids import command_id, new_id
+from shared.refusal import Changed, Invalid, NotYet
+
+
+class OrganisationNotYet(NotYet):
+    """Raised when the caller's organisation has not been replicated to this service yet."""
+
+    zh = "组织信息正在同步，请稍后重试。"
+    en = "The organisation is still being set up. Try again in a moment."
+
+
+class UnknownOrganisation(Invalid):
+    zh = "没有这个组织，或该组织已撤销。"
+    en = "This organisation does not exist or is closed."
+
+
+class UnknownPerson(Invalid):
+    zh = "您管理的组织中没有这位志愿者。"
+    en = "This volunteer is not in any organisation you manage."
+
+
+class UnknownTeam(Invalid):
+    zh = "没有这支志愿服务队，或已解散。"
+    en = "This team does not exist or has been dissolved."
+
+
+@dataclass(frozen=True, slots=True)
+class DraftActivity:
+    """A request to create a draft. ``fields`` needs at least title, kind and organisation_id.
+
+    ``point`` is {latitude, longitude}, or GeoJSON if taken from the ``copied`` activity. Shifts are
+    [{start, end, roles: [{name, places}]}]. ``key`` presets the draft's id, and ``series`` is the
+    id of its weekly series.
+    """
+
+    fields: Mapping[str, Any]
+    by: Identity
+    copied: Activity | None = None
+    key: str | None = None
+    series: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class CopyActivity:
+    activity_id: str
+    by: Identity
+
+
+def draft_activity(message: DraftActivity, *, context: Context) -> Activity:
+    """Create and return a draft. A retry returns the original.
+
+    Raises OutOfScope, the validation errors in ``domain.drafting`` and the Unknown… errors.
+    """
+    return _insert(with_draft_defaults(message, context), context=context)
+
+
+def with_draft_defaults(message: DraftActivity, context: Context) -> DraftActivity:
+    """Fill in default values and the venue's address and coordinates."""
+    fields = with_defaults(
+        {
+            "person_in_charge_id": message.by.volunteer_id,
+            "withdrawal_minutes": context.settings.withdrawal_minutes,
+            **message.fields,
+        }
+    )
+    fields = with_venue_details(fields, {}, context.store)
+    if fields["point"] and "latitude" in fields["point"]:
+        fields["point"] = as_point(fields["point"])
+    return replace(message, fields=fields)
+
+
+def copy_activity(message: CopyActivity, *, context: Context) -> Activity:
+    """Duplicate an activity as a new draft. Raises NoSuchActivity, OutOfScope."""
+    old = context.store.activities.get(message.activity_id)
+    if old is None:
+        raise NoSuchActivity()
+    message.by.must_reach("organiser", old["organisation_path"])
+    draft = DraftActivity(validation.fields_for_copy(old), message.by, copied=old)
+    return _insert(draft, context=context)
+
+
+def build_draft(message: DraftActivity, context: Context) -> Activity:
+    """Validate complete fields and build the record. Raises the errors of draft_activity."""
+    fields, by, copied = message.fields, message.by, message.copied
+    path = organisation_path(fields["organisation_id"], by, context.store)
+    by.must_reach("organiser", path)
+    check_references(fields, by, context.store, before=copied)
+    activity = validation.normalise_activity(fields, new_id)
+    validation.validate_activity(
+        activity, context.settings.longest_shift_hours, context.settings.location_people
+    )
+    activity |= {
+        "_id": message.key or command_id(),
+        "status": "draft",
+        "organisation_path": path,
+        "search": title_search_keys(activity["title"]),
+        "reason": None,
+        "copied_from": copied["_id"] if copied else None,
+        "created_by": by.volunteer_id,
+        "created_at": context.clock(),
+        "published_at": None,
+        "ended_at": None,
+        "revision": 1,
+    }
+    if message.key:
+        activity["drafted_under"] = command_key.get()
+    if copied and "sign_up_form" in copied:
+        activity["sign_up_form"] = copied["sign_up_form"]
+    if message.series:
+        activity |= {"series": message.series, "exceptions": []}
+    return activity
+
+
+def _insert(message: DraftActivity, *, context: Context) -> Activity:
+    activity = build_draft(message, context)
+    try:
+        context.store.activities.insert(activity)
+    except DuplicateKeyError:
+        return context.store.activities.get(activity["_id"]) or activity
+    return activity
+
+
+def with_venue_details(fields: Mapping[str, Any], before: Activity, store: Store) -> dict[str, Any]:
+    """Return the fields with the venue's details applied, if the venue has changed."""
+    place_id: str | None = fields.get("place_id")
+    has_changed = place_id != before.get("place_id")
+    venue = store.copies.case(place_id) if place_id and has_changed else None
+    return case_links.apply_venue(venue, fields, before) if venue else dict(fields)
+
+
+def as_point(coordinates: Mapping[str, float] | None) -> GeoPoint | None:
+    """Convert latitude and longitude to a GeoJSON point."""
+    if coordinates is None:
+        return None
+    return {"type": "Point", "coordinates": [coordinates["longitude"], coordinates["latitude"]]}
+
+
+def organisation_path(organisation_id: str, by: Identity, store: Store) -> str:
+    """Return an active organisation's path. Raises OrganisationNotYet, UnknownOrganisation."""
+    organisation = store.copies.organisation(organisation_id)
+    if organisation is None and any(
+        f"/{organisation_id}/" in path for path in by.paths("organiser")
+    ):
+        raise OrganisationNotYet()
+    if organisation is None or organisation["status"] != "active":
+        raise UnknownOrganisation(field="organisation_id")
+    path: str = organisation["path"]
+    return path
+
+
+def check_references(
+    fields: Mapping[str, Any], by: Identity, store: Store, *, before: Activity | None
+) -> None:
+    """Validate the person in charge, teams, plan items, projects and venue.
+
+    The person in charge must be the caller, within the caller's scope, or unchanged, because their
+    name and phone are shown to volunteers.
+
+    Raises UnknownPerson, UnknownTeam, UnknownCase.
+    """
+    person_id = fields["person_in_charge_id"]
+    if person_id not in (by.volunteer_id, before and before["person_in_charge_id"]):
+        volunteer = store.people.get(person_id)
+        if (
+            volunteer is None
+            or volunteer["status"] != "active"
+            or not by.reaches("organiser", volunteer["organisation_path"])
+        ):
+            raise UnknownPerson(field="person_in_charge_id")
+    teams = store.copies.teams(fields["team_ids"])
+    for index, team_id in enumerate(fields["team_ids"]):
+        if team_id not in teams or teams[team_id]["status"] != "active":
+            raise UnknownTeam(field=f"team_ids.{index}")
+    _check_cases(fields, by, store, before or {})
+
+
+def _check_cases(fields: Mapping[str, Any], by: Identity, store: Store, before: Activity) -> None:
+    """Validate new links only; existing ones may point to closed cases. Raises UnknownCase."""
+    ids_by_field = {
+        f"belongs_to.{index}": case_id
+        for index, case_id in enumerate(fields.get("belongs_to") or ())
+    }
+    if fields.get("place_id"):
+        ids_by_field["place_id"] = fields["place_id"]
+    existing_ids = {*before.get("belongs_to", ()), before.get("place_id")}
+    cases = store.copies.cases(
+        case_id for case_id in ids_by_field.values() if case_id not in existing_ids
+    )
+    for field, case_id in ids_by_field.items():
+        kinds = [case_links.PLACE] if field == "place_id" else [case_links.TASK, case_links.PROJECT]
+        if case_id not in existing_ids:
+            case_links.check_case(cases.get(case_id), kinds, by.paths("organiser"), field)
+
+
+@dataclass(frozen=True, slots=True)
+class DiscardDraft:
+    activity_id: str
+    by: Identity
+
+
+def discard_draft(message: DiscardDraft, *, store: Store) -> str:
+    """Delete the draft and return its title.
+
+    Raises NoSuchActivity, OutOfScope, WrongStatus, and Changed after a concurrent edit.
+    """
+    draft = get_activity_in_scope(message.activity_id, message.by, store)
+    lifecycle.check_status(draft, "draft")
+    if not store.activities.discard(draft):
+        raise Changed()
+    return str(draft["title"])

@@ -1,0 +1,184 @@
+"""Edit an activity, or undo its last edit or cancellation.
+
+Once an activity is published, edits must respect existing sign-ups.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.programme.domain import lifecycle, payloads, validation, weekly_series
+from services.activities.programme.domain.records import Activity, ActivityChanges, select_fields
+from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.programme.store.search import title_search_keys
+from services.activities.publishing.domain import edit_rules
+from services.activities.publishing.operations.drafts import (
+    as_point,
+    check_references,
+    organisation_path,
+    with_venue_details,
+)
+from services.activities.publishing.operations.organisation_closure import check_organisation_open
+from services.activities.sign_ups.domain import rules
+from services.activities.store import Store
+from shared.auth import Identity
+from shared.contracts.activities import ActivityChanged
+from shared.contracts.activity_fields import FIELDS_BY_NAME
+from shared.ids import new_id
+from shared.refusal import Changed
+from shared.storage.outbox import OutboxEntry, outbox_entry
+from shared.storage.repeats import is_retry
+
+NO_EVENTS: list[OutboxEntry] = []
+
+
+@dataclass(frozen=True, slots=True)
+class ChangeActivity:
+    """An edit: the ``fields`` to change and the expected ``revision``, for optimistic locking."""
+
+    activity_id: str
+    revision: int
+    fields: Mapping[str, Any]
+    by: Identity
+
+
+def change_activity(message: ChangeActivity, *, context: Context) -> Activity:
+    """Save the edit and return the activity. An event handler then updates the sign-ups.
+
+    Raises Changed, NoSuchActivity, OutOfScope, WrongStatus and validation errors.
+    """
+    return context.store.transaction(lambda session: apply_change(message, context, session))
+
+
+def apply_change(
+    message: ChangeActivity, context: Context, session: ClientSession, *, whole_series: bool = False
+) -> Activity:
+    """Change an activity in an open transaction. Refusals are raised before any write."""
+    now, settings = context.clock(), context.settings
+    old = get_activity_in_scope(message.activity_id, message.by, context.store, session)
+    if is_retry(old):
+        return old
+    new = validate_edit(old, message, context)
+    if "exceptions" in old:
+        new["exceptions"] = weekly_series.exceptions_after(old, new, whole_series=whole_series)
+    if old["status"] == "draft":
+        changes, events = _changed_fields(old, new), NO_EVENTS
+    else:
+        changes, events = _apply_published_edit(old, new, context.store, now, session)
+    if not changes:
+        return old
+    if old["status"] == "published":
+        changes |= lifecycle.undo_snapshot(old, changes, now, settings.take_back_minutes)
+    if whole_series:
+        edited = changes.keys() & old.keys() & {*FIELDS_BY_NAME, "starts_at"}
+        changes["before_series_edit"] = select_fields(old, edited)
+    if not context.store.activities.save(old, changes, events, session):
+        raise Changed()
+    return {**old, **changes, "revision": old["revision"] + 1}
+
+
+def validate_edit(old: Activity, message: ChangeActivity, context: Context) -> Activity:
+    """Return the activity as it would be saved. Raises Changed, WrongStatus and field refusals."""
+    if old["revision"] != message.revision:
+        raise Changed()
+    lifecycle.check_status(old, "draft", "published")
+    new = merge_edit(old, message, context.store)
+    new |= edit_rules.move_sign_up_window(old, new, context.clock())
+    check_organisation_open(new, context)
+    validation.validate_activity(
+        new, context.settings.longest_shift_hours, context.settings.location_people
+    )
+    return new
+
+
+def merge_edit(old: Activity, message: ChangeActivity, store: Store) -> Activity:
+    """Return ``old`` with the edit applied, checking any records that it refers to."""
+    fields = with_venue_details(message.fields, old, store)
+    if "point" in fields:
+        fields["point"] = as_point(fields["point"])
+    if fields.get("organisation_id", old["organisation_id"]) != old["organisation_id"]:
+        path = organisation_path(fields["organisation_id"], message.by, store)
+        message.by.must_reach("organiser", path)
+        fields |= {"organisation_path": path, "handed_over_from": None}
+    if "title" in fields:
+        fields["search"] = title_search_keys(fields["title"])
+    if fields.get("person_in_charge_id", old["person_in_charge_id"]) != old["person_in_charge_id"]:
+        fields["in_charge_gone"] = False
+    new = edit_rules.merge(old, fields, new_id)
+    if {"person_in_charge_id", "team_ids", "belongs_to", "place_id"} & set(fields):
+        check_references(new, message.by, store, before=old)
+    return new
+
+
+def _apply_published_edit(
+    old: Activity, new: Activity, store: Store, now: datetime, session: ClientSession
+) -> tuple[ActivityChanges, list[OutboxEntry]]:
+    """Update a published activity's capacity counters; return the changes and events to save."""
+    counters = store.places.get_for_activity(old["_id"], session)
+    names = edit_rules.check_change(old, new, counters, now)
+    changes = _changed_fields(old, new)
+    if not changes:
+        return {}, []
+    new = {**new, "revision": old["revision"] + 1}
+    store.places.set_places(new, new["revision"], session)
+    store.places.remove(edit_rules.removed_counter_ids(new, counters), session)
+    data = payloads.activity_data(new, changes=names)
+    return changes, [outbox_entry(ActivityChanged, old["_id"], data, at=now)]
+
+
+def _changed_fields(old: Activity, new: Activity) -> ActivityChanges:
+    return select_fields(new, (name for name, value in new.items() if old.get(name) != value))
+
+
+@dataclass(frozen=True, slots=True)
+class UndoLastEdit:
+    activity_id: str
+    by: Identity
+
+
+def undo_last_edit(message: UndoLastEdit, *, context: Context) -> Activity:
+    """Restore and return the activity.
+
+    Places are reserved immediately; an event handler then restores the sign-ups. Raises
+    NothingToTakeBack if no edit can be undone, ShiftInUse or PlacesTaken if the earlier shifts
+    cannot hold the current sign-ups, Changed on a concurrent edit, and NoSuchActivity, OutOfScope.
+    """
+
+    def work(session: ClientSession) -> Activity:
+        now = context.clock()
+        activity = get_activity_in_scope(message.activity_id, message.by, context.store, session)
+        if is_retry(activity):
+            return activity
+        before = lifecycle.fields_before(activity, now, context.settings.take_back_minutes)
+        counters = context.store.places.get_for_activity(activity["_id"], session)
+        booked_shift_ids = {
+            counter["shift_id"]
+            for counter in counters.values()
+            if rules.count_active_sign_ups(counter)
+        }
+        fields = lifecycle.cancel_added_shifts(before, activity, booked_shift_ids, now)
+        changes: ActivityChanges = {**fields, "before": None}
+        restored: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
+        check_organisation_open(restored, context)
+        edit_rules.check_places(restored, counters)
+        names = [name for name in ("status", *FIELDS_BY_NAME) if name in fields]
+        event = outbox_entry(
+            ActivityChanged,
+            activity["_id"],
+            payloads.activity_data(restored, changes=names),
+            at=now,
+        )
+        if not context.store.activities.save(activity, changes, [event], session):
+            raise Changed()
+        context.store.places.set_places(restored, restored["revision"], session)
+        context.store.places.remove(edit_rules.removed_counter_ids(restored, counters), session)
+        context.store.places.set_counts(
+            activity["_id"], context.store.sign_up_sync.counts(restored, session), session
+        )
+        return restored
+
+    return context.store.transaction(work)

@@ -1,0 +1,97 @@
+"""Cancel the upcoming activities of closed organisations, and restore them on reopening.
+
+After a merger, those that have not started pass to the successor instead, and the rest carry on.
+Sign-ups follow through the usual events, which notify everyone affected.
+"""
+
+from collections.abc import Iterable
+from functools import partial
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.programme.domain import payloads
+from services.activities.programme.domain.records import Activity, ActivityChanges
+from services.activities.publishing.domain import organisation_closure
+from services.activities.sign_ups.domain.eligibility import OrganisationClosed
+from shared.contracts.activities import ActivityCancelled, ActivityChanged
+from shared.refusal import Changed
+from shared.storage.mongo import Document
+from shared.storage.outbox import outbox_entry
+
+
+def follow_closures(organisation_ids: Iterable[str] | None = None, *, context: Context) -> None:
+    """Bring the activities of these organisations, or of all, in line with their status."""
+    store = context.store
+    merged_ids = store.copies.merged_ids()
+    for activity_id in store.activities.ids_to_hand_over(merged_ids, context.clock()):
+        store.transaction(partial(_hand_over, activity_id, context))
+    # A merger also affects the activities of other organisations than those that changed.
+    activities = store.activities.unfinished(
+        context.clock(), None if merged_ids else organisation_ids
+    )
+    owner_ids = {activity["organisation_id"] for activity in activities}
+    organisations: dict[str, Document | None] = {**store.copies.organisations(owner_ids)}
+    organisations |= {key: store.copies.final_successor(key) for key in owner_ids & {*merged_ids}}
+    for activity in activities:
+        if _is_closed(organisations.get(activity["organisation_id"])) != bool(
+            activity.get("by_closure")
+        ):
+            store.transaction(partial(_cancel_or_restore, activity["_id"], context))
+
+
+def check_organisation_open(activity: Activity, context: Context) -> None:
+    """Raise OrganisationClosed if the activity, as it would be saved, recruits for a closed one."""
+    organisation = context.store.copies.final_successor(activity["organisation_id"])
+    if _is_closed(organisation) and organisation_closure.is_recruiting(activity, context.clock()):
+        raise OrganisationClosed()
+
+
+def _is_closed(organisation: Document | None) -> bool:
+    return organisation is not None and organisation["status"] == "closed"
+
+
+def _hand_over(activity_id: str, context: Context, session: ClientSession) -> None:
+    """Give the activity to its organisation's successor, or back after a revoked merger."""
+    old = context.store.activities.require(activity_id, session)
+    origin = old.get("handed_over_from") or old["organisation_id"]
+    owner = context.store.copies.final_successor(origin)
+    if owner is None or owner["_id"] == old["organisation_id"]:
+        return
+    changes: ActivityChanges = {
+        "organisation_id": owner["_id"],
+        "organisation_path": owner["path"],
+        "handed_over_from": None if owner["_id"] == origin else origin,
+    }
+    new: Activity = {**old, **changes, "revision": old["revision"] + 1}
+    events = []
+    if old["status"] == "published":
+        data = payloads.activity_data(new, changes=["organisation_id"])
+        events.append(outbox_entry(ActivityChanged, activity_id, data, at=context.clock()))
+    if not context.store.activities.save(old, changes, events, session):
+        raise Changed()
+
+
+def _cancel_or_restore(activity_id: str, context: Context, session: ClientSession) -> None:
+    store, now = context.store, context.clock()
+    old = store.activities.require(activity_id, session)
+    is_closed = _is_closed(store.copies.final_successor(old["organisation_id"]))
+    changes = (
+        organisation_closure.cancellation(old, now)
+        if is_closed
+        else organisation_closure.restoration(old, now)
+    )
+    if not changes:
+        return
+    new: Activity = {**old, **changes, "revision": old["revision"] + 1}
+    if is_closed:
+        data = payloads.activity_data(new, reason=organisation_closure.REASON)
+    else:
+        data = payloads.activity_data(new, changes=["status"])
+    event = outbox_entry(
+        ActivityCancelled if is_closed else ActivityChanged, activity_id, data, at=now
+    )
+    if not store.activities.save(old, changes, [event], session):
+        raise Changed()
+    store.places.set_places(new, new["revision"], session)
+    store.places.set_counts(activity_id, store.sign_up_sync.counts(new, session), session)

@@ -1,0 +1,63 @@
+"""Link an activity, even a past one, to the plan items and projects it counts towards.
+
+Each date of a recurring activity is linked to the items of that year's work plan.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+
+from services.activities.context import Context
+from services.activities.programme.domain import lifecycle, payloads
+from services.activities.programme.domain.case_links import TASK
+from services.activities.programme.domain.records import Activity, ActivityChanges
+from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.programme.operations.retries import retry_on_conflict
+from services.activities.publishing.operations.drafts import check_references
+from shared.auth import Identity
+from shared.contracts.activities import ActivityChanged
+from shared.refusal import Changed
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
+
+
+@dataclass(frozen=True, slots=True)
+class AssignActivity:
+    """A request to replace an activity's plan items and projects with ``belongs_to``."""
+
+    activity_id: str
+    belongs_to: Sequence[str]
+    by: Identity
+
+
+@retry_on_conflict
+def assign_activity(message: AssignActivity, *, context: Context) -> Activity:
+    """Replace the links and return the activity.
+
+    Raises UnknownCase if a plan item or project is unavailable, and NoSuchActivity, OutOfScope,
+    WrongStatus.
+    """
+    old = get_activity_in_scope(message.activity_id, message.by, context.store)
+    if is_retry(old):
+        return old
+    lifecycle.check_status(old, "published", "ended", "closed")
+    changes: ActivityChanges = {"belongs_to": [*dict.fromkeys(message.belongs_to)]}
+    new: Activity = {**old, **changes, "revision": old["revision"] + 1}
+    check_references(new, message.by, context.store, before=old)
+    data = payloads.activity_data(new, changes=["belongs_to"])
+    event = outbox_entry(ActivityChanged, old["_id"], data, at=context.clock())
+    if not context.store.activities.save(old, changes, [event]):
+        raise Changed()
+    return new
+
+
+def links_for_date(case_ids: Sequence[str], starts_at: datetime, context: Context) -> list[str]:
+    """Replace earlier years' plan items with those of the same title in the date's year.
+
+    An item without such a match is dropped, which lists the date as unassigned.
+    """
+    copies, year = context.store.copies, starts_at.astimezone(context.zone).year
+    cases = copies.cases(case_ids)
+    outdated = [key for key, case in cases.items() if case["kind"] == TASK and case["year"] < year]
+    current = [key for key in case_ids if key not in outdated]
+    return [*dict.fromkeys([*current, *copies.open_case_ids_for_year(year, outdated)])]

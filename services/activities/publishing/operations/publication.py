@@ -1,0 +1,106 @@
+"""Publish a draft activity so that volunteers can see it and sign up.
+
+When a draft is saved and published in one command, the publication rules are checked before saving,
+so a rejected form leaves no stray draft.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.programme.domain import lifecycle, payloads, validation
+from services.activities.programme.domain.records import Activity, ActivityChanges
+from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.publishing.domain import edit_rules
+from services.activities.publishing.operations.drafts import DraftActivity, draft_activity
+from services.activities.publishing.operations.editing import ChangeActivity, change_activity
+from services.activities.publishing.operations.organisation_closure import check_organisation_open
+from shared.auth import Identity
+from shared.context import command_key
+from shared.contracts.activities import ActivityPublished
+from shared.contracts.activity_fields import with_defaults
+from shared.ids import id_from, new_id
+from shared.refusal import Changed
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
+
+
+@dataclass(frozen=True, slots=True)
+class PublishActivity:
+    activity_id: str
+    by: Identity
+
+
+def publish_activity(message: PublishActivity, *, context: Context) -> Activity:
+    """Publish the activity, create each role's capacity counter and return the activity.
+
+    Raises NoSuchActivity, OutOfScope, WrongStatus, NotComplete, NoShifts, InThePast, Changed.
+    """
+
+    def work(session: ClientSession) -> Activity:
+        now = context.clock()
+        activity = get_activity_in_scope(message.activity_id, message.by, context.store, session)
+        if is_retry(activity):
+            return activity
+        lifecycle.check_publishable(activity, now)
+        validation.validate_activity(
+            activity, context.settings.longest_shift_hours, context.settings.location_people
+        )
+        changes: ActivityChanges = {"status": "published", "published_at": now}
+        published: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
+        check_organisation_open(published, context)
+        event = outbox_entry(
+            ActivityPublished, activity["_id"], payloads.activity_data(published), at=now
+        )
+        if not context.store.activities.save(activity, changes, [event], session):
+            raise Changed()
+        context.store.places.set_places(published, published["revision"], session)
+        return published
+
+    return context.store.transaction(work)
+
+
+@dataclass(frozen=True, slots=True)
+class PublishDraft:
+    """A request to save and publish an activity.
+
+    ``fields`` is as in DraftActivity or ChangeActivity. ``activity_id`` and ``revision`` identify
+    an existing draft. ``copied`` is the activity it was copied from, if any.
+    """
+
+    fields: Mapping[str, Any]
+    by: Identity
+    activity_id: str | None = None
+    revision: int = 0
+    copied: Activity | None = None
+
+
+def publish_draft(message: PublishDraft, *, context: Context) -> Activity:
+    """Return the published activity. Raises the errors of drafting, editing and publishing."""
+    if message.activity_id is None:
+        draft = validation.normalise_activity(with_defaults(message.fields), new_id)
+        lifecycle.check_publishable(draft | {"status": "draft"}, context.clock())
+        draft = draft_activity(
+            DraftActivity(message.fields, message.by, message.copied), context=context
+        )
+    else:
+        old = get_activity_in_scope(message.activity_id, message.by, context.store)
+        if old["status"] == "draft":
+            fields = dict(message.fields)
+            lifecycle.check_publishable(edit_rules.merge(old, fields, new_id), context.clock())
+        change = ChangeActivity(message.activity_id, message.revision, message.fields, message.by)
+        draft = change_activity(change, context=context)
+    return _publish(draft, message, context)
+
+
+def _publish(draft: Activity, message: PublishDraft, context: Context) -> Activity:
+    """Publish under a derived idempotency key, because the save has used the command's own."""
+    key = command_key.get()
+    token = command_key.set(id_from(key, "publish") if key else "")
+    try:
+        return publish_activity(PublishActivity(draft["_id"], message.by), context=context)
+    finally:
+        command_key.reset(token)

@@ -1,0 +1,148 @@
+"""The page for editing an activity, which previews who is affected before saving."""
+
+from datetime import tzinfo
+from typing import Any
+
+from flask import Response
+
+from services.activities.context import Context
+from services.activities.programme.api import ActivityFields
+from services.activities.programme.domain import lifecycle
+from services.activities.programme.domain.records import Activity
+from services.activities.programme.views import get_managed_activity
+from services.activities.publishing.operations.edit_preview import preview_activity_edit
+from services.activities.publishing.operations.editing import (
+    ChangeActivity,
+    change_activity,
+    validate_edit,
+)
+from services.activities.publishing.operations.publication import PublishDraft, publish_draft
+from services.activities.publishing.operations.series import WeekOutcome, change_series
+from services.activities.publishing.pages import form
+from services.activities.publishing.pages.form import (
+    ActivityEditForm,
+    ActivityForm,
+    map_errors_to_rows,
+    renumber_rows,
+)
+from services.activities.publishing.pages.publish import (
+    complete_fields,
+    flag_blank_fields,
+    render_form,
+)
+from services.activities.publishing.pages.series import summarise_weeks
+from shared.json_types import JsonDict
+from shared.pages import Pages, done
+from shared.pages.form_data import flatten_record, form_to_json
+from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
+
+_MAX_DATES = 6  # the notice travels in a cookie
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("editing", __name__, url_prefix="/organise")
+
+    @routes.route("/<string:activity_id>/edit", methods=["GET", "POST"])
+    @allow("organiser")
+    def edit_activity(activity_id: str) -> Any:
+        lock_for_edit(activity_id)
+        store, caller = context.store, current()
+        activity = get_managed_activity(activity_id, caller, store=store)
+        caller.must_reach("organiser", activity["organisation_path"])
+        lifecycle.check_status(activity, "draft", "published")
+        form = ActivityEditForm(_initial_values(activity, context), record=activity)
+        if (
+            form.sent
+            and not form.apply_row_action()
+            and form.attempt(lambda: _save_changes(form, activity, context))
+            and not form.effects
+        ):
+            return _redirect_after_save(form.result, activity, context.zone)
+        return render_form(form, activity, None, context)
+
+    return routes
+
+
+def _redirect_after_save(weeks: list[WeekOutcome], before: Activity, zone: tzinfo) -> Response:
+    """Redirect with a confirmation. ``weeks``: the outcomes for this and any later weeks."""
+    activity = weeks[0].activity or before
+    url = f"/organise/{activity['_id']}"
+    if len(weeks) > 1:
+        zh, en = summarise_weeks(weeks)
+        zh, en = (
+            f"已修改{zh}，报名者会收到通知。",
+            f"Updated: {en}. Affected volunteers will be notified.",
+        )
+        if dates := _format_dates([week for week in weeks if week.kept], zone):
+            zh += f"以下日期单独调整过的内容保持不变：{dates}。"
+            en += f" Settings made for a single week were kept on: {dates}."
+        if dates := _format_dates([week for week in weeks if week.refusal], zone):
+            refusal = next(week.refusal for week in weeks if week.refusal)
+            zh += f"未能修改：{dates}。{refusal.text('zh')}"
+            en += f" Not changed: {dates}. {refusal.text('en')}"
+        return done(url, zh, en)
+    if activity["status"] == "published" and before["status"] == "draft":
+        return done(url, "已发布，可以报名了。", "Published. Volunteers can now sign up.")
+    if activity["status"] == "draft":
+        return done(url, "草稿已保存。", "Draft saved.")
+    return done(
+        url,
+        "已修改，报名者会收到通知。",
+        "Changes saved. Affected volunteers will be notified.",
+    )
+
+
+def _format_dates(weeks: list[WeekOutcome], zone: tzinfo) -> str:
+    dates = ", ".join(f"{week.starts_at.astimezone(zone):%Y-%m-%d}" for week in weeks[:_MAX_DATES])
+    return f"{dates} (+{len(weeks) - _MAX_DATES})" if len(weeks) > _MAX_DATES else dates
+
+
+def _save_changes(form: ActivityForm, activity: Activity, context: Context) -> Any:
+    schema = ActivityFields()
+    loaded = schema.load(form_to_json(schema, form.form_data()))
+    fields = complete_fields(form, loaded, activity, context)
+    fields.setdefault("shifts", [])
+    key, revision, by = activity["_id"], activity["revision"], current()
+    with map_errors_to_rows(fields["shifts"], activity["shifts"]):
+        change = ChangeActivity(key, revision, fields, by)
+        if _needs_confirmation(form, change, context):
+            return None
+        if form.step == "publish" and activity["status"] == "draft":
+            return _publish(form, activity, change, context)
+        if form.ticked("following"):
+            return change_series(change, context=context)
+        return [WeekOutcome(None, "done", change_activity(change, context=context))]
+
+
+def _publish(
+    form: ActivityForm, draft: Activity, change: ChangeActivity, context: Context
+) -> list[WeekOutcome]:
+    """Publish the edited draft. Later weeks get the edit if asked, and keep their status."""
+    flag_blank_fields(form, {**draft, **change.fields})
+    fields, later = change.fields, list[WeekOutcome]()
+    if form.ticked("following"):
+        lifecycle.check_publishable(validate_edit(draft, change, context), context.clock())
+        first, *later = change_series(change, context=context)
+        fields, draft = {}, first.activity or draft
+    message = PublishDraft(fields, change.by, draft["_id"], draft["revision"])
+    return [WeekOutcome(None, "done", publish_draft(message, context=context)), *later]
+
+
+def _needs_confirmation(form: ActivityForm, change: ChangeActivity, context: Context) -> bool:
+    """Put the change's effects on the form and return True, unless none need confirming."""
+    effects = preview_activity_edit(change, context=context, whole_series=form.ticked("following"))
+    fingerprint = f"{effects.people}.{effects.overlapping}"
+    if effects.ineligible:
+        fingerprint += f".{effects.ineligible}"
+    if not effects.people or form.value("seen") == fingerprint:
+        return False
+    form.effects, form.first["seen"] = effects, fingerprint
+    return True
+
+
+def _initial_values(activity: Activity, context: Context) -> JsonDict:
+    """Convert an activity to initial form values, omitting cancelled shifts."""
+    active_shifts = [shift for shift in activity["shifts"] if shift["cancelled"] is None]
+    values = form.activity_form_values({**activity, "shifts": active_shifts}, context.store)
+    return renumber_rows(flatten_record(values))

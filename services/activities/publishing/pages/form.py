@@ -1,0 +1,343 @@
+"""The activity form, with its options and initial values.
+
+Shift and role rows can be added and removed without JavaScript. Field names are flat:
+shifts.0.start, shifts.0.roles.1.name. Rows are renumbered without gaps before validation, so that
+each error appears beside the right row.
+"""
+
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from datetime import datetime, timedelta
+from typing import Any
+
+from flask import request
+from werkzeug.datastructures import MultiDict
+
+from services.activities.programme.domain.case_links import PLACE, PROJECT, TASK, case_label
+from services.activities.programme.domain.role_credits import get_credit_type
+from services.activities.programme.views import list_recent
+from services.activities.publishing.operations.edit_preview import Effects
+from services.activities.store import Store
+from shared.auth import Identity
+from shared.contracts.activity_fields import FIELDS
+from shared.pages import Both, EditForm, Form, now, t, zone
+from shared.refusal import Refusal
+from shared.storage.mongo import Document
+
+Values = dict[str, Any]  # strings, or lists of strings for multiple-choice fields
+Rows = list[dict[str, Any]]
+_LOCAL_TIME_FORMAT = "%Y-%m-%dT%H:%M"
+MAX_SHIFTS, MAX_ROLES = 40, 12
+_MULTI_VALUE_FIELDS = ("team_ids", "belongs_to")
+_CONTROL_FIELDS = ("csrf", "command", "form", "do", "boxes", "revision")
+
+Option = tuple[str, str]
+_MAX_OPTIONS = 300
+_DEADLINES = {
+    0: Both("开始前都可以", "Until it starts"),
+    120: Both("开始前2小时", "2 hours before"),
+    720: Both("开始前12小时", "12 hours before"),
+    1440: Both("开始前1天", "1 day before"),
+    2880: Both("开始前2天", "2 days before"),
+    4320: Both("开始前3天", "3 days before"),
+}
+_EDITABLE_FIELDS = {field.name for field in FIELDS if field.kind not in ("person", "other")}
+
+
+class ActivityForm(Form):
+    """The activity form. It displays its own values, as rows can change after submission."""
+
+    def __init__(self, first: Mapping[str, Any], name: str = "") -> None:
+        super().__init__(first, name)
+        self.boxes = request.form.getlist("boxes")
+        self.effects: Effects | None = None
+        self.step = request.form.get("do", "") if self.sent else ""
+        if self.sent:
+            self._show_submitted()
+
+    def _show_submitted(self) -> None:
+        values = {key: value for key, value in self.submitted.items() if key not in _CONTROL_FIELDS}
+        lists = {key: self.submitted.getlist(key) for key in _MULTI_VALUE_FIELDS if key in values}
+        self.first = renumber_rows(values | lists)
+
+    @property
+    def rows(self) -> Rows:
+        """Return the row indexes to display, as [{at: shift index, roles: [role index]}]."""
+        return row_layout(self.first)
+
+    @property
+    def has_collapsed_error(self) -> bool:
+        """Return whether the collapsed section contains an error."""
+        return any(name.partition(".")[0] in _COLLAPSED_FIELDS for name in self.errors)
+
+    def value(self, name: str) -> str:
+        return str(self.first.get(name, ""))
+
+    def list(self, name: str) -> list[str]:
+        return [str(value) for value in self.first.get(name, ())]
+
+    def ticked(self, name: str) -> bool:
+        return bool(self.first.get(name))
+
+    def form_data(self) -> MultiDict[str, str]:
+        """Return the form data to load into a schema."""
+        form_data: MultiDict[str, str] = MultiDict(self.first)
+        for box in self.boxes:
+            form_data.add("boxes", box)
+        return form_data
+
+    def apply_row_action(self) -> bool:
+        """Add or remove a row as the pressed button requests. Return False for other buttons."""
+        action, _, position = self.step.partition(":")
+        change = _ROW_ACTIONS.get(action)
+        if change is None:
+            return False
+        self.first = renumber_rows(change(self.first, position))
+        return True
+
+
+class ActivityEditForm(EditForm, ActivityForm):
+    """The form for editing a stored activity."""
+
+    def attempt(self, action: Callable[[], Any]) -> bool:
+        succeeded = super().attempt(action)
+        if self.has_conflict:
+            self._show_submitted()
+        return succeeded
+
+
+_COLLAPSED_FIELDS = (
+    "mode",
+    "withdrawal_minutes",
+    "opens_at",
+    "closes_at",
+    "minimum_age",
+    "maximum_age",
+    "qualifications",
+    "in_charge",
+    "person_in_charge_id",
+    "point",
+    "check_in",
+    "team_ids",
+    "course",
+)
+
+
+def renumber_rows(form_data: Mapping[str, Any]) -> Values:
+    """Renumber shifts and their roles from 0, without gaps."""
+    renumbered = {key: value for key, value in form_data.items() if not key.startswith("shifts.")}
+    for new, old in enumerate(_row_indexes(form_data, "shifts.")):
+        shift_prefix = f"shifts.{old}."
+        for key, value in form_data.items():
+            if key.startswith(shift_prefix) and not key.startswith(f"{shift_prefix}roles."):
+                renumbered[f"shifts.{new}.{key[len(shift_prefix) :]}"] = value
+        for role, old_role in enumerate(_row_indexes(form_data, f"{shift_prefix}roles.")):
+            prefix = f"{shift_prefix}roles.{old_role}."
+            for key, value in form_data.items():
+                if key.startswith(prefix):
+                    renumbered[f"shifts.{new}.roles.{role}.{key[len(prefix) :]}"] = value
+    return renumbered
+
+
+def row_layout(form_data: Mapping[str, Any]) -> Rows:
+    return [
+        {
+            "at": int(shift),
+            "roles": [int(r) for r in _row_indexes(form_data, f"shifts.{shift}.roles.")],
+        }
+        for shift in _row_indexes(form_data, "shifts.")
+    ]
+
+
+@contextmanager
+def map_errors_to_rows(
+    submitted: Sequence[Mapping[str, Any]], stored: Sequence[Mapping[str, Any]]
+) -> Iterator[None]:
+    """Make errors about a stored shift point to its row in the form.
+
+    Stored shifts are sorted by start and include cancelled ones, which the form omits.
+    """
+    rows: list[tuple[datetime, str, int]] = [
+        (shift["start"], str(shift.get("shift_id") or "~"), index)
+        for index, shift in enumerate(submitted)
+    ]
+    rows += [
+        (shift["start"], shift["shift_id"], -1)
+        for shift in stored
+        if shift["cancelled"] is not None
+    ]
+    order = [index for _, _, index in sorted(rows)]
+    try:
+        yield
+    except Refusal as error:
+        root, _, rest = (error.field or "").partition(".")
+        number, _, rest = rest.partition(".")
+        if root == "shifts" and number.isdigit() and int(number) < len(order):
+            error.field = f"shifts.{order[int(number)]}.{rest}"
+        raise
+
+
+def _row_indexes(form_data: Mapping[str, Any], prefix: str) -> list[str]:
+    """Return the row indexes under a prefix, capped because each row scans the whole form."""
+    segments = {key[len(prefix) :].partition(".")[0] for key in form_data if key.startswith(prefix)}
+    indexes = (
+        segment
+        for segment in segments
+        if segment.isascii() and segment.isdigit() and len(segment) < 6
+    )
+    return sorted(indexes, key=int)[: MAX_SHIFTS + 1]
+
+
+def _add_shift(form_data: Mapping[str, Any], _: str) -> Values:
+    """Append a copy of the last shift, one day later."""
+    rows, values = row_layout(form_data), dict(form_data)
+    if len(rows) >= MAX_SHIFTS:
+        return values
+    new, last = len(rows), len(rows) - 1
+    if not rows:
+        return values | default_shift()
+    for name in ("start", "end"):
+        values[f"shifts.{new}.{name}"] = _day_later(str(form_data.get(f"shifts.{last}.{name}", "")))
+    for role in rows[last]["roles"]:
+        for name in ("name", "places", "gives"):
+            old = f"shifts.{last}.roles.{role}.{name}"
+            values[f"shifts.{new}.roles.{role}.{name}"] = str(form_data.get(old, ""))
+    return values
+
+
+def _day_later(text: str) -> str:
+    try:
+        return f"{datetime.fromisoformat(text) + timedelta(days=1):{_LOCAL_TIME_FORMAT}}"
+    except (ValueError, OverflowError):
+        return text
+
+
+def default_shift() -> Values:
+    """Return the default shift: next Saturday morning, with one role."""
+    today = now().astimezone(zone())
+    ahead = (5 - today.weekday()) % 7 or 7
+    start = (today + timedelta(days=ahead)).replace(hour=9, minute=0)
+    return {
+        "shifts.0.start": f"{start:{_LOCAL_TIME_FORMAT}}",
+        "shifts.0.end": f"{start + timedelta(hours=2):{_LOCAL_TIME_FORMAT}}",
+        "shifts.0.roles.0.name": t("志愿者", "Volunteer"),
+        "shifts.0.roles.0.places": "10",
+    }
+
+
+def _add_role(form_data: Mapping[str, Any], position: str) -> Values:
+    count = len(_row_indexes(form_data, f"shifts.{position}.roles."))
+    if not position.isdigit() or count >= MAX_ROLES:
+        return dict(form_data)
+    role = f"shifts.{position}.roles.{count}"
+    return {**form_data, f"{role}.name": "", f"{role}.places": ""}
+
+
+def _remove_shift(form_data: Mapping[str, Any], position: str) -> Values:
+    return {k: v for k, v in form_data.items() if not k.startswith(f"shifts.{position}.")}
+
+
+def _remove_role(form_data: Mapping[str, Any], position: str) -> Values:
+    shift, _, role = position.partition(".")
+    prefix = f"shifts.{shift}.roles.{role}."
+    return {k: v for k, v in form_data.items() if not k.startswith(prefix)}
+
+
+_ROW_ACTIONS = {
+    "add_shift": _add_shift,
+    "add_role": _add_role,
+    "remove_shift": _remove_shift,
+    "remove_role": _remove_role,
+}
+_EDITABLE_FIELDS |= {"point", "check_in", "course", "shifts"}
+
+
+def organisation_options(identity: Identity, store: Store) -> list[tuple[str, str]]:
+    """Return (id, name) of the organisations the caller can publish for."""
+    organisations = store.copies.organisations_within(identity.paths("organiser"), _MAX_OPTIONS)
+    return [(row["_id"], row["name"]) for row in organisations]
+
+
+def team_options(identity: Identity, chosen: Sequence[str], store: Store) -> list[tuple[str, str]]:
+    """Return (id, name) of the teams available to the caller, plus any already ``chosen``."""
+    available = store.copies.teams_within(
+        identity.paths("organiser"), identity.volunteer_id, _MAX_OPTIONS
+    )
+    names = {row["_id"]: row["name"] for row in available}
+    others = store.copies.teams([team_id for team_id in chosen if team_id not in names])
+    return [*names.items(), *((key, row["name"]) for key, row in others.items())]
+
+
+def plan_and_project_options(
+    identity: Identity, chosen: Sequence[str], store: Store
+) -> dict[str, list[Option]]:
+    """Return the open or already ``chosen`` plan items and projects, as options by kind.
+
+    Those of the caller's recent activities come first, including the same item in another year.
+    """
+    recent = [
+        key for row in list_recent(identity, store=store) for key in row.get("belongs_to", ())
+    ]
+    used = {
+        (case["organisation_id"], case["title"]) for case in store.copies.cases(recent).values()
+    }
+    paths, selected = identity.paths("organiser"), store.copies.cases(chosen)
+    options = {}
+    for kind in (TASK, PROJECT):
+        rows = store.copies.open_cases(kind, paths, _MAX_OPTIONS)
+        rows += [case for case in selected.values() if case["kind"] == kind and case not in rows]
+        likely = {row["_id"] for row in rows if (row["organisation_id"], row["title"]) in used}
+        options[kind] = sorted(
+            case_options(rows, store), key=lambda option: option[0] not in likely
+        )
+    return options
+
+
+def case_options(rows: Sequence[Document], store: Store) -> list[Option]:
+    """Return (id, title) options. Plan items assigned down share a title, so duplicates include the
+    organisation's name, lowest level first.
+    """
+    title_counts = Counter(map(case_label, rows))
+    units = store.copies.organisations({row["organisation_id"] for row in rows})
+    options = []
+    for row in sorted(rows, key=lambda row: (case_label(row), -len(row["organisation_path"]))):
+        title = case_label(row)
+        unit = (
+            units.get(row["organisation_id"], {}).get("name", "") if title_counts[title] > 1 else ""
+        )
+        options.append((row["_id"], f"{title}（{unit}）" if unit else title))
+    return options
+
+
+def list_venues(identity: Identity, chosen: str, store: Store) -> list[Document]:
+    """Return the venues of the caller's organisations and their parents, plus ``chosen``."""
+    rows = store.copies.open_cases(PLACE, identity.paths("organiser"), _MAX_OPTIONS, below=True)
+    return rows + [venue for venue in store.copies.cases([chosen]).values() if venue not in rows]
+
+
+def deadline_options(chosen: str) -> list[tuple[str, str]]:
+    """Return the standard cancellation deadlines, plus the ``chosen`` one if it is custom."""
+    options = [(str(minutes), str(label)) for minutes, label in _DEADLINES.items()]
+    if chosen.isdecimal() and int(chosen) not in _DEADLINES:
+        options.append((chosen, str(Both(f"开始前{chosen}分钟", f"{chosen} minutes before"))))
+    return options
+
+
+def activity_form_values(activity: Mapping[str, Any], store: Store) -> dict[str, Any]:
+    """Convert an activity to nested form values."""
+    values = {name: value for name, value in activity.items() if name in _EDITABLE_FIELDS}
+    if point := values.pop("point", None):
+        longitude, latitude = point["coordinates"]
+        values["point"] = {"latitude": latitude, "longitude": longitude}
+    values["team_ids"] = list(activity["team_ids"])
+    values["belongs_to"] = list(activity.get("belongs_to", ()))
+    values["qualifications"] = ", ".join(activity["qualifications"])
+    person = store.people.get(activity["person_in_charge_id"])
+    values["in_charge"] = person["number"] if person else ""
+    values["shifts"] = [
+        {name: value for name, value in shift.items() if name != "cancelled"}
+        | {"roles": [{**role, "gives": get_credit_type(role)} for role in shift["roles"]]}
+        for shift in activity["shifts"]
+    ]
+    return values

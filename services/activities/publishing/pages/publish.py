@@ -1,0 +1,205 @@
+"""The page for creating or copying an activity, and helpers shared with the edit page."""
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+
+from flask import Response, request
+
+from services.activities.context import Context
+from services.activities.programme import views as programme_views
+from services.activities.programme.api import NewActivity
+from services.activities.programme.domain import lifecycle, validation, weekly_series
+from services.activities.programme.domain.records import Activity
+from services.activities.programme.operations.series import list_later_weeks
+from services.activities.programme.views import get_managed_activity
+from services.activities.publishing.operations.drafts import (
+    DraftActivity,
+    draft_activity,
+    with_venue_details,
+)
+from services.activities.publishing.operations.publication import PublishDraft, publish_draft
+from services.activities.publishing.pages import form as form_pages
+from services.activities.publishing.pages.form import (
+    ActivityForm,
+    default_shift,
+    map_errors_to_rows,
+)
+from services.activities.settings import ActivitySettings
+from services.activities.sign_ups.domain.roster_rows import UNMET_LABELS
+from services.activities.tour.pages import proposed_activity
+from shared.contracts.activity_fields import CREDIT_TYPES, FIELDS_BY_NAME
+from shared.coordinates import MAPS, MapMissing
+from shared.json_types import JsonDict
+from shared.pages import Pages, done, show, t
+from shared.pages.form_data import form_to_json
+from shared.people.directory import Directory
+from shared.web import allow, current
+from shared.web.problems import language
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("publish", __name__, url_prefix="/organise")
+
+    @routes.route("/new", methods=["GET", "POST"])
+    @allow("organiser")
+    def create_activity() -> Any:
+        copied = _load_copy_source(request.values.get("from", ""), context)
+        form = ActivityForm(_initial_values(copied, context))
+        if (
+            form.sent
+            and not form.apply_row_action()
+            and form.attempt(lambda: _create_activity(form, copied, context))
+        ):
+            return _redirect_after_create(form.result, request.form.get("weeks", "0"))
+        return render_form(form, None, copied, context)
+
+    return routes
+
+
+def _redirect_after_create(activity: Activity, times: str) -> Response:
+    """Redirect to the new activity, or to the repeat page if weekly repeats were requested."""
+    key = activity["_id"]
+    published = activity["status"] == "published"
+    if times.isdecimal() and 0 < int(times) <= weekly_series.MAX_WEEKS:
+        url = f"/organise/{key}/repeat?times={int(times)}&publish={int(published)}"
+        zh = "第一次已发布" if published else "第一次已存为草稿"
+        en = (
+            "The first activity has been published"
+            if published
+            else ("The first activity has been saved as a draft")
+        )
+        return done(url, f"{zh}。请核对以后各次的日期。", f"{en}. Now check the later dates.")
+    url = f"/organise/{key}"
+    if published:
+        return done(url, "已发布，可以报名了。", "Published. Volunteers can now sign up.")
+    return done(url, "草稿已保存。", "Draft saved.")
+
+
+def _create_activity(form: ActivityForm, copied: Activity | None, context: Context) -> Any:
+    schema = NewActivity()
+    loaded = schema.load(form_to_json(schema, form.form_data()))
+    fields = (validation.fields_for_copy(copied) if copied else {}) | complete_fields(
+        form, loaded, copied, context
+    )
+    fields["shifts"] = _move_to_first_day(form, fields.get("shifts", []), context)
+    with map_errors_to_rows(fields["shifts"], []):
+        if form.step != "publish":
+            return draft_activity(DraftActivity(fields, current(), copied), context=context)
+        flag_blank_fields(form, fields)
+        return publish_draft(PublishDraft(fields, current(), copied=copied), context=context)
+
+
+def _move_to_first_day(
+    form: ActivityForm, shifts: list[JsonDict], context: Context
+) -> list[JsonDict]:
+    """Move all of a copy's shifts by as many days as the organiser moved its first date."""
+    try:
+        days = [date.fromisoformat(form.value(name)) for name in ("first_day", "shown_day")]
+        return weekly_series.move_shifts(shifts, days[0] - days[1], context.zone)
+    except (ValueError, OverflowError):
+        return shifts
+
+
+def flag_blank_fields(form: ActivityForm, fields: Mapping[str, Any]) -> None:
+    """Add errors for blank required fields, except the first, which publishing raises itself."""
+    for error in lifecycle.missing_field_errors(fields)[1:]:
+        form.errors.setdefault(str(error.field), []).append(error.text(language()))
+
+
+def complete_fields(
+    form: ActivityForm, loaded: JsonDict, before: Activity | None, context: Context
+) -> JsonDict:
+    """Complete the loaded form: clear emptied settings, look up the person in charge and apply the
+    location of a venue that was not selected ``before``.
+    """
+    fields = dict(loaded)
+    if "point.latitude" in form.first:
+        fields.setdefault("point", None)
+    if (point := fields.get("point")) and form.first.get("point.map") == "":
+        stored = before.get("point") if before else None
+        if (stored["coordinates"] if stored else None) != [point["longitude"], point["latitude"]]:
+            raise MapMissing(field="point.map")
+    if "course.share" in form.first:
+        fields.setdefault("course", None)
+    if "check_in.location" in form.boxes:
+        fields.setdefault("check_in", {"location": False, "radius": None})
+    if text := form.value("in_charge").strip():
+        directory = Directory(
+            context.store.people.rows, current().paths("organiser"), context.today
+        )
+        fields["person_in_charge_id"] = directory.require(text, "person_in_charge_id")["_id"]
+    return with_venue_details(fields, before or {}, context.store)
+
+
+def _load_copy_source(activity_id: str, context: Context) -> Activity | None:
+    if not activity_id:
+        return None
+    activity: Activity = get_managed_activity(activity_id, current(), store=context.store)
+    return activity
+
+
+def _initial_values(copied: Activity | None, context: Context) -> JsonDict:
+    """Return the defaults for a new activity, or a copy's values moved to the next future week."""
+    settings: ActivitySettings = context.settings
+    if copied is None:
+        organisations = form_pages.organisation_options(current(), context.store)
+        defaults = {
+            "mode": "first_come",
+            "withdrawal_minutes": settings.withdrawal_minutes,
+            "weeks": "0",
+        }
+        organisation = {"organisation_id": organisations[0][0]} if len(organisations) == 1 else {}
+        return {
+            **defaults,
+            **organisation,
+            **default_shift(),
+            **proposed_activity(context),
+        }
+    week_offset = (
+        weekly_series.weeks_until_future(copied["starts_at"], context.clock(), settings.zone)
+        if copied["starts_at"]
+        else 0
+    )
+    moved = validation.fields_for_copy(copied)
+    moved["shifts"] = weekly_series.copy_shifts_to_week(
+        copied["shifts"], week_offset, settings.zone
+    )
+    first = min((shift["start"] for shift in moved["shifts"]), default=None)
+    day = first.astimezone(settings.zone).date().isoformat() if first else ""
+    year = int(day[:4] or context.today.year)
+    moved["belongs_to"] = context.store.copies.open_case_ids_for_year(
+        year, moved.get("belongs_to", ())
+    )
+    copy_fields = {"from": copied["_id"], "weeks": "0", "first_day": day, "shown_day": day}
+    return form_pages.activity_form_values(moved, context.store) | copy_fields
+
+
+def render_form(
+    form: ActivityForm, activity: Activity | None, copied: Activity | None, context: Context
+) -> Response:
+    caller, store = current(), context.store
+    title = t("修改活动", "Edit activity") if activity else t("发布活动", "Publish an activity")
+    back = (f"/organise/{activity['_id']}", activity["title"]) if activity else None
+    return show(
+        "publishing/form.html",
+        title=title,
+        status=form.status,
+        back=back or ("/organise", t("活动", "Activities")),
+        form=form,
+        said=FIELDS_BY_NAME,
+        activity=activity,
+        copied=copied,
+        latest=[] if activity or copied else programme_views.list_recent(caller, store=store),
+        organisations=form_pages.organisation_options(caller, store),
+        teams=form_pages.team_options(caller, form.list("team_ids"), store),
+        cases=form_pages.plan_and_project_options(caller, form.list("belongs_to"), store),
+        venues=form_pages.list_venues(caller, form.value("place_id"), store),
+        kinds=store.organiser_queries.kinds(caller.paths("organiser")),
+        deadlines=form_pages.deadline_options(form.value("withdrawal_minutes")),
+        gives=CREDIT_TYPES,
+        unmet_labels=UNMET_LABELS,
+        maps=[(system, t(*labels)) for system, labels in MAPS.items()],
+        max_weeks=weekly_series.MAX_WEEKS,
+        later_weeks=list_later_weeks(activity, store) if activity else [],
+    )

@@ -1,0 +1,129 @@
+"""Pages to repeat an activity weekly and to cancel the rest of a series."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from flask import Response, request
+
+from services.activities.applicants import pages as applicants_pages
+from services.activities.context import Context
+from services.activities.programme.api import Reason
+from services.activities.programme.domain.courses import get_course_terms
+from services.activities.programme.domain.weekly_series import MAX_WEEKS
+from services.activities.programme.views import get_managed_activity
+from services.activities.publishing.api import RepeatInput
+from services.activities.publishing.operations.cancellation import CancelActivity
+from services.activities.publishing.operations.series import (
+    RepeatWeekly,
+    WeekOutcome,
+    add_lessons,
+    cancel_series,
+    repeat_weekly,
+    weeks_ahead,
+)
+from services.activities.sign_ups.pages.organiser_labels import STATUS
+from shared.pages import Both, Form, Pages, done, show, t
+from shared.web import allow, current
+from shared.web.problems import language
+
+_DEFAULT_WEEKS = 4
+_WEEK_BADGES: Mapping[str, tuple[Both, str]] = {
+    "done": (Both("已创建", "Created"), "success"),
+    "repeated": (Both("已存在，未重复创建", "Already exists"), "secondary"),
+    "refused": (Both("未完成", "Failed"), "danger"),
+}
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("series_pages", __name__, url_prefix="/organise")
+
+    @routes.route("/<string:activity_id>/repeat", methods=["GET", "POST"])
+    @allow("organiser")
+    def repeat_activity(activity_id: str) -> Response:
+        activity = get_managed_activity(activity_id, current(), store=context.store)
+        times_input = request.values.get("times", str(_DEFAULT_WEEKS))
+        form = Form({"times": times_input, "publish": request.args.get("publish") == "1"})
+        lessons = request.form.get("as") == "lessons"
+
+        def submit() -> Any:
+            fields = form.load(RepeatInput())
+            message = RepeatWeekly(
+                activity_id, fields["times"], fields["publish"], current(), fields["weeks"]
+            )
+            return (add_lessons if lessons else repeat_weekly)(message, context=context)
+
+        if form.sent and form.attempt(submit) and lessons:
+            url = f"/organise/{activity_id}"
+            return done(url, "课次已添加。", "Lessons added to the course.")
+        preview = Form()
+        times = (
+            int(times_input)
+            if times_input.isdecimal() and 0 < len(times_input) < 3
+            else _DEFAULT_WEEKS
+        )
+        times = min(max(times, 1), MAX_WEEKS)
+        preview.attempt(lambda: weeks_ahead(activity, times, context=context))
+        return show(
+            "publishing/repeat.html",
+            title=t("每周重复", "Repeat weekly"),
+            status=form.status,
+            back=(f"/organise/{activity_id}", activity["title"]),
+            form=form if form.sent else preview,
+            times=times,
+            max_weeks=MAX_WEEKS,
+            publish=form.ticked("publish"),
+            weeks=preview.result or [],
+            activity=activity,
+            course=get_course_terms(activity),
+            outcomes=[describe_week(week) for week in form.result or []],
+            summary=summarise_weeks(form.result or []),
+        )
+
+    @routes.post("/<string:activity_id>/series/cancel")
+    @allow("organiser")
+    def cancel_remaining_weeks(activity_id: str) -> Any:
+        form = Form()
+
+        def submit() -> Any:
+            message = CancelActivity(activity_id, form.load(Reason())["reason"], current())
+            return cancel_series(message, context=context)
+
+        if not form.attempt(submit):
+            return applicants_pages.render_page(activity_id, form, context)
+        zh, en = summarise_weeks(form.result)
+        return done(
+            f"/organise/{activity_id}",
+            f"已取消{zh}，报名者会收到通知。",
+            f"Cancelled: {en}. Everyone who signed up will be notified.",
+        )
+
+    return routes
+
+
+def summarise_weeks(weeks: list[WeekOutcome]) -> tuple[str, str]:
+    """Describe in Chinese and English how many weeks succeeded and failed."""
+    succeeded = sum(week.status == "done" for week in weeks)
+    zh, en = f"{succeeded}次", f"{succeeded} date{'' if succeeded == 1 else 's'}"
+    if failed := len(weeks) - succeeded:
+        zh, en = (
+            f"{zh}（另有{failed}次未完成，请逐个查看）",
+            f"{en} ({failed} failed; check each date)",
+        )
+    return zh, en
+
+
+def describe_week(one: WeekOutcome) -> dict[str, Any]:
+    """Return the display values for ``one``, the result for one week of a weekly series."""
+    label, kind = _WEEK_BADGES[one.status]
+    if one.status == "done" and one.activity and one.activity["status"] == "published":
+        label = STATUS["published"][0]
+    reason = one.refusal.text(language()) if one.refusal else ""
+    if one.refusal and one.activity:
+        reason += t("（已存为草稿）", " (saved as a draft)")
+    return {
+        "starts_at": one.starts_at,
+        "text": label,
+        "kind": kind,
+        "activity": one.activity,
+        "reason": reason,
+    }

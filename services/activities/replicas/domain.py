@@ -1,0 +1,51 @@
+"""Types of a volunteer's replica and the times that the volunteer is booked."""
+
+from datetime import datetime
+from typing import Any, TypedDict
+
+
+class BusyTime(TypedDict):
+    """A shift that a volunteer has been accepted for."""
+
+    sign_up_id: str
+    shift_id: str
+    start: datetime
+    end: datetime
+    title: str
+
+
+class VolunteerReplica(TypedDict, total=False):
+    """A document of the ``people`` collection."""
+
+    # Replicated from the volunteers service; see VolunteerState in shared/contracts/volunteers.py.
+    _id: str
+    number: str
+    name: str
+    pinyin: list[str]
+    sex: str
+    birth_date: str
+    phone: str | None
+    status: str
+    organisation_id: str
+    organisation_path: str
+    team_ids: list[str]
+    qualifications: list[str]
+    revision: int
+
+    # Replicated, but absent in documents from earlier releases.
+    identified: bool  # False while only the name is known
+    qualification_expiry: list[dict[str, str]]
+    availability: list[str]
+    accepts_invitations: bool
+    merged_into: str | None
+    merge_chain: list[str]
+    merge_targets: list[str]
+    merged_ids: list[str]
+
+    # Owned by this service. All but the first two are optional.
+    busy: list[BusyTime]
+    turn: int  # incremented by every write of ``busy``
+    shown: list[str]  # ids of the shifts whose check-in code they recently displayed
+    invited_at: list[datetime]  # times of the latest invitations
+    calendar_turn: int  # how often the calendar key was rotated
+    earned: list[dict[str, Any]]  # course results; see courses/store.py

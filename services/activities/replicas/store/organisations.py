@@ -1,0 +1,122 @@
+"""Replicas of organisations, teams and cases, built from other services' events.
+
+Organisation: {_id, name, level, code, parent_id, path, status, revision}, plus ``moving`` while its
+activities are being updated to a new path.
+
+Team: {_id, name, organisation_id, organisation_path, leader_ids, status, revision}.
+
+Case (a plan item, project or venue that activities link to): {_id, kind (task | project | place),
+title, year (of a task), organisation_id, organisation_path, status, address, place, revision}.
+"""
+
+from collections.abc import Iterable
+
+from pymongo import ASCENDING, IndexModel
+
+from services.activities.programme.domain.case_links import TASK, with_year
+from shared import copies
+from shared.copies import ORGANISATION_FIELDS, Replica, State, subtree_conditions
+from shared.storage.mongo import Db, Document
+
+INDEXES = {"cases": [IndexModel([("kind", ASCENDING), ("organisation_path", ASCENDING)])]}
+_CASE_FIELDS = (
+    "kind",
+    "title",
+    "year",
+    "organisation_id",
+    "organisation_path",
+    "status",
+    "address",
+    "place",
+)
+
+
+class Replicas(copies.Replicas):
+    """Repository of the records replicated from other services."""
+
+    def __init__(self, database: Db) -> None:
+        super().__init__(database, organisations=(*ORGANISATION_FIELDS, "moving"))
+        self.kept["cases"] = Replica(database, "cases", "case_id", _CASE_FIELDS)
+        self._organisations = self.kept["organisations"].rows
+
+    def organisations_within(self, paths: Iterable[str], limit: int) -> list[Document]:
+        """Return the active organisations of these subtrees in tree order.
+
+        If there are more than ``limit``, the deepest are left out.
+        """
+        query = {"status": "active", "$or": subtree_conditions("path", paths)}
+        if not query["$or"]:
+            return []
+        pipeline: list[Document] = [
+            {"$match": query},
+            {"$set": {"depth": {"$size": {"$split": ["$path", "/"]}}}},
+            {"$sort": {"depth": 1, "path": 1}},
+            {"$limit": limit},
+        ]
+        return sorted(self._organisations.aggregate(pipeline), key=lambda row: row["path"])
+
+    def teams_within(self, paths: Iterable[str], leader_id: str, limit: int) -> list[Document]:
+        """Return the active teams that are in these subtrees or led by this person, by name."""
+        alternatives = [{"leader_ids": leader_id}, *subtree_conditions("organisation_path", paths)]
+        rows = self.kept["teams"].rows.find({"status": "active", "$or": alternatives}, limit=limit)
+        return list(rows.sort("name", 1))
+
+    def replicate_cases(self, states: Iterable[State]) -> None:
+        self.kept["cases"].keep(map(with_year, states))
+
+    def case(self, case_id: str) -> Document | None:
+        return self.kept["cases"].get(case_id)
+
+    def cases(self, case_ids: Iterable[str]) -> dict[str, Document]:
+        return self.kept["cases"].get_many(case_ids)
+
+    def plan_item_ids(self, year: int) -> list[str]:
+        """Return the ids of a year's plan items, in any status."""
+        query = {"kind": TASK, "year": year}
+        return [row["_id"] for row in self.kept["cases"].rows.find(query, {"_id": 1})]
+
+    def open_case_ids_for_year(self, year: int, case_ids: Iterable[str]) -> list[str]:
+        """Return the ids of the given cases that are open.
+
+        A plan item is replaced by the item of ``year`` with the same organisation and title.
+        """
+        alternatives: list[Document] = []
+        for key, case in self.cases(case_ids).items():
+            identity = {name: case[name] for name in ("kind", "organisation_id", "title")}
+            alternatives.append(
+                {**identity, "year": year} if case["kind"] == TASK else {"_id": key}
+            )
+        rows = (
+            self.kept["cases"].rows.find({"status": "open", "$or": alternatives})
+            if alternatives
+            else ()
+        )
+        return [row["_id"] for row in rows]
+
+    def open_cases(
+        self, kind: str, paths: Iterable[str], limit: int, *, below: bool = False
+    ) -> list[Document]:
+        """Return the open cases of these organisations and their ancestors, latest year first.
+
+        With ``below``, include their descendants' cases too.
+        """
+        own_paths = list(paths)
+        ancestors = {
+            path[: end + 1] for path in own_paths for end, char in enumerate(path) if char == "/"
+        }
+        where: list[Document] = [{"organisation_path": {"$in": sorted(ancestors)}}]
+        where += subtree_conditions("organisation_path", own_paths) if below else []
+        query = {"kind": kind, "status": "open", "$or": where}
+        rows = self.kept["cases"].rows.find(query, limit=limit)
+        return list(rows.sort([("year", -1), ("title", 1)]))
+
+    def move_organisation(self, organisation_id: str, path: str) -> None:
+        """Update the organisation path on an organisation's cases."""
+        self.kept["cases"].rows.update_many(
+            {"organisation_id": organisation_id}, {"$set": {"organisation_path": path}}
+        )
+
+    def finish_move(self, organisation: Document) -> None:
+        """Clear the ``moving`` flag, unless the replica has changed since it was read."""
+        unchanged = {"_id": organisation["_id"], "revision": organisation["revision"]}
+        self._organisations.update_one(unchanged, {"$unset": {"moving": ""}})

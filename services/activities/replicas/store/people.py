@@ -1,0 +1,163 @@
+"""The ``people`` collection: volunteer replicas and the times they are booked.
+
+The document is also a per-person lock. Every transaction that signs up, promotes or bars the
+volunteer writes it, so they are serialised and accepted shifts cannot overlap.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any, cast
+
+from pymongo import ASCENDING, IndexModel, UpdateOne
+from pymongo.client_session import ClientSession
+
+from services.activities.programme.domain.records import Activity
+from services.activities.replicas.domain import BusyTime, VolunteerReplica
+from shared.contracts.volunteer_fields import MERGE_FIELDS, ON_ROSTER
+from shared.copies import TypedReplica
+from shared.storage.mongo import Db
+
+COLLECTION = "people"
+INDEXES = [
+    IndexModel([("number", ASCENDING)]),
+    IndexModel([("organisation_path", ASCENDING), ("name", ASCENDING)]),
+    IndexModel([("phone", ASCENDING)]),
+    IndexModel([("team_ids", ASCENDING)]),
+]
+_FIELDS = (
+    "number",
+    "name",
+    "pinyin",
+    "sex",
+    "birth_date",
+    "phone",
+    "status",
+    "organisation_id",
+    "organisation_path",
+    "team_ids",
+    "qualifications",
+    "qualification_expiry",
+    "availability",
+    "accepts_invitations",
+    "identified",
+    *MERGE_FIELDS,
+    *(field.name for field in ON_ROSTER),
+)
+_LOCAL_DEFAULTS = {"busy": [], "turn": 0}
+_MAX_PRESENTED_SHIFTS = 200
+
+
+class People(TypedReplica[VolunteerReplica]):
+    """Repository of volunteer replicas and their busy times."""
+
+    def __init__(self, database: Db) -> None:
+        super().__init__(database, COLLECTION, "volunteer_id", _FIELDS, _LOCAL_DEFAULTS)
+
+    def require(self, volunteer_id: str, session: ClientSession | None = None) -> VolunteerReplica:
+        """Return a person who must exist. Raises LookupError if the reference is broken."""
+        person = self.get(volunteer_id, session)
+        if person is None:
+            raise LookupError(f"no person {volunteer_id}")
+        return person
+
+    def list_team_members(self, team_id: str, limit: int) -> list[VolunteerReplica]:
+        """Return a team's active members with their qualifications and course results."""
+        query = {"team_ids": team_id, "status": "active"}
+        fields = ["qualifications", "qualification_expiry", "earned"]
+        return cast(list[VolunteerReplica], list(self.rows.find(query, fields, limit=limit)))
+
+    def contacts_by_activity(self, activities: Iterable[Activity]) -> dict[str, dict[str, str]]:
+        """Return the name and phone of each activity's person in charge, by activity id.
+
+        The name and personal phone of someone who has left or is suspended are withheld.
+        """
+        rows, contacts = list(activities), {}
+        people = self.get_many({row["person_in_charge_id"] for row in rows})
+        for row in rows:
+            person = people.get(row["person_in_charge_id"], {"name": "", "phone": None})
+            name, phone = person["name"], row["contact"] or person["phone"]
+            if person.get("status", "active") != "active":
+                is_personal = _normalise_phone(row["contact"]) == _normalise_phone(person["phone"])
+                name, phone = "", None if is_personal else row["contact"]
+            contacts[row["_id"]] = {"name": name, "phone": phone or "—"}
+        return contacts
+
+    def insert_if_missing(self, state: Mapping[str, Any], session: ClientSession) -> bool:
+        """Create a replica ahead of the volunteers service's event. Return False if it exists."""
+        replica = {name: state[name] for name in (*_FIELDS, "revision") if name in state}
+        result = self.rows.update_one(
+            {"_id": state["volunteer_id"]},
+            {"$setOnInsert": {**replica, **_LOCAL_DEFAULTS}},
+            upsert=True,
+            session=session,
+        )
+        return result.upserted_id is not None
+
+    def set_busy(self, volunteer_id: str, busy: Sequence[BusyTime], session: ClientSession) -> None:
+        """Replace the busy times. This takes the person's lock even if they are unchanged."""
+        self.set_busy_many({volunteer_id: busy}, session)
+
+    def set_busy_many(
+        self, busy_times: Mapping[str, Sequence[BusyTime]], session: ClientSession
+    ) -> None:
+        """Apply ``set_busy`` to several people in one round trip."""
+        writes = [
+            UpdateOne({"_id": volunteer_id}, {"$set": {"busy": list(busy)}, "$inc": {"turn": 1}})
+            for volunteer_id, busy in busy_times.items()
+        ]
+        if writes:
+            self.rows.bulk_write(writes, session=session)
+
+    def rotate_calendar_key(self, volunteer_id: str) -> bool:
+        """Rotate the volunteer's calendar key. Return False if the volunteer is unknown."""
+        result = self.rows.update_one({"_id": volunteer_id}, {"$inc": {"calendar_turn": 1}})
+        return result.matched_count == 1
+
+    def mark_code_presenter(self, volunteer_id: str, shift_id: str) -> None:
+        """Record that the volunteer displayed a shift's check-in code.
+
+        A concurrent sign-up conflicts with this write, retries and sees it.
+        """
+        self.rows.update_one(
+            {"_id": volunteer_id, "shown": {"$ne": shift_id}},
+            {"$push": {"shown": {"$each": [shift_id], "$slice": -_MAX_PRESENTED_SHIFTS}}},
+        )
+
+    def remove_busy_times(self, sign_ups: Iterable[tuple[str, str]]) -> None:
+        """Remove the busy times for these (volunteer id, sign-up id) pairs."""
+        writes = [
+            UpdateOne(
+                {"_id": volunteer_id},
+                {"$pull": {"busy": {"sign_up_id": sign_up_id}}, "$inc": {"turn": 1}},
+            )
+            for volunteer_id, sign_up_id in sign_ups
+        ]
+        if writes:
+            self.rows.bulk_write(writes, ordered=False)
+
+    def add_busy_times(self, entries: Iterable[tuple[str, BusyTime]]) -> None:
+        """Add these (volunteer id, entry) pairs to the busy times, skipping duplicates."""
+        writes = []
+        for volunteer_id, entry in entries:
+            query = {"_id": volunteer_id, "busy.sign_up_id": {"$ne": entry["sign_up_id"]}}
+            writes.append(UpdateOne(query, {"$push": {"busy": dict(entry)}, "$inc": {"turn": 1}}))
+        if writes:
+            self.rows.bulk_write(writes, ordered=False)
+
+    def replace_busy_times(
+        self, moves: Iterable[tuple[VolunteerReplica, Sequence[BusyTime]]]
+    ) -> None:
+        """Replace people's busy times, skipping anyone whose times changed since they were read."""
+        writes = [
+            UpdateOne(
+                {"_id": person["_id"], "turn": person["turn"]},
+                {"$set": {"busy": [dict(entry) for entry in busy]}, "$inc": {"turn": 1}},
+            )
+            for person, busy in moves
+        ]
+        if writes:
+            self.rows.bulk_write(writes, ordered=False)
+
+
+def _normalise_phone(phone: str | None) -> str:
+    """Return a phone number's last 11 digits, for comparison regardless of formatting."""
+    return "".join(filter(str.isdecimal, phone or ""))[-11:]

@@ -1,0 +1,135 @@
+"""Read a page of a roster or export it as CSV or Excel, masking phones and logging the access."""
+
+from collections.abc import Iterator
+
+from services.activities.context import Context
+from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.rosters.store.rosters import parse_sort
+from services.activities.sign_ups.domain.roster_rows import (
+    COLUMNS,
+    RosterRow,
+    export_cells,
+    serialise_roster_row,
+)
+from services.activities.sign_ups.operations.roster_access import (
+    AuthorisedRoster,
+    Criteria,
+    authorise_roster,
+    log_roster_access,
+)
+from shared import paging
+from shared.auth import Identity
+from shared.refusal import Conflict
+from shared.tables import write_csv, write_xlsx
+
+
+class RosterPage(paging.CursorPage[RosterRow]):
+    counts: dict[str, int] | None  # by status; first page only
+    counted_all: bool | None  # False if the counts stopped at 10,000 rows
+
+
+def read_roster_page(
+    criteria: Criteria,
+    sort: str,
+    cursor: str | None,
+    limit: int,
+    identity: Identity,
+    *,
+    counts: bool = True,
+    context: Context,
+) -> RosterPage:
+    """Return one page of a roster.
+
+    Raises ChooseRoster if no roster is specified, TailTooLong if a phone search would reveal masked
+    digits, and NoSuchRoster, OutOfScope, CursorInvalid.
+    """
+    access = authorise_roster(criteria, identity, store=context.store)
+    after = paging.decode(cursor, len(parse_sort(sort)[0])) if cursor else None
+    rows, last = context.store.rosters.page(access.query, sort, after, limit)
+    guardian_ids = {key for row in rows if (key := row.get("guardian_id"))}
+    guardians = context.store.people.get_many(guardian_ids)
+    names = {person["_id"]: person["name"] for person in guardians.values()}
+    items = [
+        serialise_roster_row(row, access.whole_phone(row), names.get(row.get("guardian_id") or ""))
+        for row in rows
+    ]
+    with_counts = counts and not cursor
+    by_status, counted_all = (
+        context.store.rosters.count_by_status(access.query) if with_counts else (None, None)
+    )
+    unmasked_phones = sum(map(access.whole_phone, rows))
+    log_roster_access(criteria, access, identity, "page", len(rows), unmasked_phones, context)
+    return {
+        "items": items,
+        "next_cursor": paging.encode(last) if last else None,
+        "counts": by_status,
+        "counted_all": counted_all,
+    }
+
+
+class RosterTooLong(Conflict):
+    """Raised when an export would exceed the row limit."""
+
+    zh = "名单超过{most}行，请缩小范围（如按场次、时间段或状态）后再导出。"
+    en = "The roster has more than {most} rows. Narrow it by shift, period or status."
+
+
+def export_roster(
+    criteria: Criteria, sort: str, form: str, identity: Identity, language: str, *, context: Context
+) -> bytes:
+    """Return the file; ``form`` is "csv" or "xlsx". Raises RosterTooLong and access errors."""
+    access = authorise_roster(criteria, identity, store=context.store)
+    row_count = context.store.rosters.count(access.query, context.settings.export_rows + 1)
+    if row_count > context.settings.export_rows:
+        raise RosterTooLong(most=context.settings.export_rows)
+    counts = _ExportCounts()
+    columns = [labels[0 if language == "zh" else 1] for labels in COLUMNS]
+    questions = _question_columns(access, identity, context)
+    columns += [f"问：{text}" if language == "zh" else f"Q: {text}" for text in questions]
+    table_rows = _export_rows(access, sort, questions, language, counts, context)
+    if form == "csv":
+        table = write_csv(columns, table_rows)
+    else:
+        table = write_xlsx(columns, table_rows, "花名册" if language == "zh" else "Roster")
+    log_roster_access(criteria, access, identity, form, counts.rows, counts.whole_phones, context)
+    return table
+
+
+def _question_columns(access: AuthorisedRoster, identity: Identity, context: Context) -> list[str]:
+    """Return one activity's questions, then removed ones that have answers, for its managers."""
+    activity_id = access.query.activity_id
+    activity = context.store.activities.get(activity_id) if activity_id else None
+    if (
+        not activity
+        or "sign_up_form" not in activity
+        or not can_manage_activity(identity, activity)
+    ):
+        return []
+    current = [question["text"] for question in activity["sign_up_form"]["questions"]]
+    return list(dict.fromkeys(current + context.store.rosters.answered_questions(access.query)))
+
+
+class _ExportCounts:
+    """Counts of exported rows and unmasked phone numbers, for the access log."""
+
+    rows = 0
+    whole_phones = 0
+
+
+def _export_rows(
+    access: AuthorisedRoster,
+    sort: str,
+    questions: list[str],
+    language: str,
+    counts: _ExportCounts,
+    context: Context,
+) -> Iterator[list[object]]:
+    teams = context.store.copies.teams(context.store.rosters.team_ids(access.query))
+    names = {team_id: team["name"] for team_id, team in teams.items()}
+    for row in context.store.rosters.all(access.query, sort):
+        is_unmasked = access.whole_phone(row)
+        counts.rows += 1
+        counts.whole_phones += is_unmasked
+        answers = {answer["question"]: answer["answer"] for answer in row.get("answers", ())}
+        cells = export_cells(row, is_unmasked, names, language, context.zone)
+        yield [*cells, *(answers.get(question, "") for question in questions)]

@@ -1,0 +1,141 @@
+"""Roster queries over sign-ups, with sorting and keyset pagination.
+
+There is an index for every sort within an activity, for start time within a team or organisation,
+and for name within an organisation, so later pages cost the same as the first.
+"""
+
+from collections.abc import Iterator
+from typing import Any, cast
+
+from pymongo import ASCENDING, DESCENDING, IndexModel
+
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.store.count_cache import LIVE_COUNTS_TTL, CountCache
+from services.activities.sign_ups.store.roster_query import RosterQuery
+from shared.clock import Clock, system_clock
+from shared.storage.mongo import Db, Document
+
+SORTS: dict[str, tuple[str, ...]] = {
+    "name": ("name_key", "_id"),
+    "start": ("start", "name_key", "_id"),
+    "status": ("status", "name_key", "_id"),
+    "check_in": ("first_in_at", "_id"),
+}
+_NULLABLE = ("first_in_at",)
+_TIMEOUT_MS = 5000
+MAX_COUNTED = 10_000
+_SCOPES = (
+    *(("activity_id", sort) for sort in SORTS),
+    ("shift_id", "status"),
+    ("team_ids", "start"),
+    ("organisation_ids", "start"),
+)
+INDEXES = [
+    IndexModel(
+        [(scope, ASCENDING), *((field, ASCENDING) for field in SORTS[sort])],
+        name=f"roster_{scope}_{sort}",
+    )
+    for scope, sort in _SCOPES
+]
+# Lists an organisation's sign-ups by name, and covers counting them by status.
+_BY_NAME = [(field, ASCENDING) for field in ("organisation_ids", *SORTS["name"], "status")]
+INDEXES.append(IndexModel(_BY_NAME, name="roster_organisation_ids_name"))
+
+
+def _keyset_conditions(
+    fields: tuple[str, ...], values: list[Any], direction: int
+) -> Iterator[Document]:
+    """Yield the keyset conditions for the rows after the sort ``values``, nearest first.
+
+    Each is one index range: same start and name with a later id, then same start with a later name,
+    then a later start. Missing values sort first.
+    """
+    for position in reversed(range(len(fields))):
+        field, value = fields[position], values[position]
+        prefix = dict(zip(fields[:position], values[:position], strict=True))
+        if value is None and direction == ASCENDING:
+            yield {**prefix, field: {"$ne": None}}
+        elif value is not None:
+            yield {**prefix, field: {"$gt" if direction == ASCENDING else "$lt": value}}
+            if field in _NULLABLE and direction == DESCENDING:
+                yield {**prefix, field: None}
+
+
+class Rosters:
+    """Read access to rosters. Raises ExecutionTimeout if a query is too broad."""
+
+    def __init__(self, database: Db, clock: Clock = system_clock) -> None:
+        self._rows = database["sign_ups"]
+        self._cache = CountCache(clock, LIVE_COUNTS_TTL)
+
+    def page(
+        self, query: RosterQuery, sort: str, after: list[Any] | None, limit: int
+    ) -> tuple[list[SignUp], list[Any] | None]:
+        """Return up to ``limit`` rows and the next cursor values (None on the last page).
+
+        ``sort`` is a key of SORTS, prefixed with "-" for descending order.
+        """
+        fields, direction = parse_sort(sort)
+        order = [(field, direction) for field in fields]
+        rows: list[Document] = []
+        for condition in (
+            _keyset_conditions(fields, after, direction) if after is not None else [{}]
+        ):
+            match = {"$and": [query.filter(), condition]}
+            cursor = self._rows.find(match, {"outbox": 0}, limit=limit + 1 - len(rows))
+            rows += cursor.sort(order).max_time_ms(_TIMEOUT_MS).hint(query.index(sort))
+            if len(rows) > limit:
+                break
+        if len(rows) <= limit:
+            return cast(list[SignUp], rows), None
+        return cast(list[SignUp], rows[:limit]), [rows[limit - 1].get(field) for field in fields]
+
+    def all(self, query: RosterQuery, sort: str) -> Iterator[SignUp]:
+        """Stream all matching rows in order."""
+        fields, direction = parse_sort(sort)
+        cursor = self._rows.find(query.filter(), {"outbox": 0}, batch_size=1000)
+        yield from cast(Iterator[SignUp], cursor.sort([(field, direction) for field in fields]))
+
+    def count(self, query: RosterQuery, limit: int) -> int:
+        """Count the matching rows, stopping at ``limit``."""
+        return self._rows.count_documents(query.filter(), limit=limit)
+
+    def count_by_status(self, query: RosterQuery) -> tuple[dict[str, int], bool]:
+        """Return the row count per status, and whether it is complete (at most 10,000 rows).
+
+        Shifts and activities are counted from the index alone. Counts of 1,000 or more are cached
+        for two seconds.
+        """
+        counts = self._cache.get_or_compute(repr(query), lambda: self._count(query))
+        return counts, sum(counts.values()) <= MAX_COUNTED
+
+    def _count(self, query: RosterQuery) -> dict[str, int]:
+        match = query.filter()
+        if query.shift_id:
+            del match["activity_id"]
+        pipeline: list[Document] = [
+            {"$match": match},
+            {"$limit": MAX_COUNTED + 1},
+            {"$group": {"_id": "$status", "rows": {"$sum": 1}}},
+        ]
+        groups = self._rows.aggregate(pipeline, hint=query.index("status"), maxTimeMS=_TIMEOUT_MS)
+        return {row["_id"]: row["rows"] for row in groups}
+
+    def list_for_rota(self, shift_ids: list[str], statuses: tuple[str, ...]) -> Iterator[SignUp]:
+        """Stream the shifts' sign-ups with only the fields that a rota shows."""
+        query = {"shift_id": {"$in": shift_ids}, "status": {"$in": list(statuses)}}
+        fields = ["volunteer_id", "number", "name", "name_key", "shift_id", "role", "status"]
+        return cast(Iterator[SignUp], self._rows.find(query, fields, hint="roster_shift_id_status"))
+
+    def answered_questions(self, query: RosterQuery) -> list[str]:
+        """Return the wording of every question that someone on the roster answered."""
+        return sorted(self._rows.distinct("answers.question", query.filter()))
+
+    def team_ids(self, query: RosterQuery) -> list[str]:
+        """Return the team ids of everyone on the roster."""
+        return list(self._rows.distinct("team_ids", query.filter()))
+
+
+def parse_sort(sort: str) -> tuple[tuple[str, ...], int]:
+    """Return the fields and direction for a sort key such as "-name"."""
+    return SORTS[sort.removeprefix("-")], DESCENDING if sort.startswith("-") else ASCENDING

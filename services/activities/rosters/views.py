@@ -1,0 +1,79 @@
+"""The options of the roster filters and the access log, limited to the caller's scope."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any
+
+from services.activities.programme.domain.records import Activity, Shift
+from services.activities.store import Store
+from shared.auth import Identity
+from shared.storage.mongo import Document
+
+LOOK_BACK, LOOK_AHEAD = timedelta(days=60), timedelta(days=90)
+MAX_CHOICES = 300
+
+
+@dataclass(frozen=True, slots=True)
+class Choices:
+    """Options: organisations in tree order, teams by name, activities and shifts by start."""
+
+    organisations: list[Document]
+    teams: list[Document]
+    activities: list[Activity]
+    shifts: list[Shift]
+
+
+def roster_choices(
+    identity: Identity,
+    organisation_id: str | None,
+    activity_id: str | None,
+    *,
+    store: Store,
+    now: datetime,
+) -> Choices:
+    """Return the caller's filter options, including the teams they lead.
+
+    ``organisation_id`` narrows the activities. ``activity_id`` is listed regardless of its date,
+    and provides the shifts.
+    """
+    paths = identity.paths("organiser")
+    organisation = store.copies.organisation(organisation_id) if organisation_id else None
+    narrow = organisation and identity.reaches("organiser", organisation["path"])
+    activity_paths = [organisation["path"]] if organisation and narrow else paths
+    activities = store.overview.list_around_now(
+        activity_paths, now, LOOK_BACK, LOOK_AHEAD, MAX_CHOICES
+    )
+    chosen = next((activity for activity in activities if activity["_id"] == activity_id), None)
+    if activity_id and chosen is None:
+        chosen = store.activities.get(activity_id)
+        in_scope = chosen and identity.reaches("organiser", chosen["organisation_path"])
+        activities = [chosen, *activities] if chosen and in_scope else activities
+    return Choices(
+        organisations=store.copies.organisations_within(paths, MAX_CHOICES),
+        teams=store.copies.teams_within(paths, identity.volunteer_id, MAX_CHOICES),
+        activities=activities,
+        shifts=list(chosen["shifts"]) if chosen else [],
+    )
+
+
+def team_names(rows: Iterable[Document], *, store: Store) -> dict[str, str]:
+    """Return the names of the teams in these roster rows, keyed by team id."""
+    ids = {team_id for row in rows for team_id in row["team_ids"]}
+    return {key: team["name"] for key, team in store.copies.teams(ids).items()}
+
+
+def list_access_log(
+    identity: Identity,
+    by: str | None,
+    since: datetime | None,
+    cursor: str | None,
+    limit: int,
+    *,
+    store: Store,
+) -> dict[str, Any]:
+    """Return a page of the log as {items, next_cursor}, newest first. Raises CursorInvalid."""
+    page, next_cursor = store.access_log.page(
+        identity.paths("coordinator"), by, since, cursor, limit
+    )
+    return {"items": [{"id": row["_id"], **row} for row in page], "next_cursor": next_cursor}

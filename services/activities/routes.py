@@ -1,0 +1,153 @@
+"""The API and page blueprints of the activities service, and its part of the status page."""
+
+from flask_smorest import Blueprint
+
+from services.activities.add_people import api as add_people_api
+from services.activities.add_people import pages as add_people_pages
+from services.activities.annual_archives import pages as annual_archives_pages
+from services.activities.applicants import pages as applicants_pages
+from services.activities.attendance.api import check_ins
+from services.activities.attendance.pages import check_in, correction, dashboard, roll_call
+from services.activities.browsing import pages as browsing_pages
+from services.activities.calendar_feed.pages import feed
+from services.activities.closing import api as closing_api
+from services.activities.closing.pages import archive, closing
+from services.activities.context import Context
+from services.activities.courses import api as courses_api
+from services.activities.courses import pages as courses_pages
+from services.activities.import_export import api as import_export_api
+from services.activities.import_export import pages as import_export_pages
+from services.activities.import_export.operations.exporter import build_exporter
+from services.activities.invitations import api as invitations_api
+from services.activities.invitations import pages as invitations_pages
+from services.activities.messages import api as messages_api
+from services.activities.my_shifts import pages as my_shifts_pages
+from services.activities.news import pages as news_pages
+from services.activities.office import pages as office_pages
+from services.activities.offline_roll_call import pages as offline_roll_call_pages
+from services.activities.past_activities import api as past_activities_api
+from services.activities.past_activities import pages as past_activities_pages
+from services.activities.publishing import api as publishing_api
+from services.activities.publishing.pages import (
+    activity_lists,
+    editing,
+    plan_links,
+    publish,
+    series,
+)
+from services.activities.rosters import api as rosters_api
+from services.activities.rosters import pages as rosters_pages
+from services.activities.rotas import api as rotas_api
+from services.activities.rotas import pages as rotas_pages
+from services.activities.sign_in_sheets import api as sign_in_sheets_api
+from services.activities.sign_in_sheets import pages as sign_in_sheets_pages
+from services.activities.sign_ups.api import sign_ups
+from services.activities.sign_ups.pages import form, move, questions
+from services.activities.store import Store
+from services.activities.tour import pages as tour_pages
+from services.activities.voiding import api as voiding_api
+from services.activities.voiding import pages as voiding_pages
+from shared.archives import routes as archives
+from shared.archives.service import Archives
+from shared.exports import routes as exports
+from shared.pages import Both, Pages
+from shared.watch.pages import pages as health_pages
+
+
+def api_blueprints(context: Context) -> list[Blueprint]:
+    """Return the service's API blueprints."""
+    return [
+        import_export_api.blueprint(context),
+        exports.blueprint(build_exporter(context)),
+        archives.blueprint(Archives("activities", context), "/api/v1/archives/activities"),
+        past_activities_api.blueprint(context),
+        publishing_api.activity_blueprint(context),
+        voiding_api.blueprint(context),
+        publishing_api.transition_blueprint(context),
+        sign_ups.sign_up_blueprint(context),
+        invitations_api.blueprint(context),
+        courses_api.blueprint(context),
+        check_ins.blueprint(context),
+        rosters_api.blueprint(context),
+        messages_api.blueprint(context),
+        add_people_api.blueprint(context),
+        sign_in_sheets_api.blueprint(context),
+        closing_api.blueprint(context),
+        publishing_api.series_blueprint(context),
+        rotas_api.blueprint(context),
+        sign_ups.form_blueprint(context),
+    ]
+
+
+def page_blueprints(context: Context) -> list[Pages]:
+    """Return the service's page blueprints."""
+    return [
+        browsing_pages.home_pages(context),
+        news_pages.public_pages(context),
+        news_pages.office_pages(context),
+        browsing_pages.search_pages(context),
+        browsing_pages.calendar_pages(context),
+        browsing_pages.activity_pages(context),
+        my_shifts_pages.pages(context),
+        courses_pages.pages(context),
+        feed.pages(context),
+        check_in.pages(context),
+        office_pages.person_pages(context.store),
+        office_pages.team_pages(context),
+        rosters_pages.pages(context),
+        past_activities_pages.pages(context),
+        activity_lists.pages(context),
+        publish.pages(context),
+        series.pages(context),
+        rotas_pages.pages(context),
+        questions.pages(context),
+        form.pages(context),
+        plan_links.pages(context),
+        editing.pages(context),
+        applicants_pages.pages(context),
+        invitations_pages.pages(context),
+        closing.pages(context),
+        correction.pages(context),
+        archive.pages(context),
+        annual_archives_pages.pages(context),
+        voiding_pages.pages(context),
+        import_export_pages.pages(context),
+        exports.pages(build_exporter(context)),
+        office_pages.overview_pages(context),
+        _status_pages(context.store),
+        tour_pages.pages(context),
+        dashboard.dashboard_pages(context),
+        dashboard.screen_pages(context),
+        roll_call.roll_call_pages(context),
+        roll_call.walk_in_pages(context),
+        add_people_pages.pages(context),
+        sign_in_sheets_pages.pages(context),
+        move.pages(context),
+        offline_roll_call_pages.offline_roll_call_pages(context),
+        offline_roll_call_pages.personal_code_pages(context),
+    ]
+
+
+_HANDLER_LABELS = {
+    "activities.confirm_clock": Both("接收服务器时间确认", "Receiving clock confirmations"),
+    "activities.end_access": Both("结束已失效的登录", "Revoking access"),
+    "activities.keep_volunteer": Both("更新志愿者资料", "Updating volunteers"),
+    "activities.keep_organisation": Both("更新组织资料", "Updating organisations"),
+    "activities.keep_site": Both("更新网站名称和标志", "Updating the site name and logo"),
+    "activities.keep_team": Both("更新服务队资料", "Updating teams"),
+    "activities.keep_case": Both("更新计划、项目和阵地", "Updating plans, projects and venues"),
+    "activities.reschedule_sign_ups": Both("活动变更后更新报名", "Rescheduling sign-ups"),
+    "activities.cancel_sign_ups": Both("活动取消后取消报名", "Cancelling sign-ups"),
+    "activities.settle_course": Both("结算培训课程", "Calculating course results"),
+    "activities.keep_revocation": Both("同步培训撤销", "Applying training revocations"),
+    "activities.keep_credit": Both("同步已计入的时长", "Recording credited hours"),
+    "activities.accept_correction": Both("按审核结果更正考勤", "Applying approved corrections"),
+    "activities.handle_data_request": Both(
+        "导出或删除个人信息", "Exporting or erasing personal data"
+    ),
+}
+
+
+def _status_pages(store: Store) -> Pages:
+    """Build the status pages; see shared.watch.pages."""
+    return health_pages("activities", Both("活动", "Activities"), _HANDLER_LABELS, store.database)

@@ -1,0 +1,264 @@
+"""Print a shift's sign-in sheet, logging the access, and record attendance from it.
+
+Attendance can be entered from the sheet only after a printing has been logged.
+
+Lines are processed like offline check-ins: their times must fall between the sheet's first printing
+and now, and they must be entered before the offline sync deadline.
+
+Each line is converted to "taps", the check-in and check-out records that offline sync uses.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from functools import partial
+from itertools import groupby
+from typing import Any, TypedDict
+
+from services.activities.add_people.domain import LeftBeforeArrival
+from services.activities.add_people.operations import Admission, LineOutcome, PersonLine
+from services.activities.attendance.domain.roll_call import Outcome
+from services.activities.context import Context
+from services.activities.offline_roll_call.domain.roster_tokens import (
+    RosterDownload,
+    sign_roster_token,
+)
+from services.activities.offline_roll_call.domain.taps import ClockReadings, SentTooLate, Tap
+from services.activities.offline_roll_call.operations.sync import Batch, sync_taps
+from services.activities.programme.domain.lifecycle import check_status, find_shift
+from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.roster_rows import VISIBLE_PHONE_DIGITS
+from services.activities.sign_ups.operations.roster_access import (
+    Criteria,
+    authorise_roster,
+    log_roster_access,
+)
+from services.activities.sign_ups.operations.sign_up import SignUpRequest
+from shared.auth import Identity
+from shared.ids import id_from
+from shared.refusal import Conflict, Refusal
+from shared.storage.mongo import Document
+
+PAPER = "paper"
+MAX_SHEET_ROWS = 2000
+_STATUSES = ("accepted", "no_show")
+
+MAX_ROWS = 100
+
+
+class SheetRow(TypedDict):
+    sign_up_id: str
+    at: int  # row number
+    name: str
+    tail: str  # last digits of the phone number
+    open: bool  # currently checked in
+    came: datetime | None  # latest check-in
+    left: datetime | None  # its check-out
+
+
+class SheetRole(TypedDict):
+    name: str
+    people: list[SheetRow]
+
+
+class SignInSheet(TypedDict):
+    title: str
+    address: str
+    organisation: str
+    shift_id: str
+    start: datetime
+    end: datetime
+    roles: list[SheetRole]
+
+
+def print_sheet(
+    shift_id: str, identity: Identity, *, context: Context, printed: bool = True
+) -> SignInSheet:
+    """Return the shift's details and its volunteers, grouped by role.
+
+    ``printed`` logs the access as a printing rather than a page view.
+
+    Raises NoSuchShift, OutOfScope, WrongStatus.
+    """
+    activity = get_managed_activity_by_shift(shift_id, identity, context.store)
+    check_status(activity, "published", "ended", "closed")
+    shift = find_shift(activity, shift_id)
+    criteria = Criteria(shift_id=shift_id, statuses=_STATUSES)
+    access = authorise_roster(criteria, identity, store=context.store)
+    rows = context.store.on_site.list_for_print(shift_id, _STATUSES, MAX_SHEET_ROWS)
+    form = PAPER if printed else "page"
+    log_roster_access(criteria, access, identity, form, len(rows), 0, context)
+    people = [_sheet_row(row, row_number) for row_number, row in enumerate(rows, 1)]
+    organisation = context.store.copies.organisation(activity["organisation_id"]) or {"name": ""}
+    return {
+        "title": activity["title"],
+        "address": activity["address"],
+        "organisation": organisation["name"],
+        "shift_id": shift["shift_id"],
+        "start": shift["start"],
+        "end": shift["end"],
+        "roles": [
+            {"name": name, "people": [person for person, _ in group]}
+            for name, group in groupby(
+                zip(people, rows, strict=True), key=lambda pair: str(pair[1]["role"])
+            )
+        ],
+    }
+
+
+def _sheet_row(row: SignUp, row_number: int) -> SheetRow:
+    intervals = [interval for interval in row["intervals"] if not interval["void"]]
+    return {
+        "sign_up_id": row["_id"],
+        "at": row_number,
+        "name": row["name"],
+        "tail": (row["phone"] or "")[-VISIBLE_PHONE_DIGITS:],
+        "open": bool(row["open"]),
+        "came": row["open"]["at"]
+        if row["open"]
+        else intervals[-1]["check_in_at"]
+        if intervals
+        else None,
+        "left": None if row["open"] or not intervals else intervals[-1]["check_out_at"],
+    }
+
+
+class NotPrinted(Conflict):
+    """Raised when no sign-in sheet has been printed for the shift."""
+
+    zh = "这个场次没有打印过签到表。请先打印；活动已结束的，请用补录并附上证明。"
+    en = (
+        "No sign-in sheet has been printed for this shift. Print one first or, if the "
+        "shift has ended, submit back-entries with evidence."
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class SheetLine:
+    """A sheet line: ``sign_up_id`` for a printed name, or ``person`` for a handwritten one."""
+
+    came_at: datetime
+    left_at: datetime | None = None
+    sign_up_id: str | None = None
+    person: PersonLine | None = None
+    role_id: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class RecordSignInSheet:
+    """A request to record a sheet's lines. ``dry_run`` validates them without saving."""
+
+    shift_id: str
+    rows: Sequence[SheetLine]
+    by: Identity
+    dry_run: bool = False
+
+
+def record_sign_in_sheet(message: RecordSignInSheet, *, context: Context) -> list[LineOutcome]:
+    """Record the sheet and return one outcome per line, in order.
+
+    Raises NoSuchShift, OutOfScope, NotPrinted, Busy.
+    """
+    activity = get_managed_activity_by_shift(message.shift_id, message.by, context.store)
+    printed_at = context.store.access_log.first_accessed_at(PAPER, message.shift_id)
+    if printed_at is None:
+        raise NotPrinted()
+    now = context.clock()
+    clocks = ClockReadings(printed_at, printed_at, now, now)
+    admission = Admission(activity, message.shift_id, message.by, context, dry_run=message.dry_run)
+
+    def admit(row: SheetLine, person: Document) -> str:
+        _check_times(row, clocks)
+        if now > context.settings.offline_deadline(find_shift(activity, message.shift_id)):
+            raise SentTooLate(hours=context.settings.offline_hours)
+        before = context.store.sign_ups.get_for_shift(message.shift_id, person["_id"])
+        if before is None or before["status"] not in ("accepted", "no_show", "cancelled"):
+            admission.give_place(
+                person, _walk_in_request(row, person, message), row.came_at, row.left_at
+            )
+        return "done"
+
+    entries = [
+        admission.process(row.person, index, partial(admit, row))
+        if row.person
+        else _check_listed(row, clocks)
+        for index, row in enumerate(message.rows)
+    ]
+    admission.log_access(message.shift_id, entries)
+    if message.dry_run:
+        return entries
+    taps = [
+        _build_taps(row, entry.person) if entry.status == "done" else []
+        for row, entry in zip(message.rows, entries, strict=True)
+    ]
+    download = RosterDownload(message.shift_id, message.by.volunteer_id, printed_at)
+    batch = Batch(
+        shift_id=message.shift_id,
+        prepared=sign_roster_token(download, context.settings.code_keys[0]),
+        phone_prepared_at=printed_at,
+        phone_sent_at=now,
+        taps=[tap for pair in taps for tap in pair],
+        by=message.by,
+    )
+    outcomes = {
+        result.tap_id: result.outcome for result in sync_taps(batch, context=context).results
+    }
+    return [
+        _combine_outcomes([outcomes[tap.tap_id] for tap in pair], entry) if pair else entry
+        for entry, pair in zip(entries, taps, strict=True)
+    ]
+
+
+def _walk_in_request(row: SheetLine, person: Document, message: RecordSignInSheet) -> SignUpRequest:
+    return SignUpRequest(
+        shift_id=message.shift_id,
+        volunteer_id=person["_id"],
+        role_id=row.role_id,
+        signed_up_by=message.by.volunteer_id,
+        walk_in=True,
+        over_places=True,
+        came_at=row.came_at,
+    )
+
+
+def _check_times(row: SheetLine, clocks: ClockReadings) -> None:
+    """Refuse the whole line if either time is impossible, so that no half of it is recorded."""
+    clocks.to_server_time(Tap("", "in", row.came_at))
+    if row.left_at:
+        if row.left_at < row.came_at:
+            raise LeftBeforeArrival()
+        clocks.to_server_time(Tap("", "out", row.left_at))
+
+
+def _check_listed(row: SheetLine, clocks: ClockReadings) -> LineOutcome:
+    try:
+        _check_times(row, clocks)
+    except Refusal as refusal:
+        return LineOutcome("refused", refusal=refusal)
+    return LineOutcome("done")
+
+
+def _build_taps(row: SheetLine, person: Document | None) -> list[Tap]:
+    """Build a line's check-in and optional check-out, with ids that make re-entry idempotent."""
+    identifiers: dict[str, Any] = {"sign_up_id": row.sign_up_id}
+    if person:
+        # The person attended, so record them even if the role was full.
+        identifiers = {"volunteer_id": person["_id"], "role_id": row.role_id}
+        identifiers |= {"walk_in": True, "over_places": True}
+    key = row.sign_up_id or (person or {})["_id"]
+    times = {"in": row.came_at, "out": row.left_at}
+    return [
+        Tap(id_from("sheet", key, action, at.isoformat()), action, at, **identifiers)
+        for action, at in times.items()
+        if at is not None
+    ]
+
+
+def _combine_outcomes(outcomes: Sequence[Outcome], entry: LineOutcome) -> LineOutcome:
+    """Combine the outcomes of a line's taps; the first refusal takes precedence."""
+    refused = next((outcome for outcome in outcomes if outcome.refusal), None)
+    if refused:
+        return replace(entry, status="refused", refusal=refused.refusal)
+    status = "done" if any(outcome.status == "done" for outcome in outcomes) else "repeated"
+    return replace(entry, status=status)

@@ -1,0 +1,180 @@
+"""Pages to print a sign-in sheet, enter the completed sheet and download an activity's poster."""
+
+from datetime import datetime, timedelta
+from zoneinfo import ZoneInfo
+
+from flask import Response, request
+
+from services.activities.add_people.operations import LineOutcome, PersonLine
+from services.activities.add_people.pages import PeopleList, build_rows, read_people
+from services.activities.context import Context
+from services.activities.programme import views as programme_views
+from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.sign_in_sheets.api import pdf_response
+from services.activities.sign_in_sheets.operations import (
+    MAX_ROWS,
+    RecordSignInSheet,
+    SheetLine,
+    print_sheet,
+    record_sign_in_sheet,
+)
+from services.activities.sign_in_sheets.views import BLANK_LINES, poster_pdf, sheet_pdf
+from services.activities.store import Store
+from shared.json_types import JsonDict
+from shared.pages import Form, Pages, show, t
+from shared.refusal import Invalid
+from shared.web import allow, current, current_or_none
+from shared.web.problems import language
+
+
+class NotATime(Invalid):
+    """Raised when an entered time of day is invalid."""
+
+    zh = "时间无效，请按 09:05 的格式填写。"
+    en = "Enter a time in the format 09:05."
+
+
+class NobodyTicked(Invalid):
+    """Raised when a sheet is submitted with nobody selected."""
+
+    zh = "请先勾选已签到的人员。"
+    en = "Select the people who signed the sheet."
+
+
+def pages(context: Context) -> Pages:
+    """Build the pages. The poster is public; a person in charge needs no role for the sheet."""
+    routes = Pages("papers_pages", __name__)
+
+    @routes.get("/onsite/<string:shift_id>/sheet.pdf")
+    @allow("volunteer")
+    def download_sheet(shift_id: str) -> Response:
+        sheet_data = print_sheet(shift_id, current(), context=context)
+        return pdf_response(
+            sheet_pdf(sheet_data, language(), context.zone),
+            f"签到表-{sheet_data['title']}",
+            "sheet",
+        )
+
+    @routes.get("/onsite/<string:shift_id>/sheet")
+    @allow("volunteer")
+    def show_sheet(shift_id: str) -> Response:
+        """Show the sign-in sheet as a printable web page."""
+        return show(
+            "sign_in_sheets/print.html",
+            title=t("签到表", "Sign-in sheet"),
+            back=(f"/onsite/{shift_id}", t("现场", "On site")),
+            sheet=print_sheet(shift_id, current(), context=context),
+            blank=range(BLANK_LINES),
+        )
+
+    store = context.store
+
+    @routes.route("/onsite/<string:shift_id>/paper", methods=["GET", "POST"])
+    @allow("volunteer")
+    def enter_completed_sheet(shift_id: str) -> Response:
+        """Enter a completed sheet: who signed, and any times that differ from the defaults."""
+        form, pasted, is_preview = Form(), PeopleList(), False
+        get_managed_activity_by_shift(shift_id, current(), store)
+
+        def submit() -> list[LineOutcome]:
+            nonlocal pasted, is_preview
+            pasted = read_people("more")
+            is_preview = "preview" in request.args and bool(pasted.people)
+            lines = _read_sheet_rows(
+                form, pasted.people, _find_shift(shift_id, store)["start"], context.zone
+            )
+            if not lines and "more" in request.form:
+                raise NobodyTicked(field="signed")
+            return record_sign_in_sheet(
+                RecordSignInSheet(shift_id, lines, current(), is_preview), context=context
+            )
+
+        succeeded = form.sent and form.attempt(submit)
+        entries: list[LineOutcome] = form.result or []
+        ticked = form.list("signed")
+        # A refused first submission returns to the text area, to be previewed next time.
+        people = pasted.people if succeeded or "more" not in request.form else []
+        rows = build_rows(people, entries[len(ticked) :], context)
+        sheet = print_sheet(shift_id, current(), context=context, printed=False)
+        return show(
+            "sign_in_sheets/entry.html",
+            title=t("录入纸质签到表", "Enter sign-in sheet"),
+            status=form.status,
+            back=(f"/onsite/{shift_id}", t("现场", "On site")),
+            sheet=sheet,
+            roles=_find_shift(shift_id, store).get("roles", ()),
+            form=form,
+            number=sum(entry.status in ("done", "repeated") for entry in entries),
+            errors=[
+                (form.value(f"name.{key}"), entry.refusal.text(language()))
+                for key, entry in zip(ticked, entries, strict=False)
+                if entry.refusal
+            ],
+            open_rows=[row for row in rows if is_preview or not row.is_accepted],
+            ignored=pasted.ignored,
+            is_preview=is_preview,
+            is_saved=succeeded and not is_preview,
+            max_rows=MAX_ROWS,
+        )
+
+    @routes.get("/activities/<string:activity_id>/poster.pdf")
+    @allow("public")
+    def download_poster(activity_id: str) -> Response:
+        """Serve a PDF poster with a QR code for the activity's public page."""
+        activity = programme_views.get_activity_view(
+            activity_id, current_or_none(), store=context.store
+        )
+        url = f"{context.url}/activities/{activity_id}"
+        file = poster_pdf(activity, url, language(), now=context.clock(), context=context)
+        return pdf_response(file, f"海报-{activity['title']}", "poster")
+
+    return routes
+
+
+def _find_shift(shift_id: str, store: Store) -> JsonDict:
+    activity = store.activities.get_by_shift(shift_id) or {"shifts": []}
+    matches = [shift for shift in activity["shifts"] if shift["shift_id"] == shift_id]
+    return dict(matches[0]) if matches else {"start": None}
+
+
+def _read_sheet_rows(
+    form: Form, people: list[PersonLine], start: datetime, zone: ZoneInfo
+) -> list[SheetLine]:
+    """Read the ticked lines, then those written below the list. Raises NotATime."""
+    defaults = {name: form.value(f"usual.{name}") for name in ("in", "out")}
+
+    def times(key: str) -> JsonDict:
+        check_in, check_out = (
+            form.value(f"{direction}.{key}") or defaults[direction] for direction in ("in", "out")
+        )
+        came_at = _parse_time(check_in, start, zone, f"in.{key}")
+        if came_at is None:
+            raise NotATime(field=f"in.{key}")
+        return {"came_at": came_at, "left_at": _parse_time(check_out, came_at, zone, f"out.{key}")}
+
+    role_id = form.value("role_id") or None
+    return [
+        *(SheetLine(**times(key), sign_up_id=key) for key in form.list("signed")),
+        *(
+            SheetLine(**times(f"more{index}"), person=person, role_id=role_id)
+            for index, person in enumerate(people)
+        ),
+    ]
+
+
+def _parse_time(text: str, after: datetime, zone: ZoneInfo, field: str) -> datetime | None:
+    """Parse a time of day as the instant nearest to ``after``, since shifts can span midnight."""
+    normalised = text.strip().replace("：", ":").replace(".", ":")
+    if not normalised:
+        return None
+    if len(normalised.partition(":")[2]) != 2:  # 9.5 may mean 09:05, 09:30 or 09:50
+        raise NotATime(field=field)
+    try:
+        clock = datetime.strptime(normalised, "%H:%M").time()  # noqa: DTZ007 (a time has no zone)
+    except ValueError:
+        raise NotATime(field=field) from None
+    same_day = datetime.combine(after.astimezone(zone).date(), clock, zone)
+    days = (timedelta(days=offset) for offset in (-1, 0, 1))
+    return min(
+        (same_day + candidate for candidate in days), key=lambda candidate: abs(candidate - after)
+    )

@@ -1,0 +1,157 @@
+"""A4 PDFs for an activity: the sign-in sheet and the poster.
+
+Each process renders one PDF at a time, so that it can still serve other requests.
+"""
+
+from collections.abc import Mapping
+from datetime import datetime, tzinfo
+from threading import Lock
+from typing import Any
+
+from services.activities.context import Context
+from services.activities.programme.domain.records import ActivityView
+from shared.site import letterhead
+
+BLANK_LINES = 8
+"""Number of blank rows for people who are not on the list."""
+
+_RENDER_LOCK = Lock()
+_TOP, _BOTTOM, _LINE = 16.0, 275.0, 9.5
+_COLUMNS = (0.0, 10.0, 52.0, 72.0, 97.0, 122.0, 178.0)  # millimetres from the margin
+_HEADINGS = {
+    "zh": ("序号", "姓名", "电话尾号", "签到时间", "签退时间", "签名"),
+    "en": ("No.", "Name", "Phone ending", "In", "Out", "Signature"),
+}
+
+
+def sheet_pdf(sheet: Mapping[str, Any], language: str, zone: tzinfo) -> bytes:
+    """Render the sign-in sheet from ``operations.print_sheet``, with one table per role."""
+    from shared.tables.pdf import PdfDocument  # imported lazily: the PDF library takes 45 MB
+
+    with _RENDER_LOCK:
+        pdf = PdfDocument()
+        pdf.set_title(f"{sheet['title']} · {_format_shift_times(sheet, zone)}")
+        pdf.set_lang("zh-CN" if language == "zh" else "en")
+        y = _draw_header(pdf, sheet, language, zone)
+        for role in sheet["roles"]:
+            y = _draw_role_table(pdf, role["name"], role["people"], y, language)
+        walk_in_heading = (
+            "名单以外（请写姓名、性别、年龄）",
+            "Not on the list (write your name, gender and age)",
+        )
+        _draw_role_table(pdf, walk_in_heading[language != "zh"], [{}] * BLANK_LINES, y, language)
+        _number_pages(pdf)
+        return pdf.bytes()
+
+
+def _draw_header(pdf: Any, sheet: Mapping[str, Any], language: str, zone: tzinfo) -> float:
+    from shared.tables.pdf import GREY, MARGIN, WIDTH
+
+    pdf.add_page()
+    title = "签到表", "Sign-in sheet"
+    y = _TOP
+    for line in pdf.wrap(f"{sheet['title']} · {title[language != 'zh']}", 17, WIDTH):
+        pdf.write_at(MARGIN, y, line, 17)
+        y += 9
+    details = " · ".join(
+        part for part in (_format_shift_times(sheet, zone), sheet["address"]) if part
+    )
+    for line in [*pdf.wrap(details, 11, WIDTH), *pdf.wrap(sheet["organisation"], 11, WIDTH)]:
+        pdf.write_at(MARGIN, y, line, 11, colour=GREY)
+        y += 6
+    return y + 2
+
+
+def _draw_role_table(
+    pdf: Any, name: str, people: list[Mapping[str, Any]], y: float, language: str
+) -> float:
+    """Draw one role's table across as many pages as needed, and return the next y position."""
+    from shared.tables.pdf import GREY, MARGIN, WIDTH
+
+    if y + 4 * _LINE > _BOTTOM:
+        pdf.add_page()
+        y = _TOP
+    pdf.write_at(MARGIN, y + 2, pdf.wrap(name, 12, WIDTH)[0], 12)
+    y = _draw_column_headings(pdf, y + 9, language)
+    for person in people:
+        if y + _LINE > _BOTTOM:
+            pdf.add_page()
+            y = _draw_column_headings(pdf, _TOP, language)
+        if person:
+            pdf.write_at(MARGIN, y + 2.5, str(person["at"]), 10, colour=GREY)
+            _draw_name(pdf, person["name"], y)
+            pdf.write_at(MARGIN + _COLUMNS[2], y + 2.5, person["tail"], 10, colour=GREY)
+        y += _LINE
+        pdf.rule(y)
+    return y + 3
+
+
+def _draw_name(pdf: Any, name: str, y: float) -> None:
+    """Draw a name, using a smaller font and up to two lines if it is long."""
+    from shared.tables.pdf import MARGIN
+
+    x, width = MARGIN + _COLUMNS[1], _COLUMNS[2] - _COLUMNS[1] - 1
+    size = next((points for points in (12, 10) if len(pdf.wrap(name, points, width)) == 1), 8)
+    lines = pdf.wrap(name, size, width)[:2]
+    for index, line in enumerate(lines):
+        pdf.write_at(x, y + (2 if len(lines) == 1 else 1 + 4 * index), line, size)
+
+
+def _draw_column_headings(pdf: Any, y: float, language: str) -> float:
+    from shared.tables.pdf import GREY, MARGIN
+
+    for offset, heading in zip(_COLUMNS, _HEADINGS[language], strict=False):
+        pdf.write_at(MARGIN + offset, y, heading, 8, colour=GREY)
+    pdf.rule(y + 5, dark=True)
+    return y + 5
+
+
+def _number_pages(pdf: Any) -> None:
+    from shared.tables.pdf import GREY, MARGIN, WIDTH
+
+    last = pdf.page
+    for page in range(1, last + 1):
+        pdf.page = page
+        pdf.write_at(MARGIN, 283, f"{page} / {last}", 9, colour=GREY, width=WIDTH, align="C")
+
+
+def _format_shift_times(shift: Mapping[str, Any], zone: tzinfo) -> str:
+    start, end = (shift[name].astimezone(zone) for name in ("start", "end"))
+    last = f"{end:%H:%M}" if start.date() == end.date() else f"{end:%Y-%m-%d %H:%M}"
+    return f"{start:%Y-%m-%d %H:%M}–{last}"
+
+
+def poster_pdf(
+    activity: ActivityView, url: str, language: str, *, now: datetime, context: Context
+) -> bytes:
+    """Render a one-page poster with the title, times, address and a QR code for ``url``."""
+    from shared.tables.pdf import GREY, MARGIN, WIDTH, PdfDocument
+
+    with _RENDER_LOCK:
+        pdf = PdfDocument()
+        pdf.set_title(activity["title"])
+        pdf.set_lang("zh-CN" if language == "zh" else "en")
+        pdf.add_page()
+        pdf.head(letterhead(context.store.database, language))
+        y = 24.0
+        for line in pdf.wrap(activity["title"], 34, WIDTH)[:3]:
+            pdf.write_at(MARGIN, y, line, 34, width=WIDTH, align="C")
+            y += 18
+        upcoming = [s for s in activity["shifts"] if s["cancelled"] is None and s["end"] > now]
+        lines = [_format_shift_times(shift, context.zone) for shift in upcoming[:3]] + (
+            ["……"] if len(upcoming) > 3 else []
+        )
+        lines += pdf.wrap(activity["address"], 16, WIDTH)[:2]
+        y += 3
+        for line in lines:
+            pdf.write_at(MARGIN, y, line, 16, width=WIDTH, align="C")
+            y += 9
+        side = min(110.0, 245 - y)
+        pdf.qr(url, MARGIN + (WIDTH - side) / 2, y + 8, side, error="m")
+        prompt = "扫码报名", "Scan to sign up"
+        pdf.write_at(MARGIN, y + side + 14, prompt[language != "zh"], 20, width=WIDTH, align="C")
+        footer = f"{activity['organisation']} · {url}"
+        pdf.write_at(
+            MARGIN, 280, pdf.wrap(footer, 9, WIDTH)[0], 9, colour=GREY, width=WIDTH, align="C"
+        )
+        return pdf.bytes()

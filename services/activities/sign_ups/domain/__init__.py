@@ -1,0 +1,1 @@
+"""Rules and record types for sign-ups. No I/O."""

@@ -1,0 +1,240 @@
+"""Eligibility and timing rules for signing up to a shift.
+
+Work must suit a volunteer's age, ability and health (Regulations, article 15), and some work needs
+a qualification (article 16). Each activity sets its own limits.
+"""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta, tzinfo
+
+from services.activities.programme.domain.records import Activity, Role, Shift
+from services.activities.replicas.domain import VolunteerReplica
+from services.activities.sign_ups.domain.enrolment import qualifications_on
+from services.activities.sign_ups.domain.records import SignUp
+from shared.dates import age_on
+from shared.refusal import Conflict, Forbidden, Invalid, Refusal
+
+
+class NotOpen(Conflict):
+    """Raised when the activity is not published or the shift is not accepting sign-ups."""
+
+    zh = "此活动目前不接受报名。"
+    en = "This activity is not accepting sign-ups."
+
+
+class OrganisationClosed(Conflict):
+    """Raised when the activity's organisation has been closed."""
+
+    zh = "主办单位已停用，不能再招募。请先启用该单位，或由其他单位重新发布。"
+    en = "The organisation is closed. Reopen it, or publish the activity under another one."
+
+
+class WindowNotOpen(Conflict):
+    """Raised when sign-up has not opened yet."""
+
+    zh = "报名尚未开始，开始时间：{opens_at}。"
+    en = "Sign-up opens at {opens_at}."
+
+
+class WindowClosed(Conflict):
+    """Raised when the sign-up deadline has passed."""
+
+    zh = "报名已截止。"
+    en = "Sign-up is closed."
+
+
+class ShiftBegun(Conflict):
+    """Raised when the shift has already started."""
+
+    zh = "该场次已经开始，请到现场联系负责人。"
+    en = "This shift has started. Speak to the organiser on site."
+
+
+class ShiftOver(Conflict):
+    """Raised when a volunteer is added after the shift has ended, which requires a back-entry."""
+
+    zh = "该场次已经结束。请用补录登记，并附上证明。"
+    en = "This shift has ended. Add a back-entry with evidence instead."
+
+
+class NotActive(Forbidden):
+    """Raised for volunteers who are suspended or have left."""
+
+    zh = "您的志愿者资格目前不可用，不能报名。请联系所属组织。"
+    en = "Your volunteer account is not active, so you cannot sign up. Ask your organisation."
+
+
+class TooYoung(Conflict):
+    zh = "活动当天须年满{minimum}岁。"
+    en = "You must be at least {minimum} years old on the day."
+
+
+class TooOld(Conflict):
+    zh = "活动当天年龄不能超过{maximum}岁。"
+    en = "You must be aged {maximum} or under on the day."
+
+
+class QualificationMissing(Conflict):
+    zh = "此活动需要资格：{missing}。"
+    en = "To take part you must be qualified in: {missing}."
+
+
+class TeamsOnly(Conflict):
+    """Raised when the activity is restricted to teams that the volunteer is not in."""
+
+    zh = "此活动仅限指定志愿服务队的队员报名。"
+    en = "This activity is only open to members of selected teams."
+
+
+class ChooseRole(Invalid):
+    """Raised when the shift has several roles and none was chosen."""
+
+    zh = "此场次有多个岗位，请选择一个。"
+    en = "This shift has several roles. Please choose one."
+
+
+class UnknownRole(Invalid):
+    zh = "此场次没有这个岗位。"
+    en = "This shift has no such role."
+
+
+def check_window(activity: Activity, shift: Shift, now: datetime, zone: tzinfo) -> None:
+    """Check that sign-up is open. Raises NotOpen, WindowNotOpen, ShiftBegun, WindowClosed."""
+    if activity["opens_at"] is not None and now < activity["opens_at"]:
+        raise WindowNotOpen(opens_at=format_local_time(activity["opens_at"], zone))
+    check_shift_active(activity, shift)
+    check_not_started(shift, now)
+    if activity["closes_at"] is not None and activity["closes_at"] <= now:
+        raise WindowClosed()
+
+
+def check_walk_in(activity: Activity, shift: Shift, now: datetime, early: timedelta) -> None:
+    """Allow walk-ins from ``early`` before the shift starts until it ends.
+
+    They are not allowed sooner because they bypass the sign-up window and waitlist. A walk-in
+    recorded offline may be synced after the activity has ended. Raises NotOpen.
+    """
+    if activity["status"] != "ended":
+        check_shift_active(activity, shift)
+    if shift["cancelled"] is not None:
+        raise NotOpen()
+    if not shift["start"] - early <= now < shift["end"]:
+        raise NotOpen()
+
+
+def check_not_ended(shift: Shift, now: datetime) -> None:
+    """Raises ShiftOver."""
+    if shift["end"] <= now:
+        raise ShiftOver()
+
+
+def check_shift_active(activity: Activity, shift: Shift) -> None:
+    """Raise NotOpen unless the activity is published and the shift is not cancelled."""
+    if activity["status"] != "published" or shift["cancelled"] is not None:
+        raise NotOpen()
+
+
+def check_not_started(shift: Shift, now: datetime) -> None:
+    """Raises ShiftBegun."""
+    if shift["start"] <= now:
+        raise ShiftBegun()
+
+
+_REQUIREMENTS: dict[type[Refusal], str] = {
+    TeamsOnly: "not_in_team",
+    TooYoung: "too_young",
+    TooOld: "too_old",
+    QualificationMissing: "qualification_missing",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Requirements:
+    """An activity's eligibility requirements, checked whenever a place is granted or reviewed.
+
+    ``row`` is the sign-up being checked; ``youngest`` is the installation's minimum age.
+    """
+
+    activity: Activity
+    zone: tzinfo
+    youngest: int
+    dissolved_teams: frozenset[str] = frozenset()  # these stay in their members' records
+
+    def is_in_team(self, person: VolunteerReplica) -> bool:
+        teams = {*self.activity["team_ids"]}
+        return not teams or bool((teams - self.dissolved_teams) & {*person["team_ids"]})
+
+    def check(self, person: VolunteerReplica, row: SignUp) -> None:
+        """Raises NotActive, TeamsOnly, TooYoung, TooOld, QualificationMissing."""
+        check_active(person)
+        for refusal in self._refusals(person, row):
+            raise refusal
+
+    def are_met(self, person: VolunteerReplica, row: SignUp) -> bool:
+        return person["status"] == "active" and not self.unmet(person, row)
+
+    def unmet(self, person: VolunteerReplica, row: SignUp) -> list[str]:
+        """Return the requirements that the volunteer fails, as rosters and events name them."""
+        return [_REQUIREMENTS[type(refusal)] for refusal in self._refusals(person, row)]
+
+    def missing_qualifications(self, person: VolunteerReplica, row: SignUp) -> list[str]:
+        held = qualifications_on(person, self._shift(row)["start"].astimezone(self.zone).date())
+        return [name for name in self.activity["qualifications"] if name not in held]
+
+    def _refusals(self, person: VolunteerReplica, row: SignUp) -> Iterator[Refusal]:
+        if not self.is_in_team(person) and not is_team_waived(row):
+            yield TeamsOnly()
+        age = _age(self._shift(row), person, self.zone)
+        minimum = max(self.youngest, self.activity["minimum_age"] or 0)
+        maximum = self.activity["maximum_age"]
+        if age < minimum:
+            yield TooYoung(minimum=minimum)
+        if maximum is not None and age > maximum:
+            yield TooOld(maximum=maximum)
+        if missing := self.missing_qualifications(person, row):
+            yield QualificationMissing(missing="、".join(missing))
+
+    def _shift(self, row: SignUp) -> Shift | SignUp:
+        """Return the current shift, since the sign-up's copy of its times may be stale."""
+        shifts = self.activity["shifts"]
+        return next((shift for shift in shifts if shift["shift_id"] == row["shift_id"]), row)
+
+
+def check_active(person: VolunteerReplica) -> None:
+    """Raises NotActive."""
+    if person["status"] != "active":
+        raise NotActive()
+
+
+def is_team_waived(row: SignUp) -> bool:
+    """Return whether an organiser admitted the volunteer from outside the activity's teams."""
+    return bool(row.get("team_waived", "word" in row or "walk_in" in row.get("marks", ())))
+
+
+def choose_role(shift: Shift, role_id: str | None) -> Role:
+    """Return the requested role, or the shift's only role. Raises ChooseRole, UnknownRole."""
+    if role_id is None and len(shift["roles"]) > 1:
+        raise ChooseRole(field="role_id")
+    for role in shift["roles"]:
+        if role_id in (None, role["role_id"]):
+            return role
+    raise UnknownRole(field="role_id")
+
+
+def initial_flags(
+    shift: Shift | SignUp, person: VolunteerReplica, zone: tzinfo, accompanied_below: int
+) -> list[str]:
+    """Return a new sign-up's roster flags: "accompanied" for a young child."""
+    return ["accompanied"] if _age(shift, person, zone) < accompanied_below else []
+
+
+def _age(shift: Shift | SignUp, person: VolunteerReplica, zone: tzinfo) -> int:
+    """Return the volunteer's age on the shift's local date."""
+    day = shift["start"].astimezone(zone).date()
+    return age_on(date.fromisoformat(person["birth_date"]), day)
+
+
+def format_local_time(moment: datetime, zone: tzinfo) -> str:
+    """Format a time in the given zone, such as 2026-05-01 09:00."""
+    return moment.astimezone(zone).strftime("%Y-%m-%d %H:%M")

@@ -1,0 +1,172 @@
+"""Attendance intervals, which open at check-in and close at check-out by the server's clock."""
+
+from collections.abc import Iterable
+from datetime import datetime
+from typing import Any, Final
+
+from services.activities.programme.domain.payloads import format_timestamp
+from services.activities.programme.domain.records import required
+from services.activities.programme.domain.role_credits import get_credit_type
+from services.activities.sign_ups.domain.records import Interval, OpenCheckIn, SignUp
+from shared.refusal import Conflict, Forbidden
+
+FORGOTTEN = "forgotten_check_out"
+
+_DEVICE_FIELDS: Final = ("device", "distance")
+
+
+class NotCheckedIn(Conflict):
+    """Raised when a volunteer checks out without having checked in."""
+
+    zh = "您还没有签到，不能签退。"
+    en = "You have not checked in, so you cannot check out."
+
+
+class CheckOutForgotten(Conflict):
+    """Raised when the check-out window has closed and the system has set the check-out time."""
+
+    zh = (
+        "签退时间已过，系统已按场次结束时间（不晚于您签到时的结束时间）为您签退并作标记；"
+        "如有出入请联系负责人更正。"
+    )
+    en = (
+        "Check-out has closed. You were checked out automatically at the end of the "
+        "shift (no later than the end time when you checked in) and the record was "
+        "flagged. If that is wrong, ask the organiser for a correction."
+    )
+
+
+class OwnAttendance(Forbidden):
+    """Raised when an organiser tries to record their own attendance."""
+
+    zh = "不能为自己登记考勤，请由另一位负责人操作。"
+    en = "You cannot record your own attendance. Ask another organiser to do it."
+
+
+def check_not_own_attendance(recorder: str, volunteer_id: str) -> None:
+    """Raises OwnAttendance when the recorder is the volunteer."""
+    if recorder == volunteer_id:
+        raise OwnAttendance()
+
+
+def new_check_in(attendance_id: str, at: datetime, by: str, recorder: str | None) -> OpenCheckIn:
+    """Build the open check-in stored in a sign-up's ``open`` field.
+
+    ``by`` is the check-in method (CHECK_WAYS). ``recorder`` is the organiser who recorded it, or
+    None for a self check-in.
+    """
+    return {"attendance_id": attendance_id, "at": at, "by": by, "recorded_by": recorder}
+
+
+def check_in_from_interval(interval: Interval) -> OpenCheckIn:
+    """Rebuild the open check-in from which a closed interval was made."""
+    at, by = interval["check_in_at"], interval["checked_in_by"]
+    return new_check_in(interval["attendance_id"], at, by, interval["recorded_by"])
+
+
+def check_can_still_check_out(row: SignUp, at: datetime) -> None:
+    """Raise CheckOutForgotten if check-out has closed by ``at``."""
+    if at > row["closes_at"]:
+        raise CheckOutForgotten()
+
+
+def may_check_out(row: SignUp, now: datetime) -> bool:
+    """Return True if there is an open interval to close, False if it is already closed.
+
+    An interval closed by a cancellation has a reason and does not count as forgotten.
+
+    Raises NotCheckedIn, CheckOutForgotten.
+    """
+    if row["open"]:
+        check_can_still_check_out(row, now)
+        return True
+    if not row["intervals"]:
+        raise NotCheckedIn()
+    last = row["intervals"][-1]
+    if last["checked_out_by"] == "system" and last["reason"] is None:
+        raise CheckOutForgotten()
+    return False
+
+
+def close_interval(opened: OpenCheckIn, at: datetime, by: str, recorder: str | None) -> Interval:
+    """Close an open check-in at ``at``, or at its check-in time if that is later."""
+    return {
+        "attendance_id": opened["attendance_id"],
+        "check_in_at": opened["at"],
+        "check_out_at": max(at, opened["at"]),
+        "checked_in_by": opened["by"],
+        "checked_out_by": by,
+        "recorded_by": recorder or opened["recorded_by"],
+        "reason": None,
+        "revision": 1,
+        "void": False,
+    }
+
+
+def auto_close_interval(row: SignUp) -> Interval:
+    """Close a forgotten check-in at the end of the shift.
+
+    The end is capped at the shift's end as of check-in. Otherwise organisers could gain hours by
+    extending the shift and not checking out.
+    """
+    opened = required(row["open"])
+    end = min(row["end"], opened.get("until", row["end"]))
+    return close_interval(opened, end, "system", None)
+
+
+def first_check_in_time(row: SignUp, intervals: Iterable[Interval]) -> datetime | None:
+    """Return the earliest check-in time, ignoring void intervals, or None."""
+    check_in_times = [interval["check_in_at"] for interval in intervals if not interval["void"]]
+    return min(
+        [*check_in_times, row["open"]["at"]] if row["open"] else check_in_times, default=None
+    )
+
+
+def interval_minutes(interval: Interval) -> int:
+    """Return the interval's length, truncating both ends to the minute as the hours service does.
+
+    For example, 11:46:46 to 11:50:04 is 4 minutes.
+    """
+    start_minute, end_minute = (
+        interval[end].timestamp() // 60 for end in ("check_in_at", "check_out_at")
+    )
+    return int(end_minute - start_minute)
+
+
+def get_device_data(opened: OpenCheckIn) -> dict[str, Any]:
+    """Return the device and distance stored with an open check-in.
+
+    They are published once, when the interval closes, and then discarded by this service.
+    """
+    return {name: opened[name] for name in _DEVICE_FIELDS if name in opened}
+
+
+def attendance_data(row: SignUp, interval: Interval) -> dict[str, Any]:
+    """Build the ``attendance_recorded`` event payload for an interval."""
+    unidentified_flag = {"identified": False} if row.get("identified") is False else {}
+    origin = row.get("attendance_origins", {}).get(interval["attendance_id"])
+    return unidentified_flag | {
+        **({"merged_from": origin} if origin else {}),
+        "attendance_id": interval["attendance_id"],
+        "sign_up_id": row["_id"],
+        "activity_id": row["activity_id"],
+        "activity_title": row["activity_title"],
+        "kind": row["kind"],
+        "organisation_id": row["organisation_id"],
+        "organisation_path": row["organisation_path"],
+        "shift_id": row["shift_id"],
+        "role": row["role"],
+        "volunteer_id": row["volunteer_id"],
+        "shift_start": format_timestamp(row["start"]),
+        "shift_end": format_timestamp(row["end"]),
+        "check_in_at": format_timestamp(interval["check_in_at"]),
+        "check_out_at": format_timestamp(interval["check_out_at"]),
+        "checked_in_by": interval["checked_in_by"],
+        "checked_out_by": interval["checked_out_by"],
+        "recorded_by": interval["recorded_by"],
+        "reason": interval["reason"],
+        "void": interval["void"],
+        "revision": interval["revision"],
+        "gives": get_credit_type(row),
+        "team_ids": row["team_ids"],
+    }

@@ -1,0 +1,153 @@
+"""Types of a sign-up and its attendance intervals. All times are in UTC.
+
+``SignUp`` is not total, because queries project subsets of its keys and updates hold only the
+changed ones. A stored document has every key that is not listed as optional.
+"""
+
+from datetime import datetime
+from typing import NotRequired, TypedDict
+
+
+class Answer(TypedDict):
+    question_id: str
+    question: str  # as worded when it was answered
+    answer: str
+
+
+class EmergencyContact(TypedDict):
+    name: str
+    phone: str  # E.164
+    relation: str | None
+
+
+class DeviceData(TypedDict, total=False):
+    """Evidence from a self check-in, used for anomaly detection."""
+
+    device: str  # keyed hash of the device id
+    distance: int  # metres from the activity
+
+
+class OpenCheckIn(DeviceData):
+    """A check-in that has no check-out yet."""
+
+    attendance_id: str
+    at: datetime
+    by: str  # the method, one of CHECK_WAYS
+    recorded_by: str | None  # the organiser; None for a self check-in
+    until: NotRequired[datetime]  # latest automatic check-out, if not the shift's current end
+
+
+class Interval(TypedDict):
+    """A completed attendance: a check-in with its check-out, or a back-entry."""
+
+    attendance_id: str
+    check_in_at: datetime
+    check_out_at: datetime
+    checked_in_by: str  # the method
+    checked_out_by: str
+    recorded_by: str | None
+    reason: str | None  # for a correction or an early automatic check-out
+    revision: int
+    void: bool
+    credited: NotRequired[int]  # minutes, once the hours service reports them
+    journal_id: NotRequired[str]  # the journal that credited them; later ones sort higher
+    corrected_at: NotRequired[datetime]
+    corrections: NotRequired[list[str]]  # ids of the approved requests already applied
+    history: NotRequired[list[dict[str, object]]]  # earlier revisions
+
+
+class TerminationDetails(TypedDict):
+    """The cause of a sign-up's early end, and the state needed to restore it."""
+
+    by: str  # one of the event contract's DOERS
+    name: str | None  # the organiser's name
+    again: bool  # the volunteer may sign up again
+    was: str  # previous status
+    queue: int | None  # previous waitlist number
+
+
+class FailedAttempts(TypedDict):
+    """The number of wrong check-in codes entered since a given time."""
+
+    since: datetime
+    count: int
+
+
+class VoidedSignUp(TypedDict):
+    """A sign-up's state before its activity was voided."""
+
+    status: str
+    reason: str | None
+    first_in_at: datetime | None
+    attendance_ids: list[str]  # intervals that a restore brings back
+
+
+class SignUp(TypedDict, total=False):
+    """A document of the ``sign_ups`` collection: one person's place and attendance in a shift."""
+
+    _id: str  # id_from(shift_id, volunteer_id)
+    status: str  # applied | accepted | waitlisted | declined | withdrawn | cancelled | no_show
+    queue: int | None  # waitlist order; may have gaps
+    reason: str | None  # why it was declined, withdrawn or cancelled
+    signed_up_at: datetime
+    signed_up_by: str  # the volunteer, or the organiser who added them
+    open: OpenCheckIn | None
+    intervals: list[Interval]
+    marks: list[str]  # roster flags, such as "walk_in"
+    revision: int  # increases with every sign-up event
+
+    # Copied from the activity.
+    activity_id: str
+    activity_revision: int
+    activity_title: str
+    kind: str
+    address: str
+    organisation_id: str
+    organisation_path: str
+    organisation_ids: list[str]  # the organisation and its ancestors
+    shift_id: str
+    role_id: str
+    role: str  # the role's name
+    start: datetime
+    end: datetime
+    opens_at: datetime  # check-in opens
+    closes_at: datetime  # check-out closes
+
+    # Copied from the volunteer.
+    volunteer_id: str
+    person_revision: int
+    person_organisation_path: str
+    number: str
+    name: str
+    pinyin: list[str]  # all readings of the name
+    name_key: str  # the first reading, for sorting
+    phone: str | None
+    team_ids: list[str]
+
+    # Optional: absent until first set, or in documents from earlier releases.
+    gives: str  # the role's credit type
+    withdrawal_minutes: int
+    identified: bool  # False while only the person's name is known
+    word: str  # how a volunteer added by an organiser confirmed
+    guardian_id: str | None  # on every sign-up of a family; see families.py
+    answers: list[Answer]
+    emergency_contact: EmergencyContact | None  # for the person in charge only
+    team_waived: bool  # admitted from outside the activity's teams
+    unmet: list[str]  # requirements that the volunteer no longer meets
+    bound_at: datetime  # when the place was given, or a change was last notified
+    remind_at: datetime | None  # None once the reminder is sent
+    ended: TerminationDetails | None
+    first_in_at: datetime  # first check-in
+    pairs: dict[str, int]  # check-ins per local date
+    tries: FailedAttempts  # recent incorrect check-in codes
+    shows_code: bool  # this person has displayed the shift's check-in code
+    voided: VoidedSignUp | None
+    merged_from: str  # the merged volunteer record that this place was given to
+    attendance_origins: dict[str, str]  # merged records by the id of their attendance
+    displaced: dict[str, "SignUp"]  # the places of the person's other records, for an undo
+    changed_at: datetime  # by MongoDB's clock
+    commands: list[str]  # latest idempotency ids; see shared/storage/repeats.py
+
+
+SignUpChanges = SignUp
+"""The keys of a sign-up that an update sets."""

@@ -1,0 +1,214 @@
+"""Rules for sign-up statuses, schedule clashes and cancellation deadlines.
+
+first come          → accepted | waitlisted → accepted (promoted)
+organiser chooses   → applied → accepted | declined
+from any of them    → withdrawn (by the volunteer) | cancelled (with the activity or shift)
+"""
+
+from collections.abc import Sequence
+from datetime import datetime, timedelta, tzinfo
+
+from services.activities.programme.domain.records import Activity, Record
+from services.activities.replicas.domain import BusyTime
+from services.activities.sign_ups.domain.eligibility import format_local_time
+from services.activities.sign_ups.domain.records import SignUp
+from shared.refusal import Conflict
+
+ACTIVE_STATUSES = ("applied", "accepted", "waitlisted")
+
+
+class AlreadySignedUp(Conflict):
+    zh = "您已报名该场次。"
+    en = "You have already signed up for this shift."
+
+
+class WasDeclined(Conflict):
+    """Raised when a declined volunteer signs up again without being allowed to."""
+
+    zh = "负责人未录取您参加该场次，不能再次报名。如有变化，负责人可以重新录取您。"
+    en = (
+        "The organiser declined your sign-up for this shift, so you cannot sign up "
+        "again. They can still accept you later."
+    )
+
+
+class ShiftFull(Conflict):
+    """Raised when the role has no free place."""
+
+    zh = "岗位“{role}”已满员。"
+    en = "There are no places left for “{role}”."
+
+
+class NotLive(Conflict):
+    """Raised when a sign-up is no longer pending, accepted or waitlisted."""
+
+    zh = "此报名已不在有效状态。"
+    en = "This sign-up is no longer active."
+
+
+class HasAttendance(Conflict):
+    """Raised when cancelling a sign-up after the volunteer has checked in."""
+
+    zh = "已经签到，不能取消报名；请使用签退。"
+    en = "A sign-up cannot be cancelled after check-in. Check out instead."
+
+
+class TooLateToWithdraw(Conflict):
+    """Raised after the cancellation deadline (Regulations, article 22, requires timely notice)."""
+
+    zh = "取消报名截止时间（{deadline}）已过。如不能参加，请尽快联系负责人{name}：{phone}。"
+    en = "The cancellation deadline was {deadline}. If you cannot attend, call {name}: {phone}."
+
+
+class NotAnApplication(Conflict):
+    """Raised when accepting a sign-up that is not awaiting a decision."""
+
+    zh = "此报名不需要录取。"
+    en = "This sign-up is not awaiting a decision."
+
+
+class TimesOverlap(Conflict):
+    """Raised when the volunteer is accepted for an overlapping shift. Back-to-back is allowed."""
+
+    zh = "时间与已报名的“{title}”（{start}至{end}）重叠。"
+    en = "This shift clashes with an existing sign-up for “{title}” ({start} to {end})."
+
+
+def find_clash(busy: Sequence[BusyTime], row: SignUp) -> BusyTime | None:
+    """Return another sign-up's busy time that overlaps this one's [start, end), or None."""
+    for entry in busy:
+        is_other = entry["sign_up_id"] != row["_id"]
+        if is_other and entry["start"] < row["end"] and row["start"] < entry["end"]:
+            return entry
+    return None
+
+
+def reserve_busy_time(
+    busy: Sequence[BusyTime], row: SignUp, now: datetime, zone: tzinfo
+) -> list[BusyTime]:
+    """Return the busy times with this sign-up added. Raises TimesOverlap."""
+    if other := find_clash(busy, row):
+        raise TimesOverlap(
+            title=other["title"],
+            start=format_local_time(other["start"], zone),
+            end=format_local_time(other["end"], zone),
+        )
+    return add_busy_time(busy, row, now)
+
+
+def add_busy_time(busy: Sequence[BusyTime], row: SignUp, now: datetime) -> list[BusyTime]:
+    """Add this sign-up to the busy times without checking for clashes, and drop past entries."""
+    return [
+        *(entry for entry in remove_busy_time(busy, row) if entry["end"] > now),
+        busy_entry(row),
+    ]
+
+
+def busy_entry(row: SignUp) -> BusyTime:
+    """Build the entry for a sign-up in a volunteer's busy times."""
+    return {
+        "sign_up_id": row["_id"],
+        "shift_id": row["shift_id"],
+        "start": row["start"],
+        "end": row["end"],
+        "title": row["activity_title"],
+    }
+
+
+def remove_busy_time(busy: Sequence[BusyTime], row: SignUp) -> list[BusyTime]:
+    """Return the busy times without this sign-up."""
+    return [entry for entry in busy if entry["sign_up_id"] != row["_id"]]
+
+
+def check_can_sign_up_again(row: SignUp | None, *, walk_in: bool = False) -> None:
+    """Check that an existing sign-up does not prevent a new one.
+
+    A walk-in may replace a pending, waitlisted or declined one. Raises AlreadySignedUp,
+    WasDeclined.
+    """
+    replaceable = {"withdrawn", "cancelled"}
+    if walk_in:
+        replaceable |= {"declined", "waitlisted", "applied"}
+    if row is None or row["status"] in replaceable:
+        return
+    if row["status"] != "declined":
+        raise AlreadySignedUp()
+    ended = row.get("ended")
+    if not (ended and ended.get("again")):
+        raise WasDeclined()
+
+
+def check_releasable(row: SignUp) -> None:
+    """Check that the sign-up is active and has no attendance. Raises NotLive, HasAttendance."""
+    if row["status"] not in ACTIVE_STATUSES:
+        raise NotLive()
+    if not may_be_released(row):
+        raise HasAttendance()
+
+
+def may_be_released(row: SignUp) -> bool:
+    """Return whether the sign-up is active and has no attendance."""
+    return row["status"] in ACTIVE_STATUSES and not has_attendance(row)
+
+
+def has_attendance(row: SignUp) -> bool:
+    """Return whether the volunteer is or was checked in.
+
+    Void intervals and those from before a postponement are ignored.
+    """
+    opens = row.get("opens_at")
+    return row["open"] is not None or any(
+        not interval["void"] and (opens is None or interval["check_out_at"] >= opens)
+        for interval in row["intervals"]
+    )
+
+
+def check_application(row: SignUp) -> None:
+    """Raise NotAnApplication unless the sign-up is pending or declined."""
+    if row["status"] not in ("applied", "declined"):
+        raise NotAnApplication()
+
+
+def withdraw_until(
+    activity: Activity, row: SignUp, grace: timedelta, busy: Sequence[BusyTime] = ()
+) -> datetime | None:
+    """Return the sign-up's cancellation deadline, or None if it cannot be cancelled.
+
+    Pending, waitlisted and clashing sign-ups can be cancelled until the shift starts. A volunteer
+    who was accepted or rescheduled late has ``grace`` to cancel, up to the start.
+    """
+    if not may_be_released(row):
+        return None
+    start: datetime = row["start"]
+    if row["status"] != "accepted" or find_clash(busy, row):
+        return start
+    minutes = row.get("withdrawal_minutes", activity["withdrawal_minutes"])
+    deadline = start - timedelta(minutes=minutes)
+    since = row.get("bound_at")
+    return max(deadline, min(since + grace, start)) if since else deadline
+
+
+def check_withdrawal(
+    row: SignUp, until: datetime | None, in_charge: Record, now: datetime, zone: tzinfo
+) -> None:
+    """Check that the volunteer may still cancel; ``in_charge`` is the contact named if not.
+
+    Raises NotLive, HasAttendance, TooLateToWithdraw.
+    """
+    check_releasable(row)
+    if until is not None and now > until:
+        raise TooLateToWithdraw(
+            deadline=format_local_time(until, zone),
+            name=in_charge["name"],
+            phone=in_charge["phone"],
+        )
+
+
+def counter_field(row: SignUp) -> str:
+    """Return the capacity counter's field that counts this active sign-up."""
+    return {"accepted": "taken", "waitlisted": "waiting", "applied": "applied"}[row["status"]]
+
+
+def count_active_sign_ups(counter: Record) -> int:
+    """Count a role's accepted, waitlisted and pending sign-ups."""
+    return int(counter["taken"] + counter["waiting"] + counter["applied"])

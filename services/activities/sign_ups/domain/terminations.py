@@ -1,0 +1,92 @@
+"""End a sign-up early, recording who did it, why, and the state needed to restore it."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from services.activities.programme.domain.payloads import format_timestamp
+from services.activities.sign_ups.domain.intervals import auto_close_interval, close_interval
+from services.activities.sign_ups.domain.records import (
+    Interval,
+    SignUp,
+    SignUpChanges,
+    TerminationDetails,
+)
+
+ACTIVITY, SUSPENSION, LEAVING = "activity", "suspension", "leaving"
+"""System causes. Sign-ups are restored when a cancellation or suspension is undone."""
+FAMILY = "family"
+"""The cause when one member of a family drops out. These sign-ups are never restored."""
+
+
+@dataclass(frozen=True, slots=True)
+class Termination:
+    """The details of a sign-up's withdrawal, removal or cancellation.
+
+    ``by`` is the kind of actor or cause, such as "organiser", and ``name`` is the organiser's name.
+    ``reason`` is shown to the volunteer. ``again`` is whether the volunteer may sign up again.
+    The notification covers ``dates`` dates of a series; 0 sends none.
+    """
+
+    status: str
+    by: str
+    reason: str | None = None
+    name: str | None = None
+    again: bool = True
+    dates: int = 1
+
+
+def termination_fields(row: SignUp, termination: Termination) -> SignUpChanges:
+    """Return the field updates that end an active sign-up."""
+    details: TerminationDetails = {
+        "by": termination.by,
+        "name": termination.name,
+        "again": termination.again,
+        "was": row["status"],
+        "queue": row["queue"],
+    }
+    return {
+        "status": termination.status,
+        "queue": None,
+        "reason": termination.reason,
+        "ended": details,
+    }
+
+
+def ended_by(row: SignUp) -> str | None:
+    """Return who or what ended the sign-up early, if that is recorded."""
+    ended = row.get("ended")
+    return ended["by"] if ended else None
+
+
+def was_removed(row: SignUp) -> bool:
+    """Return whether an organiser removed an accepted or waitlisted volunteer."""
+    ended = row.get("ended")
+    previous_status = ended["was"] if ended else None
+    return row["status"] == "declined" and previous_status in ("accepted", "waitlisted")
+
+
+def close_interval_early(row: SignUp, at: datetime, reason: str | None) -> Interval | None:
+    """Close the open check-in at ``at``, or return None if the volunteer is not checked in.
+
+    The interval is never longer than a forgotten check-out's would be.
+    """
+    if not row["open"]:
+        return None
+    end = min(at, auto_close_interval(row)["check_out_at"])
+    return close_interval(row["open"], end, "system", None) | {"reason": reason}
+
+
+def termination_event_data(
+    row: SignUp, termination: Termination, interval: Interval | None
+) -> dict[str, Any]:
+    """Return the extra event data: previous status, who ended the sign-up, and check-out time."""
+    data: dict[str, Any] = {"was": row["status"], "again": termination.again}
+    data |= {"family": True} if termination.by == FAMILY else {"done_by": termination.by}
+    if termination.dates > 1:
+        data["dates"] = termination.dates
+    if termination.name:
+        data["done_by_name"] = termination.name
+    if interval:
+        data["left_at"] = format_timestamp(interval["check_out_at"])
+    return data

@@ -1,0 +1,266 @@
+"""Let an organiser accept, decline or withdraw sign-ups, one or several at a time."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import tzinfo
+from typing import Any
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.programme.domain import courses, records
+from services.activities.programme.domain.lifecycle import find_shift
+from services.activities.programme.domain.not_found import NoSuchSignUp
+from services.activities.programme.domain.records import Activity
+from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
+from services.activities.programme.operations.permissions import (
+    organiser_attribution,
+    require_activity_manager,
+)
+from services.activities.sign_ups.domain import eligibility, enrolment, families, rules
+from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
+from services.activities.sign_ups.domain.rules import has_attendance
+from services.activities.sign_ups.domain.terminations import Termination, was_removed
+from services.activities.sign_ups.operations.eligibility import load_requirements
+from services.activities.sign_ups.operations.transaction import TransactionContext
+from services.activities.sign_ups.operations.waitlist import placement_event_data
+from services.activities.sign_ups.operations.withdrawal import Withdraw, release, withdraw
+from services.activities.sign_ups.store.sign_ups import Change
+from services.activities.store import Store
+from shared.auth import Identity
+from shared.contracts.activities_sign_ups import SignUpAccepted
+from shared.ids import id_from
+from shared.refusal import Changed, Refusal
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
+
+VERDICTS = ("accept", "decline", "withdraw")
+
+
+@dataclass(frozen=True, slots=True)
+class Accept:
+    """An organiser's request to accept a sign-up."""
+
+    sign_up_id: str
+    by: Identity
+
+
+@dataclass(frozen=True, slots=True)
+class Decline:
+    """A request to decline a sign-up. The optional ``reason`` is shown to the volunteer.
+
+    ``again`` is whether they may sign up again. It defaults to False for a pending application and
+    True otherwise.
+    """
+
+    sign_up_id: str
+    by: Identity
+    reason: str | None = None
+    again: bool | None = None
+
+
+def accept(message: Accept, *, context: Context) -> SignUp:
+    """Accept a pending or previously declined sign-up.
+
+    For a course, accept every lesson applied for that has room, provided they are enough to pass.
+    A family is accepted as a whole or not at all.
+
+    Raises NoSuchSignUp, OutOfScope, NotAnApplication, NotOpen, ShiftBegun, ShiftFull, TimesOverlap
+    and the eligibility errors.
+    """
+
+    def work(session: ClientSession) -> SignUp:
+        transaction = TransactionContext(context.store, context.settings, context.clock(), session)
+        row, activity = _get_managed_sign_up(message, context.store, session)
+        if is_retry(row) or _is_decided(row, "accepted"):
+            return row
+        rules.check_application(row)
+        _accept_relatives(row, activity, transaction, context.zone)
+        lessons = 1 + _accept_other_lessons(row, activity, transaction, context.zone)
+        return _accept(row, activity, lessons, transaction, context.zone)
+
+    return context.store.transaction(work)
+
+
+def _accept_relatives(
+    row: SignUp, activity: Activity, transaction: TransactionContext, zone: tzinfo
+) -> None:
+    """Accept the rest of the family. Raises ShiftFull, GuardianNotSignedUp, MemberRefused."""
+    family = transaction.store.sign_ups.list_family(row, transaction.session)
+    if row.get("guardian_id") and not any(map(families.is_guardian, family)):
+        raise families.GuardianNotSignedUp()
+    for member in family[1:]:
+        try:
+            _accept(member, activity, 1, transaction, zone)
+        except (Changed, rules.ShiftFull):
+            raise
+        except Refusal as refusal:
+            raise families.MemberRefused.because(member["name"], refusal) from refusal
+
+
+def _accept_other_lessons(
+    row: SignUp, activity: Activity, transaction: TransactionContext, zone: tzinfo
+) -> int:
+    """Return how many were accepted. Raise a lesson's refusal if too few are left to pass."""
+    others, refusals = _other_lessons(row, activity, transaction), []
+    for other in others:
+        try:
+            _accept(other, activity, 0, transaction, zone)
+        except Changed:
+            raise
+        except Refusal as refusal:  # this lesson stays an application
+            refusals.append(refusal)
+    if refusals and (terms := courses.get_course_terms(activity)):
+        rows = transaction.store.learners.list_sign_ups(
+            activity["_id"], [row["volunteer_id"]], transaction.session
+        )
+        if 1 + enrolment.count_accepted_lessons(rows) < enrolment.required_lesson_count(
+            terms, len(courses.lessons(activity))
+        ):
+            raise refusals[0]
+    return len(others) - len(refusals)
+
+
+def _accept(
+    row: SignUp, activity: Activity, lessons: int, transaction: TransactionContext, zone: tzinfo
+) -> SignUp:
+    """Accept one sign-up. Its notification covers ``lessons`` lessons; 0 sends none."""
+    store, session, now = transaction.store, transaction.session, transaction.now
+    shift = find_shift(activity, row["shift_id"])
+    eligibility.check_shift_active(activity, shift)
+    eligibility.check_not_started(shift, now)
+    person = store.people.require(row["volunteer_id"], session)
+    load_requirements(activity, transaction).check(person, row)
+    busy = rules.reserve_busy_time(person["busy"], row, now, zone)
+    place_id = records.counter_id(row["shift_id"], row["role_id"])
+    decrement = {"applied": -1} if row["status"] == "applied" else {}
+    if not store.places.take(place_id, session, **decrement):
+        raise rules.ShiftFull(role=row["role"])
+    store.people.set_busy(person["_id"], busy, session)
+    fields: SignUpChanges = {
+        "status": "accepted",
+        "bound_at": now,
+        "reason": None,
+        "ended": None,
+        "unmet": [],
+    }
+    extra: dict[str, Any] = {"restored": True} if row["status"] == "declined" else {}
+    extra |= {"lessons": lessons} if lessons > 1 else {}
+    data = placement_event_data({**row, **fields}, activity, transaction.settings, **extra)
+    events = [outbox_entry(SignUpAccepted, row["_id"], data, at=now)] if lessons else []
+    if not store.sign_ups.save(Change(row, fields, events), session):
+        raise Changed()
+    return {**row, **fields, "revision": row["revision"] + len(events)}
+
+
+def decline(message: Decline, *, context: Context) -> SignUp:
+    """Decline an application (for a course, all its lessons), or remove a volunteer from a shift.
+
+    Raises NoSuchSignUp, OutOfScope, NotLive, HasAttendance.
+    """
+
+    def work(session: ClientSession) -> SignUp:
+        transaction = TransactionContext(context.store, context.settings, context.clock(), session)
+        row, activity = _get_managed_sign_up(message, context.store, session)
+        if is_retry(row) or _is_decided(row, "declined"):
+            return row
+        rules.check_releasable(row)
+        may_reapply = row["status"] != "applied" if message.again is None else message.again
+        name = organiser_attribution(message.by.volunteer_id, context.store).get("done_by_name")
+        termination = Termination("declined", "organiser", message.reason, name, may_reapply)
+        return release(
+            [row, *_other_lessons(row, activity, transaction)], termination, transaction
+        )[0]
+
+    return context.store.transaction(work)
+
+
+def _is_decided(row: SignUp, status: str) -> bool:
+    """Return whether a decision on another lesson or family member already covered this one."""
+    return row["status"] == status and (
+        get_credit_type(row) == TRAINING or bool(row.get("guardian_id"))
+    )
+
+
+def _other_lessons(
+    row: SignUp, activity: Activity, transaction: TransactionContext
+) -> list[SignUp]:
+    """Return the learner's other applications for this course."""
+    if not _is_application(row) or get_credit_type(row) != TRAINING:
+        return []
+    sign_up_ids = [
+        id_from(shift_id, row["volunteer_id"])
+        for shift_id in courses.upcoming_lesson_ids(activity, transaction.now)
+    ]
+    rows = transaction.store.sign_ups.list_by_ids(sign_up_ids, transaction.session)
+    same_status = (other for other in rows if other["status"] == row["status"])
+    return [other for other in same_status if _is_application(other) and other["_id"] != row["_id"]]
+
+
+def _is_application(row: SignUp) -> bool:
+    """Return whether the row is an open or a declined application."""
+    return row["status"] in ("applied", "declined") and not was_removed(row)
+
+
+def _get_managed_sign_up(
+    message: Accept | Decline, store: Store, session: ClientSession
+) -> tuple[SignUp, Activity]:
+    """Return the sign-up and its activity, if the caller manages it."""
+    row = store.sign_ups.get(message.sign_up_id, session)
+    if row is None:
+        raise NoSuchSignUp()
+    activity = store.activities.require(row["activity_id"], session)
+    require_activity_manager(message.by, activity)
+    return row, activity
+
+
+@dataclass(frozen=True, slots=True)
+class DecideSeveral:
+    """A bulk decision; ``verdict`` is one of VERDICTS.
+
+    "withdraw" cancels on the volunteers' behalf. ``reason`` is shown to those declined or
+    withdrawn.
+    """
+
+    activity_id: str
+    sign_up_ids: Sequence[str]
+    verdict: str
+    by: Identity
+    reason: str | None = None
+
+
+def decide_several(
+    message: DecideSeveral, *, context: Context
+) -> tuple[int, list[tuple[str, Refusal]]]:
+    """Decide the sign-ups, oldest first; return the success count and (name, error) per failure.
+
+    One failure does not stop the rest. Raises NoSuchSignUp, before deciding any, if a sign-up is
+    not in this activity.
+    """
+    rows = [
+        _get_sign_up(key, message.activity_id, context.store)
+        for key in dict.fromkeys(message.sign_up_ids)
+    ]
+    failures = []
+    withdrawn_families = set()
+    for row in sorted(rows, key=lambda row: (row["signed_up_at"], row["name"])):
+        try:
+            if message.verdict == "accept":
+                accept(Accept(row["_id"], message.by), context=context)
+            elif message.verdict == "withdraw":
+                family = (row["shift_id"], row["status"], row.get("guardian_id") or row["_id"])
+                if family not in withdrawn_families or has_attendance(row):
+                    withdraw(Withdraw(row["_id"], message.by, message.reason), context=context)
+                withdrawn_families.add(family)
+            else:
+                decline(Decline(row["_id"], message.by, message.reason), context=context)
+        except Refusal as error:
+            failures.append((str(row["name"]), error))
+    return len(rows) - len(failures), failures
+
+
+def _get_sign_up(sign_up_id: str, activity_id: str, store: Store) -> SignUp:
+    row = store.sign_ups.get(sign_up_id)
+    if row is None or row["activity_id"] != activity_id:
+        raise NoSuchSignUp()
+    return row

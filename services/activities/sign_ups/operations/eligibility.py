@@ -1,0 +1,120 @@
+"""Load an activity's requirements, and flag sign-ups whose volunteer no longer meets them.
+
+Nobody loses a place here: the volunteer is notified and the organiser decides. Flags are derived
+from the current records, so events may repeat or arrive in any order.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable
+from functools import partial
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.programme.domain.records import Activity
+from services.activities.replicas.domain import VolunteerReplica
+from services.activities.sign_ups.domain import eligibility, payloads, rules
+from services.activities.sign_ups.domain.eligibility import Requirements
+from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
+from services.activities.sign_ups.operations.transaction import TransactionContext
+from services.activities.sign_ups.store.sign_ups import Change
+from shared.contracts.activities_sign_ups import SignUpEligibilityChanged
+from shared.refusal import Changed
+from shared.storage.outbox import outbox_entry
+
+
+def load_requirements(activity: Activity, context: Context | TransactionContext) -> Requirements:
+    """Return the requirements. Only an activity for team members needs a query."""
+    teams = context.store.copies.teams(activity["team_ids"]) if activity["team_ids"] else {}
+    dissolved = frozenset(key for key, team in teams.items() if team["status"] != "active")
+    return Requirements(activity, context.settings.zone, context.settings.youngest_age, dissolved)
+
+
+def recheck_people(volunteer_ids: Collection[str], *, context: Context) -> None:
+    if volunteer_ids:
+        _recheck(
+            context.store.sign_up_sync.list_live_for_people(volunteer_ids, context.clock()), context
+        )
+
+
+def recheck_activity(activity_id: str, *, context: Context) -> None:
+    _recheck(context.store.sign_up_sync.list_live(activity_id), context)
+
+
+def recheck_teams(team_ids: Collection[str], *, context: Context) -> None:
+    """Recheck the activities for these teams, which may have been dissolved or restored."""
+    for activity in context.store.activities.unfinished(context.clock()):
+        if any(team_id in team_ids for team_id in activity["team_ids"]):
+            recheck_activity(activity["_id"], context=context)
+
+
+def recheck_everyone(*, context: Context) -> None:
+    """Catch up on what no event announces: an upgrade, or a new minimum age in the settings."""
+    for activity in context.store.activities.unfinished(context.clock()):
+        recheck_activity(activity["_id"], context=context)
+
+
+def _recheck(sign_ups: Iterable[SignUp], context: Context) -> None:
+    """Find outdated rows with plain reads, then correct them per volunteer and activity."""
+    store, rows = context.store, list(sign_ups)
+    if not rows:
+        return
+    people = store.people.get_many({row["volunteer_id"] for row in rows})
+    activities = store.activities.get_many({row["activity_id"] for row in rows})
+    requirements = {key: load_requirements(row, context) for key, row in activities.items()}
+    outdated: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
+    for row in rows:
+        person = people.get(row["volunteer_id"])
+        if person and _corrections(row, person, requirements[row["activity_id"]], context):
+            outdated[row["volunteer_id"], row["activity_id"]].append(row["_id"])
+    for (volunteer_id, activity_id), sign_up_ids in outdated.items():
+        store.transaction(partial(_update, volunteer_id, activity_id, sign_up_ids, context))
+
+
+def _corrections(
+    row: SignUp, person: VolunteerReplica, requirements: eligibility.Requirements, context: Context
+) -> SignUpChanges:
+    """Return the fields of the row that are out of date."""
+    is_current = row["status"] in rules.ACTIVE_STATUSES and row["end"] > context.clock()
+    if not is_current or requirements.activity["status"] != "published":
+        return {}
+    settings = context.settings
+    marks = [mark for mark in row["marks"] if mark != "accompanied"]
+    marks += eligibility.initial_flags(row, person, settings.zone, settings.accompanied_below_age)
+    unmet = requirements.unmet(person, row)
+    fields: SignUpChanges = {}
+    if {*unmet} != {*row.get("unmet", ())}:
+        fields["unmet"] = unmet
+    if {*marks} != {*row["marks"]}:
+        fields["marks"] = marks
+    return fields
+
+
+def _update(
+    volunteer_id: str,
+    activity_id: str,
+    sign_up_ids: list[str],
+    context: Context,
+    session: ClientSession,
+) -> None:
+    """Update the flags. A change that affects several shifts is notified only once."""
+    store = context.store
+    person = store.people.require(volunteer_id, session)
+    activity = store.activities.require(activity_id, session)
+    store.people.set_busy(volunteer_id, person["busy"], session)  # takes the volunteer's lock
+    requirements, notified = load_requirements(activity, context), []
+    for row in store.sign_ups.list_by_ids(sign_up_ids, session):
+        fields, events = _corrections(row, person, requirements, context), []
+        if "unmet" in fields and fields["unmet"] not in notified:
+            notified.append(fields["unmet"])
+            data = payloads.sign_up_data(
+                {**row, "revision": row["revision"] + 1},
+                status=row["status"],
+                unmet=fields["unmet"],
+                missing_qualifications=requirements.missing_qualifications(person, row),
+            )
+            events.append(
+                outbox_entry(SignUpEligibilityChanged, row["_id"], data, at=context.clock())
+            )
+        if fields and not store.sign_ups.save(Change(row, fields, events), session):
+            raise Changed()

@@ -1,0 +1,46 @@
+"""Show emergency contacts to the person in charge, and delete them after the shift."""
+
+from services.activities.context import Context
+from services.activities.programme.operations.permissions import require_managed_activity
+from services.activities.sign_ups.domain.questions import CONTACT_RETENTION
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.operations.roster_access import (
+    Criteria,
+    authorise_roster,
+    log_roster_access,
+)
+from shared.auth import Identity
+from shared.refusal import Forbidden
+
+
+class NotInCharge(Forbidden):
+    zh = "紧急联系人仅本活动的负责人可见。"
+    en = "Only this activity's person in charge can see emergency contacts."
+
+
+def list_emergency_contacts(activity_id: str, by: Identity, *, context: Context) -> list[SignUp]:
+    """Return the sign-ups of those who have a place or attended, and log the access.
+
+    Raises NoSuchActivity, OutOfScope, NotInCharge.
+    """
+    activity = require_managed_activity(activity_id, by, store=context.store)
+    if activity["person_in_charge_id"] != by.volunteer_id:
+        raise NotInCharge()
+    criteria = Criteria(activity_id=activity_id)
+    access = authorise_roster(criteria, by, store=context.store)
+    cutoff = context.clock() - CONTACT_RETENTION
+    rows = [
+        row
+        for row in context.store.rosters.all(access.query, "start")
+        if row["end"] > cutoff
+        and (row["status"] in ("accepted", "no_show") or row.get("first_in_at"))
+    ]
+    phones = sum(bool(row.get("emergency_contact")) for row in rows)
+    log_roster_access(criteria, access, by, "emergency", len(rows), phones, context)
+    return rows
+
+
+def delete_expired_contacts(*, context: Context) -> None:
+    cutoff = context.clock() - CONTACT_RETENTION
+    context.store.sign_ups.delete_emergency_contacts(cutoff)
+    context.store.merged_sign_ups.delete_emergency_contacts(cutoff)

@@ -1,0 +1,131 @@
+"""Edit a sign-up form or the responses to it, and find the children a volunteer may sign up."""
+
+from collections.abc import Collection, Mapping, Sequence
+from datetime import date
+from typing import Any, TypedDict
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.programme.domain import lifecycle
+from services.activities.programme.domain.not_found import NoSuchSignUp
+from services.activities.programme.domain.records import Question, SignUpForm
+from services.activities.programme.operations.permissions import (
+    can_manage_activity,
+    require_managed_activity,
+)
+from services.activities.sign_ups.domain import questions, rules
+from services.activities.sign_ups.domain.families import NotYourChild, is_guardian
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.store.sign_ups import Change
+from shared.auth import Identity
+from shared.dates import ADULT_AGE, age_on
+from shared.ids import id_from
+from shared.refusal import Changed
+from shared.storage.repeats import is_retry
+
+_EDITABLE = ("draft", "published")
+
+
+def save_form(
+    activity_id: str, fields: Mapping[str, Any], by: Identity, *, context: Context
+) -> SignUpForm:
+    """Replace the form; ``fields`` follows SignUpFormInput.
+
+    Later dates of the series follow if they had the same form and the caller manages them.
+    Raises NoSuchActivity, OutOfScope, WrongStatus, DuplicateQuestion.
+    """
+    store = context.store
+    activity = require_managed_activity(activity_id, by, store=store)
+    if is_retry(activity):
+        return questions.get_form(activity)
+    lifecycle.check_status(activity, *_EDITABLE)
+    form: SignUpForm = {
+        "questions": _build_questions(fields["questions"]),
+        "emergency_contact": fields["emergency_contact"],
+    }
+    series_id = store.series.find_series_id(activity)
+    activity_ids = [
+        week["_id"]
+        for week in store.series.list_activities(series_id, activity["starts_at"])
+        if week["status"] in _EDITABLE
+        and can_manage_activity(by, week)
+        and questions.get_form(week) == questions.get_form(activity)
+    ]
+    store.transaction(
+        lambda session: store.series.set_sign_up_form([activity_id, *activity_ids], form, session)
+    )
+    return form
+
+
+def _build_questions(rows: Sequence[Mapping[str, Any]]) -> list[Question]:
+    by_text: dict[str, Question] = {}
+    for row in rows:
+        text = " ".join(row["text"].split())
+        if text in by_text:
+            raise questions.DuplicateQuestion(question=text)
+        by_text[text] = {
+            "question_id": id_from("question", text),
+            "text": text,
+            "options": list(dict.fromkeys(" ".join(item.split()) for item in row["options"])),
+            "required": row["required"],
+        }
+    return list(by_text.values())
+
+
+def save_responses(
+    sign_up_id: str, responses: questions.Responses, volunteer_id: str, *, context: Context
+) -> SignUp:
+    """Replace the volunteer's responses for one date; a guardian's also cover the children.
+
+    Raises NoSuchSignUp, NotLive and the errors of ``validate_responses``.
+    """
+    store = context.store
+
+    def work(session: ClientSession) -> SignUp:
+        row = store.sign_ups.get(sign_up_id, session)
+        if row is None or row["volunteer_id"] != volunteer_id:
+            raise NoSuchSignUp()
+        if is_retry(row):
+            return row
+        if row["status"] not in rules.ACTIVE_STATUSES or row["end"] <= context.clock():
+            raise rules.NotLive()
+        form = questions.get_form(store.activities.require(row["activity_id"], session))
+        fields = questions.validate_responses(form, responses)
+        for member in store.sign_ups.list_family(row, session) if is_guardian(row) else [row]:
+            if not store.sign_ups.save(Change(member, fields), session):
+                raise Changed()
+        return {**row, **fields}
+
+    return store.transaction(work)
+
+
+class Child(TypedDict):
+    volunteer_id: str
+    name: str
+
+
+def list_children(caller: Identity, context: Context) -> list[Child]:
+    """Return the minors that an adult caller's access token names as their children."""
+    if not caller.child_ids:
+        return []
+    today = context.clock().astimezone(context.zone).date()
+    people = context.store.people.get_many([caller.volunteer_id, *caller.child_ids])
+    minors = {
+        key: person["name"]
+        for key, person in people.items()
+        if age_on(date.fromisoformat(person["birth_date"]), today) < ADULT_AGE
+    }
+    if caller.volunteer_id in minors:
+        return []
+    return [{"volunteer_id": key, "name": minors[key]} for key in caller.child_ids if key in minors]
+
+
+def choose_children(
+    child_ids: Collection[str], caller: Identity, context: Context
+) -> dict[str, str]:
+    """Return the chosen children's names by id. Raises NotYourChild."""
+    names = {child["volunteer_id"]: child["name"] for child in list_children(caller, context)}
+    if not names.keys() >= set(child_ids):
+        raise NotYourChild(field="child_ids")
+    return {key: names[key] for key in child_ids}

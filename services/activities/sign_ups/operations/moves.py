@@ -1,0 +1,246 @@
+"""Move a volunteer, with their family, to another role or shift of the same activity.
+
+A volunteer who is checked in is checked out of the old shift and, if its check-in is open, into the
+new one at the same moment.
+"""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.programme.domain import records, role_credits
+from services.activities.programme.domain.lifecycle import find_shift
+from services.activities.programme.domain.not_found import NoSuchShift, NoSuchSignUp
+from services.activities.programme.domain.records import Activity, Role, Shift
+from services.activities.programme.operations.permissions import (
+    organiser_attribution,
+    require_activity_manager,
+)
+from services.activities.sign_ups.domain import eligibility, families, rules
+from services.activities.sign_ups.domain.intervals import (
+    attendance_data,
+    check_not_own_attendance,
+    close_interval,
+    new_check_in,
+)
+from services.activities.sign_ups.domain.records import Interval, SignUp, SignUpChanges
+from services.activities.sign_ups.domain.terminations import Termination, termination_fields
+from services.activities.sign_ups.operations.eligibility import load_requirements
+from services.activities.sign_ups.operations.placement import build_sign_up, carried_fields
+from services.activities.sign_ups.operations.transaction import TransactionContext
+from services.activities.sign_ups.operations.waitlist import placement_event_data, promote_next
+from services.activities.sign_ups.store.bookings import Bookings
+from services.activities.sign_ups.store.sign_ups import Change
+from shared.auth import Identity
+from shared.contracts.activities import AttendanceRecorded
+from shared.contracts.activities_sign_ups import SignUpRescheduled
+from shared.ids import id_from, new_id
+from shared.refusal import Changed, Conflict
+from shared.storage.outbox import OutboxEntry, outbox_entry
+from shared.storage.repeats import is_retry
+
+_CHECK_IN_METHOD = "roll_call"
+_MOVED_REASON = "调到其他场次 · moved to another shift"
+
+
+class NothingToMove(Conflict):
+    """Raised when the sign-up is not accepted or already has the target shift and role."""
+
+    zh = "只能调动已录取的人，并且要选择另一个场次或岗位。"
+    en = "You can only move an accepted volunteer, and must choose a different shift or role."
+
+
+@dataclass(frozen=True, slots=True)
+class MoveSignUp:
+    """A request to move a sign-up.
+
+    ``shift_id`` defaults to the current shift. ``over_places`` allows exceeding the capacity.
+    """
+
+    sign_up_id: str
+    by: Identity
+    shift_id: str | None = None
+    role_id: str | None = None
+    over_places: bool = False
+
+
+def move_sign_up(message: MoveSignUp, *, context: Context) -> SignUp:
+    """Move the volunteer and return the sign-up, which is a different one if the shift changes.
+
+    Raises GivesOther if a volunteer who has checked in would earn another type of credit,
+    OwnAttendance if the caller would record their own attendance, and NoSuchSignUp, OutOfScope,
+    NothingToMove, NoSuchShift, NotOpen, ShiftOver, ShiftFull, TimesOverlap.
+    """
+
+    def work(session: ClientSession) -> SignUp:
+        transaction = TransactionContext(context.store, context.settings, context.clock(), session)
+        row = context.store.sign_ups.get(message.sign_up_id, session)
+        if row is None:
+            raise NoSuchSignUp()
+        activity = context.store.activities.require(row["activity_id"], session)
+        require_activity_manager(message.by, activity)
+        shift_id = message.shift_id or row["shift_id"]
+        target_row = context.store.sign_ups.get(id_from(shift_id, row["volunteer_id"]), session)
+        if target_row and is_retry(target_row):
+            return target_row
+        if row["status"] != "accepted":
+            raise NothingToMove()
+        shift, role = _resolve_target(row, shift_id, activity, message, transaction)
+        family = context.store.sign_ups.list_family(row, session)
+        if row.get("guardian_id"):
+            families.check_not_course(role)
+        moved = [
+            _move_one(member, shift, role, activity, message, transaction) for member in family
+        ]
+        for member in family:
+            promote_next(records.counter_id(row["shift_id"], member["role_id"]), transaction)
+        return moved[0]
+
+    return context.store.transaction(work)
+
+
+def _move_one(
+    row: SignUp,
+    shift: Shift,
+    role: Role,
+    activity: Activity,
+    message: MoveSignUp,
+    transaction: TransactionContext,
+) -> SignUp:
+    store, session, shift_id = transaction.store, transaction.session, shift["shift_id"]
+    place_id = records.counter_id(shift_id, role["role_id"])
+    _reserve_place(place_id, role["name"], message, transaction)
+    old_place_id = records.counter_id(row["shift_id"], row["role_id"])
+    store.places.adjust_counts(old_place_id, session, taken=-1)
+    if shift_id == row["shift_id"]:
+        return _move_to_role(row, role, activity, message, transaction)
+    target_row = store.sign_ups.get(id_from(shift_id, row["volunteer_id"]), session)
+    return _move_to_shift(row, target_row, shift, role, activity, message, transaction)
+
+
+def _resolve_target(
+    row: SignUp,
+    shift_id: str,
+    activity: Activity,
+    message: MoveSignUp,
+    transaction: TransactionContext,
+) -> tuple[Shift, Role]:
+    """Return the target shift and role. Raises NoSuchShift, NotOpen, ShiftOver, NothingToMove."""
+    if shift_id not in {candidate["shift_id"] for candidate in activity["shifts"]}:
+        raise NoSuchShift()
+    shift = find_shift(activity, shift_id)
+    eligibility.check_shift_active(activity, shift)
+    eligibility.check_not_ended(shift, transaction.now)
+    role = eligibility.choose_role(shift, message.role_id)
+    if (shift_id, role["role_id"]) == (row["shift_id"], row["role_id"]):
+        raise NothingToMove()
+    return shift, role
+
+
+def _reserve_place(
+    place_id: str, role: str, message: MoveSignUp, transaction: TransactionContext
+) -> None:
+    """Take a place on the target role's capacity counter. Raises ShiftFull."""
+    if transaction.store.places.take(place_id, transaction.session):
+        return
+    if not message.over_places:
+        raise rules.ShiftFull(role=role)
+    transaction.store.places.adjust_counts(place_id, transaction.session, taken=1)
+
+
+def _move_to_role(
+    row: SignUp,
+    role: Role,
+    activity: Activity,
+    message: MoveSignUp,
+    transaction: TransactionContext,
+) -> SignUp:
+    if role_credits.get_credit_type(role) != role_credits.get_credit_type(
+        row
+    ) and rules.has_attendance(row):
+        raise role_credits.GivesOther()
+    fields: SignUpChanges = {
+        "role_id": role["role_id"],
+        "role": role["name"],
+        "bound_at": transaction.now,
+    }
+    fields["gives"] = role_credits.get_credit_type(role)
+    event = _rescheduled_event({**row, **fields}, ["role"], activity, message, transaction)
+    if not transaction.store.sign_ups.save(Change(row, fields, [event]), transaction.session):
+        raise Changed()
+    return {**row, **fields, "revision": row["revision"] + 1}
+
+
+def _move_to_shift(
+    row: SignUp,
+    old: SignUp | None,
+    shift: Shift,
+    role: Role,
+    activity: Activity,
+    message: MoveSignUp,
+    transaction: TransactionContext,
+) -> SignUp:
+    store, session, now = transaction.store, transaction.session, transaction.now
+    organiser_id = message.by.volunteer_id
+    if old and old["status"] in rules.ACTIVE_STATUSES:
+        raise rules.AlreadySignedUp()
+    person = store.people.require(row["volunteer_id"], session)
+    new = build_sign_up(organiser_id, activity, shift, role, person, old, now, transaction.settings)
+    new |= carried_fields(row)
+    new |= {"status": "accepted", "queue": None, "team_waived": eligibility.is_team_waived(row)}
+    load_requirements(activity, transaction).check(person, new)
+    if row.get("shows_code"):
+        new["shows_code"] = True
+    interval, events = None, []
+    if row["open"]:
+        check_not_own_attendance(organiser_id, row["volunteer_id"])
+        interval = close_interval(row["open"], now, _CHECK_IN_METHOD, organiser_id)
+        events.append(_attendance_event(row, interval, now))
+        if transaction.settings.window_of(shift)[0] <= now:
+            new |= {
+                "open": new_check_in(new_id(), now, _CHECK_IN_METHOD, organiser_id),
+                "first_in_at": _first_check_in(old, now),
+            }
+    busy = rules.reserve_busy_time(
+        rules.remove_busy_time(person["busy"], row), new, now, transaction.settings.zone
+    )
+    store.people.set_busy(person["_id"], busy, session)
+    termination = Termination("withdrawn", "organiser", _MOVED_REASON)
+    if not store.sign_ups.save(
+        Change(row, termination_fields(row, termination), events, interval), session
+    ):
+        raise Changed()
+    changes = ["start", "end"] + (["role"] if role["name"] != row["role"] else [])
+    state: SignUp = {"revision": 0, **(old or {}), **new}
+    event = _rescheduled_event(state, changes, activity, message, transaction)
+    bookings = Bookings(store, session)
+    saved = bookings.save(new, old, event)
+    bookings.flush()
+    return saved
+
+
+def _first_check_in(old: SignUp | None, now: datetime) -> datetime:
+    """Return the first check-in time for the target shift, allowing for earlier attendance."""
+    return min(now, (old or {}).get("first_in_at") or now)
+
+
+def _attendance_event(row: SignUp, interval: Interval, now: datetime) -> OutboxEntry:
+    return outbox_entry(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
+
+
+def _rescheduled_event(
+    row: SignUp,
+    changes: list[str],
+    activity: Activity,
+    message: MoveSignUp,
+    transaction: TransactionContext,
+) -> OutboxEntry:
+    extra: dict[str, Any] = {
+        "changes": changes,
+        **organiser_attribution(message.by.volunteer_id, transaction.store),
+    }
+    data = placement_event_data(row, activity, transaction.settings, **extra)
+    return outbox_entry(SignUpRescheduled, row["_id"], data, at=transaction.now)

@@ -1,0 +1,119 @@
+"""Build a new sign-up and allocate its place.
+
+The mode decides how it is allocated: "first_come" (accept, or waitlist if full), "waitlist",
+"organiser_chooses" (pending approval), "walk_in" (on site, ahead of the waitlist) or "over_places"
+(a walk-in who may exceed the capacity).
+"""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal
+
+from services.activities.programme.domain import records
+from services.activities.programme.domain.records import Activity, Role, Shift
+from services.activities.programme.store.places import PlaceCounters
+from services.activities.replicas.domain import VolunteerReplica
+from services.activities.settings import ActivitySettings
+from services.activities.sign_ups.domain import eligibility, payloads, rules
+from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
+from shared.ids import id_from
+
+PlacementMode = Literal["first_come", "waitlist", "organiser_chooses", "walk_in", "over_places"]
+
+
+@dataclass(frozen=True, slots=True)
+class Placement:
+    """A new sign-up's status, with its waitlist sort key (``queue``) and 1-based ``position``.
+
+    ``marks`` are the flags shown on the roster, such as "walk_in".
+    """
+
+    status: str
+    queue: int | None = None
+    position: int | None = None
+    marks: tuple[str, ...] = ()
+
+
+def allocate_place(
+    row: SignUp, old: SignUp | None, mode: PlacementMode, counters: PlaceCounters
+) -> Placement:
+    """Allocate a place, waitlist position or application; ``old`` is any earlier sign-up.
+
+    Raises ShiftFull for walk-ins.
+    """
+    place_id = records.counter_id(row["shift_id"], row["role_id"])
+    match mode:
+        case "walk_in" | "over_places":
+            return _admit_walk_in(row, old, counters, over_places=mode == "over_places")
+        case "organiser_chooses":
+            counters.adjust_counts(place_id, applied=1)
+            return Placement("applied")
+        case "first_come" | "waitlist":
+            counter = counters.claim(place_id, allow_accept=mode == "first_come")
+            if counter["claimed"]:
+                return Placement("accepted")
+            return Placement("waitlisted", counter["queued"], counter["waiting"])
+
+
+def _admit_walk_in(
+    row: SignUp, old: SignUp | None, counters: PlaceCounters, *, over_places: bool
+) -> Placement:
+    """Give a walk-in a place ahead of the waitlist. Raises ShiftFull.
+
+    Their own waitlist entry or application, if any, is removed from the count.
+    """
+    if old is not None and old["status"] in ("waitlisted", "applied"):
+        old_counter_id = records.counter_id(old["shift_id"], old["role_id"])
+        counters.adjust_counts(old_counter_id, **{rules.counter_field(old): -1})
+    place_id = records.counter_id(row["shift_id"], row["role_id"])
+    counter = counters.adjust_counts(place_id, taken=1)
+    if counter["taken"] <= counter["places"]:
+        return Placement("accepted", marks=("walk_in",))
+    if not over_places:
+        raise rules.ShiftFull(role=row["role"])
+    return Placement("accepted", marks=("walk_in", "over_places"))
+
+
+def build_sign_up(
+    by: str | None,
+    activity: Activity,
+    shift: Shift,
+    role: Role,
+    person: VolunteerReplica,
+    old: SignUp | None,
+    now: datetime,
+    settings: ActivitySettings,
+) -> SignUp:
+    """Build a sign-up without its status, keeping any attendance from the earlier one."""
+    carried: SignUpChanges = carried_fields(old) if old else {}
+    return {
+        **carried,
+        "_id": id_from(shift["shift_id"], person["_id"]),
+        **payloads.fields_from_activity(activity, shift, role, settings.window),
+        **payloads.fields_from_volunteer(person),
+        "remind_at": settings.remind_at(shift["start"], activity["withdrawal_minutes"]),
+        "marks": eligibility.initial_flags(
+            shift, person, settings.zone, settings.accompanied_below_age
+        ),
+        "unmet": [],
+        "signed_up_at": now,
+        "signed_up_by": by or person["_id"],
+        "bound_at": now,
+        "reason": None,
+        "ended": None,
+        "open": old["open"] if old else None,
+        "intervals": old["intervals"] if old else [],
+    }
+
+
+def carried_fields(old: SignUp) -> SignUpChanges:
+    """Return the family and form responses for a sign-up that replaces ``old``.
+
+    They are kept if ``old`` is active, and cleared if it has ended.
+    """
+    source: SignUp = old if old["status"] in rules.ACTIVE_STATUSES else {}
+    return {
+        "guardian_id": source.get("guardian_id"),
+        "answers": source.get("answers", []),
+        "emergency_contact": source.get("emergency_contact"),
+    }

@@ -1,0 +1,43 @@
+"""Send accepted volunteers a reminder with the location, what to bring and when to cancel by."""
+
+from services.activities.context import Context
+from services.activities.programme.domain.records import required
+from services.activities.sign_ups.domain.records import SignUpChanges
+from services.activities.sign_ups.operations.waitlist import placement_event_data
+from services.activities.sign_ups.store.sign_ups import Change
+from shared.contracts.activities_sign_ups import SignUpReminded
+from shared.storage.outbox import outbox_entry
+
+BATCH_SIZE = 200
+_MAX_BATCHES = 50  # at most 10,000 rows per run, so that the job releases its lease
+
+
+def remind(*, context: Context, batch: int = BATCH_SIZE) -> int:
+    """Send due reminders and return the count, skipping anyone accepted after theirs was due."""
+    now, sent_count = context.clock(), 0
+    for _ in range(_MAX_BATCHES):
+        rows = context.store.reminders.list_due(now, batch)
+        activities = context.store.activities.get_many({row["activity_id"] for row in rows})
+        people = context.store.people.get_many({row["volunteer_id"] for row in rows})
+        changes = []
+        for row in rows:
+            fields: SignUpChanges = {"remind_at": None}
+            if row["start"] <= now or (row.get("bound_at") or row["signed_up_at"]) > required(
+                row["remind_at"]
+            ):
+                changes.append(Change(row, fields))
+                continue
+            activity = activities[row["activity_id"]]
+            busy = people.get(row["volunteer_id"], {"busy": ()})["busy"]
+            bring = {"bring": activity["bring"]} if activity.get("bring") else {}
+            data = placement_event_data(
+                {"bound_at": now, **row}, activity, context.settings, busy, **bring
+            )
+            changes.append(
+                Change(row, fields, [outbox_entry(SignUpReminded, row["_id"], data, at=now)])
+            )
+        saved_count = context.store.sign_ups.save_many(changes)
+        sent_count += sum(bool(change.events) for change in changes)
+        if not saved_count:
+            break
+    return sent_count

@@ -1,0 +1,247 @@
+"""Update sign-ups in batches after their activity is edited, cancelled or restored.
+
+Each sign-up stores the ``activity_revision`` it reflects, so an interrupted run resumes and a
+repeated one changes nothing.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.programme.domain import lifecycle
+from services.activities.programme.domain.records import Activity, required
+from services.activities.replicas.domain import VolunteerReplica
+from services.activities.settings import ActivitySettings
+from services.activities.sign_ups.domain import edit_effects, enrolment, payloads, rules
+from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
+from services.activities.sign_ups.domain.terminations import (
+    ACTIVITY,
+    FAMILY,
+    Termination,
+    close_interval_early,
+)
+from services.activities.sign_ups.operations.sign_up import EVENTS
+from services.activities.sign_ups.operations.waitlist import (
+    placement_event_data,
+    promote_waitlisted,
+)
+from services.activities.sign_ups.operations.withdrawal import auto_check_out_events, end_sign_up
+from services.activities.sign_ups.store.sign_ups import Change
+from services.activities.store import Store
+from shared.contracts.activities_sign_ups import SignUpRescheduled
+from shared.messaging.outcomes import Hold
+from shared.storage.outbox import OutboxEntry, outbox_entry
+
+BATCH_SIZE = 200
+_ROUNDS_WITHOUT_PROGRESS = 20
+Rows = Sequence[tuple[SignUp, SignUpChanges]]
+"""Pairs of a sign-up and its target field values."""
+People = Mapping[str, VolunteerReplica]
+
+
+def reschedule_sign_ups(activity_id: str, *, context: Context) -> None:
+    """Update all sign-ups to the activity's revision, then fill free places from the waitlists.
+
+    Raises Hold if concurrent writes keep preventing progress.
+    """
+    stalled_rounds = 0
+    while (activity := context.store.activities.get(activity_id)) and activity["status"] != "draft":
+        rows = context.store.sign_up_sync.list_outdated(activity, BATCH_SIZE)
+        if not rows:
+            break
+        saved_count = _update_batch(rows, activity, context, context.clock())
+        stalled_rounds = 0 if saved_count else stalled_rounds + 1
+        if stalled_rounds > _ROUNDS_WITHOUT_PROGRESS:
+            raise Hold(f"sign-ups of {activity_id} keep changing")
+    if activity is None or activity["status"] == "draft":
+        return
+    recount(activity_id, context.store)
+    for counter in context.store.places.list_for_activities([activity_id]):
+        if counter["waiting"]:
+            promote_waitlisted(counter["_id"], context=context)
+
+
+def recount(activity_id: str, store: Store) -> None:
+    """Recompute the activity's capacity counters from its sign-ups."""
+
+    def work(session: ClientSession) -> None:
+        activity = store.activities.require(activity_id, session)
+        store.places.set_counts(activity_id, store.sign_up_sync.counts(activity, session), session)
+
+    store.transaction(work)
+
+
+def _update_batch(
+    rows: Sequence[SignUp], activity: Activity, context: Context, now: datetime
+) -> int:
+    """Update one batch and return how many sign-ups were saved without a conflict."""
+    people = _move_busy_times(rows, activity, context.store)
+    by_outcome: dict[str, list[tuple[SignUp, SignUpChanges]]] = {}
+    for row in rows:
+        target = _target_fields(row, activity, context.settings)
+        outcome = edit_effects.decide_outcome(
+            row, activity, target, people.get(row["volunteer_id"])
+        )
+        by_outcome.setdefault(outcome, []).append((row, target))
+    cancelled, restored = (
+        by_outcome.get(edit_effects.CANCELLED, []),
+        by_outcome.get(edit_effects.RESTORED, []),
+    )
+    changes = [*_cancel_rows(cancelled, activity, context.store, now)]
+    changes += _restore_rows(restored, activity, context, now)
+    updated = by_outcome.get(edit_effects.UPDATED, [])
+    lesson_counts = enrolment.lessons_per_notification(
+        row for row, target in updated if edit_effects.affects_all_lessons(row, target)
+    )
+    for row, target in updated:
+        lessons = lesson_counts.get(row["_id"], 1)
+        changes.append(_update_row(row, target, lessons, people, activity, now, context.settings))
+    return context.store.sign_ups.save_many(changes)
+
+
+def _target_fields(row: SignUp, activity: Activity, settings: ActivitySettings) -> SignUpChanges:
+    """Return the sign-up's field values according to the current activity."""
+    shift = lifecycle.find_shift(activity, row["shift_id"])
+    role = next(role for role in shift["roles"] if role["role_id"] == row["role_id"])
+    target = payloads.fields_from_activity(activity, shift, role, settings.window)
+    if shift["start"] != row["start"]:
+        minutes = activity["withdrawal_minutes"]
+        target["remind_at"] = settings.remind_at(shift["start"], minutes)
+    return target
+
+
+def _move_busy_times(rows: Sequence[SignUp], activity: Activity, store: Store) -> People:
+    """Move the volunteers' busy times to the new shift times and return the updated volunteers."""
+    ids = {row["volunteer_id"] for row in rows if row["status"] == "accepted"}
+    people = store.people.get_many(ids)
+    moved = {
+        key: busy
+        for key, person in people.items()
+        if (busy := edit_effects.reschedule_busy_times(person["busy"], activity)) != person["busy"]
+    }
+    if not moved:
+        return people
+    store.people.replace_busy_times((people[key], busy) for key, busy in moved.items())
+    return store.people.get_many(ids)
+
+
+def _cancel_rows(rows: Rows, activity: Activity, store: Store, now: datetime) -> Iterable[Change]:
+    """Yield changes that cancel the sign-ups and check volunteers out at the cancellation time.
+
+    Busy times are freed first, so that an interrupted run still finds the sign-ups.
+    """
+    store.people.remove_busy_times((row["volunteer_id"], row["_id"]) for row, _ in rows)
+    lessons = enrolment.lessons_per_notification(row for row, _ in rows)
+    for row, _ in rows:
+        shift = lifecycle.find_shift(activity, row["shift_id"])
+        reason, since = edit_effects.get_cancellation(activity, shift) or ("", None)
+        termination = Termination("cancelled", ACTIVITY, reason)
+        yield end_sign_up(
+            row,
+            termination,
+            now,
+            at=since,
+            lessons=lessons[row["_id"]],
+            extra_fields={"activity_revision": activity["revision"]},
+        )
+
+
+def _restore_rows(
+    rows: Rows, activity: Activity, context: Context, now: datetime
+) -> Iterable[Change]:
+    """Yield changes that restore active volunteers' sign-ups after a cancellation is undone.
+
+    A volunteer who has since taken a clashing shift keeps both and is asked to choose. A family
+    stays cancelled if one of its members is no longer active.
+    """
+    incomplete = {row["_id"] for row, _ in rows if _is_family_incomplete(row, context.store)}
+    for row, target in rows:
+        if row["_id"] in incomplete:
+            yield Change(row, {**target, "ended": {**required(row["ended"]), "by": FAMILY}})
+    rows = [(row, target) for row, target in rows if row["_id"] not in incomplete]
+    accepted = [
+        (row, target) for row, target in rows if required(row["ended"])["was"] == "accepted"
+    ]
+    entries = [
+        (row["volunteer_id"], rules.busy_entry({**row, **target})) for row, target in accepted
+    ]
+    context.store.people.add_busy_times(entries)
+    people = context.store.people.get_many({row["volunteer_id"] for row, _ in rows})
+    previous_rows: Iterable[SignUp] = (
+        {**row, "status": required(row["ended"])["was"]} for row, _ in rows
+    )
+    lessons = enrolment.lessons_per_notification(previous_rows, by_status=True)
+    for row, target in rows:
+        person = people.get(row["volunteer_id"])
+        if person is None or person["status"] != "active":
+            yield Change(row, {**target, "ended": {**required(row["ended"]), "by": "leaving"}})
+            continue
+        previous_status = required(row["ended"])["was"]
+        fields: SignUpChanges = {
+            **target,
+            "status": previous_status,
+            "queue": required(row["ended"])["queue"],
+            "reason": None,
+        }
+        fields |= {"ended": None, "bound_at": now}
+        after: SignUp = {**row, **fields}
+        extra: dict[str, Any] = {
+            "restored": True,
+            **edit_effects.overlap_event_data(after, target, person),
+        }
+        if previous_status == "waitlisted":
+            extra["position"] = context.store.sign_up_sync.waitlist_position(after)
+        lesson_count = lessons[row["_id"]]
+        extra |= {"lessons": lesson_count} if lesson_count > 1 else {}
+        data = placement_event_data(after, activity, context.settings, person["busy"], **extra)
+        yield Change(
+            row,
+            fields,
+            [outbox_entry(EVENTS[previous_status], row["_id"], data, at=now)] * bool(lesson_count),
+        )
+
+
+def _is_family_incomplete(row: SignUp, store: Store) -> bool:
+    if not row.get("guardian_id"):
+        return False
+    family = store.sign_ups.list_family(row)
+    people = store.people.get_many(member["volunteer_id"] for member in family)
+    return any(person["status"] != "active" for person in people.values())
+
+
+def _update_row(
+    row: SignUp,
+    target: SignUpChanges,
+    lessons: int,
+    people: People,
+    activity: Activity,
+    now: datetime,
+    settings: ActivitySettings,
+) -> Change:
+    """Build a sign-up's update, with an event if the edit affects the volunteer.
+
+    A volunteer stays checked in unless the shift is postponed. The notification covers ``lessons``
+    lessons; 0 sends none.
+    """
+    names = edit_effects.changes_to_notify(row, target)
+    interval = None
+    if edit_effects.is_postponed_after_check_in(row, target, now):
+        interval = close_interval_early(row, now, edit_effects.POSTPONED_REASON)
+    fields = target.copy()
+    if names:
+        fields["bound_at"] = now
+    events: list[OutboxEntry] = []
+    if names and lessons:
+        person = people.get(row["volunteer_id"])
+        extra: dict[str, Any] = edit_effects.overlap_event_data(row, target, person)
+        extra |= {"lessons": lessons} if lessons > 1 else {}
+        after: SignUp = {**row, **fields, "open": None if interval else row["open"]}
+        busy = person["busy"] if person else ()
+        data = placement_event_data(after, activity, settings, busy, changes=names, **extra)
+        events.append(outbox_entry(SignUpRescheduled, row["_id"], data, at=now))
+    events += auto_check_out_events({**row, **target}, interval, now)
+    open_until = None if interval else edit_effects.original_end(row, target)
+    return Change(row, fields, events, interval, open_until)

@@ -1,0 +1,115 @@
+"""Restore sign-ups when a suspension is lifted, waitlisting the volunteer if the role is full.
+
+Suspending a volunteer ends their sign-ups. A placement is the status that a sign-up gets back:
+accepted, waitlisted (with a position) or pending.
+"""
+
+from collections.abc import Iterable
+from typing import Any
+
+from services.activities.programme.domain import records
+from services.activities.programme.domain.lifecycle import find_shift
+from services.activities.programme.domain.records import required
+from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
+from services.activities.sign_ups.domain import eligibility, enrolment, rules
+from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
+from services.activities.sign_ups.domain.terminations import ended_by
+from services.activities.sign_ups.operations.eligibility import load_requirements
+from services.activities.sign_ups.operations.placement import Placement
+from services.activities.sign_ups.operations.sign_up import EVENTS
+from services.activities.sign_ups.operations.transaction import TransactionContext
+from services.activities.sign_ups.operations.waitlist import placement_event_data
+from services.activities.sign_ups.store.sign_ups import Change
+from shared.refusal import Changed, Refusal
+from shared.storage.outbox import outbox_entry
+
+
+def restore_sign_ups(
+    sign_up_ids: Iterable[str], cause: str, transaction: TransactionContext
+) -> None:
+    """Restore a volunteer's sign-ups for one activity, notifying once per course.
+
+    Shifts that have started or now clash are skipped.
+    """
+    rows = transaction.store.sign_ups.list_by_ids(sign_up_ids, transaction.session)
+    lesson_places = [
+        records.counter_id(row["shift_id"], row["role_id"])
+        for row in rows
+        if get_credit_type(row) == TRAINING
+    ]
+    course_free = transaction.store.places.can_claim_all(lesson_places, transaction.session)
+    placements = [
+        (row, placement)
+        for row in rows
+        if (
+            placement := _try_restore(
+                row,
+                cause,
+                transaction,
+                allow_accept=course_free or get_credit_type(row) != TRAINING,
+            )
+        )
+    ]
+    lessons = enrolment.lessons_per_notification(
+        ({**row, "status": placement.status} for row, placement in placements), by_status=True
+    )
+    for row, placement in placements:
+        lesson_count, position = lessons[row["_id"]], placement.position
+        extra: dict[str, Any] = {"restored": True} | ({"position": position} if position else {})
+        extra |= {"lessons": lesson_count} if lesson_count > 1 else {}
+        fields: SignUpChanges = {
+            "status": placement.status,
+            "queue": placement.queue,
+            "reason": None,
+            "ended": None,
+            "bound_at": transaction.now,
+        }
+        activity = transaction.store.activities.require(row["activity_id"], transaction.session)
+        data = placement_event_data({**row, **fields}, activity, transaction.settings, **extra)
+        event = outbox_entry(EVENTS[placement.status], row["_id"], data, at=transaction.now)
+        change = Change(row, fields, [event] if lesson_count else [])
+        if not transaction.store.sign_ups.save(change, transaction.session):
+            raise Changed()
+
+
+def _try_restore(
+    row: SignUp, cause: str, transaction: TransactionContext, *, allow_accept: bool
+) -> Placement | None:
+    """Return the sign-up's restored placement, or None if it cannot be restored."""
+    store, session, now = transaction.store, transaction.session, transaction.now
+    if ended_by(row) != cause:
+        return None
+    activity = store.activities.require(row["activity_id"], session)
+    person = store.people.require(row["volunteer_id"], session)
+    shift = find_shift(activity, row["shift_id"])
+    try:
+        eligibility.check_shift_active(activity, shift)
+        eligibility.check_not_started(shift, now)
+        eligibility.check_active(person)
+    except Refusal:
+        return None
+    if rules.find_clash(person["busy"], row):
+        return None
+    is_eligible = load_requirements(activity, transaction).are_met(person, row)
+    placement = _reclaim_place(row, transaction, allow_accept=allow_accept and is_eligible)
+    busy = person["busy"]
+    if placement.status == "accepted":
+        busy = rules.add_busy_time(busy, row, now)
+    store.people.set_busy(person["_id"], busy, session)
+    return placement
+
+
+def _reclaim_place(
+    row: SignUp, transaction: TransactionContext, *, allow_accept: bool
+) -> Placement:
+    """Reclaim a place, waitlist position or application."""
+    place_id = records.counter_id(row["shift_id"], row["role_id"])
+    if required(row["ended"])["was"] == "applied":
+        transaction.store.places.adjust_counts(place_id, transaction.session, applied=1)
+        return Placement("applied")
+    counter = transaction.store.places.claim(
+        place_id, transaction.session, allow_accept=allow_accept
+    )
+    if counter["claimed"]:
+        return Placement("accepted")
+    return Placement("waitlisted", counter["queued"], counter["waiting"])

@@ -1,0 +1,176 @@
+"""Authorise and log access to other people's sign-ups.
+
+People in charge, team leaders and organisers may read the rosters in their scope.
+"""
+
+from collections.abc import Callable
+from dataclasses import asdict, dataclass
+from datetime import datetime
+
+from services.activities.context import Context
+from services.activities.programme.domain.records import Activity
+from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.roster_rows import VISIBLE_PHONE_DIGITS
+from services.activities.sign_ups.store.roster_query import RosterQuery
+from services.activities.store import Store
+from shared.auth import Identity, OutOfScope
+from shared.refusal import Invalid, NotFound
+
+
+class NoSuchRoster(NotFound):
+    """Raised when there is no such activity, shift, team or organisation."""
+
+    zh = "没有这个活动、场次、服务队或组织。"
+    en = "Activity, shift, team or organisation not found."
+
+
+class ChooseRoster(Invalid):
+    """Raised when the request does not specify a roster."""
+
+    zh = "请选择活动、场次、服务队或组织。"
+    en = "Choose an activity, a shift, a team or an organisation."
+
+
+class TailTooLong(Invalid):
+    """Raised when a phone search is long enough to reveal masked digits."""
+
+    zh = "您只能按电话号码的后{digits}位查询。"
+    en = "You can only search by the last {digits} digits of a phone number."
+
+
+@dataclass(frozen=True, slots=True)
+class Criteria:
+    """Roster filters; see RosterQuery. ``organisation_id`` includes its whole subtree."""
+
+    activity_id: str | None = None
+    shift_id: str | None = None
+    team_id: str | None = None
+    organisation_id: str | None = None
+    since: datetime | None = None
+    until: datetime | None = None
+    statuses: tuple[str, ...] = ()
+    presence: str | None = None
+    text: str | None = None
+    phone_tail: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class AuthorisedRoster:
+    """An authorised query, its organisation path, and a test for showing a row's phone unmasked."""
+
+    query: RosterQuery
+    scope: str
+    whole_phone: Callable[[SignUp], bool]
+
+
+def authorise_roster(criteria: Criteria, identity: Identity, *, store: Store) -> AuthorisedRoster:
+    """Turn the filters into a query limited to what the caller may see.
+
+    Raises NoSuchRoster, ChooseRoster, OutOfScope, TailTooLong.
+    """
+    activity = _find_activity(criteria, store)
+    organisation_ids: tuple[str, ...] | None = None
+    is_manager = activity is not None and can_manage_activity(identity, activity)
+    scope = activity["organisation_path"] if activity else ""
+    if criteria.team_id:
+        scope = _team_scope(criteria.team_id, identity, store, is_manager)
+    elif activity is not None and not is_manager:
+        raise OutOfScope
+    if criteria.organisation_id:
+        organisation_ids, scope = _subtree(criteria.organisation_id, identity, store)
+    elif activity is None and not criteria.team_id:
+        organisation_ids, scope = _own_subtrees(identity, store)
+
+    def whole_phone(row: SignUp) -> bool:
+        return is_manager or identity.reaches("organiser", row["organisation_path"])
+
+    if (
+        criteria.team_id
+        and not is_manager
+        and len(criteria.phone_tail or "") > VISIBLE_PHONE_DIGITS
+    ):
+        raise TailTooLong(field="phone_tail", digits=VISIBLE_PHONE_DIGITS)
+    filters = asdict(criteria)
+    del filters["organisation_id"]
+    filters |= {"organisation_ids": organisation_ids}
+    if activity is not None:
+        filters["activity_id"] = activity["_id"]
+    return AuthorisedRoster(RosterQuery(**filters), scope, whole_phone)
+
+
+def _find_activity(criteria: Criteria, store: Store) -> Activity | None:
+    if criteria.shift_id:
+        activity = store.activities.get_by_shift(criteria.shift_id)
+    elif criteria.activity_id:
+        activity = store.activities.get(criteria.activity_id)
+    else:
+        return None
+    if activity is None or criteria.activity_id not in (None, activity["_id"]):
+        raise NoSuchRoster()
+    return activity
+
+
+def _team_scope(team_id: str, identity: Identity, store: Store, is_manager: bool) -> str:
+    team = store.copies.teams([team_id]).get(team_id)
+    if team is None:
+        raise NoSuchRoster(field="team_id")
+    path: str = team["organisation_path"]
+    manages_team = identity.volunteer_id in team["leader_ids"] or identity.reaches(
+        "organiser", path
+    )
+    if not manages_team and not is_manager:
+        raise OutOfScope
+    return path
+
+
+def _subtree(organisation_id: str, identity: Identity, store: Store) -> tuple[tuple[str, ...], str]:
+    organisation = store.copies.organisation(organisation_id)
+    if organisation is None:
+        raise NoSuchRoster(field="organisation_id")
+    path: str = organisation["path"]
+    identity.must_reach("organiser", path)
+    return (organisation_id,), path
+
+
+def _own_subtrees(identity: Identity, store: Store) -> tuple[tuple[str, ...], str]:
+    """Return the organisations the caller manages. A caller with a grant on ``/`` must choose."""
+    paths = identity.paths("organiser")
+    ids = tuple(path.strip("/").rsplit("/", 1)[-1] for path in paths)
+    if not paths:
+        raise OutOfScope
+    if "" in ids:
+        raise ChooseRoster(field="organisation_id")
+    return ids, paths[0]
+
+
+def log_roster_access(
+    criteria: Criteria,
+    access: AuthorisedRoster,
+    identity: Identity,
+    form: str,
+    rows: int,
+    whole_phones: int,
+    context: Context,
+) -> None:
+    """Write an access-log entry. Call this before returning the data.
+
+    ``form`` is the output format. ``whole_phones`` counts the unmasked phone numbers shown.
+    """
+    filters = {
+        name: value.isoformat() if isinstance(value, datetime) else value
+        for name, value in asdict(criteria).items()
+        if value
+    }
+    context.store.access_log.append(
+        identity.volunteer_id,
+        context.clock(),
+        {
+            "number": identity.number,
+            "scope": access.scope,
+            "filter": filters,
+            "form": form,
+            "rows": rows,
+            "whole_phones": whole_phones,
+        },
+    )

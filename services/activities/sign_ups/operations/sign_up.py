@@ -1,0 +1,346 @@
+"""Sign a volunteer up for a shift, alone or with their children, or for a whole course.
+
+The result is accepted, waitlisted or pending. One transaction writes the volunteer, the role's
+capacity counter and the sign-up with its event. The first two writes act as locks against double
+booking and overbooking. Concurrent requests for a shift share a transaction, in order of arrival.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
+from functools import partial
+from operator import itemgetter
+from typing import Any
+
+from bson.errors import BSONError
+from pymongo.client_session import ClientSession
+from pymongo.errors import PyMongoError
+
+from services.activities.context import Context
+from services.activities.programme.domain import courses, records
+from services.activities.programme.domain.lifecycle import find_shift
+from services.activities.programme.domain.not_found import NoSuchShift
+from services.activities.programme.domain.records import Activity, Shift
+from services.activities.programme.operations.permissions import organiser_attribution
+from services.activities.settings import ActivitySettings
+from services.activities.sign_ups.domain import eligibility, enrolment, families, questions, rules
+from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
+from services.activities.sign_ups.operations.eligibility import load_requirements
+from services.activities.sign_ups.operations.placement import (
+    PlacementMode,
+    allocate_place,
+    build_sign_up,
+)
+from services.activities.sign_ups.operations.waitlist import (
+    placement_event_data,
+    promote_waitlisted,
+)
+from services.activities.sign_ups.store.bookings import Bookings
+from services.activities.store import Store
+from shared.contracts.activities_sign_ups import (
+    SignUpAccepted,
+    SignUpFact,
+    SignUpReceived,
+    SignUpWaitlisted,
+)
+from shared.ids import id_from
+from shared.refusal import Conflict, Forbidden, NotYet
+from shared.storage.batching import Call
+from shared.storage.faults import is_data_error
+from shared.storage.mongo import Busy
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
+
+EVENTS: dict[str, type[SignUpFact]] = {
+    "accepted": SignUpAccepted,
+    "waitlisted": SignUpWaitlisted,
+    "applied": SignUpReceived,
+}
+
+
+class PersonNotYet(NotYet):
+    """Raised when the volunteer has not been replicated to this service yet."""
+
+    zh = "注册信息正在同步，请稍后重试。"
+    en = "The volunteer account is still being set up. Try again in a moment."
+
+
+class _AllRefused(Exception):
+    """Aborts a batch's transaction, which has written nothing but its locks."""
+
+
+@dataclass(frozen=True, slots=True)
+class SignUpRequest:
+    """A sign-up request. ``signed_up_by`` is the organiser acting for the volunteer, if any.
+
+    A ``walk_in`` bypasses the sign-up window, team restriction and waitlist, but needs a free place
+    unless ``over_places`` is set. ``came_at`` is the arrival time when it is recorded later.
+
+    ``entered`` records how a volunteer added by an organiser confirmed, such as "by phone".
+    Organisers may add volunteers until the shift ends.
+    """
+
+    shift_id: str
+    volunteer_id: str
+    role_id: str | None = None
+    signed_up_by: str | None = None
+    walk_in: bool = False
+    over_places: bool = False
+    came_at: datetime | None = None
+    entered: str | None = None
+    responses: questions.Responses = field(default_factory=questions.Responses)
+    children: dict[str, str] = field(default_factory=dict)  # from choose_children
+
+
+@dataclass(frozen=True, slots=True)
+class UnsavedSignUp:
+    """An unsaved sign-up, its previous version and extra event data."""
+
+    row: SignUp
+    old: SignUp | None
+    extra: dict[str, Any]
+    activity: Activity
+
+
+def sign_up(message: SignUpRequest, *, context: Context) -> SignUp:
+    """Create and return the sign-up.
+
+    Raises NoSuchShift, PersonNotYet, Busy and the eligibility, capacity and overlap errors.
+    """
+    process = partial(_sign_up_batch, context=context)
+    row = context.store.batches.submit(f"sign-up {message.shift_id}", message, process)
+    return promote_and_reload(row, context)
+
+
+def _sign_up_batch(
+    calls: Sequence[Call[SignUpRequest]], *, context: Context
+) -> list[SignUp | Exception]:
+    """Sign several people up for one shift. A request that fails does not affect the others."""
+    shift_id = calls[0].item.shift_id
+    outcomes: list[SignUp | Exception] = []
+
+    def work(session: ClientSession) -> None:
+        outcomes.clear()
+        bookings = Bookings(context.store, session)
+        bookings.preload(shift_id, [call.item.volunteer_id for call in calls])
+        for call in calls:
+            try:
+                with bookings.savepoint():
+                    outcomes.append(call.run(_book, call.item, context, bookings))
+            except PyMongoError:
+                raise
+            except Exception as error:
+                outcomes.append(error)
+        if all(isinstance(outcome, Exception) for outcome in outcomes):
+            raise _AllRefused
+        bookings.flush()
+
+    try:
+        context.store.transaction(work, lock_key=shift_id)
+    except _AllRefused:
+        pass
+    except Exception as error:
+        is_unstorable = isinstance(error, BSONError | UnicodeError) or is_data_error(error)
+        if len(calls) == 1 or not is_unstorable:
+            return [error] * len(calls)
+        return [outcome for call in calls for outcome in _sign_up_batch([call], context=context)]
+    return outcomes
+
+
+def sign_up_in_transaction(
+    message: SignUpRequest, context: Context, session: ClientSession
+) -> SignUp:
+    """Write the sign-up within the caller's transaction."""
+    bookings = Bookings(context.store, session)
+    row = _book(message, context, bookings)
+    bookings.flush()
+    return row
+
+
+def _book(message: SignUpRequest, context: Context, bookings: Bookings) -> SignUp:
+    old = bookings.get_sign_up(id_from(message.shift_id, message.volunteer_id))
+    if old and is_retry(old):
+        return old
+    unsaved = prepare_sign_ups(message, context, bookings)
+    rows = sorted((pending.row for pending in unsaved), key=itemgetter("start"))
+    lessons = enrolment.lessons_per_notification(rows, by_status=True)
+    first, *_ = [
+        save_prepared(pending, lessons[pending.row["_id"]], context, bookings)
+        for pending in unsaved
+    ]
+    return first
+
+
+def prepare_sign_ups(
+    message: SignUpRequest, context: Context, bookings: Bookings
+) -> list[UnsavedSignUp]:
+    """Allocate the requested place first, then those of the children or the other lessons.
+
+    The caller must save each result or abort.
+    """
+    activity = _require_published(bookings.get_activity(message.shift_id))
+    now, children = context.clock(), message.children
+    if children:
+        role = eligibility.choose_role(find_shift(activity, message.shift_id), message.role_id)
+        families.check_role_fits(role, 1 + len(children))
+    requests = [
+        message,
+        *(replace(message, volunteer_id=child_id) for child_id in children),
+        *_other_lesson_requests(message, activity, now, bookings),
+    ]
+    mode = _choose_placement_mode(activity, requests, bookings)
+    unsaved = []
+    for request in requests:
+        try:
+            unsaved.append(_prepare_sign_up(request, mode, activity, context, now, bookings))
+        except (Conflict, Forbidden) as refusal:
+            if name := children.get(request.volunteer_id):
+                raise families.MemberRefused.because(name, refusal) from refusal
+            raise
+    fields: SignUpChanges = {}
+    if not message.signed_up_by:  # people added by an organiser can answer later
+        fields = questions.validate_responses(questions.get_form(activity), message.responses)
+    if children:
+        fields |= {"guardian_id": message.volunteer_id, "signed_up_by": message.volunteer_id}
+    if any(fields.values()):
+        for pending in unsaved:
+            pending.row.update(fields)
+    return unsaved
+
+
+def _other_lesson_requests(
+    message: SignUpRequest, activity: Activity, now: datetime, bookings: Bookings
+) -> list[SignUpRequest]:
+    """Return requests for the course's other upcoming lessons.
+
+    There are none for a walk-in or an enrolled learner. Raises ChooseRole, UnknownRole.
+    """
+    shift = find_shift(activity, message.shift_id)
+    if message.walk_in or shift not in courses.lessons(activity):
+        return []
+    role = eligibility.choose_role(shift, message.role_id)
+    others = courses.other_upcoming_lessons(activity, message.shift_id, role, now)
+    sign_up_ids = [id_from(shift_id, message.volunteer_id) for shift_id, _ in others]
+    existing = bookings.list_sign_ups(sign_up_ids)
+    if any(row["status"] in rules.ACTIVE_STATUSES for row in existing):
+        return []
+    return [replace(message, shift_id=shift_id, role_id=role_id) for shift_id, role_id in others]
+
+
+def promote_and_reload(row: SignUp, context: Context) -> SignUp:
+    """Fill any free places from the waitlist and return the refreshed sign-up."""
+    if row["status"] != "waitlisted":
+        return row
+    try:
+        place_id = records.counter_id(row["shift_id"], row["role_id"])
+        promoted = promote_waitlisted(place_id, context=context)
+    except Busy:  # the periodic job will retry
+        promoted = 0
+    return (context.store.sign_ups.get(row["_id"]) or row) if promoted else row
+
+
+def _prepare_sign_up(
+    message: SignUpRequest,
+    mode: PlacementMode,
+    activity: Activity,
+    context: Context,
+    now: datetime,
+    bookings: Bookings,
+) -> UnsavedSignUp:
+    person = bookings.get_person(message.volunteer_id)
+    if person is None:
+        raise PersonNotYet()
+    shift = find_shift(activity, message.shift_id)
+    old = bookings.get_sign_up(id_from(message.shift_id, person["_id"]))
+    current_role_id = old["role_id"] if old and old["status"] in rules.ACTIVE_STATUSES else None
+    role = eligibility.choose_role(shift, message.role_id or current_role_id)
+    _check_time(message, activity, shift, message.came_at or now, context.settings)
+    row = build_sign_up(
+        message.signed_up_by, activity, shift, role, person, old, now, context.settings
+    )
+    is_admitted = message.walk_in or message.entered is not None
+    requirements = load_requirements(activity, context)
+    row["team_waived"] = is_admitted and not requirements.is_in_team(person)
+    requirements.check(person, row)
+    rules.check_can_sign_up_again(old, walk_in=is_admitted)
+    row |= {"shows_code": True} if message.shift_id in person.get("shown", ()) else {}
+    placement = allocate_place(row, old, mode, bookings.counters)
+    is_accepted = placement.status == "accepted"
+    busy = (
+        rules.reserve_busy_time(person["busy"], row, now, context.zone)
+        if is_accepted
+        else person["busy"]
+    )
+    bookings.set_busy(person["_id"], busy)
+    row |= {"status": placement.status, "queue": placement.queue}
+    row |= {"word": message.entered} if message.entered else {}
+    row["marks"] += [
+        mark for mark in placement.marks if not (message.entered and mark == "walk_in")
+    ]
+    extra: dict[str, Any] = {} if placement.position is None else {"position": placement.position}
+    extra |= (
+        organiser_attribution(message.signed_up_by, context.store) if message.signed_up_by else {}
+    )
+    return UnsavedSignUp(row, old, extra, activity)
+
+
+def save_prepared(
+    pending: UnsavedSignUp,
+    lessons: int,
+    context: Context,
+    bookings: Bookings,
+) -> SignUp:
+    """Save one sign-up. Its notification covers ``lessons`` lessons; 0 sends none."""
+    row = pending.row
+    state: SignUp = {"revision": 0, **(pending.old or {}), **pending.row}
+    extra = pending.extra | ({"lessons": lessons} if lessons > 1 else {})
+    data = placement_event_data(state, pending.activity, context.settings, **extra)
+    event = outbox_entry(EVENTS[row["status"]], row["_id"], data, at=row["signed_up_at"])
+    return bookings.save(row, pending.old, event if lessons else None)
+
+
+def _check_time(
+    message: SignUpRequest,
+    activity: Activity,
+    shift: Shift,
+    now: datetime,
+    settings: ActivitySettings,
+) -> None:
+    """Check that the shift currently accepts this kind of sign-up."""
+    if message.entered:
+        eligibility.check_shift_active(activity, shift)
+        eligibility.check_not_ended(shift, now)
+    elif message.walk_in:
+        early = timedelta(minutes=settings.check_in_opens_minutes)
+        eligibility.check_walk_in(activity, shift, now, early)
+    else:
+        eligibility.check_window(activity, shift, now, settings.zone)
+
+
+def get_shift_activity(shift_id: str, store: Store) -> Activity:
+    """Return the shift's activity. Raises NoSuchShift if it is unknown or a draft."""
+    return _require_published(store.activities.get_by_shift(shift_id))
+
+
+def _require_published(activity: Activity | None) -> Activity:
+    if activity is None or activity["status"] == "draft":
+        raise NoSuchShift()
+    return activity
+
+
+def _choose_placement_mode(
+    activity: Activity, requests: list[SignUpRequest], bookings: Bookings
+) -> PlacementMode:
+    """Decide how places are given. A course or a family that does not fit waits as a whole."""
+    message = requests[0]
+    if message.walk_in or message.entered:
+        return "over_places" if message.over_places else "walk_in"
+    if activity["mode"] == "organiser_chooses":
+        return "organiser_chooses"
+    if len(requests) == 1:
+        return "first_come"
+    place_ids = []
+    for lesson in requests:
+        role = eligibility.choose_role(find_shift(activity, lesson.shift_id), lesson.role_id)
+        place_ids.append(records.counter_id(lesson.shift_id, role["role_id"]))
+    return "first_come" if bookings.counters.can_claim_all(place_ids) else "waitlist"

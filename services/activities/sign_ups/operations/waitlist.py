@@ -1,0 +1,200 @@
+"""Promote waitlisted volunteers into free places, in queue order.
+
+A volunteer who has a clash or is ineligible is skipped but keeps their position; a periodic job
+checks again. A course is joined for all its remaining lessons or not at all.
+A family is skipped in the same way until there is room for all of it.
+"""
+
+from collections.abc import Iterator, Sequence
+from itertools import islice, starmap
+from typing import Any
+
+from services.activities.context import Context
+from services.activities.programme.domain import courses, payloads, records
+from services.activities.programme.domain.lifecycle import find_shift
+from services.activities.programme.domain.records import Activity
+from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
+from services.activities.replicas.domain import BusyTime, VolunteerReplica
+from services.activities.settings import ActivitySettings
+from services.activities.sign_ups.domain import enrolment, rules
+from services.activities.sign_ups.domain import payloads as payloads_domain
+from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
+from services.activities.sign_ups.operations.eligibility import load_requirements
+from services.activities.sign_ups.operations.transaction import TransactionContext
+from services.activities.sign_ups.store.sign_ups import Change
+from shared.contracts.activities_sign_ups import SignUpMovedUp
+from shared.logs import logger
+from shared.refusal import Changed
+from shared.storage.mongo import Busy, Document
+from shared.storage.outbox import outbox_entry
+
+_MAX_BATCH_SIZE = 500  # batches grow from 1, as the first candidate usually qualifies
+
+
+def promote_waitlisted(place_id: str, *, context: Context) -> int:
+    """Fill a role's free places, one transaction each; return the number promoted."""
+    promoted = 0
+    while context.store.transaction(
+        lambda session: promote_next(
+            place_id, TransactionContext(context.store, context.settings, context.clock(), session)
+        )
+    ):
+        promoted += 1
+    return promoted
+
+
+def promote_next(place_id: str, transaction: TransactionContext) -> bool:
+    """Promote the first volunteer who can take a free place; return whether there was one."""
+    store, now, session = transaction.store, transaction.now, transaction.session
+    counter = store.places.get(place_id, session)
+    if counter is None or not _can_promote(counter):
+        return False
+    activity = store.activities.get(counter["activity_id"], session)
+    if activity is None:
+        return False
+    shift = find_shift(activity, counter["shift_id"])
+    if shift["start"] <= now:
+        store.places.mark_started(place_id, session)
+        return False
+    if activity["status"] != "published" or shift["cancelled"] is not None:
+        return False
+    role = next(
+        candidate for candidate in shift["roles"] if candidate["role_id"] == counter["role_id"]
+    )
+    keys = starmap(
+        records.counter_id,
+        courses.other_upcoming_lessons(activity, shift["shift_id"], role, now),
+    )
+    counters = [counter, *filter(None, (store.places.get(key, session) for key in keys))]
+    is_free = {lesson["role_id"]: _can_promote(lesson) for lesson in counters}
+    requirements = load_requirements(activity, transaction)
+    for person, rows in _candidates(counter, transaction):
+        if rows[0].get("guardian_id") and len(counters) == 1 == len(rows):
+            if _promote_family(rows[0], counter, activity, transaction):
+                return True
+            continue
+        waiting = [
+            row for row in rows if row["status"] == "waitlisted" and row["role_id"] in is_free
+        ]
+        eligible_rows = [
+            row
+            for row in waiting
+            if is_free[row["role_id"]]
+            and requirements.are_met(person, row)
+            and not rules.find_clash(person["busy"], row)
+        ]
+        held = enrolment.count_accepted_lessons(
+            rows
+        )  # a learner already in the course may add single lessons
+        takes_this_place = any(row["role_id"] == role["role_id"] for row in eligible_rows)
+        if takes_this_place and (held or len(eligible_rows) == len(waiting)):
+            _promote(person, eligible_rows, held, activity, transaction)
+            return True
+    return False
+
+
+def _promote_family(
+    row: SignUp, counter: Document, activity: Activity, transaction: TransactionContext
+) -> bool:
+    """Promote the whole family if every member can take a place; return whether it did."""
+    store, session = transaction.store, transaction.session
+    family = store.sign_ups.list_family(row, session)
+    if counter["taken"] + len(family) > counter["places"]:
+        return False
+    requirements = load_requirements(activity, transaction)
+    members = [(store.people.require(member["volunteer_id"], session), member) for member in family]
+    if any(
+        not requirements.are_met(person, member) or rules.find_clash(person["busy"], member)
+        for person, member in members
+    ):
+        return False
+    for person, member in members:
+        _promote(person, [member], 0, activity, transaction)
+    return True
+
+
+def _can_promote(counter: Document) -> bool:
+    """Return whether the role has both a free place and a waitlist."""
+    return bool(counter["waiting"] and counter["taken"] < counter["places"])
+
+
+def _candidates(
+    counter: Document, transaction: TransactionContext
+) -> Iterator[tuple[VolunteerReplica, list[SignUp]]]:
+    """Yield the waitlist in order: each volunteer with the sign-up, or all those of a course."""
+    store, session = transaction.store, transaction.session
+    rows, size = (
+        iter(store.sign_ups.list_waitlisted(counter["shift_id"], counter["role_id"], session)),
+        1,
+    )
+    while batch := list(islice(rows, size)):
+        by_volunteer: dict[str, list[SignUp]] = {row["volunteer_id"]: [] for row in batch}
+        if get_credit_type(batch[0]) == TRAINING:
+            batch = store.learners.list_sign_ups(counter["activity_id"], by_volunteer, session)
+        for row in batch:
+            by_volunteer[row["volunteer_id"]].append(row)
+        people = store.people.get_many(by_volunteer, session)
+        yield from (
+            (people[key], sign_ups) for key, sign_ups in by_volunteer.items() if key in people
+        )
+        size = min(4 * size, _MAX_BATCH_SIZE)
+
+
+def _promote(
+    person: VolunteerReplica,
+    rows: Sequence[SignUp],
+    held: int,
+    activity: Activity,
+    transaction: TransactionContext,
+) -> None:
+    """Accept the rows, with one event for the first. ``held``: other places in the course."""
+    store, session, busy = transaction.store, transaction.session, person["busy"]
+    fields: SignUpChanges = {
+        "status": "accepted",
+        "queue": None,
+        "bound_at": transaction.now,
+        "unmet": [],
+    }
+    extra: dict[str, Any] = {"lessons": len(rows)} if len(rows) > 1 else {}
+    total, terms = len(courses.lessons(activity)), courses.get_course_terms(activity)
+    if terms and get_credit_type(rows[0]) == TRAINING and held + len(rows) < total:
+        extra |= {"lessons_held": held + len(rows), "lessons_total": total}
+        extra["lessons_needed"] = enrolment.required_lesson_count(terms, total)
+    data = placement_event_data({**rows[0], **fields}, activity, transaction.settings, **extra)
+    for row in rows:
+        events = (
+            [outbox_entry(SignUpMovedUp, row["_id"], data, at=transaction.now)]
+            if row is rows[0]
+            else []
+        )
+        if not store.sign_ups.save(Change(row, fields, events), session):
+            raise Changed()
+        store.places.take(records.counter_id(row["shift_id"], row["role_id"]), session, waiting=-1)
+        busy = rules.add_busy_time(busy, row, transaction.now)
+    store.people.set_busy(person["_id"], busy, session)
+
+
+def placement_event_data(
+    row: SignUp,
+    activity: Activity,
+    settings: ActivitySettings,
+    busy: Sequence[BusyTime] = (),
+    **extra: Any,
+) -> Document:
+    """Build the payload of a sign-up event, including the cancellation deadline.
+
+    ``row`` is the sign-up about to be saved, before its revision is incremented.
+    """
+    until = rules.withdraw_until(activity, row, settings.withdrawal_grace, busy)
+    if until and until > row["bound_at"]:
+        extra["withdraw_until"] = payloads.format_timestamp(until)
+    return payloads_domain.sign_up_data({**row, "revision": row["revision"] + 1}, **extra)
+
+
+def sweep_waitlists(*, context: Context) -> None:
+    """Promote volunteers in every role that has a free place and a waitlist."""
+    for counter in context.store.places.list_promotable():
+        try:
+            promote_waitlisted(counter["_id"], context=context)
+        except Busy:  # the concurrent sign-up or withdrawal will promote them
+            logger().info("waitlist busy, will retry", place=counter["_id"])

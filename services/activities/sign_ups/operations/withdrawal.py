@@ -1,0 +1,236 @@
+"""Withdraw a volunteer from a shift or course, and build the write that ends a sign-up.
+
+That write also checks the volunteer out and notifies them. The freed place goes to the waitlist in
+the same transaction.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime, tzinfo
+from operator import itemgetter
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.programme.domain import courses, records
+from services.activities.programme.domain.not_found import NoSuchSignUp
+from services.activities.programme.domain.records import Activity, required
+from services.activities.programme.operations.permissions import (
+    can_manage_activity,
+    organiser_attribution,
+)
+from services.activities.sign_ups.domain import enrolment, payloads, rules
+from services.activities.sign_ups.domain.intervals import attendance_data, get_device_data
+from services.activities.sign_ups.domain.records import Interval, SignUp, SignUpChanges
+from services.activities.sign_ups.domain.terminations import (
+    FAMILY,
+    SUSPENSION,
+    Termination,
+    close_interval_early,
+    termination_event_data,
+    termination_fields,
+)
+from services.activities.sign_ups.operations.transaction import TransactionContext
+from services.activities.sign_ups.operations.waitlist import promote_next
+from services.activities.sign_ups.store.sign_ups import Change
+from shared.auth import Identity
+from shared.contracts.activities import AttendanceRecorded
+from shared.contracts.activities_sign_ups import (
+    SignUpCancelled,
+    SignUpDeclined,
+    SignUpFact,
+    SignUpWithdrawn,
+)
+from shared.ids import id_from
+from shared.refusal import Changed, Conflict
+from shared.storage.outbox import OutboxEntry, outbox_entry
+from shared.storage.repeats import is_retry
+
+_EVENTS: dict[str, type[SignUpFact]] = {
+    "declined": SignUpDeclined,
+    "withdrawn": SignUpWithdrawn,
+    "cancelled": SignUpCancelled,
+}
+
+
+class NotLearning(Conflict):
+    """Raised when leaving a course without being signed up for any upcoming lesson."""
+
+    zh = "您没有报名该课程的后续课次。"
+    en = "You are not signed up for any upcoming lessons."
+
+
+@dataclass(frozen=True, slots=True)
+class Withdraw:
+    """A request to cancel a sign-up. ``reason`` is used when an organiser does it."""
+
+    sign_up_id: str
+    by: Identity
+    reason: str | None = None
+
+
+def withdraw(message: Withdraw, *, context: Context) -> SignUp:
+    """Cancel a sign-up, as its volunteer or as an organiser on their behalf.
+
+    Only the volunteer is bound by the cancellation deadline (Regulations, article 22).
+
+    Raises NoSuchSignUp, NotLive, HasAttendance, TooLateToWithdraw.
+    """
+
+    def work(session: ClientSession) -> SignUp:
+        transaction = TransactionContext(context.store, context.settings, context.clock(), session)
+        row = context.store.sign_ups.get(message.sign_up_id, session)
+        if row is None:
+            raise NoSuchSignUp()
+        activity = context.store.activities.require(row["activity_id"], session)
+        is_own = row["volunteer_id"] == message.by.volunteer_id
+        if not is_own and not can_manage_activity(message.by, activity):
+            raise NoSuchSignUp()
+        if is_retry(row):
+            return row
+        if not is_own:
+            rules.check_releasable(row)
+            name = organiser_attribution(message.by.volunteer_id, context.store).get("done_by_name")
+            [withdrawn] = release(
+                [row], Termination("withdrawn", "organiser", message.reason, name), transaction
+            )
+            return withdrawn
+        check_deadline(row, activity, transaction, context.zone)
+        [withdrawn] = release([row], Termination("withdrawn", "volunteer"), transaction)
+        return withdrawn
+
+    return context.store.transaction(work)
+
+
+def leave_course(activity_id: str, volunteer_id: str, *, context: Context) -> list[SignUp]:
+    """Cancel a learner's upcoming lessons, except those past their cancellation deadline.
+
+    Raises NotLearning, or TooLateToWithdraw if all are past it.
+    """
+
+    def work(session: ClientSession) -> list[SignUp]:
+        transaction = TransactionContext(context.store, context.settings, context.clock(), session)
+        activity = context.store.activities.require(activity_id, session)
+        sign_up_ids = [
+            id_from(shift_id, volunteer_id)
+            for shift_id in courses.upcoming_lesson_ids(activity, transaction.now)
+        ]
+        rows = context.store.sign_ups.list_by_ids(sign_up_ids, session)
+        if already_withdrawn := [row for row in rows if is_retry(row)]:
+            return already_withdrawn
+        cancellable, deadline_error = [], None
+        for row in rows:
+            if not rules.may_be_released(row):
+                continue
+            try:
+                check_deadline(row, activity, transaction, context.zone)
+                cancellable.append(row)
+            except rules.TooLateToWithdraw as error:
+                deadline_error = error
+        if not cancellable:
+            raise deadline_error or NotLearning()
+        return release(cancellable, Termination("withdrawn", "volunteer"), transaction)
+
+    return context.store.transaction(work)
+
+
+def check_deadline(
+    row: SignUp, activity: Activity, transaction: TransactionContext, zone: tzinfo
+) -> None:
+    """Check the cancellation deadline. Raises NotLive, HasAttendance, TooLateToWithdraw."""
+    store, session = transaction.store, transaction.session
+    in_charge = store.people.contacts_by_activity([activity])[activity["_id"]]
+    if not in_charge["name"]:
+        organisation = store.copies.organisation(activity["organisation_id"]) or {"name": ""}
+        in_charge["name"] = organisation["name"]
+    busy = store.people.require(row["volunteer_id"], session)["busy"]
+    until = rules.withdraw_until(activity, row, transaction.settings.withdrawal_grace, busy)
+    rules.check_withdrawal(row, until, in_charge, transaction.now, zone)
+
+
+def release(
+    rows: Sequence[SignUp], termination: Termination, transaction: TransactionContext
+) -> list[SignUp]:
+    """End a volunteer's active sign-ups in one activity and promote from the waitlists.
+
+    Their family's sign-ups end too, except for members who have already checked in.
+    A course causes one notification per person. Raises Changed on a concurrent write.
+    """
+    lessons = enrolment.lessons_per_notification(sorted(rows, key=itemgetter("start")))
+    relatives = [
+        member
+        for row in rows
+        for member in transaction.store.sign_ups.list_family(row, transaction.session)[1:]
+        if rules.may_be_released(member)
+    ]
+    for_family = termination
+    if termination.by != "organiser":  # the reason for a suspension is private
+        for_family = Termination("withdrawn", FAMILY, dates=termination.dates)
+    ended_rows = []
+    for row in rows:
+        # Lifting a suspension must not bring back one member of a family alone.
+        is_final = row.get("guardian_id") and termination.by == SUSPENSION
+        cause = for_family if is_final else termination
+        ended_rows.append(_release_one(row, cause, lessons[row["_id"]], transaction))
+    for member in relatives:
+        _release_one(member, for_family, 1, transaction)
+    for row in (*rows, *relatives):
+        if row["status"] == "accepted":
+            promote_next(records.counter_id(row["shift_id"], row["role_id"]), transaction)
+    return ended_rows
+
+
+def _release_one(
+    row: SignUp, termination: Termination, lessons: int, transaction: TransactionContext
+) -> SignUp:
+    store, session = transaction.store, transaction.session
+    place_id = records.counter_id(row["shift_id"], row["role_id"])
+    change = end_sign_up(row, termination, transaction.now, lessons=lessons)
+    if not store.sign_ups.save(change, session):
+        raise Changed()
+    person = store.people.get(row["volunteer_id"], session)
+    if person is not None:
+        store.people.set_busy(person["_id"], rules.remove_busy_time(person["busy"], row), session)
+    store.places.adjust_counts(place_id, session, **{rules.counter_field(row): -1})
+    return {**row, **change.fields, "revision": row["revision"] + bool(change.events)}
+
+
+def end_sign_up(
+    row: SignUp,
+    termination: Termination,
+    now: datetime,
+    *,
+    at: datetime | None = None,
+    lessons: int = 1,
+    extra_fields: SignUpChanges | None = None,
+) -> Change:
+    """Return the change that ends a sign-up.
+
+    ``at`` is the check-out time, if before ``now``. The notification covers ``lessons`` lessons; 0
+    sends none.
+    """
+    interval = close_interval_early(row, at or now, termination.reason)
+    fields: SignUpChanges = {**(extra_fields or {}), **termination_fields(row, termination)}
+    after: SignUp = {**row, **fields, "revision": row["revision"] + 1}
+    extra = termination_event_data(row, termination, interval)
+    if termination.status != "withdrawn" or termination.reason:
+        extra["reason"] = termination.reason
+    if lessons > 1:
+        extra["lessons"] = lessons
+    data = payloads.sign_up_data(after, **extra)
+    events = (
+        [outbox_entry(_EVENTS[termination.status], row["_id"], data, at=now)]
+        if lessons and termination.dates
+        else []
+    )
+    return Change(row, fields, [*events, *auto_check_out_events(after, interval, now)], interval)
+
+
+def auto_check_out_events(
+    row: SignUp, interval: Interval | None, now: datetime
+) -> list[OutboxEntry]:
+    """Return the attendance event for an interval closed by the system, if there is one."""
+    if interval is None:
+        return []
+    data = attendance_data(row, interval) | get_device_data(required(row["open"]))
+    return [outbox_entry(AttendanceRecorded, row["_id"], data, at=now)]

@@ -1,0 +1,131 @@
+"""A volunteer's full sign-up form (dates, children, questions) and later changes to it."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from flask import Response, request
+from marshmallow import Schema, ValidationError
+
+from services.activities.context import Context
+from services.activities.programme.domain.lifecycle import find_shift
+from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
+from services.activities.sign_ups.api import schemas
+from services.activities.sign_ups.domain import eligibility, questions
+from services.activities.sign_ups.operations import series
+from services.activities.sign_ups.operations.form import list_children, save_responses
+from services.activities.sign_ups.operations.sign_up import get_shift_activity, sign_up
+from services.activities.sign_ups.pages.labels import CONFIRMATIONS, state
+from services.activities.sign_ups.views import get_own_sign_up
+from shared.json_types import JsonDict
+from shared.pages import Form, Pages, done, show, t
+from shared.pages.edit_forms import EditForm
+from shared.pages.form_data import form_to_json
+from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("sign_up_form", __name__)
+
+    @routes.route("/activities/shifts/<string:shift_id>/form", methods=["GET", "POST"])
+    @allow("volunteer", provisional=True)
+    def fill_in_form(shift_id: str) -> Any:
+        activity = get_shift_activity(shift_id, context.store)
+        shift, role_id = find_shift(activity, shift_id), request.args.get("role_id")
+        roles = [eligibility.choose_role(shift, role_id)] if role_id else shift["roles"]
+        is_series = "series" in request.args
+        is_course = all(get_credit_type(role) == TRAINING for role in roles)
+        dates = series.list_dates(activity, shift, context) if is_series else []
+        own = (
+            context.store.sign_ups.list_unfinished(current().volunteer_id, context.clock())
+            if dates
+            else []
+        )
+        booked_ids = {row["shift_id"] for row in own}
+        booked = [date for date in dates if date.shift["shift_id"] in booked_ids]
+        dates = [date for date in dates if date.shift["shift_id"] not in booked_ids]
+        form = Form({"shift_ids": [date.shift["shift_id"] for date in dates]})
+
+        def submit() -> Any:
+            if is_series and "shift_ids" not in form.submitted:
+                error = t("请至少选择一个日期。", "Choose at least one date.")
+                raise ValidationError({"shift_ids": [error]})
+            body = _load(form, schemas.SeriesSignUpInput())
+            message = schemas.to_request(body, shift_id, context)
+            if is_series:
+                return _show_outcomes(
+                    series.sign_up_for_series(message, body["shift_ids"], context=context)
+                )
+            row = sign_up(message, context=context)
+            notice = CONFIRMATIONS[row["status"]]
+            return done(f"/my/shifts/{row['_id']}", notice.zh, notice.en)
+
+        if form.sent and form.attempt(submit):
+            return form.result
+        return show(
+            "sign_ups/form.html",
+            title=t("报名", "Sign up"),
+            status=form.status,
+            back=(f"/activities/{activity['_id']}", activity["title"]),
+            form=form,
+            shift=shift,
+            roles=roles,
+            dates=dates,
+            booked=booked,
+            children=[] if is_course else list_children(current(), context),
+            sign_up_form=questions.get_form(activity),
+        )
+
+    @routes.route("/my/shifts/<string:sign_up_id>/answers", methods=["GET", "POST"])
+    @allow("volunteer")
+    def edit_answers(sign_up_id: str) -> Any:
+        lock_for_edit(sign_up_id)
+        volunteer_id, url = current().volunteer_id, f"/my/shifts/{sign_up_id}"
+        row = get_own_sign_up(sign_up_id, volunteer_id, store=context.store)
+        answers = {answer["question_id"]: answer["answer"] for answer in row.get("answers", ())}
+        values = {"answers": answers, "emergency_contact": row.get("emergency_contact")}
+        form = EditForm(values, record=row)
+
+        def submit() -> None:
+            responses = schemas.to_responses(_load(form, schemas.ResponsesInput()))
+            save_responses(sign_up_id, responses, volunteer_id, context=context)
+
+        if form.sent and form.attempt(submit):
+            return done(url, "报名信息已保存。", "Your answers have been saved.")
+        return show(
+            "sign_ups/my_answers.html",
+            title=t("报名信息", "Your answers"),
+            status=form.status,
+            back=(url, row["activity_title"]),
+            form=form,
+            sign_up_form=questions.get_form(context.store.activities.require(row["activity_id"])),
+        )
+
+    @routes.post("/my/shifts/<string:sign_up_id>/leave-series")
+    @allow("volunteer", provisional=True)
+    def cancel_later_dates(sign_up_id: str) -> Response:
+        volunteer_id = current().volunteer_id
+        row = get_own_sign_up(sign_up_id, volunteer_id, store=context.store)
+        return _show_outcomes(series.leave_series(row["shift_id"], volunteer_id, context=context))
+
+    return routes
+
+
+def _load(form: Form, schema: Schema) -> JsonDict:
+    answers = {
+        name.removeprefix("answers."): text
+        for name, text in form.submitted.items()
+        if name.startswith("answers.") and text.strip()
+    }
+    body: JsonDict = schema.load(form_to_json(schema, form.submitted) | {"answers": answers})
+    return body
+
+
+def _show_outcomes(outcomes: Sequence[series.DateOutcome]) -> Response:
+    return show(
+        "sign_ups/series_outcomes.html",
+        title=t("各日期的结果", "Result for each date"),
+        back=("/my/shifts", t("我的报名", "My shifts")),
+        outcomes=outcomes,
+        state=state,
+    )

@@ -1,0 +1,231 @@
+"""Queries for organisers: their activities, attendance totals and outstanding tasks."""
+
+import re
+from collections.abc import Iterable, Sequence
+from datetime import datetime
+from typing import Any, Literal, cast
+
+from pymongo import ASCENDING, DESCENDING, IndexModel
+
+from services.activities.programme.domain.records import Activity
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.store.count_cache import TOTALS_TTL, CountCache, is_large
+from shared.clock import Clock, system_clock
+from shared.storage.mongo import Db, Document
+
+FORGOTTEN = "forgotten_check_out"
+EXPECTED_STATUSES = ("accepted", "no_show")
+"""Statuses of the volunteers who were expected to attend."""
+Stage = Literal["draft", "upcoming", "to_close", "finished"]
+INDEXES = {
+    "activities": [
+        IndexModel([("person_in_charge_id", ASCENDING), ("starts_at", ASCENDING)]),
+        IndexModel([("created_by", ASCENDING), ("starts_at", ASCENDING)]),
+        IndexModel(
+            [("organisation_id", ASCENDING), ("kind", ASCENDING), ("starts_at", DESCENDING)],
+            name="results",
+            partialFilterExpression={"results": {"$exists": True}},
+        ),
+    ],
+    "sign_ups": [
+        IndexModel(
+            [("activity_id", ASCENDING)],
+            name="forgotten",
+            partialFilterExpression={"marks": FORGOTTEN},
+        )
+    ],
+}
+_FORGOTTEN: Document = {"$and": [{"marks": FORGOTTEN}, {"marks": {"$ne": "corrected"}}]}
+_COUNTED = {"$in": ["published", "ended", "closed"]}
+_OPEN = {"open.at": {"$exists": True}}
+_VALID_INTERVALS: Document = {"$filter": {"input": "$intervals", "cond": {"$not": "$$this.void"}}}
+_LENGTH: Document = {"startDate": "$$this.check_in_at", "endDate": "$$this.check_out_at"}
+_MINUTES: dict[str, Document] = {
+    # Both times are truncated to the minute, as in domain.attendance.interval_minutes.
+    "minutes": {"$dateDiff": {**_LENGTH, "unit": "minute"}},
+    "credited": {"$ifNull": ["$$this.credited", 0]},
+}
+
+
+class OrganiserQueries:
+    """Read-only queries for the organiser pages."""
+
+    def __init__(self, database: Db, clock: Clock = system_clock) -> None:
+        self._cache = CountCache(clock, TOTALS_TTL)
+        self._activities = database["activities"]
+        self._rows = database["sign_ups"]
+
+    def owner_filter(self, volunteer_id: str, paths: Sequence[str] | None) -> Document:
+        """Build a filter for activities the volunteer leads or created.
+
+        If ``paths`` is given, match all activities in those subtrees instead.
+        """
+        if paths is not None:
+            roots = [{"organisation_path": {"$regex": f"^{re.escape(path)}"}} for path in paths]
+            return {"$or": roots}
+        return {"$or": [{"person_in_charge_id": volunteer_id}, {"created_by": volunteer_id}]}
+
+    def list_in_stage(
+        self, owner_filter: Document, stage: Stage, now: datetime, limit: int, *, skip: int = 0
+    ) -> list[Activity]:
+        """Return the activities in a stage: upcoming ones soonest first, others latest first."""
+        over = {"status": "published", "ends_at": {"$lte": now}}
+        queries: dict[Stage, Document] = {
+            "draft": {"status": "draft"},
+            "upcoming": {"status": "published", "ends_at": {"$gt": now}},
+            "to_close": {"$or": [{"status": "ended"}, over]},
+            "finished": {"status": {"$in": ["closed", "cancelled"]}},
+        }
+        return self._find_activities(
+            owner_filter, queries[stage], limit, newest=stage != "upcoming", skip=skip
+        )
+
+    def list_recent(self, owner_filter: Document, limit: int) -> list[Activity]:
+        """Return the latest activities other than drafts."""
+        return self._find_activities(owner_filter, {"status": {"$ne": "draft"}}, limit, newest=True)
+
+    def list_for_team(
+        self, team_id: str, now: datetime, limit: int, *, past: bool
+    ) -> list[Activity]:
+        """Return a team's upcoming or past activities, nearest to now first."""
+        query = {"status": _COUNTED, "starts_at": {"$lte" if past else "$gt": now}}
+        return self._find_activities({"team_ids": team_id}, query, limit, newest=past)
+
+    def list_by_plan_items(
+        self,
+        owner_filter: Document,
+        period: tuple[datetime, datetime],
+        item_ids: Iterable[str],
+        limit: int,
+        *,
+        linked: bool,
+    ) -> list[Activity]:
+        """Return the period's activities linked to any, or to none, of the items, latest first."""
+        query = {
+            "status": _COUNTED,
+            "starts_at": {"$lt": period[1]},
+            "$or": [{name: {"$gte": period[0]}} for name in ("starts_at", "shifts.start")],
+            "belongs_to": {"$in" if linked else "$nin": list(item_ids)},
+        }
+        return self._find_activities(owner_filter, query, limit, newest=True)
+
+    def _find_activities(
+        self,
+        owner_filter: Document,
+        query: Document,
+        limit: int,
+        *,
+        newest: bool = False,
+        skip: int = 0,
+    ) -> list[Activity]:
+        """Return up to ``limit`` activities matching both filters, by start time."""
+        order = DESCENDING if newest else ASCENDING
+        rows = self._activities.find({"$and": [owner_filter, query]}, {"outbox": 0})
+        return cast(
+            list[Activity],
+            list(rows.sort([("starts_at", order), ("_id", order)]).skip(skip).limit(limit)),
+        )
+
+    def list_running(
+        self, owner_filter: Document, now: datetime, starts_by: datetime, limit: int
+    ) -> list[Activity]:
+        """Find published activities with a shift that starts by ``starts_by`` and is not over."""
+        shift = {"cancelled": None, "start": {"$lte": starts_by}, "end": {"$gt": now}}
+        query = {"status": "published", "ends_at": {"$gt": now}, "shifts": {"$elemMatch": shift}}
+        return self._find_activities(owner_filter, query, limit, newest=True)
+
+    def kinds(self, paths: Sequence[str]) -> list[str]:
+        """Return the activity kinds most used in these subtrees."""
+        match = self.owner_filter("", paths)
+        pipeline: list[Document] = [
+            {"$match": match},
+            {"$limit": 2000},
+            {"$group": {"_id": "$kind", "often": {"$sum": 1}}},
+            {"$sort": {"often": -1, "_id": 1}},
+            {"$limit": 30},
+        ]
+        return [row["_id"] for row in self._activities.aggregate(pipeline)]
+
+    def count_still_checked_in(self, activity_ids: Iterable[str], now: datetime) -> dict[str, int]:
+        """Count, per activity, the volunteers still checked in to a finished shift."""
+        overdue = {**_OPEN, "closes_at": {"$gte": now}, "end": {"$lte": now}}
+        return self._count_by_activity(
+            {**overdue, "activity_id": {"$in": list(activity_ids)}}, "open"
+        )
+
+    def count_forgotten_check_outs(self, activity_ids: Iterable[str]) -> dict[str, int]:
+        """Count, per activity, the automatic check-outs not yet reviewed."""
+        return self._count_by_activity(
+            {**_FORGOTTEN, "activity_id": {"$in": list(activity_ids)}}, "forgotten"
+        )
+
+    def _count_by_activity(self, match: Document, hint: str) -> dict[str, int]:
+        pipeline: list[Document] = [
+            {"$match": match},
+            {"$group": {"_id": "$activity_id", "rows": {"$sum": 1}}},
+        ]
+        return {row["_id"]: row["rows"] for row in self._rows.aggregate(pipeline, hint=hint)}
+
+    def list_names(self, activity_id: str, sign_up_ids: Sequence[str]) -> list[SignUp]:
+        """Return {_id, shift_id, name} for the given sign-ups that belong to the activity."""
+        query = {"_id": {"$in": list(sign_up_ids)}, "activity_id": activity_id}
+        return cast(list[SignUp], list(self._rows.find(query, {"shift_id": 1, "name": 1})))
+
+    def attendance_totals(self, activity_id: str, now: datetime) -> dict[str, int]:
+        """Return an activity's attendance totals.
+
+        - ``held``: accepted volunteers
+        - ``came``: those who checked in
+        - ``absent``: no-shows, for finished shifts only
+        - ``still_in``: those who have not checked out
+        - ``minutes``: total time checked in
+        - ``credited``: minutes credited by the hours service
+        - ``stand``: seconds for which the totals are cached; 0 below 1,000 people
+        """
+        totals = self._cache.get_or_compute(activity_id, lambda: self._count(activity_id, now))
+        cache_seconds = int(TOTALS_TTL.total_seconds()) if is_large(totals) else 0
+        return {**totals, "stand": cache_seconds}
+
+    def _count(self, activity_id: str, now: datetime) -> dict[str, int]:
+        attended = {"$ne": [{"$ifNull": ["$first_in_at", None]}, None]}
+        absent = {"$and": [{"$not": [attended]}, {"$lte": ["$end", now]}]}
+        group: dict[str, Any] = {"_id": None, "held": {"$sum": 1}}
+        for name, length in _MINUTES.items():
+            group[name] = {"$sum": {"$sum": {"$map": {"input": _VALID_INTERVALS, "in": length}}}}
+        conditions = {"came": attended, "absent": absent, "still_in": {"$ne": ["$open", None]}}
+        for name, condition in conditions.items():
+            group[name] = {"$sum": {"$cond": [condition, 1, 0]}}
+        pipeline: list[Document] = [
+            {"$match": {"activity_id": activity_id, "status": {"$in": list(EXPECTED_STATUSES)}}},
+            {"$group": group},
+        ]
+        totals = next(iter(self._rows.aggregate(pipeline)), None) or dict.fromkeys(group, 0)
+        return {name: int(totals[name]) for name in ("held", *conditions, *_MINUTES)}
+
+    def list_for_review(
+        self, activity_id: str, now: datetime, limit: int, *, absent: bool
+    ) -> dict[str, list[SignUp]]:
+        """Return the sign-ups to review before closing, as three lists.
+
+        ``still_in`` have not checked out, ``forgotten`` were checked out automatically, and
+        ``absent`` are no-shows. Each list is sorted by name and has up to ``limit`` rows. No-shows
+        have no selective index, so they are fetched only if ``absent`` is set.
+        """
+        missing: Document = {
+            "first_in_at": None,
+            "end": {"$lte": now},
+            "status": {"$in": [*EXPECTED_STATUSES]},
+        }
+        queries: dict[str, tuple[Document, str]] = {
+            "still_in": (_OPEN, "open"),
+            "forgotten": (_FORGOTTEN, "forgotten"),
+            "absent": (missing, "roster_activity_id_check_in"),
+        }
+        groups: dict[str, list[Document]] = {"absent": []}
+        for group, (match, index) in queries.items():
+            if group == "absent" and not absent:
+                continue
+            query = {**match, "activity_id": activity_id}
+            rows = self._rows.find(query, {"outbox": 0}, limit=limit).hint(index)
+            groups[group] = sorted(rows, key=lambda row: str(row["name_key"]))
+        return cast(dict[str, list[SignUp]], groups)

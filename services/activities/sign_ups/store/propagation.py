@@ -1,0 +1,156 @@
+"""Propagate changes of an activity, volunteer or organisation to their sign-ups in bulk."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import cast
+
+from pymongo import UpdateOne
+from pymongo.client_session import ClientSession
+
+from services.activities.programme.domain.courses import lessons
+from services.activities.programme.domain.records import Activity
+from services.activities.sign_ups.domain import payloads
+from services.activities.sign_ups.domain.edit_effects import active_shift_ids
+from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
+from services.activities.sign_ups.domain.terminations import ACTIVITY
+from services.activities.sign_ups.store import sign_ups
+from shared.copies import subtree_conditions
+from shared.storage.mongo import Db, Document
+
+
+@dataclass(frozen=True, slots=True)
+class FlaggedActivity:
+    """An activity and the number of its people who no longer meet its requirements."""
+
+    activity_id: str
+    title: str
+    start: datetime
+    people: int
+
+
+def _live_filter(now: datetime) -> Document:
+    return {"end": {"$gt": now}, "status": {"$in": [*sign_ups.LIVE]}}
+
+
+class SignUpSync:
+    """Queries and bulk updates for sign-ups whose denormalised fields are out of date."""
+
+    def __init__(self, database: Db) -> None:
+        self.rows = database[sign_ups.COLLECTION]
+
+    def list_outdated(self, activity: Activity, limit: int) -> list[SignUp]:
+        """Return the sign-ups not yet updated to the activity's revision.
+
+        Covers live sign-ups and those ended by a cancellation that was undone. A course's are
+        grouped by learner, so that each learner is notified once.
+        """
+        active_shifts = {"$in": active_shift_ids(activity)}
+        cancelled = {"status": "cancelled", "ended.by": ACTIVITY, "shift_id": active_shifts}
+        query = {
+            "activity_id": activity["_id"],
+            "activity_revision": {"$lt": activity["revision"]},
+            "$or": [{"status": {"$in": list(sign_ups.LIVE)}}, cancelled],
+        }
+        rows = self.rows.find(query, {"outbox": 0}, limit=limit)
+        if lessons(activity):
+            rows = rows.sort([("volunteer_id", 1), ("start", 1)])
+        return cast(list[SignUp], list(rows))
+
+    def list_live(self, activity_id: str) -> Iterator[SignUp]:
+        """Return the activity's accepted, waitlisted and pending sign-ups."""
+        query = {"activity_id": activity_id, "status": {"$in": list(sign_ups.LIVE)}}
+        return cast(Iterator[SignUp], self.rows.find(query, {"outbox": 0}))
+
+    def list_live_for_people(self, volunteer_ids: Iterable[str], now: datetime) -> Iterator[SignUp]:
+        """Return these people's live sign-ups for shifts that are not over."""
+        query = {"volunteer_id": {"$in": [*volunteer_ids]}, **_live_filter(now)}
+        return cast(Iterator[SignUp], self.rows.find(query, {"outbox": 0}))
+
+    def list_flagged_activities(
+        self, paths: Sequence[str], now: datetime, limit: int
+    ) -> list[FlaggedActivity]:
+        """Return the next activities in these subtrees that have ineligible people signed up."""
+        if not paths:
+            return []
+        query = {
+            **sign_ups.FLAGGED,
+            **_live_filter(now),
+            "$or": subtree_conditions("organisation_path", paths),
+        }
+        by_activity = {
+            "_id": "$activity_id",
+            "title": {"$first": "$activity_title"},
+            "start": {"$min": "$start"},
+            "people": {"$addToSet": "$volunteer_id"},
+        }
+        pipeline: list[Document] = [{"$match": query}, {"$group": by_activity}]
+        pipeline += [{"$sort": {"start": 1}}, {"$limit": limit}]
+        return [
+            FlaggedActivity(group["_id"], group["title"], group["start"], len(group["people"]))
+            for group in self.rows.aggregate(pipeline, hint="flagged")
+        ]
+
+    def counts(self, activity: Activity, session: ClientSession) -> dict[str, dict[str, int]]:
+        """Count sign-ups by capacity counter id and status.
+
+        Cancelled sign-ups of a restored shift count under their earlier status.
+        """
+        restorable = {
+            "$and": [
+                {"$eq": ["$status", "cancelled"]},
+                {"$eq": ["$ended.by", ACTIVITY]},
+                {"$in": ["$shift_id", active_shift_ids(activity)]},
+            ]
+        }
+        groups = self.rows.aggregate(
+            [
+                {"$match": {"activity_id": activity["_id"]}},
+                {
+                    "$group": {
+                        "_id": {
+                            "place": {"$concat": ["$shift_id", ":", "$role_id"]},
+                            "status": {"$cond": [restorable, "$ended.was", "$status"]},
+                        },
+                        "rows": {"$sum": 1},
+                    }
+                },
+            ],
+            session=session,
+        )
+        counts: dict[str, dict[str, int]] = {}
+        for row in groups:
+            counts.setdefault(row["_id"]["place"], {})[row["_id"]["status"]] = row["rows"]
+        return counts
+
+    def waitlist_position(self, row: SignUp) -> int:
+        """Return a restored sign-up's waitlist position, counting those yet to be restored."""
+        role = {"shift_id": row["shift_id"], "role_id": row["role_id"]}
+        restorable = {"status": "cancelled", "ended.by": ACTIVITY, "ended.was": "waitlisted"}
+        ahead = [
+            {"status": "waitlisted", "queue": {"$lt": row["queue"]}},
+            {**restorable, "ended.queue": {"$lt": row["queue"]}},
+        ]
+        return self.rows.count_documents({**role, "$or": ahead}) + 1
+
+    def sync_people(self, people: Mapping[str, SignUpChanges]) -> None:
+        """Copy each person's fields (keyed by volunteer id) to their outdated sign-ups."""
+        rows = self.rows.find(
+            {"volunteer_id": {"$in": list(people)}}, {"volunteer_id": 1, "person_revision": 1}
+        )
+        writes = [
+            UpdateOne(
+                {"_id": row["_id"], "person_revision": {"$lt": fields["person_revision"]}},
+                {"$set": dict(fields)},
+            )
+            for row in rows
+            if (fields := people[row["volunteer_id"]])["person_revision"] > row["person_revision"]
+        ]
+        if writes:
+            self.rows.bulk_write(writes, ordered=False)
+
+    def move_organisation(self, organisation_id: str, path: str) -> None:
+        """Update the organisation path on an organisation's sign-ups."""
+        self.rows.update_many(
+            {"organisation_id": organisation_id}, {"$set": payloads.organisation_fields(path)}
+        )

@@ -1,0 +1,296 @@
+"""The ``sign_ups`` collection: one ``SignUp`` per person and shift, with its outbox.
+
+It holds everything that a check-in needs and a roster shows, so both touch one document. The cost
+of reading a volunteer's own sign-ups does not depend on the activity's size.
+"""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from operator import itemgetter
+from typing import Any, cast
+
+from pymongo import ASCENDING, DESCENDING, IndexModel, InsertOne, UpdateOne
+from pymongo.client_session import ClientSession
+
+from services.activities.sign_ups.domain.records import Interval, SignUp, SignUpChanges
+from shared.context import command_key
+from shared.ids import id_from
+from shared.storage.mongo import Db, Document
+from shared.storage.outbox import OutboxEntry, outbox_index
+from shared.storage.repeats import FIELD as COMMANDS
+from shared.storage.repeats import command_id_field, push_command_id
+
+COLLECTION = "sign_ups"
+LIVE = ("applied", "accepted", "waitlisted")
+MAX_WAITLIST_COUNT = 1000
+FLAGGED: Document = {"unmet": {"$type": "string"}}
+_IN_FAMILY: Document = {"guardian_id": {"$gt": ""}}
+_HAS_CONTACT: Document = {"emergency_contact.phone": {"$exists": True}}
+
+
+SignUpWrite = InsertOne[Document] | UpdateOne
+
+LONGEST_SHIFT = timedelta(days=3)
+_NO_EVENTS = {"outbox": 0, "commands": 0}
+
+INDEXES = [
+    IndexModel([("volunteer_id", ASCENDING), ("start", ASCENDING)]),
+    IndexModel(
+        [("shift_id", ASCENDING), ("role_id", ASCENDING), ("queue", ASCENDING)],
+        name="waitlist",
+        partialFilterExpression={"status": "waitlisted"},
+    ),
+    IndexModel([("end", ASCENDING)], name="flagged", partialFilterExpression=FLAGGED),
+    IndexModel(
+        [("guardian_id", ASCENDING), ("shift_id", ASCENDING)],
+        name="families",
+        partialFilterExpression=_IN_FAMILY,
+    ),
+    IndexModel([("end", DESCENDING)], name="contacts", partialFilterExpression=_HAS_CONTACT),
+    outbox_index(),
+]
+
+
+@dataclass(frozen=True, slots=True)
+class Change:
+    """An update to a sign-up, with its events. The revision increases only if there are events.
+
+    ``closed_interval`` ends the open check-in, if there is one. ``open_until``
+    caps the automatic check-out of a check-in that stays open.
+    """
+
+    row: SignUp
+    fields: SignUpChanges
+    events: Sequence[OutboxEntry] = ()
+    closed_interval: Interval | None = None
+    open_until: datetime | None = None
+
+    def update(self) -> Document:
+        pushed: Document = {"outbox": {"$each": list(self.events)}, **push_command_id()}
+        fields = dict(self.fields)
+        if self.open_until:
+            fields["open.until"] = self.open_until
+        if self.closed_interval:
+            pushed["intervals"] = dict(self.closed_interval)
+            fields["open"] = None
+        return {
+            "$set": fields,
+            "$inc": {"revision": 1 if self.events else 0},
+            "$currentDate": {"changed_at": True},
+            "$push": pushed,
+        }
+
+
+def build_write(row: SignUp, old: SignUp | None, events: Sequence[OutboxEntry]) -> SignUpWrite:
+    """Build the write that inserts a sign-up, or overwrites the earlier one, with its events."""
+    if old is None:
+        new = {"revision": len(events), "outbox": list(events), **command_id_field()}
+        return InsertOne({**row, **new})
+    return UpdateOne(unchanged_filter(old), Change(old, row, events).update())
+
+
+class SignUps:
+    """Repository of sign-ups. Each write is atomic on one document."""
+
+    def __init__(self, database: Db) -> None:
+        self.rows = database[COLLECTION]
+
+    def get(self, sign_up_id: str, session: ClientSession | None = None) -> SignUp | None:
+        return cast(
+            SignUp | None, self.rows.find_one({"_id": sign_up_id}, {"outbox": 0}, session=session)
+        )
+
+    def get_many(
+        self, sign_up_ids: Iterable[str], session: ClientSession | None = None
+    ) -> dict[str, SignUp]:
+        """Return the existing sign-ups with these ids, keyed by id."""
+        rows = self.rows.find({"_id": {"$in": list(sign_up_ids)}}, {"outbox": 0}, session=session)
+        return {row["_id"]: cast(SignUp, row) for row in rows}
+
+    def volunteer_ids_for_shift(self, shift_id: str) -> list[str]:
+        return self.rows.distinct("volunteer_id", {"shift_id": shift_id})
+
+    def get_for_shift(self, shift_id: str, volunteer_id: str) -> SignUp | None:
+        """Return a volunteer's sign-up for a shift."""
+        return self.get(id_from(shift_id, volunteer_id))
+
+    def list_by_ids(self, sign_up_ids: Iterable[str], session: ClientSession) -> list[SignUp]:
+        """Return the sign-ups with these ids, by start time."""
+        return sorted(self.get_many(sign_up_ids, session).values(), key=itemgetter("start"))
+
+    def list_family(self, row: SignUp, session: ClientSession | None = None) -> list[SignUp]:
+        """Return the sign-up, followed by those of its family that have the same status."""
+        if not row.get("guardian_id"):
+            return [row]
+        query = {key: row.get(key) for key in ("guardian_id", "shift_id", "status")}
+        members = self.rows.find(query, {"outbox": 0}, session=session, hint="families")
+        return [row, *(cast(SignUp, other) for other in members if other["_id"] != row["_id"])]
+
+    def delete_emergency_contacts(self, ended_before: datetime) -> None:
+        query = {**_HAS_CONTACT, "end": {"$lte": ended_before}}
+        self.rows.update_many(query, {"$unset": {"emergency_contact": ""}}, hint="contacts")
+
+    def get_by_current_command(self, volunteer_id: str) -> SignUp | None:
+        """Return the sign-up the current command already wrote, if it has an idempotency key."""
+        if not (command := command_key.get()):
+            return None
+        return cast(
+            SignUp | None,
+            self.rows.find_one({"volunteer_id": volunteer_id, COMMANDS: command}, {"outbox": 0}),
+        )
+
+    def write(self, writes: Sequence[SignUpWrite], session: ClientSession) -> bool:
+        """Apply the results of ``build_write`` in order. Return False if a sign-up has changed."""
+        if not writes:
+            return True
+        result = self.rows.bulk_write(writes, session=session)
+        return result.inserted_count + result.modified_count == len(writes)
+
+    def save(self, change: Change, session: ClientSession | None = None) -> bool:
+        """Apply a change. Return False if the sign-up or its attendance changed meanwhile."""
+        result = self.rows.update_one(
+            unchanged_filter(change.row), change.update(), session=session
+        )
+        return result.modified_count == 1
+
+    def save_many(self, changes: Iterable[Change]) -> int:
+        """Apply many changes in one round trip, and return how many had no conflict."""
+        writes = [UpdateOne(unchanged_filter(change.row), change.update()) for change in changes]
+        return self.rows.bulk_write(writes, ordered=False).modified_count if writes else 0
+
+    def list_waitlisted(
+        self, shift_id: str, role_id: str, session: ClientSession | None = None
+    ) -> Iterable[SignUp]:
+        """Return a role's waitlist in order."""
+        return cast(
+            Iterable[SignUp],
+            self.rows.find(
+                {"shift_id": shift_id, "role_id": role_id, "status": "waitlisted"},
+                {"outbox": 0},
+                session=session,
+            ).sort("queue", ASCENDING),
+        )
+
+    def list_for_person(
+        self,
+        volunteer_id: str,
+        now: datetime,
+        after: Sequence[Any] | None,
+        limit: int,
+        *,
+        past: bool,
+    ) -> list[SignUp]:
+        """Return a page of a volunteer's upcoming sign-ups, or of ``past`` ones, latest first."""
+        operator, order = ("$lt", DESCENDING) if past else ("$gt", ASCENDING)
+        ends = {"$lte": now} if past else {"$gt": now}
+        match: Document = {"volunteer_id": volunteer_id, "end": ends}
+        if after is not None:
+            start, last = after
+            match["$or"] = [{"start": {operator: start}}, {"start": start, "_id": {operator: last}}]
+        rows = self.rows.find(match, {"outbox": 0}, limit=limit)
+        return cast(list[SignUp], list(rows.sort([("start", order), ("_id", order)])))
+
+    def waitlist_position(self, row: SignUp) -> int:
+        """Return the waitlist position from 1, counting at most 1,000 people ahead."""
+        ahead = {
+            "shift_id": row["shift_id"],
+            "role_id": row["role_id"],
+            "status": "waitlisted",
+            "queue": {"$lt": row["queue"]},
+        }
+        return self.rows.count_documents(ahead, limit=MAX_WAITLIST_COUNT) + 1
+
+    def list_unfinished(self, volunteer_id: str, now: datetime) -> list[SignUp]:
+        """Return a volunteer's live sign-ups for unfinished shifts, with only their id fields."""
+        query = {"volunteer_id": volunteer_id, "end": {"$gt": now}, "status": {"$in": [*LIVE]}}
+        fields = ["volunteer_id", "activity_id", "shift_id"]
+        return cast(list[SignUp], list(self.rows.find(query, fields)))
+
+    def list_ended_by(
+        self, cause: str, volunteer_ids: Sequence[str], now: datetime
+    ) -> list[SignUp]:
+        """Return these volunteers' future sign-ups that ``cause`` ended, with only id fields."""
+        if not volunteer_ids:
+            return []
+        query = {"volunteer_id": {"$in": list(volunteer_ids)}, "start": {"$gt": now}}
+        return cast(
+            list[SignUp],
+            list(self.rows.find({**query, "ended.by": cause}, ["volunteer_id", "activity_id"])),
+        )
+
+
+def unchanged_filter(row: SignUp) -> Document:
+    """Build the optimistic-locking filter for a sign-up.
+
+    It also compares attendance, because a check-in does not increase ``revision``.
+    """
+    opened = row["open"]
+    return {
+        "_id": row["_id"],
+        "revision": row["revision"],
+        **({"open.attendance_id": opened["attendance_id"]} if opened else {"open": None}),
+        "intervals": {"$size": len(row["intervals"])},
+        "voided": {"$ne": None} if row.get("voided") else None,
+    }
+
+
+class OwnSignUps:
+    """Read access to a volunteer's sign-ups through the (volunteer_id, start) index."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database[COLLECTION]
+
+    def get_next(self, volunteer_id: str, now: datetime) -> SignUp | None:
+        """Return the current or next sign-up, including waitlisted and pending ones."""
+        return cast(
+            SignUp | None,
+            self._rows.find_one(
+                {
+                    "volunteer_id": volunteer_id,
+                    "start": {"$gt": now - LONGEST_SHIFT},
+                    "end": {"$gt": now},
+                    "status": {"$in": list(LIVE)},
+                },
+                _NO_EVENTS,
+                sort=[("start", ASCENDING)],
+            ),
+        )
+
+    def list_open_for_attendance(self, volunteer_id: str, now: datetime) -> list[SignUp]:
+        """Return the sign-ups open for check-in or check-out, by start time.
+
+        One that is checked in comes first, and those already left come last.
+        """
+        rows = self._rows.find(
+            {
+                "volunteer_id": volunteer_id,
+                "start": {"$gt": now - LONGEST_SHIFT, "$lt": now + LONGEST_SHIFT},
+                "opens_at": {"$lte": now},
+                "closes_at": {"$gte": now},
+                "status": "accepted",
+            },
+            _NO_EVENTS,
+        ).sort("start", ASCENDING)
+        available = [row for row in rows if row["open"] or row["end"] > now]
+        available.sort(key=lambda row: (row["open"] is None, bool(row["intervals"])))
+        return cast(list[SignUp], available)
+
+    def in_activity(self, volunteer_id: str, activity_id: str) -> dict[str, SignUp]:
+        """Return the volunteer's sign-ups for an activity, keyed by shift id."""
+        rows = self._rows.find(
+            {"volunteer_id": volunteer_id, "activity_id": activity_id}, _NO_EVENTS
+        ).hint([("volunteer_id", ASCENDING), ("start", ASCENDING)])
+        return cast(dict[str, SignUp], {row["shift_id"]: row for row in rows})
+
+    def list_since(self, volunteer_id: str, begin: datetime, limit: int) -> list[SignUp]:
+        """Return the sign-ups of any status that start after ``begin``, by start time."""
+        rows = self._rows.find(
+            {"volunteer_id": volunteer_id, "start": {"$gt": begin}}, _NO_EVENTS, limit=limit
+        )
+        return cast(list[SignUp], list(rows.sort("start", ASCENDING)))
+
+    def list_latest(self, volunteer_id: str, limit: int) -> list[SignUp]:
+        """Return the volunteer's sign-ups, latest start first."""
+        rows = self._rows.find({"volunteer_id": volunteer_id}, _NO_EVENTS, limit=limit)
+        return cast(list[SignUp], list(rows.sort("start", DESCENDING)))

@@ -1,0 +1,211 @@
+"""Serialise sign-ups, and load an activity's details with the caller's own sign-ups."""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import Any, TypedDict, cast
+
+from services.activities.context import Context
+from services.activities.programme import views as programme_views
+from services.activities.programme.domain import courses
+from services.activities.programme.domain.not_found import NoSuchSignUp
+from services.activities.programme.domain.records import (
+    Activity,
+    ActivityWithShifts,
+    ShiftView,
+    fill_defaults,
+)
+from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
+from services.activities.replicas.domain import BusyTime, VolunteerReplica
+from services.activities.settings import ActivitySettings
+from services.activities.sign_ups.domain import enrolment, rules
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.store import Store
+from shared import paging
+from shared.auth import Identity
+from shared.refusal import Refusal
+from shared.storage.batching import Call
+from shared.storage.mongo import Document
+
+_MAX_MESSAGES = 20
+
+
+class _DeadlineAndConflict(TypedDict):
+    """A sign-up's cancellation deadline, and the shift that it clashes with, if any."""
+
+    withdraw_until: datetime | None
+    overlaps: BusyTime | None
+
+
+class SignUpView(SignUp, _DeadlineAndConflict):
+    """A sign-up as pages and API responses receive it."""
+
+    sign_up_id: str
+    position: int | None  # on the waitlist
+    contact: dict[str, str] | None  # name and phone of the person in charge
+
+
+def list_own_sign_ups(
+    args: Mapping[str, Any], volunteer_id: str, *, context: Context, now: datetime
+) -> paging.CursorPage[SignUpView]:
+    """Return a page of a volunteer's sign-ups; ``args`` follows MineArgs. Raises CursorInvalid."""
+    after = paging.decode(args["cursor"], 2) if args["cursor"] else None
+    rows = context.store.sign_ups.list_for_person(
+        volunteer_id, now, after, args["limit"] + 1, past=args["past"]
+    )
+    page = rows[: args["limit"]]
+    has_more = len(rows) > len(page)
+    next_cursor = paging.encode([page[-1]["start"], page[-1]["_id"]]) if has_more else None
+    return {"items": serialise_sign_ups(page, context=context, now=now), "next_cursor": next_cursor}
+
+
+def get_sign_up_view(
+    sign_up_id: str, identity: Identity, *, context: Context, now: datetime
+) -> SignUpView:
+    """Return a sign-up. Raises NoSuchSignUp, also if the caller may not see it."""
+    row = context.store.sign_ups.get(sign_up_id)
+    if row is None:
+        raise NoSuchSignUp()
+    is_own = row["volunteer_id"] == identity.volunteer_id
+    if not is_own and not identity.reaches("organiser", row["organisation_path"]):
+        raise NoSuchSignUp()
+    return serialise_sign_up(row, context=context, now=now)
+
+
+def serialise_sign_up(row: SignUp, *, context: Context, now: datetime) -> SignUpView:
+    """Serialise one sign-up for a response. Concurrent requests for a shift share the reads."""
+
+    def process(calls: Sequence[Call[SignUp]]) -> list[SignUpView]:
+        return serialise_sign_ups([call.item for call in calls], context=context, now=now)
+
+    return context.store.batches.submit(f"view {row['shift_id']}", row, process)
+
+
+def serialise_sign_ups(
+    rows: Sequence[SignUp], *, context: Context, now: datetime
+) -> list[SignUpView]:
+    """Serialise sign-ups with their waitlist position, cancellation deadline and contact."""
+    if not rows:
+        return []
+    activities = context.store.activities.get_many({row["activity_id"] for row in rows})
+    contacts = context.store.people.contacts_by_activity(activities.values())
+    accepted_ids = {row["volunteer_id"] for row in rows if row["status"] == "accepted"}
+    people = context.store.people.get_many(accepted_ids) if accepted_ids else {}
+    return [
+        {
+            **row,
+            "sign_up_id": row["_id"],
+            "position": context.store.sign_ups.waitlist_position(row)
+            if row["status"] == "waitlisted"
+            else None,
+            "contact": contacts[row["activity_id"]] if row["status"] == "accepted" else None,
+            **_deadline_and_conflict(
+                row, activities[row["activity_id"]], people, now, context.settings
+            ),
+        }
+        for row in rows
+    ]
+
+
+def _deadline_and_conflict(
+    row: SignUp,
+    activity: Activity,
+    people: Mapping[str, VolunteerReplica],
+    now: datetime,
+    settings: ActivitySettings,
+) -> _DeadlineAndConflict:
+    """Return the cancellation deadline and any conflicting shift."""
+    busy = people.get(row["volunteer_id"], {"busy": ()})["busy"]
+    until = rules.withdraw_until(activity, row, settings.withdrawal_grace, busy)
+    live = row["status"] == "accepted" and row["end"] > now
+    return {
+        "withdraw_until": until if until is not None and until >= now else None,
+        "overlaps": rules.find_clash(busy, row) if live else None,
+    }
+
+
+class SignUpDetails(SignUpView):
+    """A sign-up as the volunteer's own page shows it."""
+
+    activity: Activity
+    messages: list[Document]
+    lessons: int  # in the course; 0 if this is not a lesson
+
+
+class OwnSignUp(SignUpView):
+    again: bool  # the volunteer may sign up again
+
+
+class ShiftDetails(ShiftView):
+    begun: bool
+    over: bool
+    mine: OwnSignUp | None  # the caller's sign-up
+
+
+ActivityDetails = ActivityWithShifts[ShiftDetails]
+
+
+def get_activity_details(
+    stored: Activity, identity: Identity | None, *, context: Context, now: datetime
+) -> ActivityDetails:
+    """Return the serialised activity with the caller's sign-ups."""
+    activity = programme_views.serialise_activity(stored, context.store)
+    rows = (
+        context.store.own_sign_ups.in_activity(identity.volunteer_id, stored["_id"])
+        if identity
+        else {}
+    )
+    own_sign_ups = serialise_sign_ups(list(rows.values()), context=context, now=now)
+    by_shift: dict[str, OwnSignUp] = {
+        sign_up["shift_id"]: {**sign_up, "again": _can_sign_up_again(sign_up)}
+        for sign_up in own_sign_ups
+    }
+    if not enrolment.count_accepted_lessons(
+        row for row in rows.values() if get_credit_type(row) == TRAINING
+    ):
+        activity["shifts"] = courses.with_course_availability(activity["shifts"], now)
+    shifts: list[ShiftDetails] = [
+        {
+            **shift,
+            "over": shift["end"] <= now,
+            "begun": shift["start"] <= now,
+            "mine": by_shift.get(shift["shift_id"]),
+        }
+        for shift in activity["shifts"]
+    ]
+    return cast(ActivityDetails, {**activity, "shifts": shifts})
+
+
+def _can_sign_up_again(row: SignUp) -> bool:
+    """Return whether the volunteer may sign up for this shift again."""
+    try:
+        rules.check_can_sign_up_again(row)
+    except Refusal:
+        return False
+    return True
+
+
+def get_sign_up_details(
+    sign_up_id: str, volunteer_id: str, *, context: Context, now: datetime
+) -> SignUpDetails:
+    """Return the volunteer's sign-up with its ``activity``, ``messages`` and ``lessons`` count.
+
+    Raises NoSuchSignUp.
+    """
+    row = get_own_sign_up(sign_up_id, volunteer_id, store=context.store)
+    activity = fill_defaults(context.store.activities.require(row["activity_id"]))
+    sign_up = serialise_sign_up(row, context=context, now=now)
+    messages = (
+        context.store.messages.list_for_sign_up(row, _MAX_MESSAGES)
+        if row["status"] == "accepted"
+        else []
+    )
+    lessons = len(courses.lessons(activity)) if get_credit_type(row) == TRAINING else 0
+    return {**sign_up, "activity": activity, "messages": messages, "lessons": lessons}
+
+
+def get_own_sign_up(sign_up_id: str, volunteer_id: str, *, store: Store) -> SignUp:
+    """Return the volunteer's own sign-up as stored. Raises NoSuchSignUp."""
+    row = store.sign_ups.get(sign_up_id)
+    if row is None or row["volunteer_id"] != volunteer_id:
+        raise NoSuchSignUp()
+    return row

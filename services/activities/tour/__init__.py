@@ -1,0 +1,1 @@
+"""The guided tour: a new user publishes an activity, signs up, and checks in and out."""

@@ -1,0 +1,42 @@
+"""API routes to void and restore an activity."""
+
+from typing import Any
+
+from flask_smorest import Blueprint
+
+from services.activities.context import Context
+from services.activities.programme.api import ActivityAnswer, Reason
+from services.activities.programme.views import serialise_activity
+from services.activities.voiding.operations import VoidActivity, void_activity
+from shared.web import allow, current
+from shared.web.revisions import etag
+
+
+def blueprint(context: Context) -> Blueprint:
+    """Build the routes; both return the updated activity."""
+    routes = Blueprint("voiding", __name__, url_prefix="/api/v1/activities")
+
+    def respond(request: VoidActivity) -> Any:
+        activity = serialise_activity(void_activity(request, context=context), context.store)
+        return activity, 200, etag(activity)
+
+    @routes.post("/<string:activity_id>/void")
+    @allow("organiser")
+    @routes.arguments(Reason())
+    @routes.response(200, ActivityAnswer())
+    def void(body: dict[str, str], activity_id: str) -> Any:
+        """Void an activity that was recorded twice or never held.
+
+        Its hours are reversed and statistics exclude it. Requires a coordinator if anyone attended.
+        """
+        return respond(VoidActivity(activity_id, body["reason"], current()))
+
+    @routes.post("/<string:activity_id>/restore")
+    @allow("organiser")
+    @routes.arguments(Reason())
+    @routes.response(200, ActivityAnswer())
+    def restore(body: dict[str, str], activity_id: str) -> Any:
+        """Restore a voided activity with its attendance and hours."""
+        return respond(VoidActivity(activity_id, body["reason"], current(), undo=True))
+
+    return routes

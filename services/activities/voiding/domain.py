@@ -1,0 +1,162 @@
+"""Rules for voiding an activity that was recorded twice or never held, and for restoring it.
+
+A voided activity is a cancelled one of which not even the past shifts count. Nothing is deleted:
+the activity and its sign-ups store their previous state in ``voided``, and each attendance gets a
+new revision.
+"""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from services.activities.attendance.domain.corrections import revise_interval
+from services.activities.attendance.domain.records import BACK_ENTRY
+from services.activities.programme.domain.lifecycle import WrongStatus
+from services.activities.programme.domain.records import (
+    Activity,
+    ActivityChanges,
+    VoidLogEntry,
+    required,
+)
+from services.activities.sign_ups.domain.intervals import first_check_in_time
+from services.activities.sign_ups.domain.records import (
+    Interval,
+    SignUp,
+    SignUpChanges,
+    VoidedSignUp,
+)
+from services.activities.sign_ups.domain.terminations import close_interval_early
+from shared.refusal import Conflict, Forbidden
+
+_ENDED_STATUSES = ("declined", "withdrawn", "cancelled")
+
+
+class StillAhead(Conflict):
+    """Raised when people may still be planning to attend."""
+
+    zh = "活动尚未结束。请先取消活动，报名者才会收到通知。"
+    en = "This activity is not over. Cancel it first, so that the people signed up are notified."
+
+
+class NotVoided(Conflict):
+    """Raised when there is nothing to restore."""
+
+    zh = "该活动没有作废，无需恢复。"
+    en = "This activity is not voided, so there is nothing to restore."
+
+
+class CoordinatorNeeded(Forbidden):
+    """Raised when an organiser would change everyone's hours at once."""
+
+    zh = "该活动已有考勤记录，作废或恢复会影响志愿者的时长，请由管理员办理。"
+    en = "This activity has attendance records, so only a coordinator can void or restore it."
+
+
+@dataclass(frozen=True, slots=True)
+class SignUpUpdate:
+    """New field values of a sign-up, and the attendances whose new revision must be published."""
+
+    fields: SignUpChanges
+    attendances: list[Interval]
+    first_in_at: datetime | None = None
+
+
+def void(activity: Activity, reason: str, by: str, now: datetime) -> ActivityChanges:
+    """Return the fields that void an activity. Raises WrongStatus, StillAhead."""
+    if activity["status"] == "draft" or activity.get("voided"):
+        raise WrongStatus(activity)
+    if activity["status"] == "published" and required(activity["ends_at"]) > now:
+        raise StillAhead
+    previous: ActivityChanges = {
+        "status": activity["status"],
+        "reason": activity.get("reason"),
+        "cancelled_at": activity.get("cancelled_at"),
+    }
+    return {
+        "status": "cancelled",
+        "reason": reason,
+        "cancelled_at": previous["cancelled_at"] if previous["status"] == "cancelled" else now,
+        "voided": previous,
+        "void_log": _append_log(activity, "voided", reason, by, now),
+    }
+
+
+def restore(activity: Activity, reason: str, by: str, now: datetime) -> ActivityChanges:
+    """Return the fields that undo ``void``. Raises NotVoided."""
+    if not (previous := activity.get("voided")):
+        raise NotVoided
+    log = _append_log(activity, "restored", reason, by, now)
+    return {**previous, "voided": None, "void_log": log}
+
+
+def _append_log(
+    activity: Activity, action: str, reason: str, by: str, now: datetime
+) -> list[VoidLogEntry]:
+    entry: VoidLogEntry = {"action": action, "reason": reason, "by": by, "at": now}
+    return [*activity.get("void_log", ()), entry]
+
+
+def void_sign_up(row: SignUp, activity: Activity, now: datetime) -> SignUpUpdate:
+    """Cancel a sign-up and void its attendances. The hours service reverses back-entries."""
+    decision = activity["void_log"][-1]
+    intervals = list(row["intervals"])
+    if unfinished := close_interval_early(row, now, decision["reason"]):
+        intervals.append(unfinished)
+    to_void = [
+        interval
+        for interval in intervals
+        if not interval["void"] and interval["checked_in_by"] != BACK_ENTRY
+    ]
+    previous: VoidedSignUp = row.get("voided") or {
+        "status": row["status"],
+        "reason": row.get("reason"),
+        "first_in_at": row.get("first_in_at"),
+        "attendance_ids": [],
+    }
+    restorable = [interval["attendance_id"] for interval in to_void if not _is_reversed(interval)]
+    changed = [_with_void(interval, True, decision, now) for interval in to_void]
+    fields: SignUpChanges = {
+        "voided": {**previous, "attendance_ids": [*previous["attendance_ids"], *restorable]},
+        "open": None,
+        "intervals": _replace_intervals(intervals, changed),
+    }
+    if row["status"] not in _ENDED_STATUSES:
+        fields |= {"status": "cancelled", "reason": decision["reason"]}
+    return SignUpUpdate(fields, changed)
+
+
+def restore_sign_up(row: SignUp, activity: Activity, now: datetime) -> SignUpUpdate:
+    """Undo ``void_sign_up``. Attendance that was struck out for another reason stays void."""
+    previous = required(row["voided"])
+    changed = [
+        _with_void(interval, False, activity["void_log"][-1], now)
+        for interval in row["intervals"]
+        if interval["attendance_id"] in previous["attendance_ids"]
+    ]
+    intervals = _replace_intervals(row["intervals"], changed)
+    fields: SignUpChanges = {
+        "voided": None,
+        "status": previous["status"],
+        "reason": previous["reason"],
+        "intervals": intervals,
+    }
+    return SignUpUpdate(
+        fields, changed, first_check_in_time(row, intervals) or previous["first_in_at"]
+    )
+
+
+def _is_reversed(interval: Interval) -> bool:
+    """Return whether a coordinator reversed the credit; see ``journal_id`` in the hours events."""
+    return int(interval.get("journal_id", "0").rpartition("-")[2]) % 2 == 1
+
+
+def _with_void(
+    interval: Interval, is_void: bool, decision: VoidLogEntry, now: datetime
+) -> Interval:
+    """Revise an attendance, keeping its times and who recorded them."""
+    return revise_interval(
+        interval, {**interval, "void": is_void}, interval["recorded_by"], decision["reason"], now
+    )
+
+
+def _replace_intervals(intervals: list[Interval], changed: list[Interval]) -> list[Interval]:
+    return list({interval["attendance_id"]: interval for interval in intervals + changed}.values())

@@ -1,0 +1,92 @@
+"""Void or restore an activity, then its sign-ups and attendance.
+
+Sign-ups, hours and registers follow through the activity's event. Its handler compares only the
+current state, so interrupted runs resume and redelivery changes nothing.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import partial
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.programme.domain import payloads
+from services.activities.programme.domain.records import Activity
+from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.programme.operations.retries import retry_on_conflict
+from services.activities.sign_ups.domain.intervals import attendance_data
+from services.activities.sign_ups.operations.rescheduling import BATCH_SIZE, recount
+from services.activities.voiding import domain as voiding_domain
+from shared.auth import Identity
+from shared.contracts.activities import ActivityCancelled, ActivityChanged, AttendanceRecorded
+from shared.contracts.envelope import Event
+from shared.refusal import Changed
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
+
+
+@dataclass(frozen=True, slots=True)
+class VoidActivity:
+    """A request to void an activity or, with ``undo``, to restore it."""
+
+    activity_id: str
+    reason: str
+    by: Identity
+    undo: bool = False
+
+
+@retry_on_conflict
+def void_activity(message: VoidActivity, *, context: Context) -> Activity:
+    """Return the voided or restored activity.
+
+    Raises StillAhead if people may still be planning to attend, CoordinatorNeeded if an organiser
+    would change everyone's hours, and NoSuchActivity, OutOfScope, WrongStatus, NotVoided.
+    """
+    store, now, key = context.store, context.clock(), message.activity_id
+    activity = get_activity_in_scope(key, message.by, store)
+    if is_retry(activity):
+        return activity
+    transition = voiding_domain.restore if message.undo else voiding_domain.void
+    changes = transition(activity, message.reason, message.by.volunteer_id, now)
+    is_coordinator = message.by.reaches("coordinator", activity["organisation_path"])
+    if not is_coordinator and store.voiding.count_attendees(key):
+        raise voiding_domain.CoordinatorNeeded
+    updated: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
+    data = payloads.activity_data(updated, voided=not message.undo)
+    if updated["status"] == "cancelled":
+        since = payloads.format_timestamp(updated["cancelled_at"] or now)
+        data |= {"reason": updated["reason"], "cancelled_at": since}
+        event = outbox_entry(ActivityCancelled, key, data, at=now)
+    else:
+        event = outbox_entry(ActivityChanged, key, {**data, "changes": ["status"]}, at=now)
+    if not store.activities.save(activity, changes, [event]):
+        raise Changed()
+    return updated
+
+
+def apply_voiding(events: Sequence[Event], *, context: Context) -> None:
+    """Update the activities that these events name; one query if none was ever voided."""
+    store = context.store
+    for key in store.voiding.ever_voided({event["data"]["activity_id"] for event in events}):
+        while store.transaction(partial(_apply_batch, key, context)):
+            pass
+        recount(key, store)
+
+
+def _apply_batch(activity_id: str, context: Context, session: ClientSession) -> int:
+    store, now = context.store, context.clock()
+    activity = store.activities.require(activity_id, session)
+    transition = (
+        voiding_domain.void_sign_up if activity["voided"] else voiding_domain.restore_sign_up
+    )
+    updates = []
+    for row in store.voiding.list_outdated(activity, BATCH_SIZE, session):
+        update = transition(row, activity, now)
+        events = [
+            outbox_entry(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
+            for interval in update.attendances
+        ]
+        updates.append((row, update, events))
+    store.voiding.save(updates, session)
+    return len(updates)

@@ -1,0 +1,60 @@
+"""/organise/<id>/void: preview what voiding or restoring an activity affects, then confirm."""
+
+from flask import Response, request
+
+from services.activities.context import Context
+from services.activities.programme.api import Reason
+from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.voiding.domain import CoordinatorNeeded
+from services.activities.voiding.operations import VoidActivity, void_activity
+from shared.pages import Form, Pages, done, show, t
+from shared.web import allow, current
+
+
+def pages(context: Context) -> Pages:
+    """Build the page, which offers restoring once the activity is voided."""
+    routes = Pages("voiding", __name__, url_prefix="/organise")
+
+    @routes.route("/<string:activity_id>/void", methods=["GET", "POST"])
+    @allow("organiser")
+    def void_or_restore(activity_id: str) -> Response:
+        form, caller, store = Form(), current(), context.store
+        undo, back = request.form.get("action") == "restore", f"/organise/{activity_id}"
+
+        def submit() -> None:
+            reason = form.load(Reason())["reason"]
+            void_activity(VoidActivity(activity_id, reason, caller, undo), context=context)
+
+        if form.sent and form.attempt(submit):
+            if undo:
+                return done(
+                    back,
+                    "活动已恢复，重新计入统计。",
+                    "Activity restored and included in statistics.",
+                )
+            return done(
+                back, "活动已作废，不再计入统计。", "Activity voided and excluded from statistics."
+            )
+        activity = get_activity_in_scope(activity_id, caller, store)
+        attendees = store.voiding.count_attendees(activity_id)
+        is_allowed = not attendees or caller.reaches("coordinator", activity["organisation_path"])
+        log = activity.get("void_log", [])
+        title = (
+            ("恢复活动", "Restore activity")
+            if activity.get("voided")
+            else ("作废活动", "Void activity")
+        )
+        return show(
+            "voiding/void.html",
+            title=t(*title),
+            status=form.status,
+            back=(back, activity["title"]),
+            form=form,
+            activity=activity,
+            attendees=attendees,
+            obstacle=None if is_allowed else t(CoordinatorNeeded.zh, CoordinatorNeeded.en),
+            log=log,
+            people=store.people.get_many({entry["by"] for entry in log}),
+        )
+
+    return routes

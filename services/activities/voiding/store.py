@@ -1,0 +1,84 @@
+"""Queries for voiding and restoring activities."""
+
+from collections.abc import Collection, Iterable, Sequence
+from datetime import datetime
+from typing import cast
+
+from pymongo import UpdateOne
+from pymongo.client_session import ClientSession
+
+from services.activities.attendance.domain.records import BACK_ENTRY
+from services.activities.programme.domain.records import Activity
+from services.activities.programme.store import activities
+from services.activities.programme.store.search import normalise_title
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.store import sign_ups
+from services.activities.voiding.domain import SignUpUpdate
+from shared.storage.mongo import Db, Document
+from shared.storage.outbox import OutboxEntry
+
+_CHECKED_IN = {"open": {"$ne": None}}
+
+
+class Voiding:
+    """Repository for voiding and restoring an activity together with its sign-ups."""
+
+    def __init__(self, database: Db) -> None:
+        self._activities = database[activities.COLLECTION]
+        self._sign_ups = database[sign_ups.COLLECTION]
+
+    def duplicates_of(
+        self, organisation_id: str, title: str, start: datetime, end: datetime
+    ) -> list[Activity]:
+        """Return the counted activities of this organisation and title that overlap the times."""
+        overlaps = {"cancelled": None, "start": {"$lt": end}, "end": {"$gt": start}}
+        query = {
+            "status": {"$in": ["published", "ended", "closed"]},
+            "ends_at": {"$gt": start},
+            "organisation_id": organisation_id,
+            "search": normalise_title(title),
+            "shifts": {"$elemMatch": overlaps},
+        }
+        return cast(
+            list[Activity], list(self._activities.find(query, ["organisation_path", "results"]))
+        )
+
+    def count_attendees(self, activity_id: str) -> int:
+        """Count the people with any attendance record at an activity."""
+        query = {"activity_id": activity_id, "$or": [{"intervals": {"$ne": []}}, _CHECKED_IN]}
+        return len(self._sign_ups.distinct("volunteer_id", query))
+
+    def ever_voided(self, activity_ids: Collection[str]) -> list[str]:
+        """Return the ids of the activities that are voided or were restored."""
+        query = {"_id": {"$in": list(activity_ids)}, "void_log": {"$exists": True}}
+        return [row["_id"] for row in self._activities.find(query, {"_id": 1})]
+
+    def list_outdated(self, activity: Activity, limit: int, session: ClientSession) -> list[SignUp]:
+        """Return sign-ups that still have to be voided or restored to match their activity."""
+        query: Document = {"voided": {"$ne": None}}
+        if activity["voided"]:
+            counted = {"$elemMatch": {"void": False, "checked_in_by": {"$ne": BACK_ENTRY}}}
+            query = {"$or": [{"voided": None}, {"intervals": counted}, _CHECKED_IN]}
+        query["activity_id"] = activity["_id"]
+        return cast(
+            list[SignUp],
+            list(self._sign_ups.find(query, {"outbox": 0}, limit=limit, session=session)),
+        )
+
+    def save(
+        self,
+        updates: Iterable[tuple[SignUp, SignUpUpdate, Sequence[OutboxEntry]]],
+        session: ClientSession,
+    ) -> None:
+        """Write sign-ups that were read in this transaction, each with its events."""
+        writes = []
+        for row, update, events in updates:
+            change = sign_ups.Change(row, update.fields, events).update()
+            del change["$inc"]  # the revision counts only sign-up events
+            if update.first_in_at:
+                change["$set"]["first_in_at"] = update.first_in_at
+            else:
+                change["$unset"] = {"first_in_at": ""}
+            writes.append(UpdateOne({"_id": row["_id"]}, change))
+        if writes:
+            self._sign_ups.bulk_write(writes, session=session)
