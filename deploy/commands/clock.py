@@ -5,8 +5,8 @@ from datetime import datetime
 import click
 
 from deploy.local.discovery import database_of
-from services.hours.operations.confirm_clock import ClockDiffers, confirm_clock
-from services.hours.store.clock_confirmations import ClockConfirmations
+from services.hours.health.operations import ClockDiffers, confirm_clock
+from services.hours.health.store import ClockConfirmations
 from shared.clock import system_clock
 from shared.clock_guard import find_hold
 from shared.contracts.catalogue import SERVICES

@@ -17,9 +17,9 @@ from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, T
 from deploy.local.discovery import get_endpoints
 from deploy.verify.ledger_steps import LedgerCheck, ledger_checks, pre_rebuild_checks
 from deploy.verify.readers import Databases, open_databases, snapshot_of
-from services.hours.operations.ledger.rebuild_balances import Repair, rebuild_balances
+from services.hours.audit.operations import Repair, rebuild_balances
+from services.hours.ledger.store.chains import LEDGERS
 from services.hours.store import Store
-from services.hours.store.ledger.chains import LEDGERS
 from shared.refusal import Refusal
 
 _MAX_LINES = 1_000

@@ -8,13 +8,13 @@ from zoneinfo import ZoneInfo
 import click
 
 from deploy.local.discovery import database_of
+from services.hours.certificates.domain.period import DateRange
 from services.hours.context import Context
-from services.hours.domain.certificates.period import DateRange
-from services.hours.operations.rewards.log_export import log_export
+from services.hours.reports.operations import log_export
+from services.hours.reports.views import Export, as_csv, as_xlsx
 from services.hours.settings import HoursSettings
+from services.hours.statistics.views import annual_statistics
 from services.hours.store import Store
-from services.hours.views.rewards.export import Export, as_csv, as_xlsx
-from services.hours.views.rewards.year import annual_statistics
 from shared.auth import Grant, Identity
 from shared.clock import system_clock
 from shared.refusal import Refusal

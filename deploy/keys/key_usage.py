@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from deploy.verify.readers import Db, Document
-from services.hours.operations.certificates.renew_signing_keys import renew_signing_keys
+from services.hours.certificates.operations.issuers import renew_signing_keys
 from services.hours.store import Store as HoursStore
 from services.notifications.channels.operations.configure import renew_secrets
 from services.notifications.settings import NotificationSettings

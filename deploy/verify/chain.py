@@ -9,12 +9,16 @@ from pymongo import ASCENDING
 
 from deploy.verify.findings import check
 from deploy.verify.readers import Databases, Document
-from services.hours.domain.ledger.blocks import Head
-from services.hours.domain.ledger.seals import INITIAL_DIGEST, seal_digest
-from services.hours.domain.ledger.verification import LedgerVerifier, group_expected_digests
-from services.hours.store.certificates.keys import key_id_of
-from services.hours.store.ledger.chains import LEDGERS, Ledger
-from services.hours.store.ledger.reading import heads, scan_ledger
+from services.hours.audit.domain import (
+    INITIAL_DIGEST,
+    LedgerVerifier,
+    group_expected_digests,
+    seal_digest,
+)
+from services.hours.audit.store.scans import heads, scan_ledger
+from services.hours.certificates.store.keys import key_id_of
+from services.hours.ledger.domain.blocks import Head
+from services.hours.ledger.store.chains import LEDGERS, Ledger
 
 ExpectedBlock = tuple[str, str, int, bytes]
 """A block that must exist: (source of the claim, chain, block number, digest)."""

@@ -7,7 +7,7 @@ from deploy.verify import attendance, currency, imported, ledger, merges
 from deploy.verify.chain import find_chain_faults, find_seal_faults
 from deploy.verify.findings import Finding
 from deploy.verify.readers import Databases
-from services.hours.store.ledger.chains import CURRENCY, RECORD, Ledger
+from services.hours.ledger.store.chains import RECORD, TIME_CREDITS, Ledger
 
 Advance = Callable[[int], object]
 
@@ -54,7 +54,7 @@ def _hash_chain_checks(databases: Databases, *, check_heads: bool) -> Iterator[L
         )
 
     yield step("服务记录 hours ledger blocks", RECORD)
-    yield step("时间币 time-credit ledger blocks", CURRENCY)
+    yield step("时间币 time-credit ledger blocks", TIME_CREDITS)
     yield LedgerCheck("签名 signed checkpoints", None, lambda _: find_seal_faults(databases))
 
 

@@ -8,23 +8,23 @@ voided attendance arrives as a later revision, which reverses the old credit and
 from collections.abc import Callable
 from functools import partial
 
-from services.hours.cases.awards import handle_award_events
+from services.hours.certificates.operations.revocation import supersede_certificates
 from services.hours.context import Context
-from services.hours.operations.apply_voiding import apply_voiding
-from services.hours.operations.certificates.supersede_certificates import (
-    supersede_certificates,
-)
-from services.hours.operations.credit_attendance import credit_attendance
-from services.hours.operations.credit_or_hold import (
+from services.hours.crediting.operations import (
+    apply_voiding,
+    credit_attendance,
     credit_identified,
     credit_or_hold,
     volunteer_ids_in,
 )
-from services.hours.operations.keep_activity import keep_activity
-from services.hours.operations.keep_volunteer import keep_volunteer
-from services.hours.operations.merges.follow_merges import follow_merges
-from services.hours.operations.post_earlier_hours import post_earlier_hours
-from services.hours.operations.rewards.keep_training import keep_training
+from services.hours.earlier_hours.operations import post_earlier_hours
+from services.hours.merges.operations import follow_merges
+from services.hours.recognition.cases.awards import handle_award_events
+from services.hours.replicas.operations import (
+    replicate_activities,
+    replicate_training,
+    replicate_volunteers,
+)
 from services.hours.store import OUTBOXES
 from services.hours.store.inventory import INVENTORY
 from shared import site
@@ -50,14 +50,14 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         return credit_or_hold(batch.events, credit_now, store=context.store)
 
     def people(batch: Batch) -> None:
-        keep_volunteer(batch.events, store=context.store, zone=context.zone)
+        replicate_volunteers(batch.events, store=context.store, zone=context.zone)
         ids = volunteer_ids_in(batch.events)
         merged = {merge.origin for merge in context.store.merges.involving(ids)}
         credit_identified(ids | merged, credit_now, store=context.store)
         follow_merges(merged, context=context)
 
     def activities(batch: Batch) -> None:
-        keep_activity(batch.events, store=context.store)
+        replicate_activities(batch.events, store=context.store)
         apply_voiding(batch.events, context=context)
 
     def store_handler(operation: Callable[..., None]) -> Handler:
@@ -86,6 +86,6 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "hours.serve_awards": Handler(
             lambda batch: handle_award_events(batch.events, context=context)
         ),
-        "hours.keep_training": store_handler(keep_training),
+        "hours.keep_training": store_handler(replicate_training),
         "hours.supersede_certificates": store_handler(supersede_certificates),
     }

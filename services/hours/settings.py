@@ -6,10 +6,10 @@ from typing import Any
 
 from environs import Env, ValidationError, validate
 
-from services.hours.domain.findings.thresholds import Thresholds, is_valid_threshold
-from services.hours.domain.rules import Rules
-from services.hours.domain.rules.refusals import RulesEmpty
-from services.hours.domain.rules.validation import INTEGER_RANGES, validate_rules
+from services.hours.anomalies.domain.detectors import Thresholds, is_valid_threshold
+from services.hours.rules.domain.refusals import RulesEmpty
+from services.hours.rules.domain.validation import INTEGER_RANGES, validate_rules
+from services.hours.rules.domain.values import Rules
 from shared.refusal import Invalid
 from shared.settings import Keys, environment, read_keys
 

@@ -6,25 +6,23 @@ from shared.worker import WorkerConfig, owner, run  # isort: skip  (first: it pr
 from functools import partial
 
 from services.hours import settings
-from services.hours.cases.record_imports import import_records
+from services.hours.anomalies.operations import detect
+from services.hours.audit.operations import seal_books
+from services.hours.certificates.operations.issuers import renew_signing_keys
 from services.hours.consumers import handlers
 from services.hours.context import Context
-from services.hours.operations.amendments.clear_proofs import clear_proofs
-from services.hours.operations.amendments.encrypt_proofs import encrypt_proofs
-from services.hours.operations.certificates.renew_signing_keys import renew_signing_keys
-from services.hours.operations.confirm_clock import report_hold
-from services.hours.operations.findings.detect import detect
-from services.hours.operations.ledger.expire_minutes import expire_minutes
-from services.hours.operations.ledger.seal_books import seal_books
-from services.hours.operations.merges.follow_merges import move_leftovers
-from services.hours.operations.notice.finalise_notices import finalise_notices
-from services.hours.operations.notice.open_notices import open_new_notices
-from services.hours.operations.notice.remind_of_duties import remind_of_duties
-from services.hours.operations.rewards.expire_reservations import expire_reservations
-from services.hours.operations.rules.recount_by_rules import recount_by_rules
+from services.hours.corrections.operations.submissions import clear_proofs, encrypt_proofs
+from services.hours.deadlines.operations import remind_of_duties
+from services.hours.health.operations import report_hold
+from services.hours.ledger.store import chains
+from services.hours.merges.operations import move_leftovers
+from services.hours.moving.cases import import_records
+from services.hours.notices.operations import finalise_notices, open_new_notices
+from services.hours.rewards.operations import expire_reservations
+from services.hours.simulations.operations import recount_by_rules
 from services.hours.store import OUTBOXES, Store
 from services.hours.store.format import FORMAT
-from services.hours.store.ledger import partitions
+from services.hours.time_credits.operations import expire_minutes
 from shared.jobs import Job
 from shared.settings import Settings
 from shared.storage.mongo import connect
@@ -33,7 +31,7 @@ from shared.storage.mongo import connect
 def build(general: Settings) -> WorkerConfig:
     """Assemble the worker's handlers, outboxes and jobs on one database connection."""
     hours_settings, database = settings.read(), connect(general)
-    partition = hours_settings.partition or partitions.acquire_partition(database, owner())
+    partition = hours_settings.partition or chains.acquire_partition(database, owner())
     context = Context.from_settings(
         general,
         Store(
@@ -50,7 +48,7 @@ def build(general: Settings) -> WorkerConfig:
         jobs=_jobs(context),
         on_clock_change=partial(report_hold, database),
         can_continue=lambda: (
-            bool(hours_settings.partition) or partitions.renew_lease(database, partition, owner())
+            bool(hours_settings.partition) or chains.renew_lease(database, partition, owner())
         ),
     )
 

@@ -4,7 +4,7 @@ from pathlib import Path
 
 from flask import Flask
 
-from services.hours import http, pages
+from services.hours import routes
 from services.hours.context import Context
 from services.hours.settings import HoursSettings
 from services.hours.settings import read as read_own
@@ -31,11 +31,11 @@ def create(
     app = create_app(
         settings,
         title="Hours",
-        blueprints=http.blueprints(context),
+        blueprints=routes.api_blueprints(context),
         database=context.store.database,
         clock=context.clock,
     )
-    register_pages(app, pages.blueprints(context), service="hours", folder=_FOLDER)
+    register_pages(app, routes.page_blueprints(context), service="hours", folder=_FOLDER)
     return app
 
 

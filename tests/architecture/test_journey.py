@@ -18,7 +18,7 @@ ROAD = (
     "shared/relay.py",
     "shared/contracts/catalogue.py",
     "services/hours/consumers.py",
-    "services/hours/operations/credit_attendance.py",
+    "services/hours/crediting/operations.py",
     "services/hours/domain/",
     "shared/contracts/hours.py",
     "services/notifications/inbox/operations.py",

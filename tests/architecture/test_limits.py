@@ -12,10 +12,10 @@ from services.activities.offline_roll_call.operations.sync import MAX_TAPS
 from services.activities.programme.domain import weekly_series
 from services.activities.publishing.pages import form
 from services.activities.settings import ActivitySettings
-from services.hours.domain.amendments import proofs
-from services.hours.domain.certificates.period import MAX_YEARS
-from services.hours.domain.rewards import export
-from services.hours.operations.certificates.issue_certificates import MAX_SERVICES
+from services.hours.certificates.domain.period import MAX_YEARS
+from services.hours.certificates.operations.issuing import MAX_SERVICES
+from services.hours.corrections.domain import submissions
+from services.hours.reports import domain as reports_domain
 from services.volunteers.organisations.domain import tree
 from services.volunteers.people.domain.volunteers import MAX_TAGS
 from services.volunteers.teams import domain as teams_domain
@@ -35,7 +35,7 @@ OWN = ActivitySettings()
 LIMITS = {
     "Request body": [MAX_BODY_BYTES // 10**6],
     "Import file": [MAX_BYTES // 10**6, MAX_ROWS, MAX_COLUMNS, MAX_UNCOMPRESSED // 10**6],
-    "PDF proof": (proofs.MAX_MEGABYTES,),
+    "PDF proof": (submissions.MAX_MEGABYTES,),
     "[Photo](#photos)": (pictures.MEGABYTES, *set(pictures.MEGAPIXELS.values())),
     "WeChat download links": (downloads.LINK_MINUTES, downloads.MAX_FILES_PER_PERSON),
     "Errors per import": [MAX_PROBLEMS],
@@ -53,7 +53,7 @@ LIMITS = {
     "Skills, kinds of service, qualifications": [MAX_TAGS],
     "Teams": [teams_domain.MAX_LEADERS, teams_domain.MAX_TEAMS],
     "Certificate": [MAX_YEARS, MAX_SERVICES],
-    "Records export": [export.MAX_DAYS, export.MAX_ROWS],
+    "Records export": [reports_domain.MAX_DAYS, reports_domain.MAX_ROWS],
     "Moving or closing an organisation": [tree.MAX_DESCENDANTS],
 }
 

@@ -4,8 +4,7 @@ once, instead of once a day."""
 from zoneinfo import ZoneInfo
 
 from services.hours import settings as own_settings
-from services.hours.operations.findings.detect import detect
-from services.hours.operations.findings.request_scan import request_scan
+from services.hours.anomalies.operations import detect, request_scan
 from services.hours.store import Store
 from shared.clock import create_clock
 from shared.settings import read

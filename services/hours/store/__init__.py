@@ -1,56 +1,48 @@
-"""MongoDB access for the hours service, with one module per group of collections."""
+"""The ``Store``, which assembles the features' repositories, and the collections with an outbox."""
 
 from collections.abc import Callable
 from typing import TypeVar
 
 from pymongo.client_session import ClientSession
 
-from services.hours.domain.rules import Rules
-from services.hours.store import (
-    access_log,
-    custody,
-    freezes,
-    journals,
-    objections,
-    star_applications,
-)
-from services.hours.store.accounts import Accounts
-from services.hours.store.amendments.proofs import Proofs
-from services.hours.store.amendments.submissions import BACK_ENTRIES, CORRECTIONS, Submissions
-from services.hours.store.certificates import Certificates, issued
-from services.hours.store.certificates.keys import Keys
-from services.hours.store.custody import CustodyChanges
-from services.hours.store.figures import Figures
-from services.hours.store.findings.credits import DetectorQueries
-from services.hours.store.findings.rows import Findings
-from services.hours.store.findings.traces import Traces
+from services.hours.access.store import access_log
+from services.hours.anomalies.store import DetectorQueries, Findings, Traces
+from services.hours.audit.store.seals import Seals
+from services.hours.certificates.store import certificates
+from services.hours.certificates.store.certificates import Certificates
+from services.hours.certificates.store.keys import Keys
+from services.hours.corrections.store import BACK_ENTRIES, CORRECTIONS, Proofs, Submissions
+from services.hours.crediting.store import Unidentified
+from services.hours.deadlines import store as deadlines_store
+from services.hours.deadlines.store import PendingTasks
+from services.hours.earlier_hours.store import ImportedJournals
+from services.hours.extra_hours.store import Approvals
+from services.hours.health import store as health_store
+from services.hours.ledger.store import journals
+from services.hours.ledger.store.accounts import Accounts
+from services.hours.ledger.store.chains import RECORD, TIME_CREDITS, Chain
+from services.hours.ledger.store.journals import Journals
+from services.hours.ledger.store.totals import VolunteerTotals
+from services.hours.notices import store as notices_store
+from services.hours.notices.store import Notices, Objections
+from services.hours.recognition import store as recognition_store
+from services.hours.recognition.store import EVALUATIONS, HONOURS, Records, StarApplications
+from services.hours.replicas.store import TRAININGS, Replicas
+from services.hours.reports.store import People
+from services.hours.rewards.store import RESERVATIONS, Offers, Reservations
+from services.hours.rules.domain.values import Rules
+from services.hours.rules.store import RuleRows
+from services.hours.simulations.store import RecountQueries, Trials
+from services.hours.statistics.store.memberships import Memberships
+from services.hours.statistics.store.public import Figures
+from services.hours.statistics.store.services import ServiceQueries
 from services.hours.store.format import FORMAT
-from services.hours.store.imported import ImportedJournals
 from services.hours.store.inventory import INVENTORY
-from services.hours.store.journals import Journals
-from services.hours.store.ledger import currency_journals
-from services.hours.store.ledger.chains import CURRENCY, RECORD, Chain
-from services.hours.store.ledger.currency_journals import CurrencyJournals
-from services.hours.store.ledger.seals import Seals
-from services.hours.store.ledger.wallets import Wallets
-from services.hours.store.notice import pending_tasks
-from services.hours.store.notice.batches import Notices
-from services.hours.store.notice.calendar import Calendar
-from services.hours.store.notice.pending_tasks import PendingTasks
-from services.hours.store.objections import Objections
-from services.hours.store.replicas import TRAININGS, Replicas
-from services.hours.store.rewards.credits import ServiceQueries
-from services.hours.store.rewards.memberships import Memberships
-from services.hours.store.rewards.people import People
-from services.hours.store.rewards.records import EVALUATIONS, HONOURS, Records
-from services.hours.store.rewards.shop import RESERVATIONS, Offers, Reservations
-from services.hours.store.rules.approvals import Approvals
-from services.hours.store.rules.recount_queries import RecountQueries
-from services.hours.store.rules.rows import RuleRows
-from services.hours.store.rules.trials import Trials
-from services.hours.store.star_applications import StarApplications
-from services.hours.store.unidentified import Unidentified
-from services.hours.store.volunteer_totals import VolunteerTotals
+from services.hours.time_credits import store as time_credits_store
+from services.hours.time_credits.store import TimeCreditJournals, Wallets
+from services.hours.transfers import store as transfers_store
+from services.hours.transfers.store import CustodyChanges
+from services.hours.working_days.store import Calendar
 from shared.merges import Merges
 from shared.office_calendar import PUBLISHED
 from shared.settings import Keys as MasterKeys
@@ -63,21 +55,21 @@ Result = TypeVar("Result")
 
 OUTBOXES = (
     journals.COLLECTION,
-    currency_journals.COLLECTION,
-    pending_tasks.COLLECTION,
+    time_credits_store.JOURNALS,
+    deadlines_store.COLLECTION,
     PUBLISHED,
     BACK_ENTRIES,
     CORRECTIONS,
     RESERVATIONS,
     HONOURS,
     TRAININGS,
-    star_applications.COLLECTION,
-    custody.COLLECTION,
-    objections.COLLECTION,
-    freezes.COLLECTION,
-    issued.COLLECTION,
+    recognition_store.STAR_APPLICATIONS,
+    transfers_store.COLLECTION,
+    notices_store.OBJECTIONS,
+    time_credits_store.FREEZES,
+    certificates.CERTIFICATES,
     access_log.COLLECTION,
-    clock_confirmations.COLLECTION,
+    health_store.COLLECTION,
     DATA_REPLIES,
 )
 
@@ -97,12 +89,12 @@ class Store:
         partition: str = "0",
         rules: Rules | None = None,
     ) -> None:
-        record, time_credits = Chain(RECORD, partition), Chain(CURRENCY, partition)
+        record, time_credits = Chain(RECORD, partition), Chain(TIME_CREDITS, partition)
         self.database = database
         self.journals = Journals(database, record)
         self.imported = ImportedJournals(database)
         self.accounts = Accounts(database, record)
-        self.time_credit_journals = CurrencyJournals(database, time_credits)
+        self.time_credit_journals = TimeCreditJournals(database, time_credits)
         self.wallets = Wallets(database, time_credits)
         self.seals = Seals(database)
         self.copies = Replicas(database)

@@ -3,28 +3,27 @@
 See CONTRIBUTING.md for how to add a migration.
 """
 
-from services.hours.store import (
-    access_log,
-    accounts,
-    custody,
-    freezes,
-    journals,
-    objections,
-    replicas,
-    star_applications,
-    unidentified,
-)
-from services.hours.store.amendments import proofs, submissions
-from services.hours.store.certificates import attempts, issued, keys
-from services.hours.store.findings import rows as finding_rows
-from services.hours.store.findings import traces
-from services.hours.store.ledger import currency_journals, seals
-from services.hours.store.notice import batches, pending_tasks
-from services.hours.store.rewards import people, records, shop
-from services.hours.store.rewards.memberships import record_initial_memberships
-from services.hours.store.rewards.records import publish_revocations
-from services.hours.store.rules import approvals, trials
-from services.hours.store.rules import rows as rule_rows
+from services.hours.access.store import access_log, attempts
+from services.hours.anomalies import store as anomalies_store
+from services.hours.audit.store import seals
+from services.hours.certificates.store import certificates, keys
+from services.hours.corrections import store as corrections_store
+from services.hours.crediting import store as crediting_store
+from services.hours.deadlines import store as deadlines_store
+from services.hours.extra_hours import store as extra_hours_store
+from services.hours.health import store as health_store
+from services.hours.ledger.store import accounts, journals
+from services.hours.notices import store as notices_store
+from services.hours.recognition import store as recognition_store
+from services.hours.recognition.store import publish_revocations
+from services.hours.replicas import store as replicas_store
+from services.hours.reports import store as reports_store
+from services.hours.rewards import store as rewards_store
+from services.hours.rules import store as rules_store
+from services.hours.simulations import store as simulations_store
+from services.hours.statistics.store.memberships import record_initial_memberships
+from services.hours.time_credits import store as time_credits_store
+from services.hours.transfers import store as transfers_store
 from shared.imports import jobs
 from shared.office_calendar import PUBLISHED
 from shared.storage import kernel
@@ -42,33 +41,34 @@ FORMAT = Format(
         kernel.INDEXES,
         jobs.INDEXES,
         store.INDEXES,
-        replicas.INDEXES,
-        trials.INDEXES,
-        submissions.INDEXES,
-        proofs.INDEXES,
-        shop.INDEXES,
-        records.INDEXES,
-        people.INDEXES,
+        replicas_store.INDEXES,
+        simulations_store.INDEXES,
+        corrections_store.SUBMISSION_INDEXES,
+        corrections_store.PROOF_INDEXES,
+        rewards_store.INDEXES,
+        recognition_store.RECORD_INDEXES,
+        reports_store.INDEXES,
         {
             access_log.COLLECTION: access_log.INDEXES,
             attempts.COLLECTION: attempts.INDEXES,
-            rule_rows.COLLECTION: rule_rows.INDEXES,
+            rules_store.COLLECTION: rules_store.INDEXES,
             journals.COLLECTION: journals.INDEXES,
             accounts.COLLECTION: accounts.INDEXES,
-            approvals.COLLECTION: approvals.INDEXES,
-            currency_journals.COLLECTION: currency_journals.INDEXES,
-            freezes.COLLECTION: freezes.INDEXES,
+            extra_hours_store.COLLECTION: extra_hours_store.INDEXES,
+            time_credits_store.JOURNALS: time_credits_store.JOURNAL_INDEXES,
+            time_credits_store.FREEZES: time_credits_store.FREEZE_INDEXES,
             seals.COLLECTION: seals.INDEXES,
-            batches.COLLECTION: batches.INDEXES,
-            objections.COLLECTION: objections.INDEXES,
-            custody.COLLECTION: custody.INDEXES,
-            pending_tasks.COLLECTION: pending_tasks.INDEXES,
-            issued.COLLECTION: issued.INDEXES,
+            notices_store.NOTICES: notices_store.NOTICE_INDEXES,
+            notices_store.OBJECTIONS: notices_store.OBJECTION_INDEXES,
+            transfers_store.COLLECTION: transfers_store.INDEXES,
+            deadlines_store.COLLECTION: deadlines_store.INDEXES,
+            certificates.CERTIFICATES: certificates.INDEXES,
             keys.COLLECTION: keys.INDEXES,
-            star_applications.COLLECTION: star_applications.INDEXES,
-            finding_rows.COLLECTION: finding_rows.INDEXES,
-            traces.COLLECTION: traces.INDEXES,
-            unidentified.COLLECTION: unidentified.INDEXES,
+            recognition_store.STAR_APPLICATIONS: recognition_store.STAR_APPLICATION_INDEXES,
+            anomalies_store.FINDINGS: anomalies_store.FINDING_INDEXES,
+            anomalies_store.TRACES: anomalies_store.TRACE_INDEXES,
+            crediting_store.COLLECTION: crediting_store.INDEXES,
+            health_store.COLLECTION: health_store.INDEXES,
             PUBLISHED: [outbox_index()],
         },
     ),

@@ -10,13 +10,13 @@ from flask import Flask
 from flask.testing import FlaskClient
 
 from services.hours import wsgi
+from services.hours.audit.store.reconciliation import Recount, recount
 from services.hours.consumers import handlers
 from services.hours.context import Context
-from services.hours.domain.journals import volunteer_account
+from services.hours.ledger.domain.journals import volunteer_account
+from services.hours.rules import store as rules_store
 from services.hours.settings import HoursSettings
 from services.hours.store import Store
-from services.hours.store.recount import Recount, recount
-from services.hours.store.rules import rows
 from shared.contracts import volunteers
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import Contract, Event, new_event
@@ -118,7 +118,7 @@ def bank(hours_database: Db, clock: SettableClock) -> Bank:
 @pytest.fixture
 def fresh_rules(monkeypatch: pytest.MonkeyPatch) -> None:
     """Rules hold as soon as they are written, instead of seconds later."""
-    monkeypatch.setattr(rows, "CACHE_SECONDS", 0.0)
+    monkeypatch.setattr(rules_store, "CACHE_SECONDS", 0.0)
 
 
 @pytest.fixture(scope="session")

@@ -9,12 +9,12 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from services.hours.domain.claims import build_claim
-from services.hours.domain.counting import count_all
-from services.hours.domain.daily_limits import DailyLimits
-from services.hours.domain.journals import unreversed_claims
-from services.hours.operations.reverse_journal import reverse_journal
-from services.hours.store import accounts, journals
+from services.hours.ledger.domain.allocation import count_all
+from services.hours.ledger.domain.claims import build_claim
+from services.hours.ledger.domain.daily_limits import DailyLimits
+from services.hours.ledger.domain.journals import unreversed_claims
+from services.hours.ledger.operations.reversal import reverse_journal
+from services.hours.ledger.store import accounts, journals
 from shared.auth import Grant, Identity
 from tests.integration.hours.conftest import Bank
 from tests.suites import examples

@@ -4,7 +4,7 @@ from datetime import timedelta
 from functools import partial
 
 from services.hours.consumers import handlers
-from services.hours.operations.confirm_clock import report_hold
+from services.hours.health.operations import report_hold
 from shared.clock_guard import ClockGuard
 from shared.messaging.batch import process_events
 from shared.storage.outbox import unpack_events

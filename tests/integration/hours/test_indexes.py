@@ -4,9 +4,9 @@ from typing import Any
 
 import pytest
 
-from services.hours.domain.claims import build_claim
-from services.hours.domain.rules import Rules
-from services.hours.views.statement import read_statement
+from services.hours.ledger.domain.claims import build_claim
+from services.hours.rules.domain.values import Rules
+from services.hours.statements.views import read_statement
 from shared.storage.mongo import Document
 from tests.integration.hours.conftest import Bank
 from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, ZONE, attendance

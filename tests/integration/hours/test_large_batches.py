@@ -3,10 +3,10 @@
 import pytest
 from pymongo.errors import OperationFailure
 
-from services.hours.domain.rules import Rules
-from services.hours.operations import post_journals
+from services.hours.ledger.operations import posting
+from services.hours.ledger.store.accounts import Accounts
+from services.hours.rules.domain.values import Rules
 from services.hours.settings import HoursSettings
-from services.hours.store.accounts import Accounts
 from shared.messaging.outcomes import Hold
 from tests.integration.hours.conftest import Bank
 from tests.unit.hours.attendances import attendance
@@ -36,7 +36,7 @@ def test_only_existing_accounts_with_equal_changes_share_an_update(bank):
     bank.recount()
 
 
-@pytest.mark.parametrize("step", [(Accounts, "add"), (post_journals, "pack_events")])
+@pytest.mark.parametrize("step", [(Accounts, "add"), (posting, "pack_events")])
 def test_a_failure_in_either_concurrent_step_writes_nothing(bank, monkeypatch, step):
     def fail(*_):
         raise OperationFailure("shutting down", code=91)

@@ -10,11 +10,10 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from services.hours.cases import FREEZES
-from services.hours.domain.ledger.currency import volunteer_wallet
-from services.hours.operations.notice.open_notices import open_new_notices
-from services.hours.operations.rules.recount_by_rules import recount_by_rules
-from services.hours.operations.rules.simulate_rules import simulate_rules
+from services.hours.notices.operations import open_new_notices
+from services.hours.simulations.operations import recount_by_rules, simulate_rules
+from services.hours.time_credits.cases import FREEZES
+from services.hours.time_credits.domain.journals import volunteer_wallet
 from shared.cases import file
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.conftest import Bank, organisation, person

@@ -5,7 +5,7 @@ from collections.abc import Callable
 import pytest
 from flask.testing import FlaskClient
 
-from services.hours.domain.refusals import NotActive
+from services.hours.replicas.domain import NotActive
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.conftest import Bank, organisation, person
 from tests.integration.hours.matrix import COUNTY, HER, OTHER, PATH, TOWN

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from services.hours.store.recount import recount
+from services.hours.audit.store.reconciliation import recount
 from tests.integration.hours.conftest import Bank
 from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, attendance
 

@@ -3,8 +3,8 @@
 import pytest
 from pymongo import MongoClient
 
-from services.hours.operations.notice.open_notices import open_new_notices
-from services.hours.views.balance import get_balance
+from services.hours.ledger.views.balance import get_balance
+from services.hours.notices.operations import open_new_notices
 from shared.storage.mongo import Document
 from tests.commands import Commands
 from tests.conftest import SettableClock

@@ -5,7 +5,7 @@ from importlib import import_module
 from zipfile import ZipFile
 
 from services.activities.import_export.operations.importer import import_activities
-from services.hours.cases.record_imports import import_records
+from services.hours.moving.cases import import_records
 from services.registers.cases.imports import run_imports as run_register_imports
 from services.registers.settings import RegistersSettings
 from services.volunteers.earlier_hours.operations.decisions import import_hours

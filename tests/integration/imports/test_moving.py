@@ -6,7 +6,7 @@ from zipfile import ZipFile
 
 import pytest
 
-from services.hours.cases.record_imports import HonourImporter
+from services.hours.moving.cases import HonourImporter
 from services.volunteers.moving.operations.qualifications import QualificationImporter
 from services.volunteers.moving.operations.teams import TeamImporter
 from shared.exports.archive import ExportTable, write_archive

@@ -9,8 +9,9 @@ from services.activities.closing.operations.closing import end_activities
 from services.activities.offline_roll_call.domain.taps import Tap
 from services.activities.offline_roll_call.operations.download import prepare_roster
 from services.activities.offline_roll_call.operations.sync import Batch, sync_taps
-from services.hours.operations.merges import follow_merges
-from services.hours.views.ledger.wallet_statement import wallet_statement
+from services.hours.ledger.operations import posting
+from services.hours.merges import operations as merges_operations
+from services.hours.time_credits.views import wallet_statement
 from services.volunteers.earlier_hours.operations.decisions import import_hours
 from shared.auth import Grant, Identity
 from tests.integration.activities.samples import shift_fields
@@ -150,15 +151,15 @@ def test_an_interrupted_merge_is_finished_by_redelivery(system, monkeypatch):
         system.serve((old, 0, 1))
     system.deliver()
     system.merge(old, new)
-    post, calls = follow_merges.post_journals, []
+    post, calls = posting.post_journals, []
 
     def die_in_second_batch(*args, **kwargs):
         calls.append(post(*args, **kwargs))
         if len(calls) == 2:
             raise SystemExit
 
-    monkeypatch.setattr(follow_merges, "BATCH_SIZE", 1)
-    monkeypatch.setattr(follow_merges, "post_journals", die_in_second_batch)
+    monkeypatch.setattr(merges_operations, "BATCH_SIZE", 1)
+    monkeypatch.setattr(merges_operations, "post_journals", die_in_second_batch)
     unacknowledged = list(system.publish())
     with pytest.raises(SystemExit):
         system.deliver()
@@ -361,7 +362,7 @@ def test_spending_freezes_reversals_and_objections_outlast_a_merge(system):
         reason="属实",
     )
     system.call("hours", f"POST /hours/volunteers/{old}/unfreeze", "administrator", reason="已查清")
-    follow_merges.move_leftovers(context=system.contexts["hours"])
+    merges_operations.move_leftovers(context=system.contexts["hours"])
     assert (system.minutes(new), system.wallets(old, new)) == ([120], [0, 70])
     system.call("hours", "POST /currency/donations", new, minutes=70)
     system.undo(old)

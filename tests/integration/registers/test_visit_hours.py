@@ -9,16 +9,15 @@ import pytest
 from deploy.verify import attendance, currency, ledger, registers, visits
 from deploy.verify.readers import open_databases
 from services.hours import consumers as hours_consumers
-from services.hours.domain.certificates.certificate import CertificateRequest
-from services.hours.operations.certificates.gather_services import gather_services
-from services.hours.operations.move_out import build_exporter
-from services.hours.operations.notice.finalise_notices import finalise_notices
-from services.hours.operations.notice.open_notices import open_new_notices
+from services.hours.certificates.domain.certificate import CertificateRequest
+from services.hours.certificates.operations.issuing import gather_services
+from services.hours.moving.operations import build_exporter
+from services.hours.notices.operations import finalise_notices, open_new_notices
+from services.hours.notices.views import public_notice
 from services.hours.settings import HoursSettings
+from services.hours.statements.views import read_statement
+from services.hours.statistics.views import annual_statistics
 from services.hours.store import Store as HoursStore
-from services.hours.views.notice.public_notice import public_notice
-from services.hours.views.rewards.year import annual_statistics
-from services.hours.views.statement import read_statement
 from services.notifications.messages.domain.builders import build_message
 from services.registers import consumers as registers_consumers
 from services.registers.cases.care.confirmation import count_overdue

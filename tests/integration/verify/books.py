@@ -6,15 +6,16 @@ from typing import Any
 
 from pymongo.client_session import ClientSession
 
-from services.hours.domain.ledger.currency import (
-    build_currency_journal,
+from services.hours.audit.operations import seal_books
+from services.hours.store import Store
+from services.hours.time_credits.domain.journals import (
+    build_earning,
+    build_earning_reversal,
+    build_time_credit_journal,
     pool_wallet,
     volunteer_wallet,
 )
-from services.hours.domain.ledger.earning import build_earning, build_earning_reversal
-from services.hours.operations.ledger.post_currency import post_currency
-from services.hours.operations.ledger.seal_books import seal_books
-from services.hours.store import Store
+from services.hours.time_credits.operations import post_time_credits
 from shared.storage.mongo import Document
 from tests.contexts import context_of
 from tests.integration.verify.world import ORGANISATION, PEOPLE, START, World
@@ -43,12 +44,12 @@ def write_past(world: World) -> None:
 def give(key: str, minutes: int) -> Document:
     """A donation from LI's wallet, which has 120 and gives 105."""
     lines = {LI: -minutes, pool_wallet(ORGANISATION): minutes}
-    return build_currency_journal(f"donate:{key}", "donate", lines, at=START)
+    return build_time_credit_journal(f"donate:{key}", "donate", lines, at=START)
 
 
 def post(store: Store, *journals: Document) -> None:
     def write(session: ClientSession) -> None:
-        assert post_currency(journals, store=store, session=session, at=START)
+        assert post_time_credits(journals, store=store, session=session, at=START)
 
     store.transaction(write)
 

@@ -8,7 +8,7 @@ import pytest
 
 from deploy.verify import attendance, ledger, messages
 from services.activities.credits.domain import Credit, back_entry_interval
-from services.hours.operations.amendments.approve_back_entry import approve_back_entry
+from services.hours.corrections.operations.back_entries import approve_back_entry
 from services.hours.settings import HoursSettings
 from services.hours.store import Store
 from shared.auth import Grant, Identity

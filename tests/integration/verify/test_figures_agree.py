@@ -8,12 +8,15 @@ import pytest
 from deploy.verify import registers as checks
 from deploy.verify.readers import open_databases
 from services.hours import consumers as hours_consumers
-from services.hours.operations.reverse_journal import reverse_journal
+from services.hours.ledger.operations.reversal import reverse_journal
 from services.hours.settings import HoursSettings
+from services.hours.statistics.views import (
+    annual_statistics,
+    annual_totals,
+    public_figures,
+    totals_by_kind,
+)
 from services.hours.store import Store as HoursStore
-from services.hours.views.office.figures import annual_totals, totals_by_kind
-from services.hours.views.public_figures import public_figures
-from services.hours.views.rewards.year import annual_statistics
 from services.registers import consumers as registers_consumers
 from services.registers.domain.figures import Figure, Period, period_of
 from services.registers.http.registers import REGISTERS

@@ -7,7 +7,7 @@ import pytest
 from click.testing import CliRunner, Result
 
 from deploy.cli import main
-from services.hours.store.recount import recount
+from services.hours.audit.store.reconciliation import recount
 from shared.storage import leases
 from shared.storage.mongo import Document
 from tests.integration.verify.books import LI, Cheat, change, remove

@@ -4,7 +4,8 @@ from typing import Any
 
 from hypothesis import strategies as st
 
-from services.hours.domain.rules import Row, RuleBook, Rules
+from services.hours.rules.domain.book import Row, RuleBook
+from services.hours.rules.domain.values import Rules
 from tests.unit.hours.attendances import at, attendance
 
 Data = dict[str, Any]

@@ -7,19 +7,19 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.hours.domain.allocation import allocate
-from services.hours.domain.claim_conflicts import newer_claims, next_entry_numbers
-from services.hours.domain.claims import Claim, Count, Impossible, build_claim
-from services.hours.domain.counting import count_all
-from services.hours.domain.daily_limits import DailyLimits
-from services.hours.domain.journals import (
-    Journal,
+from services.hours.crediting.domain import newer_claims, next_entry_numbers
+from services.hours.ledger.domain.allocation import allocate, count_all
+from services.hours.ledger.domain.claims import Claim, Count, Impossible, build_claim
+from services.hours.ledger.domain.daily_limits import DailyLimits
+from services.hours.ledger.domain.journal_types import Journal
+from services.hours.ledger.domain.journals import (
     journals_for_posting,
     minutes_of,
     reversal_reason,
     unreversed_claims,
 )
-from services.hours.domain.rules import RuleBook, Rules, Source
+from services.hours.rules.domain.book import RuleBook, Source
+from services.hours.rules.domain.values import Rules
 from tests.unit.hours.attendances import ZONE, at, attendance
 from tests.unit.hours.seasons import APPROVED, Data, attendances, books
 

@@ -4,9 +4,9 @@ from typing import Any
 
 import pytest
 
-from services.hours.domain.claims import Claim, Impossible, build_claim
-from services.hours.domain.rules import Rules
-from services.hours.domain.times import to_epoch_minute
+from services.hours.ledger.domain.claims import Claim, Impossible, build_claim
+from services.hours.ledger.domain.times import to_epoch_minute
+from services.hours.rules.domain.values import Rules
 from tests.unit.hours.attendances import ORGANISATION, ZONE, at, attendance
 
 

@@ -2,10 +2,10 @@
 
 from datetime import UTC, datetime
 
-from services.hours.domain.claims import Count, build_claim
-from services.hours.domain.journals import build_credit
-from services.hours.domain.notice.batches import build_batches
-from services.hours.domain.rules import Rules
+from services.hours.ledger.domain.claims import Count, build_claim
+from services.hours.ledger.domain.journals import build_credit
+from services.hours.notices.domain import build_batches
+from services.hours.rules.domain.values import Rules
 from shared.working_days import WorkingDays
 from tests.unit.hours.attendances import ORGANISATION, ZONE, attendance
 

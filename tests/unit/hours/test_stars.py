@@ -1,6 +1,6 @@
 """Stars at 100, 300, 600, 1,000 and 1,500 hours (practice of 2012)."""
 
-from services.hours.domain.stars import new_stars, star_for_minutes
+from services.hours.rules.domain.stars import new_stars, star_for_minutes
 from services.hours.settings import HoursSettings
 
 STARS = HoursSettings().stars

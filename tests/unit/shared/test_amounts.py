@@ -7,8 +7,8 @@ from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 from werkzeug.datastructures import MultiDict
 
-from services.hours.pages.office.rule_forms import parse_rule_form
-from services.hours.pages.office.rule_labels import RULES, WEIGHTS
+from services.hours.rules.pages.form import parse_rule_form
+from services.hours.rules.pages.labels import RULES, WEIGHTS
 from shared.fields import Field
 from shared.numbers import MINUTES, YUAN, number_in
 from shared.pages.form_data import form_to_json

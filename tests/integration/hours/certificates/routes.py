@@ -2,9 +2,9 @@
 
 from datetime import date
 
-from services.hours.domain.certificates.certificate import CertificateRequest
-from services.hours.operations.certificates.issue_certificates import issue_certificates
-from services.hours.operations.certificates.set_signatories import set_signatories
+from services.hours.certificates.domain.certificate import CertificateRequest
+from services.hours.certificates.operations.issuers import set_signatories
+from services.hours.certificates.operations.issuing import issue_certificates
 from shared.auth import Grant, Identity
 from shared.contracts.volunteers import VolunteerRegistered
 from tests.integration.hours.conftest import Bank, person

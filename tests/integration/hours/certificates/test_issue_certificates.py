@@ -6,8 +6,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.hours.domain.certificates.certificate import CertificateRequest
-from services.hours.operations.certificates.issue_certificates import issue_certificates
+from services.hours.certificates.domain.certificate import CertificateRequest
+from services.hours.certificates.operations.issuing import issue_certificates
 from shared.auth import Identity
 from shared.context import command_key
 from shared.contracts.volunteers import OrganisationChanged

@@ -8,7 +8,8 @@ from click.testing import CliRunner
 from pypdf import PdfReader
 
 from deploy.commands.certificate import command
-from services.hours.views.certificates.offline import Forged, NotSigned, read_key, verify_file
+from services.hours.certificates.domain.signed_text import NotSigned
+from services.hours.certificates.views.signatures import Forged, read_key, verify_file
 from shared.ids import id_from
 from tests.integration.hours.certificates.conftest import NAMES, TOWN, URL, Desk, text_of
 

@@ -2,8 +2,8 @@
 
 from typing import Any
 
-from services.hours.domain.findings.thresholds import Thresholds
-from services.hours.operations.findings.detect import detect
+from services.hours.anomalies.domain.detectors import Thresholds
+from services.hours.anomalies.operations import detect
 from shared.contracts.volunteers import VolunteerRegistered
 from tests.integration.hours.conftest import Bank, person
 from tests.integration.hours.matrix import HER, PATH, TOWN, Route

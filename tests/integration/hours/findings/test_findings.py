@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from services.hours.domain.findings.thresholds import Thresholds
-from services.hours.operations.findings.detect import detect
+from services.hours.anomalies.domain.detectors import Thresholds
+from services.hours.anomalies.operations import detect
 from shared.contracts.volunteers import VolunteerRegistered
 from shared.ids import id_from
 from tests.integration.hours.conftest import Bank, person

@@ -3,9 +3,9 @@
 from datetime import timedelta
 from typing import Any
 
-from services.hours.domain.findings.thresholds import Thresholds
-from services.hours.operations.findings.detect import detect
-from services.hours.operations.keep_activity import keep_activity
+from services.hours.anomalies.domain.detectors import Thresholds
+from services.hours.anomalies.operations import detect
+from services.hours.replicas.operations import replicate_activities
 from services.hours.store.format import FORMAT
 from shared.contracts.activities import ActivityPublished
 from shared.contracts.catalogue import CONTRACTS
@@ -43,7 +43,7 @@ def publish(bank: Bank, name: str, place: Any) -> str:
     }
     contract = CONTRACTS[ActivityPublished.type]
     event = new_event(contract, key, data, event_id=new_id(), at=at("08:00"), request_id="")
-    keep_activity([event], store=bank.store)
+    replicate_activities([event], store=bank.store)
     return key
 
 

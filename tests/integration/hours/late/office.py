@@ -6,7 +6,7 @@ from typing import Any
 
 from flask.testing import FlaskClient
 
-from services.hours.operations.keep_activity import keep_activity
+from services.hours.replicas.operations import replicate_activities
 from shared.contracts.activities import ActivityClosed
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import format_instant, new_event
@@ -52,7 +52,7 @@ def keep(bank: Bank, **more: Any) -> None:
     contract = CONTRACTS[ActivityClosed.type]
     data = activity(**more)
     event = new_event(contract, "x", data, event_id=new_id(), at=at("12:00"), request_id="")
-    keep_activity([event], store=bank.store)
+    replicate_activities([event], store=bank.store)
 
 
 def open_office(bank: Bank) -> None:

@@ -5,10 +5,9 @@ from typing import Any
 
 import pytest
 
-from services.hours.domain.amendments.presence import Presence
-from services.hours.domain.amendments.refusals import BackEntryOff
-from services.hours.operations.amendments.approve_back_entry import approve_back_entry
-from services.hours.operations.amendments.file_back_entry import file_back_entry
+from services.hours.corrections.domain.back_entries import Presence
+from services.hours.corrections.domain.refusals import BackEntryOff
+from services.hours.corrections.operations.back_entries import approve_back_entry, file_back_entry
 from shared.auth import Grant, Identity
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import format_instant

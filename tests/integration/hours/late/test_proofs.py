@@ -8,10 +8,9 @@ from typing import Any
 import pytest
 from gridfs import GridFSBucket
 
-from services.hours.domain.amendments.proofs import MAX_BYTES
-from services.hours.operations.amendments.clear_proofs import clear_proofs
-from services.hours.operations.amendments.encrypt_proofs import encrypt_proofs
-from services.hours.store.amendments.proofs import Proofs
+from services.hours.corrections.domain.submissions import MAX_BYTES
+from services.hours.corrections.operations.submissions import clear_proofs, encrypt_proofs
+from services.hours.corrections.store import Proofs
 from tests.contexts import context_of
 from tests.integration.hours.conftest import OWN
 from tests.integration.hours.late.office import FILER, ORGANISER, PDF, PNG, Office

@@ -4,8 +4,8 @@ from typing import Any
 
 from pymongo.client_session import ClientSession
 
-from services.hours.domain.ledger.currency import CurrencyJournal, build_currency_journal
-from services.hours.operations.ledger.post_currency import post_currency
+from services.hours.time_credits.domain.journals import TimeCreditJournal, build_time_credit_journal
+from services.hours.time_credits.operations import post_time_credits
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.ids import new_id
 from tests.integration.hours.conftest import AT, Bank, organisation, person
@@ -35,14 +35,17 @@ def fill(bank: Bank, **minutes: int) -> None:
     """Minutes earned out of the blue; ``volunteer__<id>=60`` is the wallet "volunteer:<id>"."""
     for name, amount in minutes.items():
         lines = {name.replace("__", ":"): amount, MINTED: -amount}
-        post(bank, build_currency_journal(f"earn:{new_id()}", "earn", lines, at=AT, refers="x-000"))
+        post(
+            bank,
+            build_time_credit_journal(f"earn:{new_id()}", "earn", lines, at=AT, refers="x-000"),
+        )
 
 
-def post(bank: Bank, *journals: CurrencyJournal, **more: Any) -> list[str]:
+def post(bank: Bank, *journals: TimeCreditJournal, **more: Any) -> list[str]:
     """Post journals in a transaction of their own; returns the ids of those written."""
 
     def write(session: ClientSession) -> list[str]:
-        written = post_currency(journals, store=bank.store, session=session, at=AT, **more)
+        written = post_time_credits(journals, store=bank.store, session=session, at=AT, **more)
         return [one["_id"] for one in written]
 
     return bank.store.transaction(write)

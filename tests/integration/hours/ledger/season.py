@@ -6,16 +6,18 @@ from contextlib import contextmanager
 from datetime import datetime
 from typing import Any
 
-from services.hours.domain.journals import unreversed_claims
-from services.hours.domain.ledger.currency import build_currency_journal
-from services.hours.operations.ledger.donate_minutes import donate_for_team, donate_minutes
-from services.hours.operations.ledger.expire_minutes import expire_minutes
-from services.hours.operations.ledger.seal_books import seal_books
-from services.hours.operations.ledger.transfer_minutes import transfer_minutes
-from services.hours.operations.notice.finalise_notices import finalise_notices
-from services.hours.operations.notice.open_notices import open_new_notices
-from services.hours.operations.reverse_journal import reverse_journal
+from services.hours.audit.operations import seal_books
+from services.hours.ledger.domain.journals import unreversed_claims
+from services.hours.ledger.operations.reversal import reverse_journal
+from services.hours.notices.operations import finalise_notices, open_new_notices
 from services.hours.store import Store
+from services.hours.time_credits.domain.journals import build_time_credit_journal
+from services.hours.time_credits.operations import (
+    donate_for_team,
+    donate_minutes,
+    expire_minutes,
+    transfer_minutes,
+)
 from shared.auth import Grant, Identity
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.ids import id_from, new_id
@@ -121,7 +123,7 @@ class Season:
         else:
             lines = {f"volunteer:{who}": -minutes, f"shop:{EAST}": minutes}
             key = new_id()
-            post(self.bank, build_currency_journal(f"redeem:{key}", "redeem", lines, at=clock()))
+            post(self.bank, build_time_credit_journal(f"redeem:{key}", "redeem", lines, at=clock()))
             self.purchases.append((key, who, minutes))
 
     def give_back(self, place: int) -> None:
@@ -131,7 +133,7 @@ class Season:
             lines = {f"volunteer:{who}": minutes, f"shop:{EAST}": -minutes}
             post(
                 self.bank,
-                build_currency_journal(
+                build_time_credit_journal(
                     f"give_back:{key}", "give_back", lines, at=self.bank.clock()
                 ),
             )

@@ -19,7 +19,7 @@ from hypothesis.stateful import (
 
 from deploy.verify import attendance, chain, currency, ledger
 from deploy.verify.readers import Databases
-from services.hours.operations.ledger.rebuild_balances import ProgressCallback, rebuild_balances
+from services.hours.audit.operations import ProgressCallback, rebuild_balances
 from shared.storage.mongo import Db
 from tests.integration.hours.conftest import Bank
 from tests.integration.hours.ledger.office import post, wallets

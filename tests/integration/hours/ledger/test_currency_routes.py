@@ -6,11 +6,11 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from services.hours.domain.ledger.currency import build_currency_journal
-from services.hours.domain.ledger.earning import (
+from services.hours.time_credits.domain.journals import (
     build_cap_donation,
     build_earning,
     build_earning_reversal,
+    build_time_credit_journal,
 )
 from shared.storage.outbox import unpack_events
 from tests.integration.hours.conftest import AT, Bank
@@ -174,9 +174,11 @@ def test_a_statement_tells_each_move_in_both_languages(send: Send, bank: Bank) -
     shop = f"shop:{TOWN}"
     post(
         bank,
-        build_currency_journal("redeem:1", "redeem", {WANG: -60, shop: 60}, at=AT, reason="洗衣液"),
-        build_currency_journal("give_back:1", "give_back", {WANG: 60, shop: -60}, at=AT),
-        build_currency_journal(
+        build_time_credit_journal(
+            "redeem:1", "redeem", {WANG: -60, shop: 60}, at=AT, reason="洗衣液"
+        ),
+        build_time_credit_journal("give_back:1", "give_back", {WANG: 60, shop: -60}, at=AT),
+        build_time_credit_journal(
             "expire:1", "expire", {WANG: -1, f"expired:{TOWN}": 1}, at=AT, refers="2025-05"
         ),
     )

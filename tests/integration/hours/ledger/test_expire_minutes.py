@@ -4,10 +4,10 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from services.hours.domain.ledger.currency import build_currency_journal
-from services.hours.domain.rules import Rules
-from services.hours.operations.ledger.expire_minutes import expire_minutes, month_start_before
+from services.hours.rules.domain.values import Rules
 from services.hours.store import Store
+from services.hours.time_credits.domain.journals import build_time_credit_journal
+from services.hours.time_credits.operations import expire_minutes, month_start_before
 from tests.conftest import SettableClock
 from tests.integration.hours.conftest import Bank
 from tests.integration.hours.ledger.office import MINTED, open_office, post, wallets
@@ -30,7 +30,7 @@ def move(bank: Bank, key: str, kind: str, at: datetime, **lines: int) -> None:
         {"hers": HERS, "others": OTHERS, "minted": MINTED}.get(name, f"{name}:{TOWN}"): minutes
         for name, minutes in lines.items()
     }
-    post(bank, build_currency_journal(key, kind, named, at=at, refers="x-000"))
+    post(bank, build_time_credit_journal(key, kind, named, at=at, refers="x-000"))
 
 
 def expire(bank: Bank) -> int:

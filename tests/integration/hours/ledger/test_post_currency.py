@@ -7,30 +7,30 @@ from typing import Any
 import pytest
 from pymongo.client_session import ClientSession
 
-from services.hours.domain.ledger.blocks import block_journal_ids
-from services.hours.domain.ledger.currency import CurrencyJournal, build_currency_journal
-from services.hours.domain.ledger.refusals import InsufficientBalance, WalletFrozen
-from services.hours.operations.ledger.post_currency import post_currency
+from services.hours.ledger.domain.blocks import block_journal_ids
+from services.hours.time_credits.domain.journals import TimeCreditJournal, build_time_credit_journal
+from services.hours.time_credits.domain.refusals import InsufficientBalance, WalletFrozen
+from services.hours.time_credits.operations import post_time_credits
 from tests.integration.hours.conftest import AT, Bank
 
 LI, WANG, POOL, MINTED = "volunteer:li", "volunteer:wang", "pool:a", "minted:a:2026-05"
 
 
-def earn(key: str, minutes: int, wallet: str = LI) -> CurrencyJournal:
-    return build_currency_journal(
+def earn(key: str, minutes: int, wallet: str = LI) -> TimeCreditJournal:
+    return build_time_credit_journal(
         f"earn:{key}", "earn", {wallet: minutes, MINTED: -minutes}, at=AT, refers=key
     )
 
 
-def donate(key: str, minutes: int, wallet: str = LI) -> CurrencyJournal:
-    return build_currency_journal(
+def donate(key: str, minutes: int, wallet: str = LI) -> TimeCreditJournal:
+    return build_time_credit_journal(
         f"donate:{key}", "donate", {wallet: -minutes, POOL: minutes}, at=AT
     )
 
 
-def post(bank: Bank, *journals: CurrencyJournal, **more: Any) -> list[str]:
+def post(bank: Bank, *journals: TimeCreditJournal, **more: Any) -> list[str]:
     def write(session: ClientSession) -> list[str]:
-        written = post_currency(journals, store=bank.store, session=session, at=AT, **more)
+        written = post_time_credits(journals, store=bank.store, session=session, at=AT, **more)
         return [one["_id"] for one in written]
 
     return bank.store.transaction(write)

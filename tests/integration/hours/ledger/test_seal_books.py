@@ -4,8 +4,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.hours.domain.ledger.seals import INITIAL_DIGEST, Seal, seal_digest
-from services.hours.operations.ledger.seal_books import seal_books
+from services.hours.audit.domain import INITIAL_DIGEST, Seal, seal_digest
+from services.hours.audit.operations import seal_books
 from services.hours.store import Store
 from shared.contracts.volunteers import OrganisationChanged
 from tests.conftest import SettableClock

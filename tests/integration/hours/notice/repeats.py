@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from services.hours.cases import TRANSFERS
+from services.hours.transfers.cases import TRANSFERS
 from shared.auth import Identity
 from shared.cases import file
 from shared.contracts.volunteers import VolunteerRegistered

@@ -1,8 +1,9 @@
 """Who may read public notice, object and decide."""
 
-from services.hours.cases import FREEZES, OBJECTIONS, TRANSFERS
-from services.hours.cases.transfers import SUCCESSIONS
-from services.hours.operations.notice.open_notices import open_new_notices
+from services.hours.notices.cases import OBJECTIONS
+from services.hours.notices.operations import open_new_notices
+from services.hours.time_credits.cases import FREEZES
+from services.hours.transfers.cases import SUCCESSIONS, TRANSFERS
 from shared.auth import Grant, Identity
 from shared.cases import file
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered

@@ -6,12 +6,11 @@ from typing import Any
 
 import pytest
 
-from services.hours.domain.ledger.currency import pool_wallet, volunteer_wallet
-from services.hours.domain.rules import Rules
-from services.hours.operations.notice.finalise_notices import finalise_notices
-from services.hours.operations.notice.open_notices import open_new_notices
+from services.hours.notices.operations import finalise_notices, open_new_notices
+from services.hours.rules.domain.values import Rules
 from services.hours.settings import HoursSettings
 from services.hours.store import Store
+from services.hours.time_credits.domain.journals import pool_wallet, volunteer_wallet
 from shared.office_calendar import Calendar
 from shared.storage.outbox import unpack_events
 from tests.conftest import SettableClock

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from services.hours.operations.certificates.find_issuer import find_issuer
+from services.hours.certificates.operations.issuers import find_issuer
 from shared.contracts import volunteers
 from shared.storage.outbox import unpack_events
 from tests.integration.hours.conftest import Bank, organisation

@@ -6,9 +6,9 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from services.hours.cases import OBJECTIONS
-from services.hours.operations.notice.open_notices import open_new_notices
-from services.hours.operations.notice.remind_of_duties import remind_of_duties
+from services.hours.deadlines.operations import remind_of_duties
+from services.hours.notices.cases import OBJECTIONS
+from services.hours.notices.operations import open_new_notices
 from shared.auth import Identity
 from shared.cases import file
 from shared.contracts import volunteers

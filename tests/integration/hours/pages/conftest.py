@@ -8,7 +8,7 @@ import pytest
 from flask import Flask
 from flask.testing import FlaskClient
 
-from services.hours.operations.notice.open_notices import open_new_notices
+from services.hours.notices.operations import open_new_notices
 from tests.integration.hours.conftest import Bank
 from tests.integration.hours.ledger.office import open_office
 from tests.integration.hours.matrix import HER, PATH, TOWN

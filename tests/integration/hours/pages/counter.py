@@ -5,7 +5,7 @@ from typing import Any
 
 from flask.testing import FlaskClient
 
-from services.hours.operations.notice.open_notices import open_new_notices
+from services.hours.notices.operations import open_new_notices
 from tests.integration.hours.conftest import Bank
 from tests.integration.hours.late.office import APPROVER, COORDINATOR, ORGANISER, Office
 from tests.integration.hours.matrix import COUNTY, HER, PATH, TOWN

@@ -1,6 +1,6 @@
 """Stars, transfers, successors, certificates and working days on the office's pages."""
 
-from services.hours.cases import TRANSFERS
+from services.hours.transfers.cases import TRANSFERS
 from shared.auth import Identity
 from shared.cases import file
 from tests.integration.hours.late.office import FILER

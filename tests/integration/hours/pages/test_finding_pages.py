@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from services.hours.domain.findings.thresholds import Thresholds
-from services.hours.operations.findings.detect import detect
+from services.hours.anomalies.domain.detectors import Thresholds
+from services.hours.anomalies.operations import detect
 from tests.integration.hours.late.office import FILER
 from tests.integration.hours.matrix import HER
 from tests.integration.hours.pages.counter import (

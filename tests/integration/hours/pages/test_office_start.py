@@ -3,8 +3,8 @@
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from services.hours.domain.findings.thresholds import Thresholds
-from services.hours.operations.findings.detect import detect
+from services.hours.anomalies.domain.detectors import Thresholds
+from services.hours.anomalies.operations import detect
 from tests.integration.hours.late.asking import ask
 from tests.integration.hours.late.office import CHECKER, FILER, SHIFT
 from tests.integration.hours.matrix import COUNTY, TOWN

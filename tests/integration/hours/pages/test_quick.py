@@ -5,9 +5,9 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.hours.views.months import Month, monthly_hours
-from services.hours.views.notice.duties import list_deadlines
-from services.hours.views.public_figures import public_figures
+from services.hours.deadlines.views import list_deadlines
+from services.hours.ledger.views.balance import Month, monthly_hours
+from services.hours.statistics.views import public_figures
 from shared.auth import Grant, Identity
 from tests.integration.hours.conftest import Bank
 from tests.integration.hours.test_indexes import profiled

@@ -7,8 +7,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.hours.operations.rewards import export_progress
-from services.hours.store.rewards.people import People
+from services.hours.reports import operations as reports_operations
+from services.hours.reports.store import People
 from tests.integration.hours.late.office import FILER
 from tests.integration.hours.matrix import COUNTY, ELSEWHERE, TOWN
 from tests.integration.hours.pages.counter import ORGANISERS, Counter, form_of, sent
@@ -61,7 +61,7 @@ def test_whoever_waits_is_told_how_far_it_has_come(
 ) -> None:
     """Asked from another window, while the rows are written."""
     counter.serve()
-    monkeypatch.setattr(export_progress, "PROGRESS_INTERVAL", 1)
+    monkeypatch.setattr(reports_operations, "PROGRESS_INTERVAL", 1)
     browser, other, seen = counter.open(), counter.open(), []
     written = People.set_export_progress
 

@@ -2,8 +2,7 @@
 
 from typing import Any
 
-from services.hours.operations.rules.apply_rules import PROPAGATION_DELAY
-from services.hours.operations.rules.recount_by_rules import recount_by_rules
+from services.hours.simulations.operations import PROPAGATION_DELAY, recount_by_rules
 from tests.integration.hours.matrix import HER, TOWN
 from tests.integration.hours.pages.counter import SECOND, Counter, form_of, sent, told
 from tests.tables import read_table

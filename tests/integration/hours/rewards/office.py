@@ -5,7 +5,7 @@ from typing import Any
 
 from flask.testing import FlaskClient
 
-from services.hours.domain.journals import volunteer_account
+from services.hours.ledger.domain.journals import volunteer_account
 from shared.ids import id_from
 from tests.integration.hours.conftest import AT, Bank
 from tests.integration.hours.ledger.office import THIRD, fill

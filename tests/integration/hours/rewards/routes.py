@@ -2,11 +2,10 @@
 
 from typing import Any
 
-from services.hours.cases import RECORDS as RECORDED
-from services.hours.cases.records import record_training
-from services.hours.cases.stars import STARS as APPLICATIONS
-from services.hours.operations.rewards.create_offer import create_offer
-from services.hours.operations.rewards.reserve_offer import reserve_offer
+from services.hours.recognition.cases import RECORDS as RECORDED
+from services.hours.recognition.cases.records import record_training
+from services.hours.recognition.cases.stars import STARS as APPLICATIONS
+from services.hours.rewards.operations import create_offer, reserve_offer
 from shared.auth import Grant, Identity
 from shared.cases import file, take
 from tests.integration.hours.conftest import Bank

@@ -14,12 +14,14 @@ from hypothesis.stateful import (
     run_state_machine_as_test,
 )
 
-from services.hours.operations.rewards.change_offer import change_offer
-from services.hours.operations.rewards.create_offer import create_offer
-from services.hours.operations.rewards.expire_reservations import expire_reservations
-from services.hours.operations.rewards.hand_over import hand_over
-from services.hours.operations.rewards.refund_reservation import refund_reservation
-from services.hours.operations.rewards.reserve_offer import reserve_offer
+from services.hours.rewards.operations import (
+    change_offer,
+    create_offer,
+    expire_reservations,
+    hand_over,
+    refund_reservation,
+    reserve_offer,
+)
 from shared.auth import Grant, Identity
 from shared.context import command_key
 from shared.ids import new_id

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from services.hours.operations.amendments.approve_back_entry import credit_back_entry
-from services.hours.operations.reverse_journal import reverse_journal
+from services.hours.corrections.operations.back_entries import credit_back_entry
+from services.hours.ledger.operations.reversal import reverse_journal
 from shared.auth import Grant, Identity
 from tests.contexts import context_of
 from tests.integration.hours.ledger.office import NUMBERS, THIRD

@@ -4,8 +4,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from services.hours.operations.rewards.expire_reservations import expire_reservations
-from services.hours.operations.rewards.reserve_offer import reserve_offer
+from services.hours.rewards.operations import expire_reservations, reserve_offer
 from shared.auth import Identity
 from shared.refusal import Refusal
 from tests.contexts import context_of

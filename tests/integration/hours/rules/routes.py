@@ -1,8 +1,7 @@
 """Who may read and set rules."""
 
-from services.hours.operations.rules.recount_by_rules import recount_by_rules
-from services.hours.operations.rules.set_rules import set_rules
-from services.hours.operations.rules.simulate_rules import simulate_rules
+from services.hours.rules.operations import set_rules
+from services.hours.simulations.operations import recount_by_rules, simulate_rules
 from shared.auth import Grant, Identity
 from tests.integration.hours.conftest import Bank
 from tests.integration.hours.matrix import HER, PATH, TOWN, Route

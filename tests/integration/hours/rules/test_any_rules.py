@@ -8,13 +8,14 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from services.hours.domain.claims import Count, build_claim
-from services.hours.domain.counting import count_all
-from services.hours.domain.daily_limits import DailyLimits
-from services.hours.domain.journals import unreversed_claims
-from services.hours.domain.rules import Row, RuleBook, Rules
+from services.hours.extra_hours.store import day_key
+from services.hours.ledger.domain.allocation import count_all
+from services.hours.ledger.domain.claims import Count, build_claim
+from services.hours.ledger.domain.daily_limits import DailyLimits
+from services.hours.ledger.domain.journals import unreversed_claims
+from services.hours.rules.domain.book import Row, RuleBook
+from services.hours.rules.domain.values import Rules
 from services.hours.settings import HoursSettings
-from services.hours.store.rules.approvals import day_key
 from tests.integration.hours.conftest import Bank
 from tests.suites import examples
 from tests.unit.hours.attendances import VOLUNTEER, ZONE, at, attendance

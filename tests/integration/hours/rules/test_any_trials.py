@@ -12,16 +12,20 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from services.hours.domain.claims import build_claim
-from services.hours.domain.counting import count_all
-from services.hours.domain.daily_limits import DailyLimits
-from services.hours.domain.journals import unreversed_claims
-from services.hours.domain.rules import RuleBook
-from services.hours.operations.rules import recount_by_rules as work
-from services.hours.operations.rules.apply_rules import PROPAGATION_DELAY, apply_rules
-from services.hours.operations.rules.recount_by_rules import recount_by_rules
-from services.hours.operations.rules.simulate_rules import simulate_rules
-from services.hours.store.rules.trials import Trials
+from services.hours.ledger.domain.allocation import count_all
+from services.hours.ledger.domain.claims import build_claim
+from services.hours.ledger.domain.daily_limits import DailyLimits
+from services.hours.ledger.domain.journals import unreversed_claims
+from services.hours.ledger.operations import posting
+from services.hours.rules.domain.book import RuleBook
+from services.hours.simulations import operations as simulations_operations
+from services.hours.simulations.operations import (
+    PROPAGATION_DELAY,
+    apply_rules,
+    recount_by_rules,
+    simulate_rules,
+)
+from services.hours.simulations.store import Trials
 from shared.auth import Grant, Identity
 from shared.contracts.volunteers import OrganisationChanged
 from shared.storage.mongo import Document
@@ -43,7 +47,7 @@ class Killed(BaseException):
 @contextmanager
 def deaths(chance: Callable[[], bool]) -> Iterator[None]:
     """Workers that die before or after they write where they are, by chance."""
-    move, post = Trials.advance, work.post_journals
+    move, post = Trials.advance, posting.post_journals
 
     def die_at_move(self: Trials, *args: Any) -> bool:
         if chance():
@@ -61,7 +65,7 @@ def deaths(chance: Callable[[], bool]) -> Iterator[None]:
 
     with (
         patch.object(Trials, "advance", die_at_move),
-        patch.object(work, "post_journals", die_at_post),
+        patch.object(simulations_operations, "post_journals", die_at_post),
     ):
         yield
 
@@ -118,7 +122,10 @@ def test_it_is_as_if_the_rules_had_been_those_all_along(
     cut = data.draw(st.integers(0, len(told)))
     for one in told[:cut]:
         mine.hear(one)
-    with patch.object(work, "JOURNALS_PER_STEP", 1), patch.object(work, "MAX_CHANGES_PER_STEP", 1):
+    with (
+        patch.object(simulations_operations, "JOURNALS_PER_STEP", 1),
+        patch.object(simulations_operations, "MAX_CHANGES_PER_STEP", 1),
+    ):
         fate = data.draw(st.randoms(use_true_random=False))
         first, last = sorted(period)
         done = change(mine, tried, (first, last), lambda: fate.random() < 0.2)
@@ -152,8 +159,8 @@ def test_several_workers_and_what_arrives_meanwhile(bank: Bank) -> None:
     mine.store.rules.book(fresh=True)
     mine.clock.now += PROPAGATION_DELAY + timedelta(seconds=1)
     with (
-        patch.object(work, "JOURNALS_PER_STEP", 10),
-        patch.object(work, "MAX_CHANGES_PER_STEP", 3),
+        patch.object(simulations_operations, "JOURNALS_PER_STEP", 10),
+        patch.object(simulations_operations, "MAX_CHANGES_PER_STEP", 3),
         ThreadPoolExecutor(6) as pool,
     ):
         jobs = [pool.submit(recount, mine) for _ in range(4)]

@@ -181,7 +181,7 @@ def test_the_book_is_read_anew_every_few_seconds(
     book = bank.store.rules.book()
     office.set(TOWN, "2026-05-05", {"step": 30})
     assert bank.store.rules.book() is book, "another process knows a little later"
-    monkeypatch.setattr("services.hours.store.rules.rows.CACHE_SECONDS", -1.0)
+    monkeypatch.setattr("services.hours.rules.store.CACHE_SECONDS", -1.0)
     assert bank.store.rules.book().value("step", PATH, date(2026, 5, 5)) == 30
     assert bank.store.rules.book() is bank.store.rules.book(), "the same rows, the same book"
 

@@ -8,10 +8,9 @@ import pytest
 from flask.testing import FlaskClient
 from werkzeug.test import TestResponse
 
-from services.hours.domain.journals import unreversed_claims
-from services.hours.operations.rules import recount_by_rules as work
-from services.hours.operations.rules.apply_rules import PROPAGATION_DELAY
-from services.hours.operations.rules.recount_by_rules import recount_by_rules
+from services.hours.ledger.domain.journals import unreversed_claims
+from services.hours.simulations import operations as simulations_operations
+from services.hours.simulations.operations import PROPAGATION_DELAY, recount_by_rules
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.conftest import Bank, organisation, person
 from tests.tables import read_table
@@ -234,8 +233,8 @@ def test_the_result_is_a_table_and_has_pages(office: Office) -> None:
 
 
 def test_it_goes_on_step_by_step(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(work, "JOURNALS_PER_STEP", 1)
-    monkeypatch.setattr(work, "MAX_CHANGES_PER_STEP", 2)
+    monkeypatch.setattr(simulations_operations, "JOURNALS_PER_STEP", 1)
+    monkeypatch.setattr(simulations_operations, "MAX_CHANGES_PER_STEP", 2)
     season(office.bank)
     before = everybody(office.bank)
     trial = office.count({"grace_before": 0, "grace_after": 20, "minimum_share": 50})

@@ -5,19 +5,21 @@ from string import Formatter
 
 import pytest
 
-from services.hours.domain.certificates.formatting import (
-    format_date,
-    format_duration,
-    format_gender,
-    format_spans,
-)
-from services.hours.domain.certificates.labels import LABELS, PAGE_LABELS, format_times
-from services.hours.domain.certificates.numbers import (
+from services.hours.certificates.domain.certificate import (
     certificate_number,
     encode_base32,
     format_code,
     parse_code,
     parse_number,
+)
+from services.hours.certificates.domain.labels import (
+    LABELS,
+    PAGE_LABELS,
+    format_date,
+    format_duration,
+    format_gender,
+    format_spans,
+    format_times,
 )
 from tests.unit.hours.attendances import ZONE
 

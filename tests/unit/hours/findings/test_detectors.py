@@ -5,11 +5,15 @@ from datetime import timedelta
 
 import pytest
 
-from services.hours.domain.findings.anomaly import Anomaly
-from services.hours.domain.findings.credit_rows import BACK_ENTRY, CreditRow, Location, common_path
-from services.hours.domain.findings.detectors import run_detectors
-from services.hours.domain.findings.explanations import KINDS, describe_anomaly
-from services.hours.domain.findings.thresholds import Thresholds
+from services.hours.anomalies.domain.detectors import Thresholds, run_detectors
+from services.hours.anomalies.domain.evidence import (
+    BACK_ENTRY,
+    Anomaly,
+    CreditRow,
+    Location,
+    common_path,
+)
+from services.hours.anomalies.domain.explanations import KINDS, describe_anomaly
 from tests.unit.hours.attendances import ZONE, at
 from tests.unit.hours.findings.honest import honest_month, line
 

@@ -5,25 +5,23 @@ from typing import Any
 
 import pytest
 
-from services.hours.domain.ledger.currency import (
+from services.hours.time_credits.domain.balances import WalletDelta, sum_by_wallet, validated_deltas
+from services.hours.time_credits.domain.journals import (
     KINDS,
     Unbalanced,
-    build_currency_journal,
-)
-from services.hours.domain.ledger.earning import (
     build_cap_donation,
     build_earning,
     build_earning_reversal,
     build_expiry,
+    build_time_credit_journal,
     minutes_over_cap,
     minutes_to_expire,
 )
-from services.hours.domain.ledger.refusals import (
+from services.hours.time_credits.domain.refusals import (
     InsufficientBalance,
     TeamMayOnlyDonate,
     WalletFrozen,
 )
-from services.hours.domain.ledger.wallet_deltas import WalletDelta, sum_by_wallet, validated_deltas
 
 AT = datetime(2026, 5, 3, tzinfo=UTC)
 
@@ -34,7 +32,7 @@ def journal(kind: str, **lines: int) -> dict[str, Any]:
         name.replace("__", ":") if "__" in name else f"volunteer:{name}": minutes
         for name, minutes in lines.items()
     }
-    return build_currency_journal(f"{kind}:{lines}", kind, named, at=AT)
+    return build_time_credit_journal(f"{kind}:{lines}", kind, named, at=AT)
 
 
 @pytest.mark.parametrize(
@@ -51,17 +49,17 @@ def journal(kind: str, **lines: int) -> dict[str, Any]:
 )
 def test_a_journal_moves_whole_minutes_and_sums_to_zero(lines: dict[str, Any]) -> None:
     with pytest.raises(Unbalanced):
-        build_currency_journal("donate:1", "donate", lines, at=AT)
+        build_time_credit_journal("donate:1", "donate", lines, at=AT)
 
 
 def test_a_journal_has_a_kind_of_the_eight() -> None:
     with pytest.raises(Unbalanced):
-        build_currency_journal("gift:1", "gift", {"a": 1, "b": -1}, at=AT)
+        build_time_credit_journal("gift:1", "gift", {"a": 1, "b": -1}, at=AT)
     assert len(KINDS) == 9
 
 
 def test_lines_of_nothing_are_left_out() -> None:
-    made = build_currency_journal("earn:1", "earn", {"a": 5, "pool": 0, "minted": -5}, at=AT)
+    made = build_time_credit_journal("earn:1", "earn", {"a": 5, "pool": 0, "minted": -5}, at=AT)
     assert made["lines"] == [{"purse": "a", "minutes": 5}, {"purse": "minted", "minutes": -5}]
 
 

@@ -8,7 +8,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.hours.domain.ledger.blocks import (
+from services.hours.audit.domain import LedgerVerifier, group_expected_digests
+from services.hours.ledger.domain.blocks import (
     Block,
     Head,
     block_id,
@@ -16,7 +17,6 @@ from services.hours.domain.ledger.blocks import (
     build_next_block,
     journal_digest,
 )
-from services.hours.domain.ledger.verification import LedgerVerifier, group_expected_digests
 
 AT = datetime(2026, 5, 3, 12, 0, 0, 123_000, tzinfo=UTC)
 CHAIN = "record:0"

@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from services.hours.domain.rules import Row, RuleBook, Rules
-from services.hours.domain.rules.book import NO_END_DATE
+from services.hours.rules.domain.book import NO_END_DATE, Row, RuleBook
+from services.hours.rules.domain.values import Rules
 
 PROVINCE, COUNTY, TOWN = "p", "c", "t"
 PATH = "/p/c/t/"
@@ -83,7 +83,7 @@ def test_a_quick_look_says_whether_a_day_may_be_over_anybodys_limit() -> None:
 
 
 def test_what_was_asked_is_kept_and_the_keeping_is_bounded(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("services.hours.domain.rules.book._MAX_CACHE_SIZE", 2)
+    monkeypatch.setattr("services.hours.rules.domain.book._MAX_CACHE_SIZE", 2)
     rules = book(row(TOWN, step=10))
     assert rules.rules_for(PATH, MAY) is rules.rules_for(PATH, MAY)
     for number in range(10):

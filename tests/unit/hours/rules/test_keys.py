@@ -4,10 +4,10 @@ from typing import Any
 
 import pytest
 
-from services.hours.domain.rules.book import RULE_NAMES
-from services.hours.domain.rules.refusals import RuleInvalid, RulesEmpty, RuleUnknown
-from services.hours.domain.rules.validation import CHOICES, INTEGER_RANGES, validate_rules
-from services.hours.domain.rules.values import Rules
+from services.hours.rules.domain.book import RULE_NAMES
+from services.hours.rules.domain.refusals import RuleInvalid, RulesEmpty, RuleUnknown
+from services.hours.rules.domain.validation import CHOICES, INTEGER_RANGES, validate_rules
+from services.hours.rules.domain.values import Rules
 
 
 def test_every_rule_can_be_set_to_its_default_and_taken_off() -> None:

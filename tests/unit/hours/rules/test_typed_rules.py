@@ -2,7 +2,7 @@
 
 from time import process_time
 
-from services.hours.pages.office.rule_forms import parse_rule_form
+from services.hours.rules.pages.form import parse_rule_form
 
 
 def test_weights_are_a_line_for_each_kind() -> None:

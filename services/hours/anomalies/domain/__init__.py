@@ -1,0 +1,1 @@
+"""Anomaly detectors: pure functions over credited attendances."""

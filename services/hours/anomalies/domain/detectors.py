@@ -1,0 +1,258 @@
+"""The anomaly detectors and their thresholds. The defaults do not flag normal activity.
+
+Each detector takes ``lines``, the credited attendances, and ``limits``, the thresholds. Bulk
+back-entries can indicate that hours are being sold; an activity with only back-entries may be
+fabricated; one device may be checking in people who are absent.
+"""
+
+from collections import Counter
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass, fields
+from datetime import datetime, time, timedelta, tzinfo
+from itertools import pairwise
+from math import asin, cos, radians, sin, sqrt
+
+from services.hours.anomalies.domain.evidence import (
+    BACK_ENTRY,
+    Anomaly,
+    CreditRow,
+    Location,
+    build_anomaly,
+    distinct_volunteers,
+    group_by,
+    local_day,
+)
+
+_MAX_VALUES = {"days": 366, "friends_share": 100, "night_from": 23, "night_until": 23}
+_ZERO_ALLOWED = ("night_from", "night_until")
+
+_EARTH_RADIUS_METRES = 6_371_008.8
+
+
+@dataclass(frozen=True, slots=True)
+class Thresholds:
+    """Detector thresholds, configurable with ``HOURS_FINDINGS``, e.g. {"back_entries": 40}."""
+
+    days: int = 35
+    """Days of history to scan."""
+    back_entries: int = 20
+    """Volunteers back-entered by one person on one day."""
+    device_people: int = 4
+    """People who checked in with one device on one day: families and neighbours share phones."""
+    apart_metres: int = 5_000
+    """Locations closer together than this are not compared."""
+    apart_speed: int = 120
+    """Maximum plausible straight-line speed between two locations, in km/h."""
+    outside_times: int = 5
+    """Check-ins from outside the check-in radius, per activity or per volunteer."""
+    unattended_people: int = 3
+    """People credited by back-entries alone at an activity where nobody checked in."""
+    night_from: int = 23
+    """The local hour at which night begins."""
+    night_until: int = 5
+    """The local hour at which night ends."""
+    night_minutes: int = 60
+    """Minutes of presence within one night."""
+    friends: int = 3
+    """Number of an organiser's top recipients examined for favouritism."""
+    friends_share: int = 60
+    """Percentage of the organiser's recorded minutes that go to the top recipients."""
+    friends_minutes: int = 1_200
+    """Minimum minutes that each top recipient received from the organiser."""
+
+
+def is_valid_threshold(name: str, value: object) -> bool:
+    """Return whether ``name`` is a threshold and ``value`` is within its range."""
+    known = {field.name for field in fields(Thresholds)}
+    low, high = int(name not in _ZERO_ALLOWED), _MAX_VALUES.get(name, 1_000_000)
+    return name in known and type(value) is int and low <= value <= high
+
+
+def run_detectors(
+    lines: Sequence[CreditRow],
+    limits: Thresholds,
+    zone: tzinfo,
+    *,
+    attended: Collection[str] = (),
+    objected: Collection[str] = (),
+) -> Iterator[Anomaly]:
+    """Yield the anomalies from every detector.
+
+    ``attended`` and ``objected`` are the ids of activities with a check-in and with an objection.
+    """
+    yield from detect_bulk_back_entries(lines, limits, zone)
+    yield from detect_unattended(lines, limits, attended=attended, objected=objected)
+    yield from detect_night_hours(lines, limits, zone)
+    yield from detect_favouritism(lines, limits)
+    yield from detect_shared_device(lines, limits, zone)
+    yield from detect_impossible_travel(lines, limits)
+    yield from detect_outside_radius(lines, limits)
+
+
+def detect_bulk_back_entries(
+    lines: Iterable[CreditRow], limits: Thresholds, zone: tzinfo
+) -> Iterator[Anomaly]:
+    """Flag a person whose back-entries for many volunteers were credited on one local day."""
+
+    def key(line: CreditRow) -> tuple[str, str] | None:
+        if line.checked_in_by != BACK_ENTRY or line.recorded_by is None:
+            return None
+        return line.recorded_by, local_day(line.at, zone).isoformat()
+
+    for (filer, day), group in group_by(lines, key).items():
+        if (people_count := len(distinct_volunteers(group))) >= limits.back_entries:
+            minutes = sum(line.minutes for line in group)
+            facts = {"day": day, "people": people_count, "minutes": minutes}
+            yield build_anomaly("many_back_entries", (filer, day), group, **facts)
+
+
+def detect_unattended(
+    lines: Iterable[CreditRow],
+    limits: Thresholds,
+    *,
+    attended: Collection[str],
+    objected: Collection[str],
+) -> Iterator[Anomaly]:
+    """Flag activities whose hours were all back-entered.
+
+    Skips the activities in ``attended`` (had an on-site check-in) and ``objected`` (already have an
+    objection).
+    """
+    back_entries = (line for line in lines if line.checked_in_by == BACK_ENTRY)
+    for activity_id, group in group_by(back_entries, lambda line: line.activity_id).items():
+        if activity_id in attended or activity_id in objected:
+            continue
+        if (people_count := len(distinct_volunteers(group))) >= limits.unattended_people:
+            facts = {
+                "title": group[0].activity_title,
+                "people": people_count,
+                "minutes": sum(line.minutes for line in group),
+            }
+            yield build_anomaly("nobody_came", (activity_id,), group, **facts)
+
+
+def detect_night_hours(
+    lines: Iterable[CreditRow], limits: Thresholds, zone: tzinfo
+) -> Iterator[Anomaly]:
+    """Flag activities where volunteers were present for a long time at night."""
+    late = (line for line in lines if _night_minutes(line, limits, zone) >= limits.night_minutes)
+    for activity_id, group in group_by(late, lambda line: line.activity_id).items():
+        facts = {
+            "title": group[0].activity_title,
+            "people": len(distinct_volunteers(group)),
+            "minutes": sum(_night_minutes(line, limits, zone) for line in group),
+            "from": limits.night_from,
+            "until": limits.night_until,
+        }
+        yield build_anomaly("at_night", (activity_id,), group, **facts)
+
+
+def _night_minutes(line: CreditRow, limits: Thresholds, zone: tzinfo) -> int:
+    """Return the minutes attended during night hours, or 0 if nothing was credited."""
+    if line.minutes <= 0:
+        return 0
+    wraps = limits.night_from > limits.night_until
+    day, last = (
+        local_day(line.check_in_at, zone) - timedelta(days=1),
+        local_day(line.check_out_at, zone),
+    )
+    seconds = 0.0
+    while day <= last:
+        begin = datetime.combine(day, time(limits.night_from), zone)
+        end = datetime.combine(day + timedelta(days=wraps), time(limits.night_until), zone)
+        within = (min(line.check_out_at, end) - max(line.check_in_at, begin)).total_seconds()
+        seconds += max(0.0, within)
+        day += timedelta(days=1)
+    return int(seconds // 60)
+
+
+def detect_favouritism(lines: Iterable[CreditRow], limits: Thresholds) -> Iterator[Anomaly]:
+    """Flag organisers whose recorded hours go mostly, and in large amounts, to a few volunteers.
+
+    Only roll calls and back-entries are considered, not self check-ins.
+    """
+    for recorder, group in group_by(lines, lambda line: line.recorded_by).items():
+        minutes: Counter[str] = Counter()
+        for line in group:
+            minutes[line.volunteer_id] += line.minutes
+        top_recipients = dict(minutes.most_common(limits.friends))
+        total, top_minutes = minutes.total(), sum(top_recipients.values())
+        if total <= 0 or min(top_recipients.values()) < limits.friends_minutes:
+            continue
+        if top_minutes * 100 >= total * limits.friends_share:
+            facts = {
+                "people": len(top_recipients),
+                "minutes": top_minutes,
+                "share": top_minutes * 100 // total,
+                "days": limits.days,
+            }
+            evidence = [line for line in group if line.volunteer_id in top_recipients]
+            yield build_anomaly("friends", (recorder,), evidence, **facts)
+
+
+def detect_shared_device(
+    lines: Iterable[CreditRow], limits: Thresholds, zone: tzinfo
+) -> Iterator[Anomaly]:
+    """Flag devices that checked in many volunteers on one local day."""
+
+    def key(line: CreditRow) -> tuple[str, str] | None:
+        return (line.device, local_day(line.check_in_at, zone).isoformat()) if line.device else None
+
+    for (device, day), group in group_by(lines, key).items():
+        if (people_count := len(distinct_volunteers(group))) >= limits.device_people:
+            yield build_anomaly("shared_device", (device, day), group, day=day, people=people_count)
+
+
+def detect_impossible_travel(lines: Iterable[CreditRow], limits: Thresholds) -> Iterator[Anomaly]:
+    """Flag volunteers who would have had to travel implausibly fast.
+
+    Automatic check-outs are skipped, because the volunteer may have left much earlier.
+    """
+    located = (line for line in lines if line.place and line.minutes > 0)
+    for volunteer_id, own_lines in group_by(located, lambda line: line.volunteer_id).items():
+        ordered = sorted(own_lines, key=lambda line: (line.check_in_at, line.journal_id))
+        for first, second in pairwise(ordered):
+            if first.place is None or second.place is None or first.checked_out_by == "system":
+                continue
+            metres = metres_between(first.place, second.place)
+            seconds = (second.check_in_at - first.check_out_at).total_seconds()
+            reach = limits.apart_speed / 3.6 * max(0.0, seconds)
+            if metres >= limits.apart_metres and metres > reach:
+                facts = {"metres": round(metres), "between": max(0, int(seconds // 60))}
+                about = (volunteer_id, first.attendance_id, second.attendance_id)
+                yield build_anomaly("too_far_apart", about, [first, second], **facts)
+
+
+def metres_between(first: Location, second: Location) -> float:
+    """Return the ground distance by the haversine formula (error below 0.6 %)."""
+    up = radians(second.latitude - first.latitude) / 2
+    along = radians(second.longitude - first.longitude) / 2
+    both = cos(radians(first.latitude)) * cos(radians(second.latitude))
+    share = sin(up) ** 2 + both * sin(along) ** 2
+    return 2 * _EARTH_RADIUS_METRES * asin(min(1.0, sqrt(share)))
+
+
+def detect_outside_radius(lines: Iterable[CreditRow], limits: Thresholds) -> Iterator[Anomaly]:
+    """Flag activities and volunteers with many check-ins from outside the radius.
+
+    Such check-ins are accepted only because the phone reported low location accuracy.
+    """
+    outside = [line for line in lines if _is_outside(line)]
+    for activity_id, group in group_by(outside, lambda line: line.activity_id).items():
+        if len(group) >= limits.outside_times:
+            facts = {**_summarise(group), "title": group[0].activity_title}
+            yield build_anomaly("outside_place", ("activity", activity_id), group, **facts)
+    for volunteer_id, group in group_by(outside, lambda line: line.volunteer_id).items():
+        if len(group) >= limits.outside_times:
+            yield build_anomaly(
+                "often_outside", ("person", volunteer_id), group, **_summarise(group)
+            )
+
+
+def _is_outside(line: CreditRow) -> bool:
+    radius = line.place.radius if line.place else None
+    return line.distance is not None and radius is not None and line.distance > radius
+
+
+def _summarise(lines: list[CreditRow]) -> dict[str, int]:
+    return {"times": len(lines), "metres": max(line.distance or 0 for line in lines)}

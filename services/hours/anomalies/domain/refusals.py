@@ -1,0 +1,32 @@
+"""Domain errors for reviewing anomalies (findings)."""
+
+from shared.refusal import Conflict, Forbidden, Invalid, NotFound
+
+
+class NoSuchFinding(NotFound):
+    """Raised when there is no finding of that id."""
+
+    zh = "未找到该异常线索。"
+    en = "Anomaly not found."
+
+
+class FindingSettled(Conflict):
+    """Raised when the finding has already been dismissed or has led to frozen wallets."""
+
+    zh = "该异常线索已有处理结果。"
+    en = "This anomaly has already been resolved."
+
+
+class ReviewerInvolved(Forbidden):
+    """Raised when the caller reviews a finding about their own hours or hours they recorded."""
+
+    problem_type = "concerned-herself"
+    zh = "该异常线索与您有关，请由另一位管理员处理。"
+    en = "This anomaly involves you or hours you recorded. Ask another coordinator to review it."
+
+
+class NotInFinding(Invalid):
+    """Raised when freezing the wallet of a volunteer whom the finding does not name."""
+
+    zh = "该异常线索不涉及此人。"
+    en = "This anomaly does not involve that person."

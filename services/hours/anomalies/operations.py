@@ -1,0 +1,90 @@
+"""Scan recent credits for anomalies and store each as a finding for coordinators to review.
+
+The worker runs a requested scan within a minute.
+"""
+
+from collections.abc import Iterable
+from datetime import datetime, timedelta
+
+from services.hours.anomalies.domain.detectors import Thresholds, run_detectors
+from services.hours.anomalies.domain.evidence import Anomaly, local_day
+from services.hours.context import Context
+from services.hours.store import Store
+from shared.ids import id_from
+from shared.storage.mongo import Document
+from shared.storage.repeats import is_retry
+
+REOPEN_FACTOR = 2
+"""A resolved finding is raised again when its evidence grows by this factor."""
+
+
+def detect(*, context: Context, limits: Thresholds) -> int:
+    """Scan once per local day and on request; return the number of new findings.
+
+    Finding ids are deterministic, so interrupted or concurrent scans create no duplicates.
+    """
+    now, last = context.clock(), context.store.findings.scan_state()
+    day = local_day(now, context.zone).isoformat()
+    requested_at, scanned_at = last.get("asked_at"), last.get("at")
+    if last.get("day") == day and not (requested_at and scanned_at and requested_at >= scanned_at):
+        return 0
+    since = now - timedelta(days=limits.days)
+    lines = context.store.detector_queries.since(since, context.store.traces.since(since))
+    attended, objected = (
+        context.store.detector_queries.attended(lines),
+        context.store.detector_queries.objected(lines),
+    )
+    anomalies = run_detectors(lines, limits, context.zone, attended=attended, objected=objected)
+    new = _save_findings(anomalies, now, context.store)
+    context.store.findings.record_scan(day, now)
+    return new
+
+
+def _save_findings(anomalies: Iterable[Anomaly], now: datetime, store: Store) -> int:
+    bases = {id_from("finding", anomaly.kind, *anomaly.about): anomaly for anomaly in anomalies}
+    latest = store.findings.latest_by_base(bases) if bases else {}
+    new: list[Document] = []
+    grown: list[Document] = []
+    for base, anomaly in bases.items():
+        previous = latest.get(base)
+        if previous is None:
+            new.append(_build_finding(base, base, anomaly, now))
+        elif previous["status"] == "open":
+            if anomaly.size > previous["size"]:
+                grown.append(_build_finding(previous["_id"], base, anomaly, now))
+        elif anomaly.size >= REOPEN_FACTOR * previous["size"]:
+            reopened = _build_finding(id_from(base, previous["_id"]), base, anomaly, now)
+            new.append({**reopened, "again_after": previous["_id"]})
+    store.findings.save(new, grown)
+    return len(new)
+
+
+def _build_finding(key: str, base: str, anomaly: Anomaly, now: datetime) -> Document:
+    return {
+        "_id": key,
+        "base": base,
+        "again_after": None,
+        "kind": anomaly.kind,
+        "facts": anomaly.facts,
+        "organisation_id": anomaly.organisation_path.strip("/").rpartition("/")[2] or None,
+        "organisation_path": anomaly.organisation_path,
+        "people": list(anomaly.people),
+        "recorders": list(anomaly.recorders),
+        "evidence": list(anomaly.evidence),
+        "size": anomaly.size,
+        "latest": anomaly.latest,
+        "found_at": now,
+        "status": "open",
+        "decision": None,
+    }
+
+
+def request_scan(*, context: Context) -> datetime:
+    """Record the request and return its time. Concurrent requests share one scan."""
+    scan_state = context.store.findings.scan_state()
+    if is_retry(scan_state):
+        requested_at: datetime = scan_state["asked_at"]
+        return requested_at
+    now = context.clock()
+    context.store.findings.request_scan(now)
+    return now

@@ -1,0 +1,126 @@
+"""Office pages to review anomalies (possible fraud) and their evidence."""
+
+from functools import partial
+from typing import Any
+
+from flask import Response
+
+from services.hours.anomalies.api import FindingArgs
+from services.hours.anomalies.cases import FINDINGS
+from services.hours.anomalies.domain.refusals import ReviewerInvolved
+from services.hours.anomalies.operations import request_scan
+from services.hours.anomalies.store import FindingFilter
+from services.hours.anomalies.views import findings_in_scope, read_finding
+from services.hours.page_helpers.pages.office import STATES, OfficeContext, redirect_to_next
+from shared.auth import Identity
+from shared.cases import CaseRepository
+from shared.cases.schemas import transition_schema
+from shared.pages import Both, Form, Pages, done, show, t
+from shared.pages.form_data import load_query
+from shared.web import allow, current
+from shared.web.problems import language
+
+ANOMALY_LABELS = {
+    "many_back_entries": Both("一次补录多人", "Many back-entries at once"),
+    "nobody_came": Both("无人签到，全部补录", "Nobody checked in"),
+    "at_night": Both("夜间服务", "Hours at night"),
+    "friends": Both("时长集中于少数人", "Hours concentrated on a few people"),
+    "shared_device": Both("一部手机多人签到", "One phone for many people"),
+    "too_far_apart": Both("两地相距过远", "Locations too far apart"),
+    "outside_place": Both("签到在活动范围之外", "Off-site check-ins"),
+    "often_outside": Both("同一人多次在范围之外", "Repeated off-site check-ins"),
+}
+
+HREF = "/office/findings"
+_STATES = ("open", "dismissed", "frozen")
+
+
+def pages(context: OfficeContext) -> Pages:
+    """Build the list and detail pages."""
+    routes = Pages("office_findings", __name__, url_prefix=HREF)
+
+    @routes.get("")
+    @allow("coordinator")
+    def list_anomalies() -> Response:
+        by, args = current(), load_query(FindingArgs())
+        query = FindingFilter((), args["kind"], args["status"] or "open")
+        list_args = (args["organisation_id"], query, args["cursor"], args["limit"])
+        page = findings_in_scope(*list_args, by=by, store=context.store)
+        return show(
+            "anomalies/findings.html",
+            title=t("异常线索", "Anomalies"),
+            form=Form({**args, "status": query.status}),
+            units=context.organisation_choices(by, "coordinator"),
+            kinds=list(ANOMALY_LABELS.items()),
+            words=STATES,
+            states=[(state, STATES[state]) for state in _STATES],
+            **page,
+        )
+
+    @routes.post("/look")
+    @allow("administrator")
+    def start_scan() -> Response:
+        """Ask the worker to scan for anomalies."""
+        request_scan(context=context)
+        message = ("已请求检查，一分钟内开始。", "The scan will start within a minute.")
+        return done(HREF, *message)
+
+    @routes.route("/<string:key>", methods=["GET", "POST"])
+    @allow("coordinator")
+    def review_anomaly(key: str) -> Response:
+        """Show an anomaly, and dismiss it or freeze the wallets involved."""
+        by = current()
+        finding = read_finding(key, by=by, context=context)
+        people = [(person["volunteer_id"], _person_label(person)) for person in finding["people"]]
+        initial = {"volunteer_ids": [volunteer_id for volunteer_id, _ in people]}
+        forms = {"dismiss": Form(name="dismiss"), "freeze": Form(initial, name="freeze")}
+        if _submit_decision(forms, key, context):
+            query = FindingFilter((), None, "open")
+            remaining = findings_in_scope(None, query, None, 2, by=by, store=context.store)["items"]
+            return redirect_to_next(remaining, href, HREF, Both("已处理。", "Decision saved."))
+        return show(
+            "anomalies/finding.html",
+            title=str(ANOMALY_LABELS[finding["kind"]]),
+            finding=finding,
+            status=max(form.status for form in forms.values()),
+            forms=forms,
+            people=people,
+            words=STATES,
+            denial_reason=_denial_reason(finding, by),
+            back=(HREF, t("异常线索", "Anomalies")),
+        )
+
+    return routes
+
+
+def href(row: Any) -> str:
+    """Return the URL of an anomaly's page."""
+    return f"{HREF}/{row['finding_id']}"
+
+
+def _submit_decision(forms: dict[str, Form], key: str, context: OfficeContext) -> bool:
+    return any(
+        form.sent and form.attempt(partial(_apply_decision, form, key, context))
+        for form in forms.values()
+    )
+
+
+def _apply_decision(form: Form, key: str, context: OfficeContext) -> Any:
+    values = form.load(transition_schema(FINDINGS, [FINDINGS.transition(form.name)]))
+    if form.name == "freeze" and not values["volunteer_ids"]:
+        # An empty list means "everyone" in the API, but here it means nothing was ticked.
+        form.wrong("volunteer_ids", t("请至少选择一人。", "Choose at least one person."))
+        return None
+    return CaseRepository(FINDINGS, context).apply(key, form.name, values, by=current())
+
+
+def _denial_reason(finding: Any, by: Identity) -> str | None:
+    """Return the reason the caller cannot resolve the anomaly, or None if they can."""
+    involved_ids = {
+        person["volunteer_id"] for person in (*finding["people"], *finding["recorders"])
+    }
+    return ReviewerInvolved().text(language()) if by.volunteer_id in involved_ids else None
+
+
+def _person_label(person: Any) -> str:
+    return " ".join(part for part in (person["name"], person["number"]) if part) or "?"

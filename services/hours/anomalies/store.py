@@ -1,0 +1,273 @@
+"""Findings, the state of the scan, and the credits and device data that the detectors read.
+
+findings
+_id              derived from the subject and, if raised again, the previous finding
+base             derived from the subject; ``again_after``: the previous finding, or None
+kind, facts      see anomalies/domain/explanations.py
+organisation_id, organisation_path   the lowest organisation that contains all the evidence
+people, recorders                    the volunteers, and staff who recorded or approved the hours
+evidence, size   the first journal ids, and their total number
+latest, found_at the latest check-in, and the time of detection
+status           open | dismissed | frozen
+decision         None | {by, number, reason, at, frozen: [volunteer ids]}
+commands         idempotency keys
+
+looks            _id "findings": day (local date of the last scan), at, asked_at, commands
+
+The ``traces`` collection: device data from check-ins, stored outside the ledger for 90 days.
+
+_id        the attendance id
+device     keyed hash of the device id, if the phone sent one
+distance   metres from the activity's location, for check-ins by location
+at         the check-in time
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import datetime
+from typing import NamedTuple
+
+from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
+from pymongo.client_session import ClientSession
+
+from services.hours.anomalies.domain.evidence import BACK_ENTRY, CreditRow, Location
+from services.hours.anomalies.domain.refusals import NoSuchFinding
+from services.hours.corrections.store import BACK_ENTRIES
+from services.hours.ledger.domain.journal_types import Journal
+from services.hours.ledger.domain.times import to_epoch_minute, volume_of
+from services.hours.ledger.store.journals import journal_collection
+from shared.storage.expiry import ExpiryIndex
+from shared.storage.mongo import Db, Document
+from shared.storage.repeats import push_command_id
+from shared.storage.writes import insert_new
+
+FINDINGS = "findings"
+_NEWEST_FIRST = [("found_at", DESCENDING), ("_id", DESCENDING)]
+FINDING_INDEXES = [
+    IndexModel([("base", ASCENDING), ("found_at", ASCENDING)], name="base"),
+    IndexModel([("organisation_path", ASCENDING), *_NEWEST_FIRST], name="organisation"),
+]
+_SCAN_STATE_KEY = {"_id": FINDINGS}
+
+TRACES = "traces"
+RETENTION_DAYS = 90
+TRACE_INDEXES = [
+    ExpiryIndex("at", RETENTION_DAYS * 24 * 3600, name="at"),
+]
+_BATCH_SIZE = 500
+
+
+class FindingFilter(NamedTuple):
+    """A filter on organisation subtrees (``paths``), kind and status."""
+
+    paths: Sequence[str]
+    kind: str | None = None
+    status: str | None = None
+
+
+class Findings:
+    """Repository of anomalies. Each method is one round trip."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database[FINDINGS]
+        self._scan_state = database["looks"]
+
+    def latest_by_base(self, bases: Iterable[str]) -> dict[str, Document]:
+        """Return the latest finding for each base id."""
+        rows = self._rows.find({"base": {"$in": list(bases)}}).sort("found_at", ASCENDING)
+        return {row["base"]: row for row in rows}
+
+    def save(self, new: Sequence[Document], grown: Sequence[Document]) -> None:
+        """Insert new findings and update open ones that have more evidence."""
+        writes = [UpdateOne({"_id": row["_id"]}, {"$setOnInsert": row}, upsert=True) for row in new]
+        fields = (
+            "organisation_id",
+            "organisation_path",
+            "people",
+            "recorders",
+            "evidence",
+            "size",
+            "latest",
+            "facts",
+        )
+        writes += [
+            UpdateOne(
+                {"_id": row["_id"], "status": "open"},
+                {"$set": {name: row[name] for name in fields}},
+            )
+            for row in grown
+        ]
+        if writes:
+            self._rows.bulk_write(writes, ordered=False)
+
+    def get(self, key: str, session: ClientSession | None = None) -> Document:
+        """Return the finding. Raises NoSuchFinding."""
+        if row := self._rows.find_one({"_id": key}, session=session):
+            return row
+        raise NoSuchFinding
+
+    def list(
+        self, filters: FindingFilter, after: tuple[datetime, str] | None, limit: int
+    ) -> list[Document]:
+        """List matching findings, newest first, after the cursor ``after``."""
+        # "0" sorts right after "/", so the range is a prefix match on the path.
+        ranges = [{"organisation_path": {"$gte": p, "$lt": p[:-1] + "0"}} for p in filters.paths]
+        if not ranges:
+            return []
+        clauses: list[Document] = [{"$or": ranges}]
+        clauses += [
+            {name: value}
+            for name, value in (("kind", filters.kind), ("status", filters.status))
+            if value
+        ]
+        if after:
+            moment, key = after
+            earlier = [{"found_at": {"$lt": moment}}, {"found_at": moment, "_id": {"$lt": key}}]
+            clauses.append({"$or": earlier})
+        return list(self._rows.find({"$and": clauses}, limit=limit).sort(_NEWEST_FIRST))
+
+    def scan_state(self) -> Document:
+        """Return the times of the last scan and the last scan request."""
+        return self._scan_state.find_one(_SCAN_STATE_KEY) or {}
+
+    def record_scan(self, day: str, at: datetime) -> None:
+        """Record a scan that began at ``at``."""
+        self._scan_state.update_one(_SCAN_STATE_KEY, {"$set": {"day": day, "at": at}}, upsert=True)
+
+    def request_scan(self, at: datetime) -> None:
+        """Request a scan from the worker."""
+        writes: Document = {"$max": {"asked_at": at}}
+        if command_update := push_command_id():
+            writes["$push"] = command_update
+        self._scan_state.update_one(_SCAN_STATE_KEY, writes, upsert=True)
+
+
+class Traces:
+    """Repository of check-in device data. Each method is one round trip."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database[TRACES]
+
+    def save(self, traces: Iterable[Document]) -> None:
+        """Insert the traces, ignoring duplicates."""
+        insert_new(self._rows, list(traces))
+
+    def since(self, at: datetime) -> dict[str, Document]:
+        """Return the traces since ``at`` by attendance id."""
+        return {row["_id"]: row for row in self._rows.find({"at": {"$gte": at}})}
+
+
+_PROJECTION = dict.fromkeys(
+    (
+        "kind",
+        "reverses",
+        "volunteer_id",
+        "activity_id",
+        "activity_title",
+        "organisation_path",
+        "check_in_at",
+        "check_out_at",
+        "lines.minutes",
+        "checked_in_by",
+        "checked_out_by",
+        "recorded_by",
+        "evidence.approved_by",
+        "at",
+    ),
+    1,
+)
+
+
+class DetectorQueries:
+    """Read-only queries that feed the anomaly detectors."""
+
+    def __init__(self, database: Db) -> None:
+        self._journals = journal_collection(database)
+        self._back_entries = database[BACK_ENTRIES]
+        self._activities = database["activities"]
+        self._objections = database["objections"]
+
+    def since(self, at: datetime, traces: dict[str, Document]) -> list[CreditRow]:
+        """Return active credits checked in since ``at``, and back-entries approved since then.
+
+        ``traces`` holds each check-in's device and distance, by attendance id.
+        """
+        journals = {row["_id"]: row for row in self._recent_journals(at)}
+        journals |= {row["_id"]: row for row in self._back_entry_journals(at)}
+        reversed_ids = {row.get("reverses") for row in journals.values()}
+        rows = [
+            row
+            for key, row in journals.items()
+            if row["kind"] == "credit" and key not in reversed_ids and row["lines"][0]["minutes"]
+        ]
+        places = self._locations({row["activity_id"] for row in rows})
+        return [
+            _to_credit_row(row, traces.get(row["_id"].rpartition("-")[0], {}), places)
+            for row in rows
+        ]
+
+    def attended(self, lines: Iterable[CreditRow]) -> set[str]:
+        """Return the ids of back-entered activities that also had an on-site check-in."""
+        back_entries = [line for line in lines if line.checked_in_by == BACK_ENTRY]
+        if not back_entries:
+            return set()
+        query = {
+            "volume": {
+                "$in": list({volume_of(to_epoch_minute(line.check_in_at)) for line in back_entries})
+            },
+            "activity_id": {"$in": list({line.activity_id for line in back_entries})},
+            "checked_in_by": {"$ne": BACK_ENTRY},
+        }
+        return set(self._journals.distinct("activity_id", query))
+
+    def objected(self, lines: Iterable[CreditRow]) -> set[str]:
+        """Return the ids of back-entered activities whose hours someone has disputed."""
+        activity_ids = list(
+            {line.activity_id for line in lines if line.checked_in_by == BACK_ENTRY}
+        )
+        return set(self._objections.distinct("activity_id", {"activity_id": {"$in": activity_ids}}))
+
+    def _recent_journals(self, at: datetime) -> Iterator[Journal]:
+        query = {"volume": {"$gte": volume_of(to_epoch_minute(at))}, "check_in_at": {"$gte": at}}
+        return iter(self._journals.find(query, _PROJECTION, hint="volumes"))
+
+    def _back_entry_journals(self, at: datetime) -> Iterator[Journal]:
+        approved = {"decision.at": {"$gte": at}, "status": {"$in": ["approved", "accepted"]}}
+        keys = [row["_id"] for row in self._back_entries.find(approved, {"_id": 1})]
+        for first in range(0, len(keys), _BATCH_SIZE):
+            chains = [
+                {"_id": {"$gte": f"{key}-", "$lt": f"{key}."}}
+                for key in keys[first : first + _BATCH_SIZE]
+            ]
+            yield from self._journals.find({"$or": chains}, _PROJECTION)
+
+    def _locations(self, activity_ids: Iterable[str]) -> dict[str, Location]:
+        query = {"_id": {"$in": list(activity_ids)}, "place": {"$type": "object"}}
+        rows = self._activities.find(query, {"place": 1})
+        return {
+            row["_id"]: Location(
+                row["place"]["latitude"], row["place"]["longitude"], row["place"]["radius"]
+            )
+            for row in rows
+        }
+
+
+def _to_credit_row(row: Journal, trace: Document, places: dict[str, Location]) -> CreditRow:
+    evidence = row.get("evidence")
+    return CreditRow(
+        journal_id=row["_id"],
+        volunteer_id=row["volunteer_id"],
+        activity_id=row["activity_id"],
+        activity_title=row["activity_title"],
+        organisation_path=row["organisation_path"],
+        check_in_at=row["check_in_at"],
+        check_out_at=row["check_out_at"],
+        minutes=row["lines"][0]["minutes"],
+        checked_in_by=row["checked_in_by"],
+        checked_out_by=row["checked_out_by"],
+        recorded_by=row["recorded_by"],
+        approved_by=evidence["approved_by"] if evidence else None,
+        at=row["at"],
+        device=trace.get("device"),
+        distance=trace.get("distance"),
+        place=places.get(row["activity_id"]),
+    )

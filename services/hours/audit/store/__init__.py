@@ -1,0 +1,1 @@
+"""Seals, whole-ledger scans, reconciliation and repairs."""

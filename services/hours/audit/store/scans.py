@@ -1,0 +1,54 @@
+"""Scan a whole ledger and read its chain heads, for verification and repair."""
+
+from collections.abc import Iterator
+
+import bson
+from bson.codec_options import CodecOptions
+from bson.raw_bson import RawBSONDocument
+from pymongo import ASCENDING
+from pymongo.client_session import ClientSession
+
+from services.hours.ledger.domain.blocks import BLOCK, Head, journal_digest
+from services.hours.ledger.store.chains import HEAD_PREFIX, Ledger
+from shared.storage.mongo import Db, Document
+
+_BATCH_SIZE = 5_000
+_RAW: CodecOptions[RawBSONDocument] = CodecOptions(document_class=RawBSONDocument, tz_aware=True)
+_DECODED: CodecOptions[Document] = CodecOptions(tz_aware=True)
+
+
+def scan_ledger(
+    database: Db, book: Ledger, session: ClientSession | None = None
+) -> Iterator[tuple[Document, bytes | None]]:
+    """Yield (journal, digest) and (block, None) in the order they were written."""
+    rows = database[book.journals].with_options(codec_options=_RAW)
+    cursor = rows.find({}, session=session, batch_size=_BATCH_SIZE, hint=[("$natural", 1)])
+    for row in cursor:
+        stored = bytes(row.raw)
+        entry = bson.decode(stored, _DECODED)
+        yield entry, None if entry.get("kind") == BLOCK else journal_digest(stored)
+
+
+def last_blocks(
+    database: Db, book: Ledger, session: ClientSession | None = None
+) -> dict[str, Head]:
+    """Return the last block of each of the ledger's chains, by chain name."""
+    pipeline: list[Document] = [
+        {"$match": {"_id": {"$gte": "page:", "$lt": "page;"}, "kind": BLOCK}},
+        {"$sort": {"_id": ASCENDING}},
+        {"$project": {"chain": 1, "number": 1, "digest": 1}},
+        {"$group": {"_id": "$chain", "last": {"$last": "$$ROOT"}}},
+    ]
+    rows = database[book.journals].aggregate(pipeline, session=session)
+    return {row["_id"]: Head(row["last"]["number"], row["last"]["digest"]) for row in rows}
+
+
+def heads(database: Db, book: Ledger, session: ClientSession | None = None) -> dict[str, Head]:
+    """Return the stored head of each of the ledger's chains, by chain name."""
+    rows = database[book.accounts].find(
+        {"_id": {"$gte": HEAD_PREFIX, "$lt": HEAD_PREFIX[:-1] + ";"}}, session=session
+    )
+    return {
+        row["_id"].removeprefix(HEAD_PREFIX): Head(row.get("number", 0), row.get("digest", b""))
+        for row in rows
+    }

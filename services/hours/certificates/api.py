@@ -1,0 +1,304 @@
+"""API routes and schemas to issue, download, verify and revoke certificates.
+
+Minutes are integers; dates are local.
+"""
+
+from flask import Response
+from flask_smorest import Blueprint
+from marshmallow import Schema, fields, validate
+
+from services.hours.certificates.domain.certificate import CertificateRequest
+from services.hours.certificates.operations.issuers import set_signatories
+from services.hours.certificates.operations.issuing import issue_certificates
+from services.hours.certificates.operations.revocation import revoke_certificate
+from services.hours.certificates.operations.verification import check_certificate, prepare_download
+from services.hours.certificates.views.listing import list_own_certificates, summarise_certificate
+from services.hours.certificates.views.rendering import render_certificate
+from services.hours.certificates.views.signatures import get_public_key
+from services.hours.context import Context
+from services.hours.earlier_hours.api import ImportedHours
+from shared.json_types import JsonDict
+from shared.web import allow, current, sends
+from shared.web.caller import client_network
+from shared.web.revisions import Tagged, etag, if_match
+from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose
+
+
+class CertificateBody(Input):
+    """A certificate request for an inclusive period of up to ten years. Omit ``activity_ids`` to
+    include all activities. With imported hours, the period may be longer, and an import's id
+    selects them.
+    """
+
+    first = fields.Date(required=True, data_key="from")
+    last = fields.Date(required=True, data_key="to")
+    language = fields.String(load_default="zh", validate=validate.OneOf(("zh", "en")))
+    activity_ids = fields.List(
+        Id(), load_default=None, allow_none=True, validate=validate.Length(min=1, max=500)
+    )
+    organisation_id = Id(load_default=None, allow_none=True)
+    show_sex = fields.Boolean(load_default=True, truthy={True}, falsy={False})
+
+
+class CertificatesArgs(CursorArgs):
+    """Pagination of the caller's certificates."""
+
+
+class CheckArgs(Input):
+    """Verification parameters. ``c`` is the code printed on the certificate."""
+
+    code = fields.String(required=True, data_key="c", validate=validate.Length(min=1, max=64))
+
+
+class RevokeBody(Input):
+    """The reason for revoking a certificate, shown to the volunteer."""
+
+    reason = Prose(required=True, min=2, max=500)
+
+
+class IssuerBody(Input):
+    """An organisation's signatories (民发〔2015〕149号). ``name`` is the name on its official seal,
+    if different.
+    """
+
+    name = Prose(load_default=None, allow_none=True, min=2, max=100)
+    responsible = Prose(required=True, min=1, max=60)
+    handler = Prose(required=True, min=1, max=60)
+    contact = Prose(required=True, min=3, max=200)
+
+
+class IssuerAnswer(Schema):
+    """An organisation's saved signatories and contact details."""
+
+    organisation_id = fields.String(attribute="_id")
+    name = fields.String(allow_none=True)
+    responsible = fields.String()
+    handler = fields.String()
+    contact = fields.String()
+    by = fields.String()
+    at = Instant()
+
+
+class Signatories(Schema):
+    """The issuer's name, responsible person, handling officer and contact, as printed."""
+
+    name = fields.String()
+    responsible = fields.String()
+    handler = fields.String()
+    contact = fields.String()
+
+
+class CertificateAnswer(Schema):
+    """A certificate summary. ``since`` is when it was superseded or revoked."""
+
+    number = fields.String()
+    state = fields.String(metadata={"description": "stands (valid), superseded or revoked"})
+    since = Instant(allow_none=True)
+    reason = fields.String(allow_none=True)
+    code = fields.String()
+    check_url = fields.String(
+        metadata={"description": ("Anyone with this URL can view the certificate.")}
+    )
+    language = fields.String()
+    first = fields.String(data_key="from", attribute="from")
+    last = fields.String(data_key="to", attribute="to")
+    issued_on = fields.String()
+    at = Instant()
+    issuer_id = fields.String()
+    issuer = fields.Nested(Signatories())
+    minutes = fields.Integer()
+    back_minutes = fields.Integer(metadata={"description": "Minutes that are back-entries."})
+    imported_minutes = fields.Integer(metadata={"description": "The imported part, if any."})
+    left_out = fields.Integer(metadata={"description": "Entries omitted because of an objection."})
+    key_id = fields.String()
+
+
+class CertificatesMade(Schema):
+    """The certificates issued, one per certifying organisation."""
+
+    items = fields.List(fields.Nested(CertificateAnswer()))
+
+
+class CertificatesAnswer(CertificatesMade):
+    """A page of certificates."""
+
+    next_cursor = fields.String(allow_none=True)
+
+
+class Person(Schema):
+    """The certificate's holder."""
+
+    name = fields.String()
+    sex = fields.String(allow_none=True)
+    number = fields.String()
+
+
+class Service(Schema):
+    """A service entry. ``spans`` lists the credited intervals as [[start, end], …]."""
+
+    date = fields.String()
+    spans = fields.List(fields.List(Instant()))
+    title = fields.String()
+    role = fields.String()
+    place = fields.String(allow_none=True)
+    in_charge = fields.String(allow_none=True)
+    unit = fields.String()
+    minutes = fields.Integer()
+    back_entry = fields.Boolean()
+    in_notice = fields.Boolean(metadata={"description": "Still on public notice when issued."})
+
+
+class PrintedFacts(Schema):
+    """The details printed on a certificate, with no other personal data."""
+
+    number = fields.String(attribute="_id")
+    language = fields.String()
+    first = fields.String(data_key="from", attribute="from")
+    last = fields.String(data_key="to", attribute="to")
+    issued_on = fields.String()
+    person = fields.Nested(Person())
+    issuer = fields.Nested(Signatories())
+    services = fields.List(fields.Nested(Service()))
+    minutes = fields.Integer()
+    back_minutes = fields.Integer()
+    imported_minutes = fields.Integer(metadata={"description": "The imported part, if any."})
+    imported = fields.List(fields.Nested(ImportedHours()))
+    left_out = fields.Integer()
+    key_id = fields.String()
+
+
+class CheckAnswer(Schema):
+    """The result of verifying a certificate."""
+
+    state = fields.String(
+        metadata={"description": ("stands (valid), superseded, revoked or unknown")}
+    )
+    since = Instant(allow_none=True)
+    certificate = fields.Nested(PrintedFacts(), allow_none=True)
+
+
+class KeyAnswer(Schema):
+    """An organisation's public signing key."""
+
+    key_id = fields.String()
+    organisation_id = fields.String()
+    name = fields.String(allow_none=True)
+    pem = fields.String(metadata={"description": "The public key, for offline verification."})
+
+
+def blueprint(context: Context) -> Blueprint:
+    """Build the routes under /api/v1/certificates."""
+    routes = Blueprint(
+        "certificates", __name__, url_prefix="/api/v1/certificates", description="Certificates"
+    )
+    _add_holder_routes(routes, context)
+    _add_pdf_route(routes, context)
+    _add_verification_routes(routes, context)
+    _add_office_routes(routes, context)
+    return routes
+
+
+def _add_holder_routes(routes: Blueprint, context: Context) -> None:
+    @routes.post("")
+    @allow("volunteer")
+    @routes.arguments(CertificateBody())
+    @routes.response(201, CertificatesMade())
+    def post_certificates(body: JsonDict) -> JsonDict:
+        """Issue your certificates for a period, one per organisation."""
+        activity_ids = body["activity_ids"]
+        certificate_request = CertificateRequest(
+            **{**body, "activity_ids": frozenset(activity_ids) if activity_ids else None}
+        )
+        certificates = issue_certificates(certificate_request, by=current(), context=context)
+        return {
+            "items": [
+                summarise_certificate(certificate, context.url) for certificate in certificates
+            ]
+        }
+
+    @routes.get("")
+    @allow("volunteer")
+    @routes.arguments(CertificatesArgs(), location="query")
+    @routes.response(200, CertificatesAnswer())
+    def get_my_certificates(args: JsonDict) -> JsonDict:
+        """List your certificates, newest first."""
+        volunteer_id = current().volunteer_id
+        return list_own_certificates(volunteer_id, args["cursor"], args["limit"], context=context)
+
+
+def _add_pdf_route(routes: Blueprint, context: Context) -> None:
+    @routes.get("/<string:number>.pdf")
+    @allow("volunteer")
+    @sends(routes, "application/pdf")
+    def get_certificate_pdf(number: str) -> Response:
+        """Download your valid certificate as a PDF."""
+        certificate, signer = prepare_download(number, by=current(), context=context)
+        pdf = render_certificate(certificate, signer, context=context)
+        response = Response(pdf, mimetype="application/pdf")
+        response.headers["Content-Disposition"] = f'inline; filename="certificate-{number}.pdf"'
+        return response
+
+
+def _add_verification_routes(routes: Blueprint, context: Context) -> None:
+    @routes.get("/<string:number>/check")
+    @allow("public")
+    @routes.arguments(CheckArgs(), location="query")
+    @routes.response(200, CheckAnswer())
+    def get_verification(args: JsonDict, number: str) -> JsonDict:
+        """Verify a certificate by its number and code."""
+        address = client_network()
+        return check_certificate(number, args["code"], address=address, context=context)
+
+    @routes.get("/keys/<string:key_id>")
+    @allow("public")
+    @routes.response(200, KeyAnswer())
+    def get_key(key_id: str) -> JsonDict:
+        """Get an organisation's current or retired public key."""
+        return get_public_key(key_id, store=context.store)
+
+    @routes.get("/keys/<string:key_id>.pem")
+    @allow("public")
+    @sends(routes, "application/x-pem-file")
+    def get_key_file(key_id: str) -> Response:
+        """Download a public key for `kindhours certificate check --key`."""
+        return Response(
+            get_public_key(key_id, store=context.store)["pem"], mimetype="application/x-pem-file"
+        )
+
+
+def _add_office_routes(routes: Blueprint, context: Context) -> None:
+    @routes.post("/<string:number>/revoke")
+    @allow("coordinator")
+    @routes.arguments(RevokeBody())
+    @routes.response(200, CertificateAnswer())
+    def post_revocation(body: JsonDict, number: str) -> JsonDict:
+        """Revoke a certificate. Its hours are unaffected."""
+        revoked = revoke_certificate(number, body["reason"], by=current(), context=context)
+        return {**summarise_certificate(revoked, context.url), "code": "", "check_url": ""}
+
+    def load_issuer(organisation_id: str) -> JsonDict:
+        organisation = context.store.copies.known_organisation(organisation_id)
+        current().must_reach("coordinator", organisation["path"])
+        issuer = context.store.certificates.issuers.nearest([organisation_id])
+        return issuer or {"_id": organisation_id}
+
+    @routes.get("/issuers/<string:organisation_id>")
+    @allow("coordinator")
+    @routes.response(200, IssuerAnswer())
+    def get_issuer(organisation_id: str) -> Tagged:
+        """Get an organisation's own signatories; only its id if it has named none."""
+        issuer = load_issuer(organisation_id)
+        return issuer, etag(issuer)
+
+    @routes.put("/issuers/<string:organisation_id>")
+    @allow("coordinator")
+    @routes.arguments(IssuerBody())
+    @routes.response(200, IssuerAnswer())
+    @if_match(load_issuer)
+    def put_issuer(body: JsonDict, organisation_id: str) -> Tagged:
+        """Set an organisation's signatories.
+
+        Sub-organisations without their own signatories inherit them.
+        """
+        issuer = set_signatories(organisation_id, body, by=current(), context=context)
+        return issuer, etag(issuer)

@@ -1,0 +1,1 @@
+"""A certificate's content, number, signed text and labels."""

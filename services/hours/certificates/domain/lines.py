@@ -1,0 +1,164 @@
+"""Build a certificate's lines: one per shift attended, and those of the imported hours it covers.
+
+A stored line:
+
+    journals     ids of its credits, at most one per attendance
+    turnout      key of the shift and day; checked-in and back-entered time are separate lines
+    date         local date of the shift, "2026-05-03"
+    spans        [[start, end], …] the credited time intervals; none for a visit to a family
+    title, role  the activity and the volunteer's role (order 67, article 7: name and content)
+    place, in_charge     address and name of the person in charge; None if unknown
+    organisation_id, unit   id and name of the organisation that recorded it
+    minutes      credited minutes; 0 if the volunteer attended but no time counted
+    back_entry   whether it was back-entered with proof instead of recorded by check-in
+    in_notice    whether it was still on public notice, and open to objection, when certified
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date, datetime, tzinfo
+from typing import Any, NamedTuple, TypedDict
+
+from services.hours.certificates.domain.labels import LABELS, format_duration
+from services.hours.certificates.domain.period import DateRange
+from services.hours.ledger.domain.imported import ImportedJournal, imported_minutes, lies_within
+from services.hours.ledger.domain.journal_types import Journal
+from services.hours.ledger.domain.journals import minutes_of
+from services.hours.ledger.domain.times import to_local_time
+from services.hours.ledger.domain.visits import is_visit
+
+ServiceLine = dict[str, Any]
+BACK_ENTRY = "back_entry"
+
+
+class ActivityDetails(NamedTuple):
+    """The activity details that journals do not store."""
+
+    address: str | None
+    in_charge: str | None
+
+
+NO_DETAILS = ActivityDetails(None, None)
+
+
+def active_credits(journals: Iterable[Journal], days: DateRange, zone: tzinfo) -> list[Journal]:
+    """Return the credits in the date range that are neither reversed nor void."""
+    all_journals = list(journals)
+    reversed_ids = {
+        journal["reverses"] for journal in all_journals if journal["kind"] == "reversal"
+    }
+    return [
+        journal
+        for journal in all_journals
+        if journal["kind"] == "credit"
+        and journal["_id"] not in reversed_ids
+        and not journal["void"]
+        and days.first <= _local_date(journal, zone) <= days.last
+    ]
+
+
+def count_attendances(lines: Sequence[ServiceLine]) -> int:
+    """Count the attendances (人次) in these lines, as the volunteer's account does."""
+    return len({line.get("turnout", place) for place, line in enumerate(lines)})
+
+
+def build_service_lines(
+    credits_: Iterable[Journal],
+    places: Mapping[str, ActivityDetails],
+    units: Mapping[str, str],
+    zone: tzinfo,
+) -> list[ServiceLine]:
+    """Return one line per shift attended, in time order, merging repeated check-ins.
+
+    ``places`` is keyed by activity id; ``units`` maps organisation ids to names.
+    """
+    lines: dict[tuple[Any, ...], ServiceLine] = {}
+    for journal in sorted(credits_, key=_sort_key):
+        is_back_entry = journal["checked_in_by"] == BACK_ENTRY
+        line = lines.get(key := (journal["shift_id"], journal["day"], is_back_entry))
+        if line is None:
+            line = lines[key] = _new_line(journal, is_back_entry, places, units, zone)
+        line["journals"].append(journal["_id"])
+        if not is_visit(journal):
+            line["spans"].append([journal["window"]["start"], journal["window"]["end"]])
+        line["minutes"] += minutes_of(journal)
+    return list(lines.values())
+
+
+def _new_line(
+    credit: Journal,
+    is_back_entry: bool,
+    places: Mapping[str, ActivityDetails],
+    units: Mapping[str, str],
+    zone: tzinfo,
+) -> ServiceLine:
+    place = places.get(credit["activity_id"], NO_DETAILS)
+    return {
+        "journals": [],
+        "turnout": f"{credit['shift_id']} {credit['day']}",
+        "date": _local_date(credit, zone).isoformat(),
+        "spans": [],
+        "title": credit["activity_title"],
+        "role": credit["role"],
+        "place": place.address,
+        "in_charge": place.in_charge,
+        "organisation_id": credit["organisation_id"],
+        "unit": units.get(credit["organisation_id"], ""),
+        "minutes": 0,
+        "back_entry": is_back_entry,
+        "in_notice": False,
+    }
+
+
+def _local_date(credit: Journal, zone: tzinfo) -> date:
+    return to_local_time(credit["day"], zone)[0]
+
+
+def _sort_key(credit: Journal) -> tuple[datetime, str]:
+    return credit["window"]["start"], credit["_id"]
+
+
+class ImportedLine(TypedDict):
+    """A certificate's table row for one imported ledger entry."""
+
+    journal_id: str
+    date: str | None
+    title: str | None
+    source: str
+    honorary: bool
+    minutes: int
+
+
+def certifiable_imports(
+    active: Iterable[ImportedJournal], days: DateRange, zone: tzinfo
+) -> list[ImportedJournal]:
+    """Return the imported entries whose whole day, month or year is in the range.
+
+    Undated hours were served at some time before their import. They are included if the range
+    starts before the year of the import and includes the day of the import.
+    """
+
+    def is_covered(credit: ImportedJournal) -> bool:
+        imported_on = credit["imported_at"].astimezone(zone).date()
+        if credit["date"]:
+            return lies_within(credit["date"], days.first, days.last, imported_on)
+        return days.first.year < imported_on.year and imported_on <= days.last
+
+    return list(filter(is_covered, active))
+
+
+def build_imported_line(journal: ImportedJournal) -> ImportedLine:
+    return {
+        "journal_id": journal["_id"],
+        "date": journal["date"],
+        "title": journal["title"],
+        "source": journal["source"],
+        "honorary": journal["honorary"],
+        "minutes": imported_minutes(journal),
+    }
+
+
+def undated_note(certificate: Mapping[str, Any], language: str) -> str:
+    """Return the sentence that qualifies a certificate's undated hours, or ""."""
+    minutes = sum(line["minutes"] for line in certificate.get("imported", ()) if not line["date"])
+    note = LABELS[language]["undated_note"].format(undated=format_duration(minutes, language))
+    return note if minutes else ""

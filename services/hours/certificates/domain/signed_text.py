@@ -1,0 +1,101 @@
+"""Build and parse the signed text in a certificate's second QR code, for offline verification.
+
+The text is human-readable. Its last line holds the key id and the signature:
+
+    志愿服务记录证明
+    编号：20261121-7K3M9Q2XAB
+    …
+    Ed25519 3f2a9c0d1e4b5a67 <86 characters>
+
+The signature covers every byte before it.
+"""
+
+import base64
+import binascii
+import re
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+from services.hours.certificates.domain.lines import count_attendances
+
+_SIGNED = re.compile(r"(.+\nEd25519 ([0-9a-f]{16}) )([A-Za-z0-9_-]{86})", re.DOTALL)
+_TITLES = {"zh": "志愿服务记录证明", "en": "Certificate of volunteer service"}
+_IMPORTED = {"zh": "，导入 {} 分钟", "en": ", imported: {} min"}
+_ROWS = {
+    "zh": (
+        "编号：{_id}",
+        "志愿者：{name}，{number}",
+        "期间：{from} 至 {to}",
+        "服务时间：{minutes} 分钟，{services} 次",
+        "其中签到 {checked_in} 分钟，补录 {back} 分钟{imported}",
+        "出具单位：{issuer}",
+        "出具日期：{issued_on}",
+    ),
+    "en": (
+        "Number: {_id}",
+        "Volunteer: {name}, {number}",
+        "Period: {from} to {to}",
+        "Service time: {minutes} min, times served: {services}",
+        "Checked in: {checked_in} min, back-entered: {back} min{imported}",
+        "Issued by: {issuer}",
+        "Date: {issued_on}",
+    ),
+}
+
+
+class SignedText(NamedTuple):
+    """The parts of a signed text."""
+
+    message: bytes
+    key_id: str
+    signature: bytes
+
+
+class NotSigned(ValueError):
+    """Raised when a text is not a complete signed certificate text."""
+
+
+def text_to_sign(certificate: Mapping[str, Any], key_id: str) -> str:
+    """Return the text to sign: eight lines of content and the prefix of the signature line."""
+    back_minutes, imported = certificate["back_minutes"], certificate.get("imported_minutes", 0)
+    values = {
+        **{key: certificate[key] for key in ("_id", "from", "to", "issued_on", "minutes")},
+        "name": _on_one_line(certificate["person"]["name"]),
+        "number": certificate["person"]["number"],
+        "services": count_attendances(certificate["services"]),
+        "checked_in": certificate["minutes"] - back_minutes - imported,
+        "imported": _IMPORTED[certificate["language"]].format(imported) if imported else "",
+        "back": back_minutes,
+        "issuer": _on_one_line(certificate["issuer"]["name"]),
+    }
+    language = certificate["language"]
+    rows = [_TITLES[language], *(row.format_map(values) for row in _ROWS[language])]
+    return "\n".join([*rows, f"Ed25519 {key_id} "])
+
+
+def encode_signature(signature: bytes) -> str:
+    """Encode a signature as URL-safe base64 without padding."""
+    return base64.urlsafe_b64encode(signature).decode().rstrip("=")
+
+
+def decode_signature(encoded: str) -> bytes:
+    """Decode a signature. Raises NotSigned unless the encoding is canonical."""
+    try:
+        signature = base64.urlsafe_b64decode(encoded + "=" * (-len(encoded) % 4))
+    except (ValueError, binascii.Error):
+        raise NotSigned("the signature cannot be read") from None
+    if encode_signature(signature) != encoded:
+        raise NotSigned("the signature cannot be read")
+    return signature
+
+
+def parse_signed_text(text: str) -> SignedText:
+    """Split a signed text into message, key id and signature. Raises NotSigned."""
+    match = _SIGNED.fullmatch(text)
+    if match is None:
+        raise NotSigned("this is not a certificate text, or it is incomplete")
+    return SignedText(match[1].encode(), match[2], decode_signature(match[3]))
+
+
+def _on_one_line(text: str) -> str:
+    return " ".join(text.split())

@@ -1,0 +1,87 @@
+"""Find the certifying organisation (民发〔2015〕149号), set its signatories and re-encrypt keys."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from services.hours.certificates.domain.certificate import Issuer
+from services.hours.certificates.domain.refusals import IssuerNotReplicated, IssuerUnprepared
+from services.hours.context import Context
+from services.hours.replicas.domain import NoSuchOrganisation
+from services.hours.store import Store
+from shared.auth import Identity
+from shared.storage.mongo import Document
+from shared.storage.repeats import command_id_field, is_retry
+
+
+def find_issuer(organisation_id: str, volunteer_id: str, *, store: Store) -> Document:
+    """Return the organisation that holds the record after any transfers and mergers.
+
+    If it has closed, its nearest active ancestor certifies instead. Raises IssuerNotReplicated if
+    the organisation has not been replicated yet.
+    """
+    custodian_id = store.custody.custodian(volunteer_id, organisation_id)
+    recorder = store.copies.organisation(custodian_id)
+    if recorder is None:
+        raise IssuerNotReplicated
+    candidate_ids = ids_to_root(recorder["path"])
+    organisations = store.certificates.names.organisations(candidate_ids)
+    for candidate_id in candidate_ids:
+        if candidate_id in organisations and organisations[candidate_id]["status"] == "active":
+            return organisations[candidate_id]
+    return recorder
+
+
+def with_signatories(organisation: Document, *, store: Store) -> Issuer:
+    """Return the issuer with its own signatories, or else those of its nearest ancestor.
+
+    Raises IssuerUnprepared if none are set.
+    """
+    profile = store.certificates.issuers.nearest(ids_to_root(organisation["path"]))
+    if profile is None:
+        raise IssuerUnprepared(name=organisation["name"])
+    own = profile["_id"] == organisation["_id"]
+    return Issuer(
+        organisation["_id"],
+        (own and profile["name"]) or organisation["name"],
+        profile["responsible"],
+        profile["handler"],
+        profile["contact"],
+    )
+
+
+def ids_to_root(path: str) -> list[str]:
+    """Return the ids in a path, nearest first: "/a/b/" gives b, a."""
+    return path.strip("/").split("/")[::-1]
+
+
+def set_signatories(
+    organisation_id: str, profile: Mapping[str, Any], *, by: Identity, context: Context
+) -> dict[str, Any]:
+    """Replace {name, responsible, handler, contact}; descendants without their own inherit it.
+
+    Raises NoSuchOrganisation, OutOfScope.
+    """
+    organisation = context.store.copies.organisation(organisation_id)
+    if organisation is None:
+        raise NoSuchOrganisation
+    by.must_reach("coordinator", organisation["path"])
+    existing = context.store.certificates.issuers.nearest([organisation_id])
+    if existing and is_retry(existing):
+        return existing
+    row = {
+        "_id": organisation_id,
+        **profile,
+        "by": by.volunteer_id,
+        "at": context.clock(),
+        **command_id_field(),
+    }
+    context.store.certificates.issuers.put(organisation_id, row)
+    return row
+
+
+def renew_signing_keys(*, store: Store) -> int:
+    """Return the number of keys re-encrypted; 0 means older master keys can be removed.
+
+    Safe to rerun. Raises KeyMissing if a required master key is not configured.
+    """
+    return store.keys.reencrypt() + store.proofs.renew_keys()

@@ -1,0 +1,212 @@
+"""Collect a volunteer's certifiable services by issuer, and issue self-service certificates.
+
+Under order 67, articles 14 and 15, certificates are free, printable by the volunteer and
+state the time, content and recording organisation. Under 民发〔2015〕149号 that organisation
+certifies, so there is one certificate for each organisation that recorded, or now holds,
+any of the services.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date
+from secrets import randbits
+from typing import NamedTuple, TypeVar
+
+from pymongo.client_session import ClientSession
+from pymongo.errors import BulkWriteError
+
+from services.hours.access.operations import count_attempt
+from services.hours.certificates.domain import signed_text
+from services.hours.certificates.domain.certificate import (
+    CODE_LENGTH,
+    Certificate,
+    CertificateRequest,
+    Issuer,
+    certificate_number,
+    draft_certificate,
+    encode_base32,
+)
+from services.hours.certificates.domain.lines import (
+    ActivityDetails,
+    ImportedLine,
+    ServiceLine,
+    active_credits,
+    build_imported_line,
+    build_service_lines,
+    certifiable_imports,
+)
+from services.hours.certificates.domain.period import DateRange
+from services.hours.certificates.domain.rate_limits import ISSUE_LIMIT
+from services.hours.certificates.domain.refusals import (
+    IssuerNotReplicated,
+    NothingToCertify,
+    TooManyServices,
+)
+from services.hours.certificates.operations.issuers import find_issuer, with_signatories
+from services.hours.context import Context
+from services.hours.ledger.domain.imported import ImportedJournal
+from services.hours.ledger.domain.journal_types import Journal
+from services.hours.ledger.domain.merges import noticed_id
+from services.hours.store import Store
+from shared.auth import Identity
+from shared.ids import command_id
+
+MAX_SERVICES = 2_000
+
+Credit = TypeVar("Credit", Journal, ImportedJournal)
+
+
+def issue_certificates(
+    request: CertificateRequest, *, by: Identity, context: Context
+) -> list[Certificate]:
+    """Issue all certificates atomically; retrying the command returns the same ones.
+
+    Raises CertificatePeriodInvalid, NothingToCertify, TooManyServices, IssuerUnprepared (no
+    signatories are set), IssuerNotReplicated (not replicated yet), TooManyCertificates, NotActive.
+    """
+    command, at = command_id(), context.clock()
+    if existing := context.store.certificates.issued.list_for_command(command, by.volunteer_id):
+        return existing
+    today = at.astimezone(context.zone).date()
+    has_imports = bool(context.store.imported.active([by.volunteer_id]))
+    DateRange(request.first, request.last).must_be_certifiable(today, has_imports=has_imports)
+    count_attempt(ISSUE_LIMIT, by.volunteer_id, store=context.store, at=at)
+    person = context.store.copies.person(by.volunteer_id)
+    if person is None:
+        raise IssuerNotReplicated
+    certificates = []
+    for issuer, services in gather_services(request, by.volunteer_id, context=context).items():
+        if (count := len(services.lines) + len(services.imported)) > MAX_SERVICES:
+            raise TooManyServices(field="from", found=count, most=MAX_SERVICES)
+        if services.imported or any(line["minutes"] for line in services.lines):
+            content = draft_certificate(request, person, issuer, *services, issued_on=today, at=at)
+            certificates.append(_sign(content, command, context.store))
+    if not certificates:
+        raise NothingToCertify
+    return _save(certificates, context.store)
+
+
+def _sign(content: Certificate, command: str, store: Store) -> Certificate:
+    """Add the number, verification code and signed text to a draft certificate."""
+    signer = store.keys.signer(content["issuer_id"])
+    issued_on = date.fromisoformat(content["issued_on"])
+    certificate = {
+        "_id": certificate_number(issued_on, f"{command}\x1f{content['issuer_id']}"),
+        "code": encode_base32(randbits(5 * CODE_LENGTH), CODE_LENGTH),
+        "command": command,
+        **content,
+        "key_id": signer.key_id,
+    }
+    message = signed_text.text_to_sign(certificate, signer.key_id)
+    certificate["text"] = message + signed_text.encode_signature(signer.key.sign(message.encode()))
+    return certificate
+
+
+def _save(certificates: list[Certificate], store: Store) -> list[Certificate]:
+    """Store all or none. If a concurrent retry stored them first, return its certificates."""
+
+    def write(session: ClientSession) -> None:
+        store.copies.must_be_active(certificates[0]["volunteer_id"], session)
+        store.certificates.issued.add(certificates, session)
+
+    try:
+        store.transaction(write)
+    except BulkWriteError:
+        existing = store.certificates.issued.list_for_command(
+            certificates[0]["command"], certificates[0]["volunteer_id"]
+        )
+        if not existing:
+            raise
+        return existing
+    return certificates
+
+
+class CertifiableServices(NamedTuple):
+    """The service lines for one issuer; ``left_out`` counts those omitted due to objections."""
+
+    lines: list[ServiceLine]
+    left_out: int
+    imported: Sequence[ImportedLine] = ()
+
+
+def gather_services(
+    request: CertificateRequest, volunteer_id: str, *, context: Context
+) -> dict[Issuer, CertifiableServices]:
+    """Return the active credits that match the request as service lines, by issuer.
+
+    Raises IssuerUnprepared (no signatories are set), IssuerNotReplicated (not replicated yet).
+    """
+    days = DateRange(request.first, request.last)
+    journals = context.store.certificates.credits.between(volunteer_id, *days.around(context.zone))
+    selected = [
+        credit
+        for credit in active_credits(journals, days, context.zone)
+        if (request.activity_ids is None or credit["activity_id"] in request.activity_ids)
+        and request.organisation_id in (None, credit["organisation_id"])
+    ]
+    credit_ids = {noticed_id(credit): credit["_id"] for credit in selected}
+    objections = context.store.certificates.credits.in_notice(credit_ids)
+    notice = {credit_ids[key]: count for key, count in objections.items()}
+    services = {
+        issuer: _exclude_disputed(credits_, notice, context)
+        for issuer, credits_ in _group_by_issuer(selected, volunteer_id, context.store).items()
+    }
+    imported = [
+        credit
+        for credit in certifiable_imports(
+            context.store.imported.active([volunteer_id]), days, context.zone
+        )
+        if (request.activity_ids is None or credit["import_id"] in request.activity_ids)
+        and request.organisation_id in (None, credit["organisation_id"])
+    ]
+    for issuer, journals_of_issuer in _group_by_issuer(
+        imported, volunteer_id, context.store
+    ).items():
+        lines = [build_imported_line(credit) for credit in journals_of_issuer]
+        services[issuer] = services.get(issuer, CertifiableServices([], 0))._replace(imported=lines)
+    return services
+
+
+def _group_by_issuer(
+    credits_: Iterable[Credit], volunteer_id: str, store: Store
+) -> Mapping[Issuer, list[Credit]]:
+    by_issuer: defaultdict[Issuer, list[Credit]] = defaultdict(list)
+    issuers: dict[str, Issuer] = {}
+    for credit in credits_:
+        recorder = credit["organisation_id"]
+        if recorder not in issuers:
+            organisation = find_issuer(recorder, volunteer_id, store=store)
+            issuers[recorder] = with_signatories(organisation, store=store)
+        by_issuer[issuers[recorder]].append(credit)
+    return by_issuer
+
+
+def _exclude_disputed(
+    credits_: Sequence[Journal], notice: Mapping[str, int], context: Context
+) -> CertifiableServices:
+    """Build the lines without objections; ``notice`` maps credits on notice to objection counts."""
+    lines = _build_lines(credits_, context)
+    for line in lines:
+        line["in_notice"] = any(key in notice for key in line["journals"])
+    undisputed = [line for line in lines if not any(notice.get(key) for key in line["journals"])]
+    return CertifiableServices(undisputed, len(lines) - len(undisputed))
+
+
+def _build_lines(credits_: Sequence[Journal], context: Context) -> list[ServiceLine]:
+    """Build the lines, adding the address, person in charge and organisation name from replicas."""
+    names = context.store.certificates.names
+    activities = names.activities(credit["activity_id"] for credit in credits_)
+    people = names.people(activity["person_in_charge_id"] for activity in activities.values())
+    units = names.organisations(credit["organisation_id"] for credit in credits_)
+    places = {
+        key: ActivityDetails(
+            activity["address"], people.get(activity["person_in_charge_id"], {}).get("name")
+        )
+        for key, activity in activities.items()
+    }
+    return build_service_lines(
+        credits_,
+        places,
+        {key: organisation["name"] for key, organisation in units.items()},
+        context.zone,
+    )

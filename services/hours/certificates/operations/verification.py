@@ -1,0 +1,117 @@
+"""Verify a certificate, and authorise the download of a valid one.
+
+Anyone who has its number and code may verify it (order 67, article 16).
+"""
+
+import hmac
+from datetime import datetime
+from typing import Any
+
+from services.hours.access.operations import count_attempt, count_wrong_guess
+from services.hours.certificates.domain.certificate import (
+    Certificate,
+    certificate_state,
+    certified_journal_ids,
+    parse_code,
+    parse_number,
+    reversal_ids_for,
+)
+from services.hours.certificates.domain.rate_limits import ISSUE_LIMIT, VERIFY_LIMIT
+from services.hours.certificates.domain.refusals import CertificateNoLongerValid, NoSuchCertificate
+from services.hours.certificates.store.keys import Signer
+from services.hours.context import Context
+from services.hours.ledger.domain.merges import origin_of
+from services.hours.store import Store
+from shared.auth import Identity
+
+_UNKNOWN: dict[str, Any] = {"state": "unknown", "since": None, "certificate": None}
+_PRINTED_LINE_FIELDS = (
+    "date",
+    "spans",
+    "title",
+    "role",
+    "place",
+    "in_charge",
+    "unit",
+    "minutes",
+    "back_entry",
+    "in_notice",
+)
+# Expose only what is printed: no ids, reasons or account details.
+_PRINTED_FIELDS = (
+    "_id",
+    "language",
+    "from",
+    "to",
+    "issued_on",
+    "person",
+    "issuer",
+    "services",
+    "minutes",
+    "back_minutes",
+    "left_out",
+    "key_id",
+)
+
+
+def check_certificate(number: str, code: str, *, address: str, context: Context) -> dict[str, Any]:
+    """Return {state, since, certificate} with the certificate's printed fields.
+
+    ``state`` is "stands" (valid), "superseded", "revoked" or "unknown"; ``since`` is when it became
+    invalid. A wrong code looks the same as an unknown number. Raises TooManyChecks.
+    """
+    at = context.clock()
+    count_attempt(VERIFY_LIMIT, address, store=context.store, at=at)
+    parsed_number = parse_number(number)
+    certificate = context.store.certificates.issued.find(parsed_number) if parsed_number else None
+    if certificate is None or not _code_matches(certificate["code"], parse_code(code)):
+        count_wrong_guess(VERIFY_LIMIT, address, store=context.store, at=at)
+        return _UNKNOWN
+    state, since = current_state(certificate, store=context.store)
+    return {"state": state, "since": since, "certificate": _printed_fields(certificate)}
+
+
+def current_state(certificate: Certificate, *, store: Store) -> tuple[str, datetime | None]:
+    """Return the certificate's current state and when it became invalid, if it has.
+
+    Reads the journals directly, so a reversal takes effect immediately.
+    """
+    reversals = reversal_ids_for(certified_journal_ids(certificate))
+    reversed_at = store.certificates.credits.earliest_written_at(reversals, origin_of(certificate))
+    state = certificate_state(certificate, reversed_at)
+    if state == "revoked":
+        return state, certificate["revoked"]["at"]
+    return state, reversed_at or certificate["superseded_at"]
+
+
+def _code_matches(code: str, entered_code: str) -> bool:
+    return hmac.compare_digest(code.encode(), entered_code.encode())
+
+
+def _printed_fields(certificate: Certificate) -> dict[str, Any]:
+    printed = {key: certificate[key] for key in _PRINTED_FIELDS}
+    lines = certificate["services"]
+    printed["services"] = [{key: line[key] for key in _PRINTED_LINE_FIELDS} for line in lines]
+    if "imported" in certificate:
+        printed["imported_minutes"] = certificate["imported_minutes"]
+        printed["imported"] = [
+            {key: value for key, value in line.items() if key != "journal_id"}
+            for line in certificate["imported"]
+        ]
+    return printed
+
+
+def prepare_download(number: str, *, by: Identity, context: Context) -> tuple[Certificate, Signer]:
+    """Return the certificate to render and its issuer's current signing key.
+
+    Only the holder may download it (order 67, article 17).
+
+    Raises NoSuchCertificate, CertificateNoLongerValid (superseded or revoked), TooManyCertificates.
+    """
+    certificate = context.store.certificates.issued.find(number)
+    if certificate is None or certificate["volunteer_id"] != by.volunteer_id:
+        raise NoSuchCertificate
+    count_attempt(ISSUE_LIMIT, by.volunteer_id, store=context.store, at=context.clock())
+    if current_state(certificate, store=context.store)[0] != "stands":
+        raise CertificateNoLongerValid
+    return certificate, context.store.keys.signer(certificate["issuer_id"])

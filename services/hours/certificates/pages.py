@@ -1,0 +1,316 @@
+"""Certificate pages for volunteers, the public and the office.
+
+Volunteers create and download their own under /my/certificates. The public verification page uses
+no sign-in, scripts or external resources. The office sets signatories and revokes certificates.
+"""
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from flask import Response, make_response, render_template, request
+
+from services.hours.certificates.api import CertificateBody, IssuerBody, RevokeBody
+from services.hours.certificates.domain.certificate import CertificateRequest
+from services.hours.certificates.domain.labels import (
+    LABELS,
+    PAGE_LABELS,
+    format_date,
+    format_duration,
+    format_gender,
+    format_spans,
+)
+from services.hours.certificates.domain.lines import undated_note
+from services.hours.certificates.domain.period import DateRange
+from services.hours.certificates.domain.refusals import CertificatePeriodInvalid, TooManyChecks
+from services.hours.certificates.operations.issuers import set_signatories
+from services.hours.certificates.operations.issuing import issue_certificates
+from services.hours.certificates.operations.revocation import revoke_certificate
+from services.hours.certificates.operations.verification import check_certificate, prepare_download
+from services.hours.certificates.views.listing import (
+    activities_to_certify,
+    list_own_certificates,
+    start_of_imports,
+)
+from services.hours.certificates.views.rendering import render_certificate
+from services.hours.context import Context
+from services.hours.page_helpers.pages.display import PAGE_SIZE, cursor, next_page_url
+from services.hours.page_helpers.pages.office import OfficeContext
+from shared.english import agree
+from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages.words import minutes
+from shared.stored_texts import localise
+from shared.web import allow, current
+from shared.web.caller import client_network
+from shared.web.problems import language
+from shared.web.revisions import lock_for_edit
+from shared.web.schemas import Id, Text
+
+VOLUNTEER_HREF = "/my/certificates"
+_MAX_CHOICES = 200
+
+_STATUS = {"unknown": 404, "too_many": 429}
+_HEADERS = {
+    # The URL contains the verification code, so hide it from referrers and search engines.
+    "Referrer-Policy": "no-referrer",
+    "X-Robots-Tag": "noindex, nofollow",
+    "X-Frame-Options": "DENY",
+    "Content-Security-Policy": (
+        "default-src 'none'; style-src 'self'; form-action 'self'; base-uri 'none'; "
+        "frame-ancestors 'none'"
+    ),
+    "Cache-Control": "no-store",
+}
+
+OFFICE_HREF = "/office/hours/certificates"
+_FIELDS = ("name", "responsible", "handler", "contact")
+
+
+def volunteer_pages(context: Context) -> Pages:
+    """Build the certificate list, the creation form and the PDF download."""
+    routes = Pages("certificates_mine", __name__, url_prefix=VOLUNTEER_HREF)
+
+    @routes.get("")
+    @allow("volunteer")
+    def list_my_certificates() -> Response:
+        """List the caller's certificates and their status, newest first."""
+        volunteer_id = current().volunteer_id
+        page = list_own_certificates(volunteer_id, cursor(), PAGE_SIZE, context=context)
+        return show(
+            "certificates/list.html",
+            title=t("我的证明", "My certificates"),
+            back=("/hours", t("我的时长", "My hours")),
+            items=page["items"],
+            next_href=next_page_url(VOLUNTEER_HREF, page["next_cursor"]),
+            printed_day=lambda iso: format_date(iso, language()),
+        )
+
+    @routes.get("/<string:number>.pdf")
+    @allow("volunteer")
+    def download_pdf(number: str) -> Response:
+        """Download a valid certificate as a PDF."""
+        certificate, signer = prepare_download(number, by=current(), context=context)
+        response = Response(
+            render_certificate(certificate, signer, context=context),
+            mimetype="application/pdf",
+        )
+        response.headers["Content-Disposition"] = f'attachment; filename="certificate-{number}.pdf"'
+        response.headers["Cache-Control"] = "no-store"
+        return response
+
+    @routes.route("/new", methods=["GET", "POST"])
+    @allow("volunteer")
+    def create_certificates() -> Response:
+        """Create certificates for a chosen period and selection of activities."""
+        today = context.today
+        first, last = _requested_period(today)
+        form = Form({"from": first, "to": last, "language": language(), "show_sex": True})
+        activities = _certifiable_activities(form, context)
+
+        def act() -> Any:
+            certificate_request = _build_request(form, len(activities))
+            return issue_certificates(certificate_request, by=current(), context=context)
+
+        if form.sent and not form.errors and form.attempt(act):
+            count = len(form.result)
+            return done(
+                VOLUNTEER_HREF,
+                f"已开具 {count} 份证明，请下载。",
+                agree(f"{count} certificate[s] [is|are] ready to download.", count),
+            )
+        form.first["activity_ids"] = [activity["activity_id"] for activity in activities]
+        return show(
+            "certificates/new.html",
+            title=t("开具证明", "Create a certificate"),
+            status=form.status,
+            back=(VOLUNTEER_HREF, t("我的证明", "My certificates")),
+            form=form,
+            activities=activities,
+            imports_from=start_of_imports(current().volunteer_id, context=context),
+            to_choose=[
+                (activity["activity_id"], _activity_label(activity))
+                for activity in activities[:_MAX_CHOICES]
+            ],
+            all_of_them=len(activities) > _MAX_CHOICES,
+        )
+
+    return routes
+
+
+def _requested_period(today: date) -> tuple[str, str]:
+    """Return the unparsed start and end dates, defaulting to the year to date."""
+    first = request.values.get("from") or date(today.year, 1, 1).isoformat()
+    return first, request.values.get("to") or today.isoformat()
+
+
+def _certifiable_activities(form: Form, context: Context) -> list[dict[str, Any]]:
+    """Return the activities that can be certified, or add a form error if the period is invalid."""
+    days: list[date] = []
+    for name, text in zip(("from", "to"), _requested_period(context.today), strict=True):
+        try:
+            days.append(date.fromisoformat(text))
+        except ValueError:
+            form.wrong(name, t("请选择日期。", "Choose a date."))
+    if len(days) < 2:
+        return []
+    volunteer_id, today = current().volunteer_id, context.today
+    try:
+        return activities_to_certify(volunteer_id, DateRange(*days), today, context=context)
+    except CertificatePeriodInvalid as error:
+        form.wrong("to", error.text(language()))
+        return []
+
+
+def _build_request(form: Form, activity_count: int) -> CertificateRequest:
+    """Build the request, with no activity filter if all are ticked. Raises ValidationError."""
+    body = form.load(CertificateBody())
+    chosen = body["activity_ids"]
+    is_subset = chosen is not None and len(set(chosen)) < activity_count
+    return CertificateRequest(**{**body, "activity_ids": frozenset(chosen) if is_subset else None})
+
+
+def _activity_label(line: dict[str, Any]) -> str:
+    if line["day"] is None:
+        label = t("导入的历史时长", "Imported hours")
+        return f"{label} · {line['title']} · {minutes(line['minutes'])}"
+    text = f"{localise(line['title'], language())} · {line['day']} · {minutes(line['minutes'])}"
+    return text + (t("（补录）", " (back-entry)") if line["back_entry"] else "")
+
+
+def verification_pages(context: Context) -> Pages:
+    """Build the form at /certificates/ and the QR code target /certificates/<number>?c=<code>."""
+    routes = Pages("check_certificate", __name__, url_prefix="/certificates")
+
+    @routes.get("/")
+    @allow("public")
+    def verification_form() -> Response:
+        """Show the verification form, or its result if a number was submitted."""
+        number = request.args.get("number", "")
+        return verify(number) if number else _render({"state": None}, context.zone)
+
+    @routes.get("/<string:number>")
+    @allow("public")
+    def show_certificate(number: str) -> Response:
+        """Show a certificate's status and printed details."""
+        return verify(number)
+
+    def verify(number: str) -> Response:
+        address = client_network()
+        try:
+            result = check_certificate(
+                number, request.args.get("c", ""), address=address, context=context
+            )
+        except TooManyChecks as error:
+            return _render({"state": "too_many", "seconds": error.seconds}, context.zone)
+        return _render(result, context.zone)
+
+    return routes
+
+
+def _render(result: Mapping[str, Any], zone: ZoneInfo) -> Response:
+    lang = language()
+    labels, state = PAGE_LABELS[lang], result["state"]
+    since = result.get("since")
+    params = {
+        "since": f"{since.astimezone(zone):%Y-%m-%d %H:%M}" if since else "",
+        "seconds": result.get("seconds", 0),
+    }
+    body = render_template(
+        "certificates/verification.html",
+        words={**LABELS[lang], **labels},
+        state=state,
+        more=labels[f"{state}_more"].format_map(params) if state else "",
+        certificate=result.get("certificate"),
+        undated_note=undated_note(result.get("certificate") or {}, lang),
+        printed_day=lambda iso: format_date(iso, lang),
+        length=lambda minutes: format_duration(minutes, lang),
+        sex=lambda value: format_gender(value, lang),
+        clocks=lambda spans: format_spans(spans, zone, lang),
+    )
+    response = make_response(body, _STATUS.get(state or "", 200))
+    response.headers.update(_HEADERS)
+    response.headers["Content-Language"] = "zh-CN" if lang == "zh" else "en"
+    if params["seconds"]:
+        response.headers["Retry-After"] = str(params["seconds"])
+    return response
+
+
+class SignatoryForm(IssuerBody):
+    """The signatories and contact printed on an organisation's certificates."""
+
+    organisation_id = Id(required=True)
+
+
+class RevocationForm(RevokeBody):
+    """The certificate to revoke and the reason."""
+
+    number = Text(required=True, max=40)
+
+
+def office_pages(context: OfficeContext) -> Pages:
+    """Build the page with the signatory and revocation forms."""
+    routes = Pages("office_papers", __name__, url_prefix=OFFICE_HREF)
+
+    @routes.route("", methods=["GET", "POST"])
+    @allow("coordinator")
+    def manage_certificates() -> Response:
+        """Show and process the signatory and revocation forms."""
+        requested_id = request.args.get("organisation_id")
+        units, organisation_id = context.select_organisation(current(), "coordinator", requested_id)
+        lock_for_edit(organisation_id)
+        issuer, inherited_from = _load_signatories(organisation_id, context)
+        forms = {
+            "issuer": EditForm({**issuer, "organisation_id": organisation_id}, name="issuer"),
+            "revoke": Form({"number": request.args.get("number", "")[:40]}, name="revoke"),
+        }
+        if _submit_forms(forms, context):
+            return done(f"{OFFICE_HREF}?organisation_id={organisation_id}", "已保存。", "Saved.")
+        return show(
+            "certificates/office.html",
+            title=t("服务证明", "Certificates"),
+            forms=forms,
+            units=units,
+            inherited=inherited_from,
+            where=organisation_id,
+            status=max(form.status for form in forms.values()),
+        )
+
+    return routes
+
+
+def _load_signatories(
+    organisation_id: str, context: OfficeContext
+) -> tuple[dict[str, Any], str | None]:
+    """Return the signatories and the name of the ancestor they are inherited from, if any.
+
+    Raises OutOfScope.
+    """
+    organisation = context.store.copies.organisation(organisation_id)
+    if organisation is None:
+        return dict.fromkeys(_FIELDS, ""), None
+    current().must_reach("coordinator", organisation["path"])
+    ids = [part for part in reversed(organisation["path"].split("/")) if part]
+    row = context.store.certificates.issuers.nearest(ids) or {}
+    values = {name: row.get(name) or "" for name in _FIELDS}
+    if not row or row["_id"] == organisation_id:
+        return values, None
+    ancestor = context.store.copies.organisation(row["_id"]) or {}
+    return values, str(ancestor.get("name", ""))
+
+
+def _submit_forms(forms: dict[str, Form], context: OfficeContext) -> bool:
+    issuer, revoke = forms["issuer"], forms["revoke"]
+    kwargs: dict[str, Any] = {"by": current(), "context": context}
+
+    def save_signatories() -> Any:
+        body = issuer.load(SignatoryForm())
+        return set_signatories(body.pop("organisation_id"), body, **kwargs)
+
+    def apply_revocation() -> Any:
+        body = revoke.load(RevocationForm())
+        return revoke_certificate(body["number"], body["reason"], **kwargs)
+
+    if issuer.sent:
+        return issuer.attempt(save_signatories)
+    return revoke.sent and revoke.attempt(apply_revocation)

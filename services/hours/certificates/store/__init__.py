@@ -1,0 +1,1 @@
+"""Certificates, signatories, signing keys, and the queries that fill a certificate."""

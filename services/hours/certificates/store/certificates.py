@@ -1,0 +1,116 @@
+"""Issued certificates and their signatories. ``Certificates`` groups the feature's repositories.
+
+The ``certificates`` collection; its fields are in certificates/domain/certificate.py.
+
+A certificate's content is immutable. Only ``superseded_at``, ``revoked``, ``outbox`` (unpublished
+events) and ``commands`` (idempotency keys) change.
+
+The ``issuers`` collection: each organisation's certificate signatories.
+
+Fields: _id (the organisation id), name (None uses the organisation's), responsible, handler,
+contact, by, at, commands (idempotency keys).
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import datetime
+
+from pymongo import ASCENDING, DESCENDING, IndexModel
+from pymongo.client_session import ClientSession
+
+from services.hours.access.store.attempts import Attempts
+from services.hours.certificates.domain.certificate import Certificate
+from services.hours.certificates.store.contents import Credits, Names
+from shared.storage.mongo import Db, Document
+from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
+from shared.storage.repeats import push_command_id
+
+CERTIFICATES = "certificates"
+INDEXES = [
+    IndexModel(
+        [("volunteer_id", ASCENDING), ("at", DESCENDING), ("_id", DESCENDING)], name="holders"
+    ),
+    IndexModel([("attendances", ASCENDING)], name="attendances"),
+    outbox_index(),
+]
+_PROJECTION = {FIELD: 0, "attendances": 0}
+_SUMMARY_PROJECTION = {**_PROJECTION, "services": 0, "imported": 0, "text": 0}
+
+ISSUERS = "issuers"
+
+
+class IssuedCertificates:
+    """Repository of issued certificates. Each method is one round trip."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database[CERTIFICATES]
+
+    def add(self, certificates: Sequence[Certificate], session: ClientSession) -> None:
+        """Insert certificates. Raises BulkWriteError if a number already exists."""
+        self._rows.insert_many(certificates, session=session)
+
+    def find(self, number: str) -> Certificate | None:
+        return self._rows.find_one({"_id": number}, _PROJECTION)
+
+    def list_for_command(self, command: str, volunteer_id: str) -> list[Certificate]:
+        """Return the certificates already issued by this command."""
+        query = {"volunteer_id": volunteer_id, "command": command}
+        return list(self._rows.find(query, _PROJECTION).sort("_id", ASCENDING))
+
+    def list_for_volunteer(
+        self, volunteer_id: str, after: tuple[datetime, str] | None, limit: int
+    ) -> list[Certificate]:
+        """List a volunteer's certificates without service lines, newest first, after a cursor."""
+        query: Document = {"volunteer_id": volunteer_id}
+        if after:
+            at, number = after
+            query["$or"] = [{"at": {"$lt": at}}, {"at": at, "_id": {"$lt": number}}]
+        order = [("at", DESCENDING), ("_id", DESCENDING)]
+        return list(self._rows.find(query, _SUMMARY_PROJECTION, limit=limit).sort(order))
+
+    def list_for_attendances(self, attendances: Iterable[str]) -> list[Certificate]:
+        """Return the certificates, not yet superseded, that cover any of these attendances."""
+        query = {"attendances": {"$in": list(attendances)}, "superseded_at": None}
+        return list(self._rows.find(query, {FIELD: 0, "text": 0}))
+
+    def supersede(self, number: str, since: datetime, event: OutboxEntry) -> bool:
+        """Mark the certificate as superseded and queue the event; False if it already was."""
+        return self._update({"_id": number, "superseded_at": None}, {"superseded_at": since}, event)
+
+    def revoke(self, number: str, revoked: Mapping[str, object], event: OutboxEntry) -> bool:
+        """Revoke the certificate and queue the event; False if it was already revoked."""
+        return self._update({"_id": number, "revoked": None}, {"revoked": revoked}, event)
+
+    def _update(self, query: Document, values: Document, event: OutboxEntry) -> bool:
+        change = {"$set": values, "$push": {FIELD: event, **push_command_id()}}
+        return self._rows.update_one(query, change).modified_count == 1
+
+
+class Issuers:
+    """Repository of signatory profiles. Each method is one round trip."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database[ISSUERS]
+
+    def put(self, organisation_id: str, profile: Mapping[str, object]) -> None:
+        """Replace the profile. Certificates already issued do not change."""
+        self._rows.replace_one({"_id": organisation_id}, profile, upsert=True)
+
+    def any(self) -> bool:
+        """Return whether any organisation has set signatories."""
+        return self._rows.find_one({}, {}) is not None
+
+    def nearest(self, organisation_ids: Sequence[str]) -> Document | None:
+        """Return the profile of the first of these organisations that has one."""
+        profiles = {row["_id"]: row for row in self._rows.find({"_id": {"$in": organisation_ids}})}
+        return next((profiles[key] for key in organisation_ids if key in profiles), None)
+
+
+class Certificates:
+    """The repositories used for certificates."""
+
+    def __init__(self, database: Db) -> None:
+        self.issued = IssuedCertificates(database)
+        self.credits = Credits(database)
+        self.issuers = Issuers(database)
+        self.attempts = Attempts(database)
+        self.names = Names(database)

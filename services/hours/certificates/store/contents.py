@@ -1,0 +1,111 @@
+"""Read the credits, public notice states and names that are printed on certificates."""
+
+from collections.abc import Iterable, Sequence
+from datetime import datetime
+
+from services.hours.ledger.domain.journal_types import Journal
+from services.hours.ledger.domain.merges import next_reversal_id
+from services.hours.ledger.domain.times import to_epoch_minute, volume_of
+from services.hours.ledger.store.journals import journal_collection
+from services.hours.notices.store import LISTED, NOTICES
+from shared.storage.mongo import Db, Document
+
+_DAYS_TO_THE_NEXT_MONTH = 31
+
+_ACTIVITY = {"address": 1, "person_in_charge_id": 1}
+_ORGANISATION = {"name": 1, "path": 1, "status": 1}
+
+_PROJECTION = dict.fromkeys(
+    (
+        "kind",
+        "reverses",
+        "continues",
+        "attendance_id",
+        "activity_id",
+        "activity_title",
+        "organisation_id",
+        "shift_id",
+        "day",
+        "role",
+        "window",
+        "checked_in_by",
+        "lines",
+        "void",
+    ),
+    1,
+)
+
+
+class Credits:
+    """Read-only queries on credits. Each method is one round trip."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = journal_collection(database)
+        self._notices = database[NOTICES]
+
+    def between(self, volunteer_id: str, first: datetime, last: datetime) -> list[Journal]:
+        """Return a volunteer's credits and reversals with a check-in in the time range."""
+        query = {
+            "volume": {"$in": _volumes(first, last)},
+            "volunteer_id": volunteer_id,
+            "check_in_at": {"$gte": first, "$lt": last},
+        }
+        return list(self._rows.find(query, _PROJECTION, hint="volumes", batch_size=10_000))
+
+    def earliest_written_at(self, journals: Sequence[str], holder: str = "") -> datetime | None:
+        """Return when the earliest of these reversals was written, or None if none exists.
+
+        Where a merge left the service with ``holder``, the new credit's reversal counts instead.
+        """
+        times = []
+        while journals:
+            rows = list(self._rows.find({"_id": {"$in": list(journals)}}, ["at", "merged_ids"]))
+            moved = {row["_id"] for row in rows if holder in row.get("merged_ids", ())}
+            times += [row["at"] for row in rows if row["_id"] not in moved]
+            journals = [next_reversal_id(key) for key in moved]
+        return min(times, default=None)
+
+    def in_notice(self, journals: Iterable[str]) -> dict[str, int]:
+        """Return the number of open objections for each of these credits on public notice."""
+        journal_ids = set(journals)
+        batches = self._notices.find(
+            {"lines.journal_id": {"$in": list(journal_ids)}, **LISTED}, {"lines": 1}
+        )
+        lines = [line for batch in batches for line in batch["lines"]]
+        return {
+            line["journal_id"]: line["held"] for line in lines if line["journal_id"] in journal_ids
+        }
+
+
+def _volumes(first: datetime, last: datetime) -> list[int]:
+    """Return the ledger volumes (UTC months) that cover the time range."""
+    day = 24 * 60
+    minutes = range(
+        to_epoch_minute(first), to_epoch_minute(last), _DAYS_TO_THE_NEXT_MONTH // 2 * day
+    )
+    return sorted({volume_of(minute) for minute in (*minutes, to_epoch_minute(last))})
+
+
+class Names:
+    """Replica look-ups, one round trip each. Unknown ids are omitted."""
+
+    def __init__(self, database: Db) -> None:
+        self._database = database
+
+    def activities(self, ids: Iterable[str]) -> dict[str, Document]:
+        """Return {_id, address, person_in_charge_id} by id."""
+        return self._find_by_ids("activities", ids, _ACTIVITY)
+
+    def people(self, ids: Iterable[str]) -> dict[str, Document]:
+        """Return {_id, name} by id."""
+        return self._find_by_ids("people", ids, {"name": 1})
+
+    def organisations(self, ids: Iterable[str]) -> dict[str, Document]:
+        """Return {_id, name, path, status} by id."""
+        return self._find_by_ids("organisations", ids, _ORGANISATION)
+
+    def _find_by_ids(
+        self, collection: str, ids: Iterable[str], fields: Document
+    ) -> dict[str, Document]:
+        rows = self._database[collection].find({"_id": {"$in": list(set(ids))}}, fields)
+        return {row["_id"]: row for row in rows}

@@ -1,0 +1,105 @@
+"""List a volunteer's own certificates, and the activities that a new one can include."""
+
+from datetime import date
+from typing import Any
+
+from services.hours.certificates.domain.certificate import (
+    Certificate,
+    certificate_state,
+    format_code,
+)
+from services.hours.certificates.domain.lines import BACK_ENTRY, active_credits, certifiable_imports
+from services.hours.certificates.domain.period import MAX_YEARS, DateRange
+from services.hours.context import Context
+from services.hours.ledger.domain.imported import imported_minutes
+from services.hours.ledger.domain.journals import imported_part, minutes_of
+from services.hours.ledger.domain.times import to_local_time
+from shared import paging
+
+_COPIED_FIELDS = (
+    "language",
+    "from",
+    "to",
+    "issued_on",
+    "at",
+    "issuer_id",
+    "issuer",
+    "minutes",
+    "back_minutes",
+    "left_out",
+    "key_id",
+)
+
+
+def list_own_certificates(
+    volunteer_id: str, cursor: str | None, limit: int, *, context: Context
+) -> dict[str, Any]:
+    """Return a page of the volunteer's certificates, newest first. Raises CursorInvalid."""
+    rows = context.store.certificates.issued.list_for_volunteer(
+        volunteer_id, paging.decode_time_cursor(cursor), limit + 1
+    )
+    page = rows[:limit]
+    next_cursor = paging.encode([page[-1]["at"], page[-1]["_id"]]) if len(rows) > limit else None
+    return {
+        "items": [summarise_certificate(row, context.url) for row in page],
+        "next_cursor": next_cursor,
+    }
+
+
+def summarise_certificate(certificate: Certificate, url: str) -> dict[str, Any]:
+    """Serialise a certificate for its holder's list; ``url`` is the site's base URL."""
+    revoked = certificate["revoked"]
+    return {
+        "number": certificate["_id"],
+        "code": format_code(certificate["code"]),
+        "check_url": verification_url(certificate, url),
+        **{name: certificate[name] for name in _COPIED_FIELDS},
+        **imported_part(certificate),
+        "state": certificate_state(certificate, None),
+        "since": revoked["at"] if revoked else certificate["superseded_at"],
+        "reason": revoked["reason"] if revoked else None,
+    }
+
+
+def verification_url(certificate: Certificate, url: str) -> str:
+    """Return the verification URL for the QR code. Anyone who has it can view the certificate."""
+    return f"{url.rstrip('/')}/certificates/{certificate['_id']}?c={certificate['code']}"
+
+
+def activities_to_certify(
+    volunteer_id: str, days: DateRange, today: date, *, context: Context
+) -> list[dict[str, Any]]:
+    """Return [{activity_id, title, day, minutes, back_entry}], newest first.
+
+    ``day`` is the last date attended; ``back_entry`` is whether any time was back-entered. Raises
+    CertificatePeriodInvalid. Each import follows as one choice, with its id and no ``day``.
+    """
+    imported = context.store.imported.active([volunteer_id])
+    days.must_be_certifiable(today, has_imports=bool(imported))
+    journals = context.store.certificates.credits.between(volunteer_id, *days.around(context.zone))
+    activities: dict[str, dict[str, Any]] = {}
+    for credit in active_credits(journals, days, context.zone):
+        key = credit["activity_id"]
+        line = activities.setdefault(
+            key, {"activity_id": key, "day": date.min, "minutes": 0, "back_entry": False}
+        )
+        line["title"] = credit["activity_title"]
+        line["day"] = max(line["day"], to_local_time(credit["day"], context.zone)[0])
+        line["minutes"] += minutes_of(credit)
+        line["back_entry"] |= credit["checked_in_by"] == BACK_ENTRY
+    for journal in certifiable_imports(imported, days, context.zone):
+        key = journal["import_id"]
+        line = activities.setdefault(
+            key, {"activity_id": key, "title": journal["source"], "day": None, "minutes": 0}
+        )
+        line["minutes"] += imported_minutes(journal)
+    return sorted(activities.values(), key=lambda line: line["day"] or date.min, reverse=True)
+
+
+def start_of_imports(volunteer_id: str, *, context: Context) -> date | None:
+    """Return a first day from which a certificate covers all imported hours, if there are any."""
+    years = [
+        int(credit["date"][:4]) if credit["date"] else credit["imported_at"].year - MAX_YEARS
+        for credit in context.store.imported.active([volunteer_id])
+    ]
+    return date(min(years), 1, 1) if years else None

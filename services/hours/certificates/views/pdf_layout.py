@@ -1,0 +1,171 @@
+"""Lay out a certificate as a multi-page A4 PDF, generated from its stored data on each request."""
+
+from collections.abc import Mapping
+from datetime import tzinfo
+from typing import Any
+
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+
+from services.hours.certificates.domain.certificate import Certificate, format_code
+from services.hours.certificates.domain.labels import (
+    LABELS,
+    format_date,
+    format_duration,
+    format_gender,
+    format_times,
+)
+from services.hours.certificates.domain.lines import count_attendances, undated_note
+from services.hours.certificates.views.listing import verification_url
+from services.hours.certificates.views.signatures import sign_pdf, to_pdf_keyword
+from services.hours.certificates.views.table import ImportedTable, Table
+from shared.site import Letterhead
+from shared.tables.pdf import GREY, MARGIN, WIDTH, PdfDocument
+
+_BOTTOM = 272.0
+_SIGNATORY_HEIGHT = 55.0  # height of the signatory block in millimetres
+_SEAL_LEFT, _SEAL_SIZE = MARGIN + 42, 42.0
+_ACCENT_COLOUR = (190, 18, 60)
+
+
+def build_pdf(
+    certificate: Certificate,
+    *,
+    whose: Letterhead,
+    url: str,
+    zone: tzinfo,
+    key_id: str,
+    key: Ed25519PrivateKey,
+) -> bytes:
+    """Return the PDF, signed with the issuer's key; ``url`` is the site's base URL."""
+    labels = LABELS[certificate["language"]]
+    sheet = PdfDocument()
+    sheet.set_title(f"{labels['title']} {certificate['_id']}")
+    sheet.set_author(certificate["issuer"]["name"])
+    sheet.set_keywords(to_pdf_keyword(certificate["text"]))
+    sheet.set_lang("zh-CN" if certificate["language"] == "zh" else "en")
+    sheet.set_creation_date(certificate["at"])
+    sheet.add_page()
+    sheet.head(whose)
+    y = _draw_title(sheet, certificate, labels)
+    table = Table(sheet, certificate["language"], zone, top=MARGIN + 9, bottom=_BOTTOM)
+    sections = []
+    for is_back_entry, heading in ((False, "checked_in"), (True, "back_entries")):
+        lines = [line for line in certificate["services"] if line["back_entry"] is is_back_entry]
+        if lines:
+            sections.append((table, heading, lines))
+    if imported := certificate.get("imported"):
+        table = ImportedTable(sheet, certificate["language"], zone, top=MARGIN + 9, bottom=_BOTTOM)
+        sections.append((table, "imported", imported))
+    for number, (table, heading, lines) in enumerate(sections, 1):
+        # An official seal must share its page with some of what it certifies.
+        reserve = _SIGNATORY_HEIGHT if number == len(sections) else 0
+        y = table.draw(labels[heading], lines, y + 3, reserve)
+    if y + _SIGNATORY_HEIGHT > _BOTTOM:
+        sheet.add_page()
+        y = MARGIN + 9
+    _draw_signatories(sheet, certificate, labels, y, url)
+    _draw_headers_and_footers(sheet, certificate, labels, url)
+    return sign_pdf(sheet.bytes(), key_id, key)
+
+
+def _draw_title(sheet: PdfDocument, certificate: Certificate, labels: Mapping[str, str]) -> float:
+    """Draw the title and certifying statement; return the y position below them."""
+    sheet.write_at(MARGIN, 19, labels["title"], 24, width=WIDTH, align="C")
+    sheet.write_at(MARGIN, 32, labels["subtitle"], 10, width=WIDTH, align="C", colour=GREY)
+    sheet.set_draw_color(*_ACCENT_COLOUR)
+    sheet.set_line_width(0.6)
+    sheet.line(MARGIN + WIDTH / 2 - 12, 40, MARGIN + WIDTH / 2 + 12, 40)
+    number = f"{labels['number']} {certificate['_id']}"
+    sheet.write_at(MARGIN, 44, number, 10, width=WIDTH, align="C")
+    y = 54.0
+    for text in _statement(certificate, labels):
+        for line in sheet.wrap(text, 12, WIDTH):
+            sheet.write_at(MARGIN, y, line, 12)
+            y += 7.5
+    return y
+
+
+def _statement(certificate: Certificate, labels: Mapping[str, str]) -> list[str]:
+    language, person = certificate["language"], certificate["person"]
+    minutes, back = certificate["minutes"], certificate["back_minutes"]
+    number = labels["volunteer_number"].format(number=person["number"])
+    about = [format_gender(person["sex"], language), number]
+    imported = certificate.get("imported_minutes", 0)  # served an unknown number of times
+    sentence = labels["statement_imported" if imported else "statement"].format(
+        name=person["name"],
+        about=("，" if language == "zh" else ", ").join(detail for detail in about if detail),
+        first=format_date(certificate["from"], language),
+        last=format_date(certificate["to"], language),
+        times=format_times(count_attendances(certificate["services"]), language),
+        total=format_duration(minutes, language),
+    )
+    parts = [sentence]
+    if back:
+        durations = {
+            "checked_in": format_duration(minutes - back - imported, language),
+            "back": format_duration(back, language),
+        }
+        parts.append(labels["apart"].format(**durations))
+    if imported:
+        parts.append(labels["imported_part"].format(imported=format_duration(imported, language)))
+    if note := undated_note(certificate, language):
+        parts.append(note)
+    if in_notice := sum(line["in_notice"] for line in certificate["services"]):
+        parts.append(labels["in_notice_sum"].format(in_notice=in_notice))
+    if certificate["left_out"]:
+        parts.append(labels["left_out"].format(left_out=certificate["left_out"]))
+    return parts
+
+
+def _draw_signatories(
+    sheet: PdfDocument, certificate: Certificate, labels: Mapping[str, str], y: float, url: str
+) -> None:
+    """Draw the issuer's details, the place for its seal and the two QR codes."""
+    top = y + 6
+    issuer: dict[str, Any] = {**certificate["issuer"], "issuer": certificate["issuer"]["name"]}
+    issuer["issued_on"] = format_date(certificate["issued_on"], certificate["language"])
+    sheet.set_draw_color(*GREY)
+    sheet.set_line_width(0.1)
+    with sheet.local_context(dash_pattern={"dash": 1, "gap": 1.5}):
+        sheet.ellipse(_SEAL_LEFT, top + 9, _SEAL_SIZE, _SEAL_SIZE)
+    sheet.write_at(
+        _SEAL_LEFT, top + 28, labels["seal"], 9, width=_SEAL_SIZE, align="C", colour=GREY
+    )
+    y = top
+    for name in ("issuer", "responsible", "handler", "contact", "issued_on"):
+        sheet.write_at(MARGIN, y, labels[name], 8, colour=GREY)
+        for line in sheet.wrap(str(issuer[name]), 10.5, 84):
+            sheet.write_at(MARGIN, y + 4, line, 10.5)
+            y += 5
+        y += 5.2
+    check, text = MARGIN + WIDTH - 82, MARGIN + WIDTH - 42
+    sheet.qr(verification_url(certificate, url), check, top + 4, 34, error="Q")
+    sheet.qr(certificate["text"], text, top, 42, error="L")
+    code = labels["code"].format(code=format_code(certificate["code"]))
+    sheet.write_at(check - 3, top + 44, labels["scan"], 8, width=40, align="C")
+    sheet.write_at(check - 3, top + 48, code, 7.5, width=40, align="C", colour=GREY)
+    key = labels["key"].format(key_id=certificate["key_id"])
+    sheet.write_at(text, top + 44, labels["offline"], 8, width=42, align="C")
+    sheet.write_at(text, top + 48, key, 7.5, width=42, align="C", colour=GREY)
+
+
+def _draw_headers_and_footers(
+    sheet: PdfDocument, certificate: Certificate, labels: Mapping[str, str], url: str
+) -> None:
+    """Draw each page's header (number and holder) and footer (legal basis and verification URL)."""
+    pages = sheet.pages_count
+    head = f"{labels['title']}　{certificate['_id']}　{sheet.clean(certificate['person']['name'])}"
+    address = labels["check_at"].format(address=f"{url.rstrip('/')}/certificates/")
+    for page in range(1, pages + 1):
+        sheet.page = page
+        if page > 1:
+            sheet.write_at(MARGIN, MARGIN - 4, head, 8, colour=GREY)
+            sheet.rule(MARGIN + 2)
+        sheet.rule(_BOTTOM + 4)
+        y = _BOTTOM + 6
+        for line in sheet.wrap(labels["foot"], 6.5, WIDTH):
+            sheet.write_at(MARGIN, y, line, 6.5, colour=GREY)
+            y += 3.2
+        sheet.write_at(MARGIN, y + 0.8, address, 7.5, colour=GREY)
+        count = labels["page"].format(page=page, pages=pages)
+        sheet.write_at(MARGIN, y + 0.8, count, 7.5, width=WIDTH, align="R", colour=GREY)

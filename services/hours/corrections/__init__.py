@@ -1,0 +1,6 @@
+"""Back-entries, correction requests and reversals: hours added or put right after the event.
+
+A *back-entry* (补录) records hours, with proof, for a volunteer who did not check in. A *correction
+request* is a volunteer's report of a wrong or missing entry. Both are *submissions*, which a second
+person decides. A *proof* is the evidence uploaded with one.
+"""

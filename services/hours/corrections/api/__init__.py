@@ -1,0 +1,1 @@
+"""API routes and schemas for back-entries, correction requests and reversals."""

@@ -1,0 +1,85 @@
+"""API routes to upload and download evidence for back-entries and correction requests."""
+
+from typing import Any
+
+from flask import Response, request
+from marshmallow import Schema
+from werkzeug.datastructures import FileStorage
+from werkzeug.exceptions import RequestEntityTooLarge
+
+from services.hours.context import Context
+from services.hours.corrections.api import schemas
+from services.hours.corrections.domain.refusals import ProofTooLarge
+from services.hours.corrections.domain.submissions import MAX_MEGABYTES, MEDIA_TYPES, Upload
+from services.hours.corrections.operations.submissions import attach_proof
+from services.hours.corrections.store import Submissions
+from services.hours.corrections.views import Download, read_proof, serialise_submission
+from shared.imports.http import Routes
+from shared.pictures import MAX_BYTES
+from shared.storage.mongo import Document
+from shared.web import allow, current, sends
+from shared.web.problems import on_http, on_refusal
+
+_MAX_BODY_BYTES = MAX_BYTES + 64 * 1024
+_UPLOAD_ENDPOINT = "post_proof"
+
+
+def add_proof_routes(
+    routes: Routes, repository: Submissions, answer: Schema, *, role: str, context: Context
+) -> None:
+    """Add ``POST`` and ``GET`` routes for ``/{id}/proof``.
+
+    ``answer`` is the record's response schema; ``role`` is the role required to upload.
+    """
+
+    _allow_large_body(routes)
+
+    @routes.post("/<string:key>/proof")
+    @allow(role)
+    @routes.arguments(schemas.ProofForm(), location="files", unknown=None)
+    @routes.response(200, answer)
+    def post_proof(form: dict[str, FileStorage], key: str) -> Document:
+        """Upload or replace the evidence before a decision is made."""
+        file = form["file"]
+        upload = Upload(file.read(), file.filename or "", file.mimetype or "")
+        by = current()
+        return serialise_submission(
+            attach_proof(key, upload, by=by, repository=repository, context=context),
+            store=context.store,
+        )
+
+    @routes.get("/<string:key>/proof")
+    @allow("volunteer")
+    @sends(routes, *MEDIA_TYPES)
+    def get_proof(key: str) -> Response:
+        """Download the evidence (its submitter or organisers in scope)."""
+        return as_download(
+            read_proof(key, by=current(), repository=repository, store=context.store)
+        )
+
+
+def as_download(proof: Download) -> Response:
+    """Serve an uploaded file as an attachment that browsers will not render, run or sniff.
+
+    Caching is already disabled for all responses.
+    """
+    response = Response(proof.parts, mimetype=proof.kind)
+    response.headers["Content-Disposition"] = f'attachment; filename="{proof.name}"'
+    response.headers["X-Content-Type-Options"] = "nosniff"
+    response.headers["Content-Security-Policy"] = "default-src 'none'; sandbox"
+    return response
+
+
+def _allow_large_body(routes: Routes) -> None:
+    """Raise the request size limit for the upload route only."""
+
+    @routes.before_request
+    def raise_size_limit() -> None:
+        if request.endpoint == f"{routes.name}.{_UPLOAD_ENDPOINT}":
+            request.max_content_length = _MAX_BODY_BYTES
+
+    @routes.errorhandler(RequestEntityTooLarge)
+    def too_large(error: RequestEntityTooLarge) -> Any:
+        if request.endpoint == f"{routes.name}.{_UPLOAD_ENDPOINT}":
+            return on_refusal(ProofTooLarge(field="file", megabytes=MAX_MEGABYTES))
+        return on_http(error)

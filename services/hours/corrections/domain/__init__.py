@@ -1,0 +1,1 @@
+"""Validation, evidence and errors of back-entries and correction requests."""

@@ -1,0 +1,192 @@
+"""Domain errors for back-entries and correction requests."""
+
+from shared.refusal import Conflict, Forbidden, Invalid, NotFound, TooLarge
+
+
+class NoSuchBackEntry(NotFound):
+    """Raised when there is no back-entry of that id."""
+
+    zh = "未找到该补录。"
+    en = "Back-entry not found."
+
+
+class NoSuchShift(NotFound):
+    """Raised when no replicated activity has that shift."""
+
+    zh = "未找到该场次。如活动刚发布或修改，请稍后重新提交。"
+    en = "Shift not found. If the activity has just been published, try again in a moment."
+
+
+class BackEntryOff(Conflict):
+    """Raised where the organisation's rules do not allow back-entries."""
+
+    zh = "该组织不允许补录时长（规则 back_entry_allowed）。"
+    en = "This organisation does not allow back-entries (rule back_entry_allowed)."
+
+
+class NotTakenPlace(Conflict):
+    """Raised when the activity was cancelled or never published."""
+
+    zh = "该活动未发布、已取消或已作废，不能登记时长。"
+    en = "You cannot record hours for an activity that is cancelled, voided or unpublished."
+
+
+class LearningEarnsNone(Conflict):
+    """Raised for a course, whose lessons are recorded on its attendance sheet instead."""
+
+    zh = "这是课程，学习不计服务时长。到课情况请在课程的出勤簿中更正。"
+    en = (
+        "Attending a course does not earn volunteer hours. Correct lesson attendance on "
+        "the course's attendance sheet."
+    )
+
+
+class NotEndedYet(Conflict):
+    """Raised when the activity has not ended, so volunteers should check in instead."""
+
+    zh = "活动尚未结束，不能补录；请现场签到。"
+    en = "The activity has not ended yet. Volunteers should check in on site."
+
+
+class TooLongAgo(Conflict):
+    """Raised when the service is too old to verify."""
+
+    zh = "只能登记 {days} 天以内的服务。"
+    en = "You can only record hours from the last {days} days."
+
+
+class IntervalBackwards(Invalid):
+    """Raised when an interval does not end after it begins."""
+
+    zh = "结束时间必须晚于开始时间。"
+    en = "The end time must be after the start time."
+
+
+class IntervalAhead(Invalid):
+    """Raised when an interval ends in the future."""
+
+    zh = "结束时间不能晚于现在。"
+    en = "The end time cannot be in the future."
+
+
+class IntervalOutside(Conflict):
+    """Raised when an interval is outside the shift and its grace periods."""
+
+    zh = "时间须在 {opens} 至 {closes} 之间（场次时间及前后宽限）。"
+    en = "Times must be between {opens} and {closes} (the shift plus its grace periods)."
+
+
+class IntervalTooLong(Conflict):
+    """Raised when an interval is longer than the shift."""
+
+    zh = "补录时间不能超过场次的 {minutes} 分钟。"
+    en = "A back-entry cannot be longer than its shift ({minutes} minutes)."
+
+
+class NeedsSecondPerson(Forbidden):
+    """Raised when the approver also submitted or checked the request."""
+
+    zh = "这一步须由另一人完成：登记（核实）与批准不能是同一人，无论以何种身份。"
+    en = "Someone else must do this. The person who submits or checks a request cannot approve it."
+
+
+class NotTheSubmitter(Forbidden):
+    """Raised when anyone but the submitter withdraws a request or attaches proof to it."""
+
+    problem_type = "not-hers-to-withdraw"
+    zh = "仅提交人本人可以执行此操作。"
+    en = "Only the person who submitted this can do that."
+
+
+class Settled(Conflict):
+    """Raised when the request has already been decided or withdrawn."""
+
+    zh = "这条记录已有结果（{status}），不能再更改。"
+    en = "This request has already been processed ({status}) and cannot be changed."
+
+
+class ProofMissing(Conflict):
+    """Raised when approving a request that has no proof."""
+
+    zh = "请先上传证明文件（PDF 或照片）。"
+    en = "Upload evidence first (a PDF or a photo)."
+
+
+class NoProof(NotFound):
+    """Raised when there is no file to download."""
+
+    zh = "没有证明文件。"
+    en = "No evidence has been uploaded."
+
+
+class ProofKindWrong(Invalid):
+    """Raised when a file's type is unsupported or differs from its declared type."""
+
+    zh = (
+        "文件须为 PDF、JPEG、PNG、HEIC 或 WebP，且内容与文件名、类型一致；"
+        "此文件实际格式为 {found}，文件名和类型为 {said}。"
+    )
+    en = (
+        "Upload a PDF, JPEG, PNG, HEIC or WebP file whose content matches its name and "
+        "type. This file contains {found} but is labelled {said}."
+    )
+
+
+class ProofTooLarge(TooLarge):
+    """Raised when a proof is larger than 10 MB."""
+
+    zh = "证明文件最大 {megabytes} MB（照片 30 MB），请降低扫描分辨率或另存为 JPEG 后重试。"
+    en = (
+        "The file must be {megabytes} MB or smaller (30 MB for photos). Scan it at a lower "
+        "resolution or save it as JPEG."
+    )
+
+
+class NoSuchCorrection(NotFound):
+    """Raised when there is no correction request with that id."""
+
+    zh = "未找到该更正申请。"
+    en = "Correction request not found."
+
+
+class ShiftAlreadyCredited(Conflict):
+    """Raised when a request reports a missing entry for a shift that already has one."""
+
+    problem_type = "something-stands"
+    zh = "该场次已有您的记录，请注明要更正哪一条（journal_id）。"
+    en = "You already have an entry for this shift. Select the entry to correct (journal_id)."
+
+
+class NothingToCorrect(Conflict):
+    """Raised when the entry already has the requested times."""
+
+    zh = "记录已是这一时间，无需更正。"
+    en = "The entry already has these times."
+
+
+class NotCheckedYet(Conflict):
+    """Raised when a request is decided before the organiser has checked it."""
+
+    zh = "请先由活动负责人核实，再作决定。"
+    en = "The organiser must check this request before it can be approved or rejected."
+
+
+class EitherLineOrShift(Invalid):
+    """Raised when a request names both an entry and a shift, or neither."""
+
+    zh = "请注明要更正的记录（journal_id）或漏记的场次（shift_id），二者取一。"
+    en = "Provide either the entry to correct (journal_id) or the missing shift (shift_id)."
+
+
+class CorrectionWaits(Conflict):
+    """Raised when another request for the same entry or shift is pending."""
+
+    zh = "您对这条记录已有一份申请在处理中；如需修改，请先撤回再提交。"
+    en = "You already have a pending request for this entry. Withdraw it before submitting another."
+
+
+class BackEntryWaits(Conflict):
+    """Raised when a back-entry with the same times is pending."""
+
+    zh = "同一时间的补录正在等待批准，请直接处理该补录。"
+    en = "A back-entry with the same times is pending. Review that one instead."

@@ -1,0 +1,71 @@
+"""Correction requests: their input, validation and event payload.
+
+A volunteer submits a request, the recording organisation checks it (order 67, articles 12 and 13),
+and a second person decides.
+"""
+
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Any, Final, NamedTuple
+
+from services.hours.corrections.domain.refusals import NothingToCorrect
+from services.hours.ledger.domain.journal_types import Journal
+
+_JOURNAL_FIELDS: Final = (
+    "volunteer_id",
+    "activity_id",
+    "activity_title",
+    "activity_kind",
+    "organisation_id",
+    "organisation_path",
+    "shift_id",
+    "shift_start",
+    "shift_end",
+    "role",
+)
+_EVENT_FIELDS = ("activity_id", "activity_title", "shift_id")
+
+
+class CorrectionInput(NamedTuple):
+    """The correct times for a wrong entry (``journal_id``) or a missing one (``shift_id``)."""
+
+    journal_id: str | None
+    shift_id: str | None
+    check_in_at: datetime
+    check_out_at: datetime
+    text: str
+
+
+class Verdict(NamedTuple):
+    """A decision on a request. The times, if set, override the requested ones."""
+
+    accepted: bool
+    reason: str
+    check_in_at: datetime | None = None
+    check_out_at: datetime | None = None
+
+
+def corrected_fields(
+    journal: Journal, check_in_at: datetime, check_out_at: datetime
+) -> dict[str, Any]:
+    """Return the journal's attendance fields with new check-in and check-out times."""
+    times = {"check_in_at": check_in_at, "check_out_at": check_out_at}
+    return {name: journal[name] for name in _JOURNAL_FIELDS} | times
+
+
+def must_differ(record: Mapping[str, Any], last: Journal) -> None:
+    """Raise NothingToCorrect if the attendance's ``last`` journal already credits these times."""
+    same = all(record[name] == last[name] for name in ("check_in_at", "check_out_at"))
+    if same and last["kind"] == "credit" and not last["void"]:
+        raise NothingToCorrect
+
+
+def correction_event_data(request: Mapping[str, Any], volunteer_id: str) -> dict[str, Any]:
+    """Return the fields common to all correction events."""
+    return {
+        "correction_id": request["_id"],
+        "volunteer_id": volunteer_id,
+        **{name: request[name] for name in _EVENT_FIELDS},
+        "check_in_at": request["check_in_at"].isoformat(),
+        "check_out_at": request["check_out_at"].isoformat(),
+    }

@@ -1,0 +1,1 @@
+"""Submit and decide back-entries and correction requests, and manage their proofs."""

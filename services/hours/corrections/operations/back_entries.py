@@ -1,0 +1,212 @@
+"""Submit, approve and reject back-entries.
+
+The approver is a second person who has reviewed the proof. Approval credits the minutes.
+"""
+
+from datetime import datetime
+
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
+from services.hours.corrections.domain.back_entries import (
+    Presence,
+    attendance_fields,
+    build_back_entry_claim,
+    must_be_past_service,
+    must_be_within_shift,
+    must_not_exceed_shift,
+)
+from services.hours.corrections.domain.refusals import (
+    BackEntryOff,
+    NoSuchShift,
+    NotTakenPlace,
+    ProofMissing,
+)
+from services.hours.corrections.domain.submissions import must_be_open, must_be_second_person
+from services.hours.ledger.domain.daily_limits import DailyLimits
+from services.hours.ledger.domain.journals import entry_number, unreversed_claims
+from services.hours.ledger.domain.refusals import OwnHours
+from services.hours.ledger.domain.times import to_epoch_minute, to_local_time
+from services.hours.ledger.operations.posting import Changes, Entry, allocate_all, post_journals
+from services.hours.replicas.domain import NoSuchVolunteer
+from services.hours.rules.domain.values import Rules
+from services.hours.store import Store
+from shared.auth import Identity
+from shared.context import request_id
+from shared.contracts.hours_people import BackEntryDeclined
+from shared.ids import command_id
+from shared.refusal import Changed
+from shared.storage.mongo import Document
+from shared.storage.outbox import OutboxEntry, outbox_entry
+from shared.storage.repeats import command_id_field, is_retry
+
+
+def file_back_entry(presence: Presence, reason: str, *, by: Identity, context: Context) -> Document:
+    """Create and return the back-entry, or return the existing one for the same attendance.
+
+    Raises NoSuchShift, OutOfScope, OwnHours (the hours are the caller's), NoSuchVolunteer,
+    BackEntryOff (disabled by the rules) and the errors of corrections/domain/back_entries.py.
+    """
+    activity = _get_authorised_activity(presence, by, context.store)
+
+    def find_existing(session: ClientSession) -> Document | None:
+        return find_duplicate_or_release(presence.key, store=context.store, session=session)
+
+    if existing := context.store.transaction(find_existing):
+        return existing
+    record, now = attendance_fields(activity, presence), context.clock()
+    rules = rules_for_shift(record, context)
+    if not rules.back_entry_allowed:
+        raise BackEntryOff
+    must_be_past_service(activity, presence.shift_id, now)
+    must_be_within_shift(record, rules, now=now, zone=context.zone)
+    must_not_exceed_shift(record)
+    submitter = {"filed_by": by.volunteer_id, "filed_number": by.number, "filed_at": now}
+    state = {"status": "filed", "standing": presence.key, "proof": None, "decision": None}
+    row = {
+        "_id": command_id(),
+        **record,
+        "reason": reason,
+        **submitter,
+        **state,
+        **command_id_field(),
+    }
+    return context.store.back_entries.add(row)
+
+
+def _get_authorised_activity(presence: Presence, by: Identity, store: Store) -> Document:
+    """Return the shift's activity. Raises NoSuchShift, OutOfScope, OwnHours, NoSuchVolunteer."""
+    activity = store.copies.activity_for_shift(presence.shift_id)
+    if activity is None:
+        raise NoSuchShift(field="shift_id")
+    by.must_reach("organiser", store.copies.path_of(activity))
+    if presence.volunteer_id == by.volunteer_id:
+        raise OwnHours(field="volunteer_id")
+    if store.copies.person(presence.volunteer_id) is None:
+        raise NoSuchVolunteer(field="volunteer_id")
+    return activity
+
+
+def rules_for_shift(record: Document, context: Context) -> Rules:
+    """Return the rules of the record's organisation on the local date its shift began."""
+    day = to_local_time(to_epoch_minute(record["shift_start"]), context.zone)[0]
+    return context.store.rules.book().rules_for(record["organisation_path"], day)
+
+
+def approve_back_entry(
+    key: str, proof_sha256: str | None = None, *, by: Identity, context: Context
+) -> Document:
+    """Approve and return the back-entry, writing status, journals and events in one transaction.
+
+    ``proof_sha256`` is the hash of the file the approver reviewed.
+
+    Raises NoSuchBackEntry, OutOfScope, OwnHours (the hours are the caller's), NeedsSecondPerson,
+    Settled (already decided or withdrawn), BackEntryOff (disabled by the rules), ProofMissing,
+    Changed (the proof was replaced).
+    """
+    entries = context.store.back_entries
+
+    def write(session: ClientSession) -> Document:
+        entry = entries.get(key, session)
+        by.must_reach("coordinator", context.store.copies.path_of(entry))
+        must_be_second_person(by.volunteer_id, entry, entry["filed_by"])
+        if is_retry(entry):
+            return entry
+        _must_be_approvable(entry, proof_sha256, context)
+        at = context.clock()
+        decision = {"by": by.volunteer_id, "number": by.number, "reason": None, "at": at}
+        approved = {"status": "approved", "decision": decision}
+        saved = entries.save(key, approved, session)
+        credit_back_entry(saved, context=context, session=session, at=at)
+        return saved
+
+    return context.store.transaction(write)
+
+
+def _must_be_approvable(entry: Document, proof_sha256: str | None, context: Context) -> None:
+    """Check that the entry is pending, allowed by the rules and still has the reviewed proof."""
+    must_be_open(entry, "filed")
+    if not rules_for_shift(entry, context).back_entry_allowed:
+        raise BackEntryOff
+    if entry["proof"] is None:
+        raise ProofMissing
+    if proof_sha256 not in (None, entry["proof"]["sha256"]):
+        raise Changed
+
+
+def credit_back_entry(
+    entry: Document, *, context: Context, session: ClientSession, at: datetime, place: int = 0
+) -> None:
+    """Credit an approved back-entry in the open transaction; overlapping time counts once.
+
+    ``place`` is the next sequence number in its journal chain. Raises NotTakenPlace.
+    """
+    if context.store.copies.lock_void_reason(entry["activity_id"], session) is not None:
+        raise NotTakenPlace
+    days = DailyLimits(context.store.rules.book(), context.zone)
+    claim = build_back_entry_claim(entry, days.source, context.zone)
+    person = claim.volunteer_id
+    near = unreversed_claims(context.store.journals.near([claim], session))
+    own_claims = {other.attendance_id: other for other in near if other.volunteer_id == person}
+    new: Changes = {person: {claim.attendance_id: claim}}
+    allocations = allocate_all(
+        new, {person: own_claims}, days, store=context.store, session=session
+    )
+    posted = [Entry(person, allocations[person], {claim.attendance_id: place}, request_id.get())]
+    post_journals(posted, context=context, session=session, at=at)
+
+
+def decline_back_entry(key: str, reason: str, *, by: Identity, context: Context) -> Document:
+    """Reject and return the back-entry and notify the submitter, who may submit it again.
+
+    Raises NoSuchBackEntry, OutOfScope, OwnHours (the hours are the caller's), NeedsSecondPerson,
+    Settled (already decided or withdrawn).
+    """
+    entries = context.store.back_entries
+
+    def write(session: ClientSession) -> Document:
+        entry = entries.get(key, session)
+        by.must_reach("coordinator", context.store.copies.path_of(entry))
+        must_be_second_person(by.volunteer_id, entry, entry["filed_by"])
+        if is_retry(entry):
+            return entry
+        must_be_open(entry, "filed")
+        at = context.clock()
+        decision = {"by": by.volunteer_id, "number": by.number, "reason": reason, "at": at}
+        changes = {"status": "declined", "decision": decision}
+        event = _declined_event(entry, reason, at, context.store)
+        return entries.save(key, changes, session, events=[event], allow_resubmission=True)
+
+    return context.store.transaction(write)
+
+
+def _declined_event(entry: Document, reason: str, at: datetime, store: Store) -> OutboxEntry:
+    person = store.copies.person(entry["volunteer_id"]) or {}
+    data = {
+        "volunteer_id": entry["filed_by"],
+        "back_entry_id": entry["_id"],
+        **{name: entry[name] for name in ("activity_id", "activity_title")},
+        **{name: entry[name].isoformat() for name in ("check_in_at", "check_out_at")},
+        "number": person.get("number", "—"),
+        "reason": reason,
+    }
+    return outbox_entry(BackEntryDeclined, entry["_id"], data, at=at)
+
+
+def find_duplicate_or_release(
+    unique_key: str, *, store: Store, session: ClientSession
+) -> Document | None:
+    """Return the pending or credited back-entry with this uniqueness key, if any.
+
+    If its credit was reversed, release the key so that another back-entry can use it.
+    """
+    existing = store.back_entries.find_by_unique_key(unique_key, session)
+    if existing is None or existing["status"] != "approved":
+        return existing
+    if existing.get("voided"):  # keep the key in case the activity is restored
+        return None
+    chain = store.journals.chains([existing["_id"]], session)
+    if max(chain, key=entry_number)["kind"] == "credit":
+        return existing
+    store.back_entries.allow_resubmission(existing["_id"], session)
+    return None

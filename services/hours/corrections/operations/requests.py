@@ -1,0 +1,357 @@
+"""Submit, check (order 67, article 13) and decide a volunteer's correction request.
+
+On approval, a checked-in attendance is corrected by the activities service, which triggers a new
+credit. A missing attendance becomes a back-entry, and an existing back-entry is replaced.
+
+In such a back-entry the checker is the submitter and the decider the approver. Its proof is the
+request's file, or else the checker's written statement.
+"""
+
+import hashlib
+from datetime import datetime
+from typing import NamedTuple
+
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
+from services.hours.corrections.domain.back_entries import (
+    Presence,
+    attendance_fields,
+    must_be_past_service,
+    must_be_recent,
+    must_be_within_shift,
+    must_not_exceed_shift,
+)
+from services.hours.corrections.domain.refusals import (
+    BackEntryWaits,
+    CorrectionWaits,
+    NoSuchShift,
+    NotCheckedYet,
+    NotTakenPlace,
+    ShiftAlreadyCredited,
+)
+from services.hours.corrections.domain.requests import (
+    CorrectionInput,
+    Verdict,
+    corrected_fields,
+    correction_event_data,
+    must_differ,
+)
+from services.hours.corrections.domain.submissions import (
+    STATEMENT,
+    must_be_open,
+    must_be_second_person,
+)
+from services.hours.corrections.operations.back_entries import (
+    credit_back_entry,
+    find_duplicate_or_release,
+    rules_for_shift,
+)
+from services.hours.ledger.domain.journal_types import Journal
+from services.hours.ledger.domain.journals import entry_number, unreversed_claims
+from services.hours.ledger.domain.refusals import NoSuchJournal
+from services.hours.ledger.domain.visits import CorrectTheVisit, is_visit
+from services.hours.ledger.operations.reversal import reverse_in_transaction
+from services.hours.store import Store
+from shared.auth import Identity
+from shared.contracts.hours_people import (
+    CorrectionAccepted,
+    CorrectionChecked,
+    CorrectionDecided,
+    CorrectionFiled,
+    CorrectionRequested,
+)
+from shared.ids import command_id, id_from
+from shared.storage.mongo import Document
+from shared.storage.outbox import FIELD, OutboxEntry, outbox_entry
+from shared.storage.repeats import command_id_field, is_retry
+
+
+def file_correction(correction: CorrectionInput, *, by: Identity, context: Context) -> Document:
+    """Create the request and notify the volunteer and the activity's person in charge.
+
+    A duplicate returns the first request.
+
+    Raises NoSuchJournal, NoSuchShift, ShiftAlreadyCredited (the shift is already credited),
+    NothingToCorrect, CorrectionWaits (another request is pending) and the errors of
+    corrections/domain/back_entries.py.
+    """
+    now = context.clock()
+
+    def build_record(session: ClientSession) -> Document:
+        if correction.journal_id:
+            return _record_for_entry(correction, by, context, now, session)
+        return _record_for_shift(correction, by, context, now, session)
+
+    record = context.store.transaction(build_record)
+    request = {
+        "_id": command_id(),
+        **record,
+        "text": correction.text,
+        "filed_by": by.volunteer_id,
+        "filed_number": by.number,
+        "filed_at": now,
+        "status": "filed",
+        "proof": None,
+        "check": None,
+        "decision": None,
+        **command_id_field(),
+    }
+    saved = context.store.corrections.add(
+        {**request, FIELD: _submission_events(request, context.store, now)}
+    )
+    if any(saved[name] != record[name] for name in ("check_in_at", "check_out_at")):
+        raise CorrectionWaits
+    return saved
+
+
+def last_journal(attendance_id: str, store: Store, session: ClientSession) -> Journal:
+    """Return the last journal of an attendance, which must have at least one."""
+    return max(store.journals.chains([attendance_id], session), key=entry_number)
+
+
+def must_have_no_credit(record: Document, store: Store, session: ClientSession) -> None:
+    """Raise ShiftAlreadyCredited if the volunteer has an active credit for the shift."""
+    if unreversed_claims(store.journals.at_shift(record, session)):
+        raise ShiftAlreadyCredited
+
+
+def _record_for_entry(
+    correction: CorrectionInput,
+    by: Identity,
+    context: Context,
+    now: datetime,
+    session: ClientSession,
+) -> Document:
+    journal = context.store.journals.find(correction.journal_id or "", session)
+    if journal is None or journal["volunteer_id"] != by.volunteer_id:
+        raise NoSuchJournal(field="journal_id")
+    if is_visit(journal):
+        raise CorrectTheVisit
+    last = last_journal(journal["attendance_id"], context.store, session)
+    record = corrected_fields(last, correction.check_in_at, correction.check_out_at)
+    must_be_recent(record, now)
+    old_times = (last["check_in_at"], last["check_out_at"])
+    must_be_within_shift(
+        record,
+        rules_for_shift(record, context),
+        now=now,
+        zone=context.zone,
+        original_times=old_times,
+    )
+    must_differ(record, last)
+    attendance_id = last["attendance_id"]
+    ids = {"journal_id": correction.journal_id, "attendance_id": attendance_id}
+    return {**record, **ids, "standing": f"line:{attendance_id}"}
+
+
+def _record_for_shift(
+    correction: CorrectionInput,
+    by: Identity,
+    context: Context,
+    now: datetime,
+    session: ClientSession,
+) -> Document:
+    activity = context.store.copies.activity_for_shift(correction.shift_id or "")
+    if activity is None:
+        raise NoSuchShift(field="shift_id")
+    presence = Presence(
+        correction.shift_id or "", by.volunteer_id, correction.check_in_at, correction.check_out_at
+    )
+    record = attendance_fields(activity, presence)
+    must_be_past_service(activity, presence.shift_id, now)
+    must_be_within_shift(record, rules_for_shift(record, context), now=now, zone=context.zone)
+    must_not_exceed_shift(record)
+    must_have_no_credit(record, context.store, session)
+    ids = {"journal_id": None, "attendance_id": None}
+    return {**record, **ids, "standing": f"shift:{presence.shift_id}:{by.volunteer_id}"}
+
+
+def _submission_events(request: Document, store: Store, at: datetime) -> list[OutboxEntry]:
+    volunteer_id, key = request["volunteer_id"], request["_id"]
+    events = [
+        outbox_entry(CorrectionFiled, key, correction_event_data(request, volunteer_id), at=at)
+    ]
+    activity = store.copies.activity(request["activity_id"])
+    in_charge_id = activity and activity["person_in_charge_id"]
+    if in_charge_id and in_charge_id != volunteer_id:
+        events.append(
+            outbox_entry(
+                CorrectionRequested, key, correction_event_data(request, in_charge_id), at=at
+            )
+        )
+    return events
+
+
+def check_correction(key: str, finding: str, *, by: Identity, context: Context) -> Document:
+    """Store the organiser's conclusion (``finding``) and return the request, now checked.
+
+    A different person then decides the request.
+
+    Raises NoSuchCorrection, OutOfScope, OwnHours (the hours are the caller's), Settled (already
+    decided or withdrawn).
+    """
+
+    def write(session: ClientSession) -> Document:
+        request = context.store.corrections.get(key, session)
+        by.must_reach("organiser", context.store.copies.path_of(request))
+        must_be_second_person(by.volunteer_id, request)
+        if is_retry(request):
+            return request
+        must_be_open(request, "filed")
+        at = context.clock()
+        check = {"by": by.volunteer_id, "number": by.number, "finding": finding, "at": at}
+        data = correction_event_data(request, request["volunteer_id"]) | {"finding": finding}
+        events = [outbox_entry(CorrectionChecked, key, data, at=at)]
+        changes = {"status": "checked", "check": check}
+        return context.store.corrections.save(key, changes, session, events=events)
+
+    return context.store.transaction(write)
+
+
+class DecisionTransaction(NamedTuple):
+    """The context, time and database session of one decision."""
+
+    context: Context
+    at: datetime
+    session: ClientSession
+
+
+def decide_correction(key: str, verdict: Verdict, *, by: Identity, context: Context) -> Document:
+    """Record the decision and its effects in one transaction, and return the request.
+
+    Raises NoSuchCorrection, OutOfScope, OwnHours (the hours are the caller's), NeedsSecondPerson,
+    NotCheckedYet, Settled (already decided or withdrawn), NothingToCorrect, ShiftAlreadyCredited,
+    BackEntryWaits (an identical back-entry is pending) and the errors of
+    corrections/domain/back_entries.py.
+    """
+
+    def write(session: ClientSession) -> Document:
+        request = context.store.corrections.get(key, session)
+        by.must_reach("coordinator", context.store.copies.path_of(request))
+        must_be_second_person(by.volunteer_id, request, (request["check"] or {}).get("by"))
+        if is_retry(request):
+            return request
+        if request["status"] == "filed":
+            raise NotCheckedYet
+        must_be_open(request, "checked")
+        transaction = DecisionTransaction(context, context.clock(), session)
+        return _decide(request, verdict, by, transaction)
+
+    return context.store.transaction(write)
+
+
+def _decide(
+    request: Document, verdict: Verdict, by: Identity, transaction: DecisionTransaction
+) -> Document:
+    at, key, status = transaction.at, request["_id"], "accepted" if verdict.accepted else "declined"
+    decision = {"by": by.volunteer_id, "number": by.number, "reason": verdict.reason, "at": at}
+    decided: Document = {"status": status, "decision": decision}
+    events = []
+    if verdict.accepted:
+        decided["check_in_at"] = verdict.check_in_at or request["check_in_at"]
+        decided["check_out_at"] = verdict.check_out_at or request["check_out_at"]
+        request = {**request, **decided}
+        if entry := _apply_correction(request, transaction):
+            decided["back_entry_id"] = entry["_id"]
+        else:
+            decision_fields = {"decided_by": by.volunteer_id, "reason": verdict.reason}
+            data = correction_event_data(request, request["volunteer_id"]) | decision_fields
+            data["attendance_id"] = request["attendance_id"]
+            events.append(outbox_entry(CorrectionAccepted, key, data, at=at))
+    data = correction_event_data(request, request["volunteer_id"]) | {
+        "verdict": status,
+        "reason": verdict.reason,
+    }
+    events.append(outbox_entry(CorrectionDecided, key, data, at=at))
+    return transaction.context.store.corrections.save(
+        key, decided, transaction.session, events=events, allow_resubmission=True
+    )
+
+
+def _apply_correction(request: Document, transaction: DecisionTransaction) -> Document | None:
+    """Create and return the back-entry, or None if the activities service makes the correction."""
+    context, session = transaction.context, transaction.session
+    if context.store.copies.lock_void_reason(request["activity_id"], session) is not None:
+        raise NotTakenPlace
+    key = request["attendance_id"]
+    last = last_journal(key, context.store, session) if key else None
+    is_credited = last is not None and last["kind"] == "credit"
+    old_times = (last["check_in_at"], last["check_out_at"]) if last and is_credited else ()
+    rules = rules_for_shift(request, context)
+    must_be_within_shift(
+        request, rules, now=transaction.at, zone=context.zone, original_times=old_times
+    )
+    if last and is_credited:
+        must_differ(request, last)
+        if "evidence" not in last:
+            return None
+        reason = request["decision"]["reason"]
+        reverse_in_transaction(
+            session,
+            last,
+            reason,
+            context=context,
+            at=transaction.at,
+        )
+    must_not_exceed_shift(request)
+    if last is None:
+        must_have_no_credit(request, context.store, session)
+    return enter_correction(
+        request,
+        context=context,
+        at=transaction.at,
+        session=session,
+    )
+
+
+_COPIED_FIELDS = (
+    "volunteer_id",
+    "activity_id",
+    "activity_title",
+    "activity_kind",
+    "organisation_id",
+    "organisation_path",
+    "shift_id",
+    "shift_start",
+    "shift_end",
+    "role",
+    "check_in_at",
+    "check_out_at",
+    "decision",
+)
+
+
+def enter_correction(
+    request: Document, *, context: Context, at: datetime, session: ClientSession
+) -> Document:
+    """Create, credit and return the back-entry in the open transaction.
+
+    Raises BackEntryWaits (an identical back-entry is pending).
+    """
+    check = request["check"]
+    times = (request["check_in_at"], request["check_out_at"])
+    unique_key = Presence(request["shift_id"], request["volunteer_id"], *times).key
+    if find_duplicate_or_release(unique_key, store=context.store, session=session):
+        raise BackEntryWaits
+    entry = {
+        "_id": id_from("correction", request["_id"]),
+        **{name: request[name] for name in _COPIED_FIELDS},
+        "reason": request["text"],
+        "filed_by": check["by"],
+        "filed_number": check["number"],
+        "filed_at": check["at"],
+        "status": "approved",
+        "standing": unique_key,
+        "proof": request["proof"] or _statement_proof(check["finding"], check["at"]),
+        "correction_id": request["_id"],
+    }
+    context.store.back_entries.add(entry, session)
+    credit_back_entry(entry, context=context, session=session, at=at)
+    return entry
+
+
+def _statement_proof(text: str, at: datetime) -> Document:
+    encoded = text.encode()
+    sha256 = hashlib.sha256(encoded).hexdigest()
+    return {"text": text, "kind": STATEMENT, "sha256": sha256, "bytes": len(encoded), "at": at}

@@ -1,0 +1,1 @@
+"""Pages for back-entries, correction requests and single hour entries."""

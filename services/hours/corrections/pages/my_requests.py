@@ -1,0 +1,191 @@
+"""Pages under /my/corrections, where volunteers request and track corrections to their hours."""
+
+from typing import Any
+
+from flask import Response, request
+
+from services.hours.context import Context
+from services.hours.corrections.api.proofs import as_download
+from services.hours.corrections.api.schemas import CorrectionBody
+from services.hours.corrections.domain.refusals import ProofMissing
+from services.hours.corrections.domain.requests import CorrectionInput
+from services.hours.corrections.domain.submissions import Upload
+from services.hours.corrections.operations.requests import file_correction
+from services.hours.corrections.operations.submissions import (
+    attach_proof,
+    prepare_proof,
+    withdraw_submission,
+)
+from services.hours.corrections.views import (
+    get_correction_subject,
+    list_own_submissions,
+    read_proof,
+    read_submission,
+)
+from services.hours.page_helpers.pages.display import PAGE_SIZE, cursor, next_page_url
+from services.hours.store import Store
+from shared.pages import Form, Pages, done, show, t
+from shared.pictures import MAX_BYTES
+from shared.storage.mongo import Document
+from shared.web import allow, current
+
+HREF = "/my/corrections"
+_UPLOAD_PATHS = ("/new", "/proof")
+
+
+def pages(context: Context) -> Pages:
+    """Build the request list, form and detail pages."""
+    routes = Pages("corrections", __name__, url_prefix=HREF)
+    allow_uploads(routes, _UPLOAD_PATHS)
+    _add_list_route(routes, context.store)
+    _add_request_route(routes, context)
+    _add_detail_routes(routes, context)
+    return routes
+
+
+def allow_uploads(routes: Pages, ends: tuple[str, ...]) -> None:
+    """Raise the request size limit for paths ending in one of ``ends``.
+
+    Uses a URL preprocessor so that the limit is set before anything reads the form.
+    """
+
+    @routes.url_value_preprocessor
+    def raise_size_limit(endpoint: str | None, values: dict[str, Any] | None) -> None:
+        if request.path.endswith(ends):
+            request.max_content_length = MAX_BYTES + 64 * 1024
+
+
+def _add_list_route(routes: Pages, store: Store) -> None:
+    @routes.get("")
+    @allow("volunteer")
+    def list_my_requests() -> Response:
+        """List the caller's requests, newest first."""
+        page = list_own_submissions(
+            cursor(), PAGE_SIZE, by=current(), repository=store.corrections, store=store
+        )
+        return show(
+            "corrections/my_requests.html",
+            title=t("我的更正申请", "My correction requests"),
+            back=("/hours", t("我的时长", "My hours")),
+            items=page["items"],
+            next_href=next_page_url(HREF, page["next_cursor"]),
+        )
+
+
+def _add_request_route(routes: Pages, context: Context) -> None:
+    def submit(form: Form, subject: Document) -> Document:
+        """Submit the request, validating the evidence first so that a bad file stores nothing."""
+        details = CorrectionInput(
+            **form.load(CorrectionBody(exclude=("journal_id", "shift_id"))), **subject
+        )
+        upload = get_upload()
+        if upload:
+            upload = prepare_proof(upload)
+        correction = file_correction(details, by=current(), context=context)
+        if upload:
+            corrections = context.store.corrections
+            attach_proof(
+                correction["_id"], upload, by=current(), repository=corrections, context=context
+            )
+        return correction
+
+    @routes.route("/new", methods=["GET", "POST"])
+    @allow("volunteer")
+    def request_correction() -> Response:
+        """Request a correction to a wrong or missing entry."""
+        ids = (request.args.get("journal_id", ""), request.args.get("shift_id", ""))
+        original = get_correction_subject(*ids, by=current(), store=context.store)
+        form = Form({name: original[name] for name in ("check_in_at", "check_out_at")})
+        subject = {name: original[name] for name in ("journal_id", "shift_id")}
+        if form.sent and form.attempt(lambda: submit(form, subject)):
+            return done(
+                f"{HREF}/{form.result['_id']}",
+                "申请已提交，办理进度会通知您。",
+                "Request submitted. We will notify you of its progress.",
+            )
+        return show(
+            "corrections/new_request.html",
+            title=t("申请更正", "Request a correction"),
+            status=form.status,
+            back=("/hours", t("我的时长", "My hours")),
+            form=form,
+            original=original,
+        )
+
+
+def _add_detail_routes(routes: Pages, context: Context) -> None:
+    corrections = context.store.corrections
+
+    @routes.get("/<string:key>")
+    @allow("volunteer")
+    def show_request(key: str) -> Response:
+        """Show a request and its progress."""
+        return _render_correction(key, Form(), context)
+
+    @routes.get("/<string:key>/proof")
+    @allow("volunteer")
+    def download_proof(key: str) -> Response:
+        """Download the evidence."""
+        return as_download(
+            read_proof(key, by=current(), repository=corrections, store=context.store)
+        )
+
+    _add_edit_routes(routes, context)
+
+
+def _add_edit_routes(routes: Pages, context: Context) -> None:
+    corrections = context.store.corrections
+
+    @routes.post("/<string:key>/proof")
+    @allow("volunteer")
+    def upload_proof(key: str) -> Response:
+        """Upload or replace the evidence."""
+        form = Form()
+        if form.attempt(
+            lambda: attach_proof(
+                key, _require_upload(), by=current(), repository=corrections, context=context
+            )
+        ):
+            return done(f"{HREF}/{key}", "证明已上传。", "Evidence uploaded.")
+        return _render_correction(key, form, context)
+
+    @routes.post("/<string:key>/withdraw")
+    @allow("volunteer")
+    def withdraw(key: str) -> Response:
+        """Withdraw the caller's request."""
+        form = Form()
+        if form.attempt(
+            lambda: withdraw_submission(
+                key, by=current(), repository=corrections, store=context.store
+            )
+        ):
+            return done(f"{HREF}/{key}", "申请已撤回。", "Your request was withdrawn.")
+        return _render_correction(key, form, context)
+
+
+def get_upload() -> Upload | None:
+    """Return the uploaded file, or None if no file was chosen."""
+    file = request.files.get("file")
+    if not file or not file.filename:
+        return None
+    return Upload(file.read(), file.filename, file.mimetype or "")
+
+
+def _require_upload() -> Upload:
+    if upload := get_upload():
+        return upload
+    raise ProofMissing(field="file")
+
+
+def _render_correction(key: str, form: Form, context: Context) -> Response:
+    store = context.store
+    correction = read_submission(key, by=current(), repository=store.corrections, context=context)
+    return show(
+        "corrections/my_request.html",
+        title=correction["activity_title"],
+        status=form.status,
+        back=(HREF, t("我的更正申请", "My correction requests")),
+        form=form,
+        correction=correction,
+        mine=correction["filed_by"] == current().volunteer_id,
+    )

@@ -1,0 +1,134 @@
+"""Office pages for correction requests: an organiser checks, then a coordinator decides."""
+
+from typing import Any
+
+from flask import Response
+from marshmallow import fields, validate
+
+from services.hours.corrections.api.schemas import CheckBody, DecideBody
+from services.hours.corrections.domain.requests import Verdict
+from services.hours.corrections.domain.submissions import must_be_second_person
+from services.hours.corrections.operations.requests import check_correction, decide_correction
+from services.hours.corrections.pages.back_entries import ALL
+from services.hours.corrections.pages.proofs import add_proof_pages
+from services.hours.corrections.views import (
+    SubmissionFilter,
+    entry_for_correction,
+    list_submissions,
+    read_submission,
+)
+from services.hours.page_helpers.pages.office import (
+    STATES,
+    OfficeContext,
+    get_denial_message,
+    redirect_to_next,
+)
+from shared.pages import Both, Form, Pages, show, t
+from shared.pages.form_data import load_query
+from shared.web import allow, current
+from shared.web.problems import language
+from shared.web.schemas import CursorArgs, Id
+
+HREF = "/office/corrections"
+_STATES = ("filed", "checked", "accepted", "declined", "withdrawn")
+
+
+class ListArgs(CursorArgs):
+    """Filters for the request list."""
+
+    organisation_id = Id(load_default=None)
+    state = fields.String(load_default="", validate=validate.OneOf(("", ALL, *_STATES)))
+
+
+def pages(context: OfficeContext) -> Pages:
+    """Build the list and detail pages."""
+    routes = Pages("office_corrections", __name__, url_prefix=HREF)
+
+    @routes.get("")
+    @allow("organiser")
+    def list_requests() -> Response:
+        by, args = current(), load_query(ListArgs())
+        state = args["state"] or ("checked" if by.has("coordinator") else "filed")
+        query = SubmissionFilter(args["organisation_id"], None if state == ALL else state)
+        page = (args["cursor"], args["limit"])
+        results = list_submissions(
+            query, *page, by=by, repository=context.store.corrections, store=context.store
+        )
+        return show(
+            "corrections/office_requests.html",
+            title=t("更正申请", "Corrections"),
+            form=Form({**args, "state": state}),
+            state=state,
+            words=STATES,
+            units=context.organisation_choices(by, "organiser"),
+            states=[(status, str(STATES[status])) for status in _STATES],
+            **results,
+        )
+
+    @routes.route("/<string:key>", methods=["GET", "POST"])
+    @allow("organiser")
+    def review_request(key: str) -> Response:
+        """Show a correction request, and record its check or decision."""
+        by, corrections = current(), context.store.corrections
+        correction = read_submission(key, by=by, repository=corrections, context=context)
+        times = {name: correction[name] for name in ("check_in_at", "check_out_at")}
+        forms = {"check": Form(name="check"), "decide": Form(times, name="decide")}
+        if state := _submit_review(forms, key, context):
+            query = SubmissionFilter(None, state, waiting=by.has("coordinator"))
+            remaining = list_submissions(
+                query, None, 2, by=by, repository=corrections, store=context.store
+            )["items"]
+            back = f"{HREF}?state={state}"
+            return redirect_to_next(remaining, href, back, Both("已处理。", "Saved."))
+        line = entry_for_correction(correction, context=context, language=language())
+        return show(
+            "corrections/office_request.html",
+            title=t("更正申请详情", "Correction request"),
+            status=max(form.status for form in forms.values()),
+            request=correction,
+            forms=forms,
+            line=line,
+            words=STATES,
+            may_not_check=_denial_reason(correction, "organiser", context),
+            may_not_decide=_denial_reason(correction, "coordinator", context),
+            back=(HREF, t("更正申请", "Corrections")),
+        )
+
+    add_proof_pages(routes, context.store.corrections, context)
+    return routes
+
+
+def href(row: Any) -> str:
+    """Return the URL of a request's page."""
+    return f"{HREF}/{row['_id']}"
+
+
+def _submit_review(forms: dict[str, Form], key: str, context: OfficeContext) -> str:
+    """Apply the submitted check or decision and return the request's previous status.
+
+    The status selects the next request to review. It is empty if nothing was applied.
+    """
+    check, decide = forms["check"], forms["decide"]
+    kwargs: dict[str, Any] = {"by": current(), "context": context}
+    if check.sent and check.attempt(
+        lambda: check_correction(key, check.load(CheckBody())["finding"], **kwargs)
+    ):
+        return "filed"
+
+    def act() -> Any:
+        body = decide.load(DecideBody())
+        verdict = Verdict(body.pop("decision") == "accept", **body)
+        return decide_correction(key, verdict, **kwargs)
+
+    return "checked" if decide.sent and decide.attempt(act) else ""
+
+
+def _denial_reason(request: Any, role: str, context: OfficeContext) -> str | None:
+    """Return the reason the caller cannot act in ``role``, or None if they can."""
+    checked_by = (request["check"] or {}).get("by") if role == "coordinator" else None
+
+    def check() -> None:
+        current().must_reach(role, context.store.copies.path_of(request))
+        must_be_second_person(current().volunteer_id, request, checked_by)
+
+    return get_denial_message(check)

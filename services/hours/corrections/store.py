@@ -1,0 +1,211 @@
+"""The ``back_entries`` and ``corrections`` collections, and their proof files.
+
+Common fields:
+_id, filed_by, filed_number, filed_at   the submitter's id and volunteer number, and the time
+volunteer_id, activity_id, activity_title, activity_kind, organisation_id, organisation_path,
+shift_id, shift_start, shift_end, role, check_in_at, check_out_at   the requested attendance
+proof            None | {file_id, sha256, kind, bytes, at}; a written statement has ``text``
+                 instead of ``file_id``
+status           filed | approved | declined | withdrawn; a correction: filed | checked | accepted |
+                 declined | withdrawn
+standing         uniqueness key that prevents duplicates; removed to allow resubmission
+decision         None | {by, number, reason, at}
+commands, outbox idempotency keys and unpublished events
+
+back_entries     ``reason``; ``correction_id`` if created from a correction request
+corrections      ``text``, ``journal_id`` (None for a missing entry), ``check``: None |
+                 {by, number, finding, at}, ``back_entry_id`` if it created one
+"""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from bson import ObjectId
+from pymongo import ASCENDING, DESCENDING, IndexModel
+from pymongo.client_session import ClientSession
+from pymongo.errors import DuplicateKeyError
+
+from services.hours.corrections.domain.refusals import NoSuchBackEntry, NoSuchCorrection
+from shared.keyring import KeyRing
+from shared.settings import Keys
+from shared.storage import attachments
+from shared.storage.mongo import Db, Document
+from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
+from shared.storage.repeats import push_command_id
+
+BACK_ENTRIES, CORRECTIONS = "back_entries", "corrections"
+_NEWEST_FIRST = [("filed_at", DESCENDING), ("_id", DESCENDING)]
+_COMMON = [
+    IndexModel(
+        [("standing", ASCENDING)],
+        name="standing",
+        unique=True,
+        partialFilterExpression={"standing": {"$exists": True}},
+    ),
+    IndexModel([("organisation_path", ASCENDING), *_NEWEST_FIRST], name="organisation"),
+    IndexModel([("volunteer_id", ASCENDING), *_NEWEST_FIRST], name="volunteer"),
+]
+_DECIDED = IndexModel([("decision.at", ASCENDING)], name="decided")
+SUBMISSION_INDEXES = {
+    BACK_ENTRIES: [*_COMMON, _DECIDED, outbox_index()],
+    CORRECTIONS: [*_COMMON, outbox_index()],
+}
+_PROJECTION = {FIELD: 0}
+_RELEASE_UNIQUE_KEY = {"$unset": {"standing": ""}}
+
+BUCKET = "proofs"
+PROOF_INDEXES = attachments.indexes(BUCKET)
+
+
+class Submissions:
+    """Repository of either back-entries or correction requests."""
+
+    def __init__(self, database: Db, name: str) -> None:
+        self.name = name
+        self._rows = database[name]
+
+    def find(self, key: str, session: ClientSession | None = None) -> Document | None:
+        return self._rows.find_one({"_id": key}, _PROJECTION, session=session)
+
+    def get(self, key: str, session: ClientSession | None = None) -> Document:
+        """Return the record. Raises NoSuchBackEntry, NoSuchCorrection."""
+        if row := self.find(key, session):
+            return row
+        raise NoSuchBackEntry if self.name == BACK_ENTRIES else NoSuchCorrection
+
+    def find_by_unique_key(
+        self, standing: str, session: ClientSession | None = None
+    ) -> Document | None:
+        """Return the record with this uniqueness key, if any."""
+        return self._rows.find_one({"standing": standing}, _PROJECTION, session=session)
+
+    def add(self, row: Document, session: ClientSession | None = None) -> Document:
+        """Insert and return the record, or return an existing duplicate.
+
+        In a transaction, a duplicate raises DuplicateKeyError instead.
+        """
+        try:
+            self._rows.insert_one(row, session=session)
+        except DuplicateKeyError:
+            if session is not None:
+                raise
+            duplicate_query = {"$or": [{"_id": row["_id"]}, {"standing": row["standing"]}]}
+            return self._rows.find_one(duplicate_query, _PROJECTION) or row
+        return {name: value for name, value in row.items() if name != FIELD}
+
+    def save(
+        self,
+        key: str,
+        changes: Document,
+        session: ClientSession,
+        *,
+        events: Sequence[OutboxEntry] = (),
+        allow_resubmission: bool = False,
+    ) -> Document:
+        """Store ``changes`` with their events and the current command id; return the record."""
+        writes: Document = {"$set": changes}
+        if allow_resubmission:
+            writes |= _RELEASE_UNIQUE_KEY
+        outbox = {FIELD: {"$each": events}} if events else {}
+        if appended := {**outbox, **push_command_id()}:
+            writes["$push"] = appended
+        return self._update(key, writes, session)
+
+    def withdraw(self, key: str, session: ClientSession) -> Document:
+        """Mark the record as withdrawn, allow its resubmission and return it."""
+        return self._update(key, {"$set": {"status": "withdrawn"}, **_RELEASE_UNIQUE_KEY}, session)
+
+    def allow_resubmission(self, key: str, session: ClientSession) -> None:
+        self._update(key, _RELEASE_UNIQUE_KEY, session)
+
+    def set_voided(self, key: str, voided: bool, session: ClientSession) -> None:
+        self._update(key, {"$set": {"voided": voided}}, session)
+
+    def _update(self, key: str, writes: Document, session: ClientSession) -> Document:
+        row: Document | None = self._rows.find_one_and_update(
+            {"_id": key}, writes, _PROJECTION, return_document=True, session=session
+        )
+        if row is None:
+            raise LookupError(key)
+        return row
+
+    def relink_proof(
+        self, file_id: ObjectId, old_file_id: ObjectId, session: ClientSession
+    ) -> None:
+        """Point the records that use ``old_file_id`` to another file with the same content."""
+        self._rows.update_many(
+            {"proof.file_id": old_file_id}, {"$set": {"proof.file_id": file_id}}, session=session
+        )
+
+    def approved_ids(self, activity_id: str) -> Sequence[str]:
+        """Return the ids of an activity's approved back-entries."""
+        return self._rows.distinct("_id", {"activity_id": activity_id, "status": "approved"})
+
+    def list_for_attendance(self, volunteer_id: str, attendance_id: str) -> Sequence[Document]:
+        """Return a volunteer's requests about one attendance, newest first."""
+        query = {"volunteer_id": volunteer_id, "attendance_id": attendance_id}
+        return list(self._rows.find(query, _PROJECTION).sort(_NEWEST_FIRST))
+
+    def list_for_volunteer(
+        self, volunteer_id: str, after: tuple[datetime, str] | None, limit: int
+    ) -> Sequence[Document]:
+        """List a volunteer's records, newest first, after the cursor ``after``."""
+        return self._list({"volunteer_id": volunteer_id}, after, limit)
+
+    def list_for_review(
+        self,
+        paths: Sequence[str],
+        status: str | None,
+        reviewer_id: str | None,
+        after: tuple[datetime, str] | None,
+        limit: int,
+    ) -> Sequence[Document]:
+        """List the records that ``review_query`` matches, newest first, after ``after``."""
+        return self._list(review_query(paths, status, reviewer_id), after, limit)
+
+    def _list(
+        self, query: Document, after: tuple[datetime, str] | None, limit: int
+    ) -> Sequence[Document]:
+        if after:
+            moment, key = after
+            earlier = [{"filed_at": {"$lt": moment}}, {"filed_at": moment, "_id": {"$lt": key}}]
+            query = {"$and": [query, {"$or": earlier}]}
+        return list(self._rows.find(query, _PROJECTION, limit=limit).sort(_NEWEST_FIRST))
+
+
+def review_query(paths: Sequence[str], status: str | None, reviewer_id: str | None) -> Document:
+    """Match records under ``paths``, leaving out those that involve the reviewer, if given."""
+    clauses = [within(paths)]
+    if reviewer_id:
+        clauses += [
+            {name: {"$ne": reviewer_id}} for name in ("filed_by", "volunteer_id", "check.by")
+        ]
+    if status:
+        clauses.append({"status": status})
+    return {"$and": clauses}
+
+
+def within(paths: Sequence[str]) -> Document:
+    """Return a query that matches the organisation subtrees under ``paths``."""
+    # "0" sorts right after "/", so the range is a prefix match on the path.
+    ranges = [{"organisation_path": {"$gte": path, "$lt": path[:-1] + "0"}} for path in paths]
+    return {"$or": ranges} if ranges else {"_id": None}
+
+
+class Proofs(attachments.Attachments):
+    """Repository of proof files."""
+
+    def __init__(self, database: Db, master: Keys) -> None:
+        super().__init__(database, BUCKET, KeyRing("HOURS_KEYS_MASTER", master))
+
+    def list_unencrypted(self, limit: int) -> list[Document]:
+        """Return {_id, metadata} of linked files that the first release stored unencrypted."""
+        pending = self._pending.distinct("_id")
+        query = {"metadata.sealed": {"$exists": False}, "_id": {"$nin": pending}}
+        return list(self._files.find(query, {"metadata": 1}, limit=limit))
+
+    def _is_linked(self, file_id: ObjectId) -> bool:
+        return any(
+            self._database[name].find_one({"proof.file_id": file_id}, {"_id": 1})
+            for name in (BACK_ENTRIES, CORRECTIONS)
+        )

@@ -1,0 +1,193 @@
+"""List and read back-entries and correction requests, their proofs and the entries concerned."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any, NamedTuple
+
+from services.hours.access.views import COORDINATOR, log_read
+from services.hours.context import Context
+from services.hours.corrections.domain.refusals import EitherLineOrShift, NoProof, NoSuchShift
+from services.hours.corrections.domain.submissions import STATEMENT, extension_for
+from services.hours.corrections.store import Submissions
+from services.hours.ledger.domain.journal_types import Journal
+from services.hours.ledger.domain.refusals import NoSuchJournal
+from services.hours.ledger.views.entries import StatementEntry, serialise_entry
+from services.hours.replicas.views import with_organisations, with_people
+from services.hours.store import Store
+from shared import paging
+from shared.auth import Identity
+from shared.storage.mongo import Document
+
+READER = "organiser"
+
+
+class SubmissionFilter(NamedTuple):
+    """A filter on organisation subtree, status and whether the caller can decide the request."""
+
+    organisation_id: str | None = None
+    status: str | None = None
+    waiting: bool = False
+
+
+class Download(NamedTuple):
+    """A proof file to stream: its chunks, media type and file name."""
+
+    parts: Iterable[bytes]
+    kind: str
+    name: str
+
+
+def list_submissions(
+    filters: SubmissionFilter,
+    cursor: str | None,
+    limit: int,
+    *,
+    by: Identity,
+    repository: Submissions,
+    store: Store,
+) -> dict[str, Any]:
+    """Return a page of the requests in the caller's scope as organiser, newest first.
+
+    Raises NoSuchOrganisation, OutOfScope, CursorInvalid.
+    """
+    paths, after = _paths_in_scope(filters, by, store), paging.decode_time_cursor(cursor)
+    reviewer_id = by.volunteer_id if filters.waiting else None
+    rows = repository.list_for_review(paths, filters.status, reviewer_id, after, limit + 1)
+    return _page(rows, limit, store)
+
+
+def list_own_submissions(
+    cursor: str | None, limit: int, *, by: Identity, repository: Submissions, store: Store
+) -> dict[str, Any]:
+    """Return a page of the caller's own requests, newest first. Raises CursorInvalid."""
+    after = paging.decode_time_cursor(cursor)
+    return _page(repository.list_for_volunteer(by.volunteer_id, after, limit + 1), limit, store)
+
+
+def read_submission(
+    key: str, *, by: Identity, repository: Submissions, context: Context
+) -> dict[str, Any]:
+    """Return one request, for its volunteer or an organiser in scope.
+
+    Raises NoSuchBackEntry, NoSuchCorrection, OutOfScope.
+    """
+    store = context.store
+    record = repository.get(key)
+    if record["volunteer_id"] != by.volunteer_id:
+        by.must_reach(READER, store.copies.path_of(record))
+    log_read([record["volunteer_id"]], by, context=context)
+    return serialise_submission(record, store=store)
+
+
+def read_proof(key: str, *, by: Identity, repository: Submissions, store: Store) -> Download:
+    """Return the proof, for its submitter or an organiser in scope.
+
+    Raises NoSuchBackEntry, NoSuchCorrection, OutOfScope, NoProof.
+    """
+    record = repository.get(key)
+    if record["filed_by"] != by.volunteer_id:
+        by.must_reach(READER, store.copies.path_of(record))
+    proof = record["proof"]
+    if proof is None:
+        raise NoProof
+    name = f"proof-{key}.{extension_for(proof['kind'])}"
+    if proof["kind"] == STATEMENT:
+        return Download([proof["text"].encode()], STATEMENT, name)
+    return Download(store.proofs.read(proof["file_id"]), proof["kind"], name)
+
+
+def serialise_submission(record: Document, *, store: Store) -> dict[str, Any]:
+    """Return the record with the names of the people involved."""
+    return next(_with_names([record], store))
+
+
+def _paths_in_scope(filters: SubmissionFilter, by: Identity, store: Store) -> Sequence[str]:
+    role = "coordinator" if filters.waiting else READER
+    paths = by.paths(role)
+    if filters.organisation_id:
+        organisation = store.copies.known_organisation(filters.organisation_id)
+        by.must_reach(role, organisation["path"])
+        paths = [organisation["path"]]
+    return paths
+
+
+def _page(rows: Sequence[Document], limit: int, store: Store) -> dict[str, Any]:
+    page = rows[:limit]
+    next_cursor = None
+    if len(rows) > limit:
+        next_cursor = paging.encode([page[-1]["filed_at"], page[-1]["_id"]])
+    return {"items": list(_with_names(page, store)), "next_cursor": next_cursor}
+
+
+def _with_names(rows: Sequence[Document], store: Store) -> Iterator[dict[str, Any]]:
+    people = store.copies.people({person_id for row in rows for person_id in _involved_ids(row)})
+    for row in rows:
+        names = {
+            person_id: people.get(person_id, {}).get("name") for person_id in _involved_ids(row)
+        }
+        yield {**row, "names": names}
+
+
+def _involved_ids(row: Document) -> Iterator[str]:
+    yield row["volunteer_id"]
+    yield row["filed_by"]
+    for step in ("check", "decision"):
+        if row.get(step):
+            yield row[step]["by"]
+
+
+def get_correction_subject(
+    journal_id: str, shift_id: str, *, by: Identity, store: Store
+) -> Document:
+    """Return the title and times of the caller's entry, or of a shift with a missing entry.
+
+    Exactly one of the ids must be "". Raises EitherLineOrShift, NoSuchJournal, NoSuchShift.
+    """
+    if bool(journal_id) == bool(shift_id):
+        raise EitherLineOrShift
+    if journal_id:
+        journal = store.journals.find(journal_id)
+        if journal is None or journal.get("volunteer_id") != by.volunteer_id:
+            raise NoSuchJournal
+        return {**journal, "journal_id": journal_id, "shift_id": None}
+    activity = store.copies.activity_for_shift(shift_id)
+    if activity is None:
+        raise NoSuchShift
+    times = next(shift for shift in activity["shifts"] if shift["shift_id"] == shift_id)
+    return {
+        "journal_id": None,
+        "shift_id": shift_id,
+        "activity_title": activity["title"],
+        "shift_start": times["start"],
+        "shift_end": times["end"],
+        "check_in_at": times["start"],
+        "check_out_at": times["end"],
+    }
+
+
+def read_credit(
+    key: str, *, by: Identity, context: Context, language: str
+) -> tuple[Document, Journal]:
+    """Return (statement entry, journal); the entry's ``reversed_by`` is its reversal or None.
+
+    Raises NoSuchJournal, OutOfScope.
+    """
+    journal = context.store.journals.find(key)
+    if journal is None:
+        raise NoSuchJournal
+    by.must_reach(COORDINATOR, context.store.copies.path_of(journal))
+    log_read([journal["volunteer_id"]], by, context=context)
+    chain = context.store.journals.chains([journal["attendance_id"]])
+    reversal = next((other for other in chain if other.get("reverses") == key), None)
+    line = {**serialise_entry(journal, context.zone, language), "reversed_by": reversal}
+    entries = with_organisations(
+        with_people([line], store=context.store), "organisation_id", store=context.store
+    )
+    return entries[0], journal
+
+
+def entry_for_correction(
+    request: Document, *, context: Context, language: str
+) -> StatementEntry | None:
+    """Return the statement entry that a correction request refers to, if there is one."""
+    journal = context.store.journals.find(request["journal_id"]) if request["journal_id"] else None
+    return serialise_entry(journal, context.zone, language) if journal else None

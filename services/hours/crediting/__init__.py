@@ -1,0 +1,4 @@
+"""Credit hours from the other services' events: attendances, home visits and voided activities.
+
+The ledger package defines claims, journals and postings.
+"""

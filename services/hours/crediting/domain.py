@@ -1,0 +1,110 @@
+"""Compare incoming claims with existing journals to find duplicates, overlaps and corrections."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from datetime import date
+
+from services.hours.ledger.domain.claims import Claim, Impossible
+from services.hours.ledger.domain.daily_limits import DailyLimits
+from services.hours.ledger.domain.journal_types import Journal, Window
+from services.hours.ledger.domain.journals import entry_number
+from services.hours.ledger.domain.merges import origin_of
+
+
+def newer_claims(claims: Sequence[Claim], journals: Iterable[Journal]) -> list[Claim]:
+    """Return the claims whose revision is newer than any in ``journals``.
+
+    Raises Impossible if an attendance names a different volunteer, which is a publisher bug.
+    """
+    revisions: dict[str, int] = {}
+    owner: dict[str, str] = {}
+    for journal in journals:
+        key = journal["attendance_id"]
+        revisions[key] = max(revisions.get(key, -1), journal["attendance_revision"])
+        owner[key] = origin_of(journal)
+    if not revisions:
+        return list(claims)
+    for claim in claims:
+        if claim.attendance_id in owner and owner[claim.attendance_id] != origin_of(claim.record):
+            raise Impossible(f"attendance {claim.attendance_id} is another volunteer's")
+    return [claim for claim in claims if claim.revision > revisions.get(claim.attendance_id, -1)]
+
+
+def interacting_claims(
+    claims: Sequence[Claim], journals: Iterable[Journal], days: DailyLimits
+) -> list[Claim]:
+    """Return all claims of each volunteer whose new claims interact with ``journals``.
+
+    A claim interacts with a journal if it overlaps it, shares its shift, corrects it, or may exceed
+    the daily limit together with it.
+    """
+    by_person: defaultdict[str, list[Journal]] = defaultdict(list)
+    for journal in journals:
+        by_person[journal["volunteer_id"]].append(journal)
+    if not by_person:
+        return []
+    claims_by_person: defaultdict[str, list[Claim]] = defaultdict(list)
+    for claim in claims:
+        if claim.volunteer_id in by_person:
+            claims_by_person[claim.volunteer_id].append(claim)
+    return [
+        claim
+        for person, own_claims in claims_by_person.items()
+        for claim in own_claims
+        if _may_exceed_daily_limit(own_claims, by_person[person], days)
+        or any(
+            _interacts(own_claim, other) for own_claim in own_claims for other in by_person[person]
+        )
+    ]
+
+
+def _interacts(claim: Claim, journal: Journal) -> bool:
+    if (
+        claim.attendance_id == journal["attendance_id"]
+        or claim.session.shift_id == journal["shift_id"]
+    ):
+        return True
+    claim_window, journal_window = claim.record["window"], journal["window"]
+    return bool(
+        claim_window["start"] < journal_window["end"]
+        and journal_window["start"] < claim_window["end"]
+    )
+
+
+def _may_exceed_daily_limit(
+    claims: Sequence[Claim], journals: Iterable[Journal], days: DailyLimits
+) -> bool:
+    """Return whether the claims and journals together may exceed a daily limit."""
+    # A credit and its reversal share a window; any corrected window may be the active one.
+    others = {
+        (journal["attendance_id"], *journal["window"].values()): journal for journal in journals
+    }
+    lengths = [_window_minutes(journal["window"]) for journal in others.values()]
+    lengths += [claim.end - claim.start for claim in claims]
+    if not days.source.may_pass(sum(lengths), len(lengths)):
+        return False
+    lengths_by_day: defaultdict[date, list[int]] = defaultdict(list)
+    for journal in others.values():
+        lengths_by_day[days.day_at(journal["check_in_at"])].append(
+            _window_minutes(journal["window"])
+        )
+    for claim in claims:
+        lengths_by_day[days.day_of(claim)].append(claim.end - claim.start)
+    return any(
+        days.source.may_pass(sum(lengths_by_day[day]), len(lengths_by_day[day]))
+        for day in {days.day_of(claim) for claim in claims}
+    )
+
+
+def _window_minutes(window: Window) -> int:
+    """Return the window's length in minutes."""
+    return int((window["end"] - window["start"]).total_seconds() // 60)
+
+
+def next_entry_numbers(journals: Iterable[Journal]) -> dict[str, int]:
+    """Return the next journal sequence number of each attendance that has journals."""
+    next_entries: dict[str, int] = {}
+    for journal in journals:
+        key = journal["attendance_id"]
+        next_entries[key] = max(next_entries.get(key, 0), entry_number(journal) + 1)
+    return next_entries

@@ -1,0 +1,211 @@
+"""Credit attendances, hold those of unidentified people, and follow voided activities.
+
+Crediting ``attendance_recorded`` and ``visit_hours_decided`` events is idempotent: journals store
+each attendance's revision, so duplicates and older revisions are ignored.
+
+A credit must belong to an identified person, so the attendances of people known only by name are
+held outside the ledger until they are identified.
+
+Voiding an activity reverses its back-entries and evaluations, and a restore reinstates them. Such a
+back-entry is flagged ``voided``, so a restore leaves other reversals alone. Checked-in hours need
+nothing: the activities service publishes a revision of each attendance.
+"""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import partial
+
+from pymongo.client_session import ClientSession
+
+from services.hours.anomalies.domain.evidence import extract_device_trace
+from services.hours.context import Context
+from services.hours.corrections.operations.back_entries import credit_back_entry
+from services.hours.crediting.domain import interacting_claims, newer_claims, next_entry_numbers
+from services.hours.ledger.domain.claims import Claim, Impossible, build_claim
+from services.hours.ledger.domain.daily_limits import DailyLimits
+from services.hours.ledger.domain.journal_types import Journal
+from services.hours.ledger.domain.journals import entry_number, unreversed_claims
+from services.hours.ledger.domain.merges import origin_of, with_current_holders
+from services.hours.ledger.domain.visits import visit_attendance
+from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
+from services.hours.ledger.operations.reversal import reverse_in_transaction
+from services.hours.store import Store
+from shared.contracts.envelope import Event
+from shared.contracts.registers_visits import VisitHoursDecided
+from shared.messaging.outcomes import Done, Outcome, Poison
+from shared.storage.mongo import Document
+
+_DONE = Done()
+
+Credit = Callable[..., list[Outcome]]
+"""``credit_attendance`` with its context bound."""
+
+
+def credit_attendance(events: Sequence[Event], *, context: Context) -> list[Outcome]:
+    """Credit a batch of attendances in one transaction, then store any device data.
+
+    Takes five round trips, up to three more if claims interact with earlier ones, and two more if a
+    day is over its limit. Learners and other participants earn no hours; whether a role earns hours
+    never changes.
+    """
+    days = DailyLimits(context.store.rules.book(), context.zone)
+    outcomes: list[Outcome] = []
+    newest: dict[str, Claim] = {}
+    requests: dict[str, str] = {}
+    traces: list[Document] = []
+    for event in events:
+        data = event["data"]
+        if event.get("type") == VisitHoursDecided.type:  # a held attendance has no type
+            data = visit_attendance(data)
+        if data.get("gives", "service") != "service":
+            outcomes.append(_DONE)
+            continue
+        try:
+            claim = build_claim(data, days.source, days.zone)
+        except Impossible as error:
+            outcomes.append(Poison(str(error)))
+            continue
+        outcomes.append(_DONE)
+        if trace := extract_device_trace(data):
+            traces.append(trace)
+        previous = newest.get(claim.attendance_id)
+        if previous is None or claim.revision > previous.revision:
+            newest[claim.attendance_id] = claim
+            requests[claim.volunteer_id] = event["requestid"]
+
+    def write(session: ClientSession) -> None:
+        at = context.clock()
+        entries = _allocate(list(newest.values()), requests, days, context.store, session)
+        post_journals(entries, context=context, session=session, at=at)
+
+    if newest:
+        context.store.transaction(write)
+    context.store.traces.save(traces)
+    return outcomes
+
+
+def _allocate(
+    claims: Sequence[Claim],
+    requests: Mapping[str, str],
+    days: DailyLimits,
+    store: Store,
+    session: ClientSession,
+) -> list[Entry]:
+    """Compute each volunteer's postings from the new claims and the existing credits."""
+    summaries = store.journals.nearby_summaries(claims, session)
+    fresh = with_current_holders(newer_claims(claims, summaries), summaries)
+    interacting = interacting_claims(fresh, summaries, days)
+    journals = _load_affected_journals(interacting, store, session) if interacting else []
+    if journals and (moved := with_current_holders(fresh, journals)) != fresh:
+        fresh, journals = moved, _load_affected_journals(moved, store, session)
+    credited: defaultdict[str, dict[str, Claim]] = defaultdict(dict)
+    for active in unreversed_claims(journals):
+        credited[active.volunteer_id][active.attendance_id] = active
+    changes: defaultdict[str, dict[str, Claim | None]] = defaultdict(dict)
+    for claim in newer_claims(fresh, journals):
+        changes[claim.volunteer_id][claim.attendance_id] = claim
+    next_entries = next_entry_numbers(journals)
+    allocations = allocate_all(changes, credited, days, store=store, session=session)
+    return [
+        Entry(person, allocation, next_entries, requests.get(person, ""))
+        for person, allocation in allocations.items()
+    ]
+
+
+def _load_affected_journals(
+    claims: Sequence[Claim], store: Store, session: ClientSession
+) -> Iterable[Journal]:
+    """Load every journal that the claims may affect.
+
+    A correction can move an attendance by days, so journals near its old time are included.
+    """
+    journals = {journal["_id"]: journal for journal in store.journals.near(claims, session)}
+    attendance_ids = {journal["attendance_id"] for journal in journals.values()}
+    if corrected := {claim.attendance_id for claim in claims} & attendance_ids:
+        journals |= {
+            journal["_id"]: journal for journal in store.journals.chains(corrected, session)
+        }
+        old_claims = [
+            claim
+            for claim in unreversed_claims(journals.values())
+            if claim.attendance_id in corrected
+        ]
+        if old_claims:
+            journals |= {
+                journal["_id"]: journal for journal in store.journals.near(old_claims, session)
+            }
+    return journals.values()
+
+
+def is_unidentified(event: Event) -> bool:
+    """Return whether the event marks the person as unidentified; the replica may be newer."""
+    return event["data"].get("identified") is False
+
+
+def volunteer_ids_in(events: Iterable[Event]) -> set[str]:
+    return {event["data"]["volunteer_id"] for event in events}
+
+
+def credit_or_hold(events: Sequence[Event], credit: Credit, *, store: Store) -> list[Outcome]:
+    """Credit identified volunteers' events and hold the rest. Returns one outcome per event."""
+    if not any(map(is_unidentified, events)):
+        return credit(events)
+    flagged = volunteer_ids_in(filter(is_unidentified, events))
+    people = store.copies.people(flagged)
+    waiting = {
+        person_id for person_id in flagged if not people.get(person_id, {}).get("identified", False)
+    }
+    held = [is_unidentified(e) and e["data"]["volunteer_id"] in waiting for e in events]
+    rest = [event for event, is_held in zip(events, held, strict=True) if not is_held]
+    outcomes = iter(credit(rest) if rest else [])
+    store.unidentified.save([event for event, is_held in zip(events, held, strict=True) if is_held])
+    # In case of a merge, or of identification between the reads.
+    origins = {origin_of(event["data"]) for event in filter(is_unidentified, events)}
+    credit_identified(origins, credit, store=store)
+    return [Done() if is_held else next(outcomes) for is_held in held]
+
+
+def credit_identified(volunteer_ids: Iterable[str], credit: Credit, *, store: Store) -> None:
+    """Credit the held attendances of volunteers who are now identified. Safe to rerun.
+
+    A merge into an identified volunteer counts as identification; the merge then moves the credit.
+    """
+    rows = store.unidentified.list_for_volunteers(volunteer_ids)
+    people = store.copies.people({row["volunteer_id"] for row in rows})
+    holders = {key: person.get("merged_into") or key for key, person in people.items()}
+    people |= store.copies.people(set(holders.values()) - people.keys())
+    identified = {key for key, person in people.items() if person.get("identified", True)}
+    ready = [row for row in rows if holders.get(row["volunteer_id"]) in identified]
+    if ready:
+        credit([row["event"] for row in ready])
+        store.unidentified.drop(ready)
+
+
+def apply_voiding(events: Sequence[Event], *, context: Context) -> None:
+    """Match the stored state of each voided or restored activity. Safe to rerun in any order."""
+    store = context.store
+    for key in {event["data"]["activity_id"] for event in events if "voided" in event["data"]}:
+        for entry_id in store.back_entries.approved_ids(key):
+            store.transaction(partial(_update_back_entry, entry_id, context))
+        store.transaction(partial(_update_evaluations, key, context))
+
+
+def _update_back_entry(entry_id: str, context: Context, session: ClientSession) -> None:
+    store, now = context.store, context.clock()
+    entry = store.back_entries.get(entry_id, session)
+    reason = store.copies.lock_void_reason(entry["activity_id"], session)
+    last = max(store.journals.chains([entry_id], session), key=entry_number)
+    if reason is not None and last["kind"] == "credit":
+        reverse_in_transaction(session, last, reason, context=context, at=now)
+    elif reason is None and entry.get("voided"):
+        credit_back_entry(
+            entry, context=context, session=session, at=now, place=entry_number(last) + 1
+        )
+    else:
+        return
+    store.back_entries.set_voided(entry_id, reason is not None, session)
+
+
+def _update_evaluations(activity_id: str, context: Context, session: ClientSession) -> None:
+    reason = context.store.copies.lock_void_reason(activity_id, session)
+    context.store.evaluations.apply_voiding(activity_id, reason, context.clock(), session)

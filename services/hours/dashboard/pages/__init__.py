@@ -1,0 +1,1 @@
+"""The office dashboard and search pages."""

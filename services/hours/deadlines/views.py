@@ -1,0 +1,103 @@
+"""List pending tasks with their statutory deadlines and the person responsible."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import datetime, timedelta, tzinfo
+from typing import Any
+
+from services.hours.context import Context
+from services.hours.corrections.store import BACK_ENTRIES, CORRECTIONS
+from services.hours.deadlines import domain as deadlines_domain
+from services.hours.deadlines.domain import DeadlineCalendar, Duty, build_duty
+from services.hours.store import Store
+from services.hours.working_days.views import missing_schedule_warning
+from shared.auth import Identity
+
+MAX_PER_KIND = 200
+
+
+def list_deadlines(
+    organisation_id: str | None, *, by: Identity, context: Context, now: datetime, language: str
+) -> dict[str, Any]:
+    """Return the pending tasks of the caller's organisations, most urgent first.
+
+    ``items`` holds at most 200 tasks of each kind, and ``more`` is whether that limit was reached.
+    ``late`` counts the overdue tasks; ``warning`` reports a missing holiday schedule. Raises
+    NoSuchOrganisation, OutOfScope.
+    """
+    paths = by.paths("organiser")
+    if organisation_id is not None:
+        organisation = context.store.copies.known_organisation(organisation_id)
+        by.must_reach("organiser", organisation["path"])
+        paths = [organisation["path"]]
+    calendar = DeadlineCalendar.at(
+        now, context.store.rules.book(), context.store.calendar.days(), context.zone
+    )
+    tasks = sorted(
+        pending_duties(paths, context.store, now, calendar), key=lambda task: (task.due, task.about)
+    )
+    people = context.store.copies.people({task.person_id for task in tasks if task.person_id})
+    kinds = [task.kind for task in tasks]
+    last = max((task.due for task in tasks), default=calendar.today)
+    unscheduled = calendar.days.unscheduled_years(calendar.today, last)
+    return {
+        "items": [_serialise_duty(task, people) for task in tasks],
+        "late": sum(task.late for task in tasks),
+        "more": any(kinds.count(kind) >= MAX_PER_KIND for kind in set(kinds)),
+        "warning": missing_schedule_warning(unscheduled, language) if unscheduled else None,
+    }
+
+
+def pending_duties(
+    paths: Sequence[str], store: Store, now: datetime, calendar: DeadlineCalendar
+) -> Iterator[Duty]:
+    """Yield all pending tasks under ``paths``."""
+    limit = MAX_PER_KIND
+    for row in store.pending_tasks.activities(paths, now, limit):
+        yield build_duty(deadlines_domain.CLOSE, row, row["end"], calendar)
+    for name, status, kind in (
+        (BACK_ENTRIES, "filed", deadlines_domain.APPROVE),
+        (CORRECTIONS, "filed", deadlines_domain.CHECK),
+        (CORRECTIONS, "checked", deadlines_domain.DECIDE),
+    ):
+        for row in store.pending_tasks.submissions(name, status, paths, limit):
+            since = row["shift_end"] if name == BACK_ENTRIES else row["filed_at"]
+            yield build_duty(kind, row, since, calendar)
+    for row in store.pending_tasks.objections(paths, limit):
+        yield build_duty(deadlines_domain.OBJECTION, row, row["at"], calendar)
+    for row in store.pending_tasks.long_days(paths, limit):
+        yield build_duty(
+            deadlines_domain.LONG_DAY,
+            _long_day_row(row),
+            _end_of_day(row["date"], calendar.zone),
+            calendar,
+        )
+
+
+def _long_day_row(row: Mapping[str, Any]) -> dict[str, Any]:
+    """Describe an extra-hours approval by its first activity and the approving organisation."""
+    path: str = row["path"]
+    title = next((claim["activity_title"] for claim in row["claims"]), "")
+    organisation_id = path.strip("/").split("/")[-1]
+    summary = {"_id": row["_id"], "title": title, "organisation_id": organisation_id}
+    return {**summary, "organisation_path": path}
+
+
+def _end_of_day(day: str, zone: tzinfo) -> datetime:
+    return datetime.fromisoformat(day).replace(tzinfo=zone) + timedelta(hours=23, minutes=59)
+
+
+def _serialise_duty(task: Duty, people: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
+    person = people.get(task.person_id) if task.person_id else None
+    return {
+        "kind": task.kind,
+        "about": task.about,
+        "title": task.title,
+        "organisation_id": task.organisation_id,
+        "turn": task.turn,
+        "person_id": task.person_id,
+        "person": person and person["name"],
+        "since": task.since,
+        "due": task.due,
+        "working_days_left": task.left,
+        "late": task.late,
+    }

@@ -1,1 +1,0 @@
-"""Business rules of the hours service: plain Python, whole minutes, no database access."""

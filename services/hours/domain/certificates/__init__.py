@@ -1,6 +1,0 @@
-"""Rules for certificates of volunteer service: content, numbering, signing and validity.
-
-Under Ministry of Civil Affairs order 67 (articles 5, 7 and 14 to 17) and 民发〔2015〕149号, the
-organisation that recorded the service certifies it free of charge, stating the number, issuer,
-responsible person, handler, contact and date.
-"""

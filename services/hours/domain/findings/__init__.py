@@ -1,1 +1,0 @@
-"""Anomaly detectors: pure functions that flag suspicious credits ("findings") for review."""

@@ -1,1 +1,0 @@
-"""Rules for the two ledgers: service hours, and the time credits (currency) they earn."""

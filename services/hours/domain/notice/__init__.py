@@ -1,1 +1,0 @@
-"""Rules for public notice, statutory deadlines, working days and the custody of records."""

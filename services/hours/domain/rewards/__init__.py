@@ -1,1 +1,0 @@
-"""Rules for rewards, honours, training records, evaluations and the record export."""

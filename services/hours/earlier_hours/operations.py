@@ -1,0 +1,203 @@
+"""Credit volunteers with past hours from an approved spreadsheet, or reverse that import.
+
+Each spreadsheet row becomes a journal: one entry in the hours ledger. Journal ids derive from the
+import, the volunteer and the row, so a duplicate event changes nothing. If a reversal arrives
+before its approval, both the credit and the reversal are written.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import datetime
+from functools import partial
+from operator import itemgetter
+from typing import Any, NamedTuple
+
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
+from services.hours.ledger.domain.imported import (
+    IMPORT,
+    ImportedJournal,
+    build_import,
+    build_import_reversal,
+    imported_minutes,
+    plan_import_moves,
+)
+from services.hours.ledger.domain.journals import volunteer_account
+from services.hours.ledger.domain.merges import origin_of
+from services.hours.ledger.operations.posting import star_thresholds
+from services.hours.ledger.store.accounts import Change
+from services.hours.rules.domain.stars import star_for_minutes
+from services.hours.time_credits.operations import (
+    earning_journals,
+    post_time_credits,
+    reversal_journals,
+)
+from shared.context import request_id
+from shared.contracts.catalogue import CONTRACTS
+from shared.contracts.envelope import Event, new_event
+from shared.contracts.hours_imports import EarlierHoursCredited, EarlierHoursReversed
+from shared.ids import id_from, new_id
+from shared.storage.outbox import pack_events
+
+_ROWS_PER_TRANSACTION = 500  # check-outs are credited in between
+
+
+class ImportPosting(NamedTuple):
+    """One volunteer's credits, or reversals, from one import. They are published as one event."""
+
+    journals: list[ImportedJournal]
+    source: str
+    request_id: str
+
+
+def post_earlier_hours(events: Sequence[Event], *, context: Context) -> None:
+    """Write the ledger entries for approved or reversed imports, atomically for each event."""
+    for batch in _split(events):
+        context.store.transaction(partial(_apply_decisions, batch, context))
+
+
+def move_imported_hours(
+    volunteer_ids: Sequence[str], context: Context, session: ClientSession
+) -> None:
+    """Transfer imported hours from a duplicate profile to the one it was merged into.
+
+    If the merge was undone, transfer them back. ``volunteer_ids`` lists every profile that may have
+    these hours now. Safe to rerun.
+    """
+    store, at = context.store, context.clock()
+    active = store.imported.unreversed(volunteer_ids, session)
+    origins = set(map(origin_of, active))
+    people = store.copies.people(origins, session)
+    chains = {key: people.get(key, {}).get("merge_chain", ()) for key in origins}
+    groups: defaultdict[tuple[str, ...], list[ImportedJournal]] = defaultdict(list)
+    for journal in plan_import_moves(active, chains, at):
+        key = (journal["kind"], journal["import_id"], origin_of(journal), journal["volunteer_id"])
+        groups[key].append(journal)
+    if groups:
+        postings = [
+            ImportPosting(rows, rows[0]["source"], request_id.get()) for rows in groups.values()
+        ]
+        _write(postings, context, session, at)
+
+
+def entry_id_of(decision: Mapping[str, Any], row: Mapping[str, Any]) -> str:
+    """Return the id prefix that all ledger entries for one spreadsheet row share."""
+    return id_from(decision["import_id"], decision["volunteer_id"], row["key"])
+
+
+def _split(events: Sequence[Event]) -> Iterator[Sequence[Event]]:
+    """Group events into batches small enough for one transaction."""
+    start = rows = 0
+    for end, event in enumerate(events, 1):
+        rows += len(event["data"]["rows"])
+        if rows >= _ROWS_PER_TRANSACTION or end == len(events):
+            yield events[start:end]
+            start, rows = end, 0
+
+
+def _apply_decisions(events: Sequence[Event], context: Context, session: ClientSession) -> None:
+    """Credit the rows that are not in the ledger yet, and reverse those of reversed imports."""
+    at, postings = context.clock(), []
+    last = context.store.imported.last_of(
+        (entry_id_of(event["data"], row) for event in events for row in event["data"]["rows"]),
+        session,
+    )
+    for event in events:
+        decision, credited, reversals = event["data"], [], []
+        for row in decision["rows"]:
+            entry_id = entry_id_of(decision, row)
+            if entry_id not in last:
+                last[entry_id] = build_import(entry_id, decision, row, at)
+                credited.append(last[entry_id])
+            if decision["reason"] is not None and last[entry_id]["kind"] == IMPORT:
+                last[entry_id] = build_import_reversal(last[entry_id], decision["reason"], at)
+                reversals.append(last[entry_id])
+        postings += [
+            ImportPosting(journals, decision["source"], event["requestid"])
+            for journals in (credited, reversals)
+            if journals
+        ]
+    if postings:
+        _write(postings, context, session, at)
+
+
+def _write(
+    postings: Sequence[ImportPosting], context: Context, session: ClientSession, at: datetime
+) -> None:
+    """Append the journals with their events, and update balances and star ratings."""
+    store = context.store
+    journals = [journal for posting in postings for journal in posting.journals]
+    changes: defaultdict[str, Change] = defaultdict(Change)
+    for line in (line for journal in journals for line in journal["lines"]):
+        change = changes[line["account"]]
+        change.minutes += line["minutes"]
+        change.imported_minutes += line["minutes"]
+        change.journals += 1
+    people = list({journal["volunteer_id"] for journal in journals})
+    accounts = store.accounts.get_many([volunteer_account(person) for person in people], session)
+    thresholds = star_thresholds(people, context.settings.stars, context.today, store, session)
+    new_stars: dict[str, int] = {}
+    for person in filter(thresholds.get, people):
+        account = accounts.get(volunteer_account(person), {})
+        change, announced = changes[volunteer_account(person)], account.get("star", 0)
+        reached = star_for_minutes(account.get("minutes", 0) + change.minutes, thresholds[person])
+        if change.minutes > 0 and reached > announced:
+            change.star = new_stars[person] = reached
+        elif change.minutes < 0 and reached < announced:
+            change.star = reached  # so that it is announced when it is really earned
+    events = [_build_event(posting, new_stars, at) for posting in postings]
+    batch = store.journals.encode(journals, accounts, at)
+    store.accounts.add(changes, accounts, batch.block, session)
+    store.journals.append(batch, pack_events(events), session)
+    _post_time_credits(journals, context, session, at)
+
+
+def _post_time_credits(
+    journals: Sequence[ImportedJournal], context: Context, session: ClientSession, at: datetime
+) -> None:
+    """Award or reclaim the time credits that imported hours earn.
+
+    Hours that only move between merged profiles do not earn them a second time.
+    """
+    earning = sorted((row for row in journals if "earning_id" in row), key=itemgetter("_id"))
+    last = list({row["earning_id"]: row for row in earning}.items())
+    for start in range(0, len(last), _ROWS_PER_TRANSACTION):
+        batch = last[start : start + _ROWS_PER_TRANSACTION]
+        reasons = {key: row["reason"] for key, row in batch if row["kind"] != IMPORT}
+        amounts = [(row, imported_minutes(row)) for key, row in batch if key == row["_id"]]
+        changes = reversal_journals(reasons, context, at, session)
+        changes += earning_journals(amounts, context, at, session)
+        post_time_credits(changes, store=context.store, session=session, at=at)
+
+
+def _build_event(posting: ImportPosting, new_stars: Mapping[str, int], at: datetime) -> Event:
+    """Build the event that announces the hours credited or reversed, and any new star rating."""
+    first = posting.journals[0]
+    person = first["volunteer_id"]
+    data: dict[str, object] = {
+        "import_id": first["import_id"],
+        "volunteer_id": person,
+        "organisation_id": first["organisation_id"],
+        "organisation_path": first["organisation_path"],
+        "source": posting.source,
+        "minutes": abs(sum(map(imported_minutes, posting.journals))),
+        "entries": [
+            {
+                "journal_id": journal["_id"],
+                "date": journal["date"],
+                "title": journal["title"],
+                "minutes": max(0, imported_minutes(journal)),
+            }
+            for journal in posting.journals
+        ],
+    }
+    if "merged_ids" in first:
+        data["merged_ids"] = first["merged_ids"]
+    if first["kind"] == IMPORT:
+        contract, data["star"] = CONTRACTS[EarlierHoursCredited.type], new_stars.get(person)
+    else:
+        contract, data["reason"] = CONTRACTS[EarlierHoursReversed.type], first["reason"]
+    return new_event(
+        contract, person, data, event_id=new_id(), at=at, request_id=posting.request_id
+    )

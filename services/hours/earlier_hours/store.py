@@ -1,0 +1,68 @@
+"""Query the ledger entries (journals) that credit or reverse hours imported from spreadsheets."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import groupby
+from typing import cast
+
+from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
+
+from services.hours.ledger.domain.imported import (
+    IMPORTED_VOLUME,
+    ImportedJournal,
+    active_imports,
+    imported_minutes,
+    last_in_chains,
+)
+from services.hours.ledger.domain.journals import journal_id
+from services.hours.ledger.store.journals import COLLECTION
+from shared.storage.mongo import Db
+
+
+class ImportedJournals:
+    """Read-only queries; ``Journals.append`` writes these journals like all others."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = cast("Collection[ImportedJournal]", database[COLLECTION])
+
+    def last_of(
+        self, entry_ids: Iterable[str], session: ClientSession
+    ) -> dict[str, ImportedJournal]:
+        """Return the last journal of each row that has been posted, by entry id."""
+        last: dict[str, ImportedJournal] = {}
+        remaining, number = list(entry_ids), 0
+        while remaining:
+            query = {"_id": {"$in": [journal_id(entry_id, number) for entry_id in remaining]}}
+            step = last_in_chains(self._rows.find(query, session=session))
+            last |= step
+            remaining, number = list(step), number + 1
+        return last
+
+    def list_for_volunteer(self, volunteer_id: str) -> list[ImportedJournal]:
+        """List a volunteer's credits and reversals, latest date first."""
+        rows = self._rows.find({"volume": IMPORTED_VOLUME, "volunteer_id": volunteer_id})
+        return sorted(rows, key=lambda row: (row["date"] or "", row["_id"]), reverse=True)
+
+    def active(self, volunteer_ids: Iterable[str]) -> list[ImportedJournal]:
+        """Return these volunteers' unreversed credits of more than 0 minutes, by date."""
+        return list(filter(imported_minutes, self.unreversed(volunteer_ids)))
+
+    def unreversed(
+        self, volunteer_ids: Iterable[str], session: ClientSession | None = None
+    ) -> list[ImportedJournal]:
+        """Return these volunteers' unreversed credits, including those of 0 minutes."""
+        query = {"volume": IMPORTED_VOLUME, "volunteer_id": {"$in": list(volunteer_ids)}}
+        return active_imports(self._rows.find(query, session=session))
+
+    def active_in_years(
+        self, organisation_ids: Sequence[str], first: int, last: int
+    ) -> Iterator[ImportedJournal]:
+        """Yield the organisations' unreversed credits dated in these years, by volunteer."""
+        query = {
+            "volume": IMPORTED_VOLUME,
+            "organisation_id": {"$in": list(organisation_ids)},
+            "date": {"$gte": f"{first:04}", "$lt": f"{last:04}."},
+        }
+        rows = self._rows.find(query, hint="volumes").sort("volunteer_id")
+        for _, journals in groupby(rows, lambda row: row["volunteer_id"]):
+            yield from filter(imported_minutes, active_imports(journals))

@@ -1,0 +1,31 @@
+"""Domain errors for approving extra hours."""
+
+from shared.refusal import Conflict, Forbidden, Invalid, NotFound
+
+
+class NoSuchLongDay(NotFound):
+    """Raised when the volunteer never exceeded the daily limit on that date."""
+
+    zh = "该志愿者当天没有超出上限的时长。"
+    en = "This volunteer has no extra hours on that day."
+
+
+class NothingWaits(Conflict):
+    """Raised when the day has no minutes held for approval."""
+
+    zh = "该日没有待批准的时长。"
+    en = "There are no hours to approve for this day."
+
+
+class ApprovalOutOfRange(Invalid):
+    """Raised when an approval changes nothing, or is more than this level may approve."""
+
+    zh = "批准的当日总时长应在 {low} 到 {high} 分钟之间；更多的须由再上一级批准。"
+    en = "Enter a daily total between {low} and {high} minutes. More needs higher-level approval."
+
+
+class OwnRecord(Forbidden):
+    """Raised when the approver recorded the attendance."""
+
+    zh = "这次考勤由您本人登记，请由另一位管理员处理。"
+    en = "You recorded this attendance. Ask another coordinator to review it."

@@ -1,0 +1,143 @@
+"""Approve or reject a volunteer's extra hours (minutes over the daily limit)."""
+
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
+
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
+from services.hours.extra_hours.domain import (
+    ApprovalOutOfRange,
+    NoSuchLongDay,
+    NothingWaits,
+    OwnRecord,
+)
+from services.hours.extra_hours.store import day_key
+from services.hours.ledger.domain.allocation import REACH
+from services.hours.ledger.domain.claims import Claim
+from services.hours.ledger.domain.daily_limits import DailyLimits
+from services.hours.ledger.domain.journals import unreversed_claims
+from services.hours.ledger.domain.refusals import OwnHours
+from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
+from services.hours.rules.domain.approval_levels import approver_path, common_ancestor_path
+from services.hours.rules.domain.refusals import SamePersonTwice
+from services.hours.store import Store
+from shared.auth import Identity
+from shared.context import request_id
+from shared.storage.mongo import Document
+from shared.storage.repeats import is_retry
+
+APPROVED, DECLINED = "approved", "declined"
+
+
+@dataclass(frozen=True, slots=True)
+class Decision:
+    """An approver's decision. ``minutes`` is the approved daily total; None means the maximum."""
+
+    approve: bool
+    reason: str
+    minutes: int | None = None
+
+
+def decide_long_day(
+    volunteer_id: str, day: date, decision: Decision, *, by: Identity, context: Context
+) -> Document:
+    """Record the decision and return the updated day. Approval reverses and reposts its credits.
+
+    Raises NoSuchLongDay, OutOfScope, OwnHours (the hours are the caller's), OwnRecord (the caller
+    recorded the hours), SamePersonTwice (a second person is required), NothingWaits (no minutes are
+    held), ApprovalOutOfRange.
+    """
+    key = day_key(volunteer_id, day)
+
+    def write(session: ClientSession) -> Document:
+        row = context.store.approvals.find(key, session)
+        if row is None:
+            raise NoSuchLongDay
+        authorise_decision(row, by, context.store)
+        if is_retry(row):
+            return row
+        limit = _approved_limit(row, by, decision)
+        at = context.clock()
+        decision_record = _decision_fields(decision, row["stage"], limit) | {
+            "by": by.volunteer_id,
+            "at": at,
+        }
+        if not decision.approve:
+            context.store.approvals.decide(key, decision_record, {}, session)
+            return context.store.approvals.set_pending(key, False, session)
+        context.store.approvals.decide(key, decision_record, {"limit": limit}, session)
+        entry = _recount_day(volunteer_id, day, decision.reason, context, session)
+        post_journals([entry], context=context, session=session, at=at)
+        claimed_minutes = row["minutes"] + row["held"]
+        return context.store.approvals.set_pending(
+            key, row["ceiling"] <= limit < claimed_minutes, session
+        )
+
+    return context.store.transaction(write)
+
+
+def _decision_fields(decision: Decision, stage: int, limit: int) -> Document:
+    return {
+        "decision": APPROVED if decision.approve else DECLINED,
+        "stage": stage,
+        "minutes": limit,
+        "reason": decision.reason,
+    }
+
+
+def authorise_decision(row: Document, by: Identity, store: Store) -> None:
+    """Check that the caller may decide this day. Raises OutOfScope, OwnHours, OwnRecord."""
+    held = [claim for claim in row["claims"] if claim["held"]] or row["claims"]
+    paths = [approver_path(store.copies.path_of(claim), row["stage"] or 1) for claim in held]
+    by.must_reach("coordinator", common_ancestor_path(paths))
+    if by.volunteer_id == row["volunteer_id"]:
+        raise OwnHours
+    if by.volunteer_id in row["recorded_by"]:
+        raise OwnRecord
+
+
+def must_not_have_approved(row: Document, by: Identity) -> None:
+    """Raise SamePersonTwice if the caller approved another stage of this day."""
+    for decision in row["decisions"]:
+        is_other_stage = decision["decision"] == APPROVED and decision["stage"] != row["stage"]
+        if is_other_stage and decision["by"] == by.volunteer_id:
+            raise SamePersonTwice
+
+
+def _approved_limit(row: Document, by: Identity, decision: Decision) -> int:
+    """Validate the decision and return the resulting daily limit in minutes."""
+    if not row["held"]:
+        raise NothingWaits
+    if not decision.approve:
+        return int(row["limit"])
+    must_not_have_approved(row, by)
+    high = min(row["minutes"] + row["held"], row["ceiling"])
+    limit = high if decision.minutes is None else decision.minutes
+    if not row["minutes"] < limit <= high:
+        raise ApprovalOutOfRange(field="minutes_up_to", low=row["minutes"] + 1, high=high)
+    return int(limit)
+
+
+def _recount_day(
+    volunteer_id: str, day: date, reason: str, context: Context, session: ClientSession
+) -> Entry:
+    """Reallocate the day's held claims under the newly approved limit."""
+    days = DailyLimits(context.store.rules.book(), context.zone)
+    midnight = datetime.combine(day, datetime.min.time(), context.zone)
+    reach = timedelta(minutes=2 * REACH)
+    first, last = midnight - reach, midnight + timedelta(days=1) + reach
+    journals = context.store.recounts.between([volunteer_id], first, last, session)
+    claims: dict[str, Claim] = {claim.attendance_id: claim for claim in unreversed_claims(journals)}
+    recount_ids = {
+        key for key, claim in claims.items() if claim.count.held and days.day_of(claim) == day
+    }
+    allocations = allocate_all(
+        {volunteer_id: {}},
+        {volunteer_id: claims},
+        days,
+        recount_ids=recount_ids,
+        store=context.store,
+        session=session,
+    )
+    return Entry(volunteer_id, allocations[volunteer_id], {}, request_id.get(), reason)

@@ -1,0 +1,122 @@
+"""Extra hours pages: a volunteer's own (/hours/long-days), and their approval in the office."""
+
+from datetime import date
+from typing import Any
+
+from flask import Response
+
+from services.hours.extra_hours.api import LongDayBody
+from services.hours.extra_hours.domain import NoSuchLongDay
+from services.hours.extra_hours.operations import (
+    Decision,
+    authorise_decision,
+    decide_long_day,
+    must_not_have_approved,
+)
+from services.hours.extra_hours.views import (
+    list_pending_approvals,
+    list_volunteer_long_days,
+    read_long_day,
+)
+from services.hours.page_helpers.pages.display import PAGE_SIZE, cursor, next_page_url
+from services.hours.page_helpers.pages.office import (
+    OfficeContext,
+    get_denial_message,
+    redirect_to_next,
+)
+from services.hours.store import Store
+from shared.pages import Both, Form, Pages, show, t
+from shared.pages.form_data import load_query
+from shared.web import allow, current
+from shared.web.schemas import CursorArgs
+
+VOLUNTEER_HREF = "/hours/long-days"
+
+OFFICE_HREF = "/office/approvals"
+
+
+def volunteer_pages(store: Store) -> Pages:
+    """Build the page listing the caller's extra hours, newest first."""
+    routes = Pages("long_days", __name__, url_prefix=VOLUNTEER_HREF)
+
+    @routes.get("")
+    @allow("volunteer")
+    def list_my_extra_hours() -> Response:
+        """Show each day with its attendances and decisions."""
+        page = list_volunteer_long_days(current().volunteer_id, cursor(), PAGE_SIZE, store=store)
+        return show(
+            "extra_hours/long_days.html",
+            title=t("超限时长", "Hours over the daily limit"),
+            back=("/hours", t("我的时长", "My hours")),
+            items=page["items"],
+            next_href=next_page_url(VOLUNTEER_HREF, page["next_cursor"]),
+        )
+
+    return routes
+
+
+def office_pages(context: OfficeContext) -> Pages:
+    """Build the pending list and the review page."""
+    routes = Pages("approvals", __name__, url_prefix=OFFICE_HREF)
+
+    @routes.get("")
+    @allow("coordinator")
+    def list_pending_days() -> Response:
+        """List the days that the caller can approve."""
+        page = list_pending_approvals(current(), **load_query(CursorArgs()), store=context.store)
+        title = t("超限时长", "Hours over the daily limit")
+        return show("extra_hours/approvals.html", title=title, **page)
+
+    @routes.route("/<string:volunteer_id>/<string:day>", methods=["GET", "POST"])
+    @allow("coordinator")
+    def review_day(volunteer_id: str, day: str) -> Response:
+        """Show a day's extra hours, and approve or reject them."""
+        by, service_day = current(), _parse_day(day)
+        row = read_long_day(volunteer_id, service_day, by=by, context=context)
+        form = Form({"decision": "approve"})
+        if form.sent and form.attempt(lambda: _decide(form, volunteer_id, service_day, context)):
+            remaining = list_pending_approvals(by, None, 2, store=context.store)["items"]
+            return redirect_to_next(
+                remaining, href, OFFICE_HREF, Both("已处理。", "Decision saved.")
+            )
+        return show(
+            "extra_hours/approval.html",
+            title=t("审核超限时长", "Review extra hours"),
+            status=form.status,
+            row=row,
+            form=form,
+            denial_reason=_denial_reason(row, context),
+            high=min(row["minutes"] + row["held"], row["ceiling"] or 0),
+            back=(OFFICE_HREF, t("超限时长", "Hours over the daily limit")),
+        )
+
+    return routes
+
+
+def href(row: Any) -> str:
+    """Return the URL of a day's review page."""
+    return f"{OFFICE_HREF}/{row['volunteer_id']}/{row['date']}"
+
+
+def _decide(form: Form, volunteer_id: str, day: date, context: OfficeContext) -> Any:
+    body = form.load(LongDayBody())
+    decision = Decision(body["decision"] == "approve", body["reason"], body["minutes_up_to"])
+    return decide_long_day(volunteer_id, day, decision, by=current(), context=context)
+
+
+def _denial_reason(row: Any, context: OfficeContext) -> str | None:
+    """Return the reason the caller cannot decide, or None if they can."""
+
+    def check() -> None:
+        authorise_decision(row, current(), context.store)
+        must_not_have_approved(row, current())
+
+    return get_denial_message(check)
+
+
+def _parse_day(text: str) -> date:
+    """Parse an ISO date. Raises NoSuchLongDay if it is invalid."""
+    try:
+        return date.fromisoformat(text)
+    except ValueError:
+        raise NoSuchLongDay from None

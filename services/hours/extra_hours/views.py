@@ -1,0 +1,77 @@
+"""List and read days over the daily limit, for approvers and for the volunteer."""
+
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
+
+from services.hours.access.views import COORDINATOR, log_read
+from services.hours.context import Context
+from services.hours.extra_hours.domain import NoSuchLongDay
+from services.hours.extra_hours.store import day_key
+from services.hours.replicas.views import with_organisations, with_people
+from services.hours.store import Store
+from shared import paging
+from shared.auth import Identity
+from shared.storage.mongo import Document
+
+
+def list_pending_approvals(
+    by: Identity, cursor: str | None, limit: int, *, store: Store
+) -> dict[str, Any]:
+    """Return a page of days that the caller can approve, oldest first.
+
+    Omits days on which the caller approved another stage. Raises CursorInvalid.
+    """
+    paths = by.paths("coordinator")
+    rows = store.approvals.list_pending(
+        paths, by.volunteer_id, _decode_cursor(cursor, 2), limit + 1
+    )
+    page = rows[:limit]
+    next_cursor = paging.encode([page[-1]["date"], page[-1]["_id"]]) if len(rows) > limit else None
+    people = store.copies.people({row["volunteer_id"] for row in page})
+    items = [
+        row | {"name": people.get(row["volunteer_id"], {}).get("name")}
+        for row in page
+        if not _approved_other_stage(row, by)
+    ]
+    return {"items": items, "next_cursor": next_cursor}
+
+
+def list_volunteer_long_days(
+    volunteer_id: str, cursor: str | None, limit: int, *, store: Store
+) -> dict[str, Any]:
+    """Return a page of a volunteer's days over the limit, with decisions, newest first."""
+    rows = store.approvals.list_for_volunteer(volunteer_id, _decode_cursor(cursor, 1), limit + 1)
+    page = rows[:limit]
+    next_cursor = paging.encode([page[-1]["date"]]) if len(rows) > limit else None
+    return {"items": page, "next_cursor": next_cursor}
+
+
+def _decode_cursor(cursor: str | None, length: int) -> Sequence[str] | None:
+    return [str(part) for part in paging.decode(cursor, length)] if cursor else None
+
+
+def _approved_other_stage(row: Document, by: Identity) -> bool:
+    return any(
+        decision["by"] == by.volunteer_id
+        and decision["decision"] == "approved"
+        and decision["stage"] != row["stage"]
+        for decision in row["decisions"]
+    )
+
+
+def read_long_day(volunteer_id: str, day: date, *, by: Identity, context: Context) -> Document:
+    """Return a day over the daily limit, with names, for its approver.
+
+    Raises NoSuchLongDay, OutOfScope.
+    """
+    store = context.store
+    row = store.approvals.find(day_key(volunteer_id, day))
+    if row is None:
+        raise NoSuchLongDay
+    by.must_reach(COORDINATOR, row["path"])
+    log_read([volunteer_id], by, context=context)
+    deciders = [{"by": decision["by"]} for decision in row["decisions"]]
+    people = with_people([{"by": volunteer_id}, *deciders], "by", store=store)[0]["people"]
+    units = with_organisations(row["claims"], "organisation_id", store=store)
+    return {**row, "people": people, "units": units[0]["units"] if units else {}}

@@ -1,0 +1,1 @@
+"""API routes for the system status and its confirmations."""

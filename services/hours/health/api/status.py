@@ -1,0 +1,70 @@
+"""API routes for the system status page: the health checks and the secrets confirmation."""
+
+from flask_smorest import Blueprint
+from marshmallow import Schema, fields, validate
+
+from services.hours.context import Context
+from services.hours.working_days.api import require_root_administrator
+from shared.clock import system_clock
+from shared.health import stored_secrets
+from shared.health.checks import BADGES
+from shared.health.store import Report, load_report
+from shared.health.stored_secrets import Confirmation
+from shared.web import allow
+from shared.web.schemas import Instant
+
+
+class HealthCheck(Schema):
+    """A check's result. ``text`` says what was found and what to do, in the caller's language."""
+
+    name = fields.String(required=True)
+    title = fields.String(required=True)
+    status = fields.String(required=True, validate=validate.OneOf(tuple(BADGES)))
+    text = fields.String(required=True)
+
+
+class HealthReport(Schema):
+    """The checks, worst first. ``checked_at`` is null if `kindhours watch` has never run."""
+
+    has_fault = fields.Boolean(required=True)
+    checked_at = Instant(required=True, allow_none=True)
+    checks = fields.List(fields.Nested(HealthCheck()), required=True)
+
+
+class SecretsConfirmation(Schema):
+    """``confirmed`` is null until `kindhours watch` has run; ``by`` is an id or "operator"."""
+
+    confirmed = fields.Boolean(required=True, allow_none=True)
+    by = fields.String(required=True, allow_none=True)
+    at = Instant(required=True, allow_none=True)
+
+
+def blueprint(context: Context) -> Blueprint:
+    """Build the routes under /api/v1/health."""
+    routes = Blueprint("checks", __name__, url_prefix="/api/v1/health", description="Health")
+
+    @routes.get("")
+    @allow("coordinator")
+    @routes.response(200, HealthReport())
+    def get_health() -> Report:
+        """List the results of the health checks."""
+        return load_report(context.store.database, system_clock())
+
+    @routes.get("/secrets-confirmation")
+    @allow("administrator")
+    @routes.response(200, SecretsConfirmation())
+    def get_secrets_confirmation() -> Confirmation:
+        """Show whether the secrets in use are confirmed as stored away from the server."""
+        require_root_administrator(context.store)
+        return stored_secrets.load(context.store.database)
+
+    @routes.post("/secrets-confirmation")
+    @allow("administrator")
+    @routes.response(200, SecretsConfirmation())
+    def confirm_secrets() -> Confirmation:
+        """Confirm that the secrets in use are stored away from the server. Safe to repeat."""
+        by = require_root_administrator(context.store)
+        stored_secrets.confirm(context.store.database, by.volunteer_id, context.clock())
+        return stored_secrets.load(context.store.database)
+
+    return routes

@@ -1,0 +1,1 @@
+"""Pages for the system status and its confirmations."""

@@ -1,0 +1,85 @@
+"""The system status page, /office/health, and the banner on every office page."""
+
+import time
+from functools import lru_cache
+
+from flask import Response, request
+
+from services.hours.store import Store
+from shared.clock import system_clock
+from shared.health.checks import BADGES, CONTACT, WATCH
+from shared.health.store import Report, load_report
+from shared.pages import Both, Pages, show, t
+from shared.pages.rendering import fragment
+from shared.version import VERSION
+from shared.watch.pages import is_root_administrator
+from shared.watch.pages import pages as health_pages
+from shared.web import allow, current
+
+_BANNER_CACHE_SECONDS = 15
+_HANDLER_LABELS = {
+    "hours.confirm_clock": Both("接收服务器时间确认", "Receiving clock confirmations"),
+    "hours.end_access": Both("结束已失效的登录", "Revoking access tokens"),
+    "hours.keep_volunteer": Both("更新志愿者资料", "Updating volunteers"),
+    "hours.keep_organisation": Both("更新组织资料", "Updating organisations"),
+    "hours.keep_site": Both("更新网站名称和标志", "Updating the site name and logo"),
+    "hours.keep_team": Both("更新服务队资料", "Updating teams"),
+    "hours.keep_activity": Both("更新活动资料", "Updating activities"),
+    "hours.credit_attendance": Both("计入服务时长", "Crediting hours"),
+    "hours.serve_awards": Both("提供评选材料和登记结果", "Supplying and recording awards"),
+    "hours.keep_training": Both("登记培训", "Recording training"),
+    "hours.supersede_certificates": Both("更正后作废旧证明", "Superseding outdated certificates"),
+    "hours.handle_data_request": Both("导出或删除个人信息", "Exporting or erasing personal data"),
+    "hours.post_earlier_hours": Both("计入历史时长", "Crediting imported hours"),
+}
+SERVICES = {
+    "volunteers": Both("志愿者、服务队和组织", "Volunteers, teams and organisations"),
+    "activities": Both("活动、报名和签到", "Activities, sign-ups and check-in"),
+    "hours": Both("服务时长", "Hours"),
+    "notifications": Both("消息和邮件", "Messages and email"),
+    "registers": Both("台账和总结", "Registers and reports"),
+}
+
+
+def routes(store: Store) -> list[Pages]:
+    """Build the status page and this service's fragment of it."""
+    routes = Pages("whole_health", __name__)
+
+    @lru_cache(maxsize=1)
+    def load_for_period(_period: float) -> Report:
+        return load_report(store.database, system_clock())
+
+    @routes.get("/office/health")
+    @allow("coordinator")
+    def show_system_status() -> Response:
+        load_for_period.cache_clear()
+        return show(
+            "health/status.html",
+            title=t("系统状态", "System status"),
+            services=SERVICES,
+            report=load_report(store.database, system_clock()),
+            decides=is_root_administrator(current()),
+            badges=BADGES,
+            version=VERSION,
+        )
+
+    @routes.get("/hours/parts/health-banner")
+    @allow("coordinator")
+    def show_banner() -> Response:
+        """Warn of a fault. The ``home`` page also says if a fault would go unnoticed."""
+        report = load_for_period(time.monotonic() // _BANNER_CACHE_SECONDS)
+        return fragment(
+            "health/banner.html",
+            report=report,
+            decides=is_root_administrator(current()),
+            is_home="home" in request.args,
+            is_unnoticed=any(
+                check.name in (CONTACT, WATCH) and check.status != "ok" for check in report.checks
+            ),
+            services=SERVICES,
+        )
+
+    return [
+        routes,
+        health_pages("hours", Both("服务时长", "Hours"), _HANDLER_LABELS, store.database),
+    ]

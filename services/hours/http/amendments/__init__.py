@@ -1,1 +1,0 @@
-"""API routes for back-entries and correction requests."""

@@ -1,0 +1,1 @@
+"""The pure rules that turn claims into journals."""

@@ -1,0 +1,200 @@
+"""Count each claim's minutes, and compute the postings that bring the ledger into line.
+
+The postings are the difference between the minutes that count now and those already credited.
+
+Where claims overlap, the earlier check-in gets the minutes, so no minute counts twice and the
+result depends only on the set of claims, not on their order of arrival. A claim too short for its
+shift takes nothing from others. The daily limit is also applied in check-in order.
+"""
+
+from bisect import bisect_left, bisect_right, insort
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from datetime import date
+from types import MappingProxyType
+from typing import NamedTuple
+
+from services.hours.ledger.domain.claims import Claim, Count, Session
+from services.hours.ledger.domain.daily_limits import DailyLimits, LongDay, group_long_days
+from services.hours.rules.domain.values import DAY
+
+Claims = Mapping[str, Claim]
+"""One volunteer's claims by attendance id."""
+
+REACH = 4 * DAY
+"""A change affects only claims that check in within this many minutes of it. Worst case, one day
+per step: it makes a claim in its session long enough to count, which takes minutes from a second,
+which moves that session's travel time to a third, which leaves less of the daily limit to a fourth.
+"""
+
+
+def count_all(claims: Iterable[Claim], days: DailyLimits) -> dict[str, Count]:
+    """Return each claim's count by attendance id."""
+    ordered = sorted(claims, key=lambda claim: (claim.check_in, claim.attendance_id))
+    present = _minutes_by_session(ordered)
+    covered: list[tuple[int, int]] = []
+    travelled: set[Session] = set()
+    used: dict[date, int] = {}
+    counts = {}
+    for claim in ordered:
+        if claim.void or claim.end <= claim.start:
+            counts[claim.attendance_id] = Count(0, short=_is_too_short(claim, present))
+        elif _is_too_short(claim, present):
+            counts[claim.attendance_id] = Count(0, short=True)
+        else:
+            overlap = _merge_window(covered, claim.start, claim.end)
+            count = count_one(claim, overlap, travelled=claim.session in travelled)
+            if count.travel:
+                travelled.add(claim.session)
+            counts[claim.attendance_id] = _apply_daily_limit(claim, count, used, days)
+    return counts
+
+
+def count_one(claim: Claim, overlap: int, *, travelled: bool) -> Count:
+    """Count one claim, ignoring the daily limit.
+
+    ``overlap`` is the minutes already credited to other claims; ``travelled`` is whether travel
+    time for this shift has already been added.
+    """
+    minutes, rest = claim.terms.credited_minutes(claim.end - claim.start - overlap)
+    travel = claim.terms.travel if minutes and not travelled else 0
+    return Count(minutes + travel, overlap, False, rest, travel)
+
+
+def _apply_daily_limit(
+    claim: Claim, count: Count, used: dict[date, int], days: DailyLimits
+) -> Count:
+    """Return the count with any minutes over the daily limit held for approval."""
+    day = days.day_of(claim)
+    limit = days.limit_of(claim, day)
+    before = used.get(day, 0)
+    counts = max(0, min(count.minutes, limit - before))
+    used[day] = before + counts
+    if counts == count.minutes:
+        return count
+    return count._replace(minutes=counts, held=count.minutes - counts, limit=limit)
+
+
+def _minutes_by_session(claims: Sequence[Claim]) -> dict[Session, int]:
+    """Return the minutes attended per session."""
+    minutes_by_session: dict[Session, int] = {}
+    for claim in claims:
+        minutes_by_session[claim.session] = (
+            minutes_by_session.get(claim.session, 0) + claim.end - claim.start
+        )
+    return minutes_by_session
+
+
+def _is_too_short(claim: Claim, present: dict[Session, int]) -> bool:
+    return not claim.void and present[claim.session] < claim.needed
+
+
+def _merge_window(covered: list[tuple[int, int]], start: int, end: int) -> int:
+    """Merge a window into the sorted, disjoint ``covered``; return the overlap in minutes."""
+    first = bisect_left(covered, start, key=lambda part: part[1])
+    last = bisect_right(covered, end, key=lambda part: part[0])
+    overlapping = covered[first:last]
+    overlap = sum(max(0, min(end, stop) - max(start, begin)) for begin, stop in overlapping)
+    if overlapping:
+        start, end = min(start, overlapping[0][0]), max(end, overlapping[-1][1])
+    del covered[first:last]
+    insort(covered, (start, end))
+    return overlap
+
+
+class Posting(NamedTuple):
+    """A change to one attendance: a reversal of its active credit, a new credit, or both."""
+
+    attendance_id: str
+    credited: Claim | None
+    counted: Count
+    """The minutes that count after the change."""
+    reversed: Claim | None
+    requested: bool
+    """False if the posting is only a side effect of a change to another claim."""
+
+
+class Allocation(NamedTuple):
+    """The ledger changes for one volunteer, and the over-limit days that they affect."""
+
+    postings: list[Posting]
+    attendance_deltas: dict[Session, int]
+    """Change in the volunteer's attendance count per session: 1 or -1."""
+    long_days: Mapping[date, LongDay] = MappingProxyType({})
+
+
+def allocate(
+    changes: Mapping[str, Claim | None],
+    standing: Claims,
+    days: DailyLimits,
+    again: Collection[str] = (),
+) -> Allocation:
+    """Return the postings that apply ``changes`` (claims by attendance id; None removes one).
+
+    ``standing`` holds the claims already credited, ``days`` the daily limits, and ``again`` the ids
+    of unchanged attendances to recount. ``standing`` must cover twice REACH around every change and
+    recount, because a claim's minutes depend on the others within REACH of it.
+    """
+    if not standing and len(changes) == 1:
+        [new] = changes.values()
+        if new and not new.needed and not days.source.may_pass(new.end - new.start, 1):
+            return _allocate_single(new)
+    after = {key: claim for key, claim in {**standing, **changes}.items() if claim is not None}
+    counts = count_all(after.values(), days)
+    changed_claims = [
+        claim for key in changes for claim in (standing.get(key), changes[key]) if claim
+    ]
+    near = [*changed_claims, *(standing[key] for key in again if key in standing)]
+    postings = []
+    for key in {**standing, **changes}:
+        old, new = standing.get(key), after.get(key)
+        if key in changes:
+            if new or old:
+                postings.append(Posting(key, new, counts.get(key, Count(0)), old, True))
+        elif new and counts[key] != new.count and _is_within_reach(new, near):
+            postings.append(Posting(key, new, counts[key], new, key in again))
+    sessions = {claim.session for claim in changed_claims}
+    sessions_before, sessions_after = (
+        _attended_sessions(standing.values()),
+        _attended_sessions(after.values()),
+    )
+    attendance_deltas = {
+        session: (session in sessions_after) - (session in sessions_before) for session in sessions
+    }
+    deltas = {session: delta for session, delta in attendance_deltas.items() if delta}
+    recounted = [after[key] for key in again if key in after]
+    return Allocation(
+        postings, deltas, _affected_long_days(postings, recounted, after, counts, days)
+    )
+
+
+def _allocate_single(new: Claim) -> Allocation:
+    """Allocate a claim with no other claims nearby (the common fast path)."""
+    plain = new.terms.plain
+    count = Count(new.end - new.start) if plain else count_one(new, 0, travelled=False)
+    posting = Posting(new.attendance_id, new, count, None, True)
+    return Allocation([posting], {} if new.void else {new.session: 1})
+
+
+def _affected_long_days(
+    postings: Iterable[Posting],
+    recounted: Iterable[Claim],
+    claims: Claims,
+    counts: Mapping[str, Count],
+    days: DailyLimits,
+) -> dict[date, LongDay]:
+    """Return the days on which minutes held over the daily limit may have changed."""
+    affected_days = {days.day_of(claim) for claim in recounted if claim.count.held}
+    for posting in postings:
+        if posting.credited and posting.counted.held:
+            affected_days.add(days.day_of(posting.credited))
+        if posting.reversed and posting.reversed.count.held:
+            affected_days.add(days.day_of(posting.reversed))
+    return group_long_days(affected_days, claims.values(), counts, days) if affected_days else {}
+
+
+def _is_within_reach(claim: Claim, changed_claims: Iterable[Claim]) -> bool:
+    return any(abs(claim.check_in - other.check_in) <= REACH for other in changed_claims)
+
+
+def _attended_sessions(claims: Iterable[Claim]) -> set[Session]:
+    return {claim.session for claim in claims if not claim.void}

@@ -1,0 +1,112 @@
+"""A volunteer's daily limits, with approved increases, and the long days that exceed them.
+
+A claim belongs to the local date of its check-in. Service for all organisations counts towards the
+day's total; minutes beyond the limit of the claim's own organisation are held for approval.
+"""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from datetime import date, datetime, tzinfo
+from typing import Any, Final, NamedTuple
+
+from services.hours.ledger.domain.claims import Claim, Count
+from services.hours.ledger.domain.times import to_epoch_minute, to_local_time
+from services.hours.rules.domain.approval_levels import combine_approvals, required_approval
+from services.hours.rules.domain.book import Source
+from services.hours.rules.domain.values import Rules
+
+_SUMMARY_FIELDS: Final = ("attendance_id", "activity_title", "organisation_id", "organisation_path")
+
+
+@dataclass(frozen=True, slots=True)
+class DailyLimits:
+    """One volunteer's daily limits, from the rules in force and any approvals."""
+
+    source: Source
+    zone: tzinfo
+    approved: Mapping[date, int] = field(default_factory=dict)
+    """Approved total minutes by date."""
+
+    def day_of(self, claim: Claim) -> date:
+        return to_local_time(claim.check_in, self.zone)[0]
+
+    def day_at(self, check_in_at: datetime) -> date:
+        return to_local_time(to_epoch_minute(check_in_at), self.zone)[0]
+
+    def rules_of(self, claim: Claim) -> Rules:
+        """Return the rules of the claim's organisation on the local date its shift began."""
+        begins = to_local_time(to_epoch_minute(claim.record["shift_start"]), self.zone)[0]
+        return self.source.rules_for(claim.record["organisation_path"], begins)
+
+    def limit_of(self, claim: Claim, day: date) -> int:
+        """Return the limit in minutes that applies to this claim on ``day``."""
+        return max(self.rules_of(claim).day_limit, self.approved.get(day, 0))
+
+
+class LongDay(NamedTuple):
+    """All of a volunteer's claims on one day, each with its count."""
+
+    claims: tuple[tuple[Claim, Count], ...]
+
+    @property
+    def minutes(self) -> int:
+        """Return the credited minutes."""
+        return sum(count.minutes for _, count in self.claims)
+
+    @property
+    def held(self) -> int:
+        """Return the minutes held for approval."""
+        return sum(count.held for _, count in self.claims)
+
+
+def group_long_days(
+    dates: Iterable[date], claims: Iterable[Claim], counts: Mapping[str, Count], days: DailyLimits
+) -> dict[date, LongDay]:
+    """Group the non-void claims by the given dates."""
+    claims_by_day: dict[date, list[tuple[Claim, Count]]] = {day: [] for day in dates}
+    for claim in claims:
+        if (day := days.day_of(claim)) in claims_by_day and not claim.void:
+            claims_by_day[day].append((claim, counts[claim.attendance_id]))
+    return {day: LongDay(tuple(day_claims)) for day, day_claims in sorted(claims_by_day.items())}
+
+
+def build_approval_request(
+    volunteer_id: str, day: date, long_day: LongDay, days: DailyLimits
+) -> dict[str, Any]:
+    """Build the day's approval document: a summary and the next approval stage required."""
+    needs = [
+        required_approval(
+            claim.record["organisation_path"], count.limit, days.rules_of(claim).day_limit_parent
+        )
+        for claim, count in long_day.claims
+        if count.held
+    ]
+    need = combine_approvals(needs) if needs else None
+    recorders = {staff_id for claim, _ in long_day.claims for staff_id in _recorders(claim)} - {
+        None
+    }
+    return {
+        "volunteer_id": volunteer_id,
+        "date": day.isoformat(),
+        "minutes": long_day.minutes,
+        "held": long_day.held,
+        "stage": need and need.stage,
+        "ceiling": need and need.ceiling,
+        "path": need and need.path,
+        "claims": [_summarise_claim(claim, count) for claim, count in long_day.claims],
+        "recorded_by": sorted(recorders),
+    }
+
+
+def _recorders(claim: Claim) -> list[str | None]:
+    """Return the ids of the staff who recorded or approved the attendance."""
+    evidence = claim.record.get("evidence")
+    return [claim.record["recorded_by"], evidence["approved_by"] if evidence else None]
+
+
+def _summarise_claim(claim: Claim, count: Count) -> dict[str, Any]:
+    return {
+        **{key: claim.record[key] for key in _SUMMARY_FIELDS},
+        "minutes": count.minutes,
+        "held": count.held,
+    }

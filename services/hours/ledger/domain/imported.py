@@ -1,0 +1,168 @@
+"""Ledger entries (journals) for past hours that were imported from a spreadsheet.
+
+They count towards a volunteer's minutes and star rating. They have no attendance, so no daily limit
+or objection period applies. Each imported row has a chain of journals numbered from 0: a credit,
+then perhaps its reversal.
+"""
+
+from calendar import monthrange
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import date, datetime
+from typing import Any, Final, Literal, NotRequired, TypedDict
+
+from services.hours.ledger.domain.journal_types import JournalLine
+from services.hours.ledger.domain.journals import journal_id, volunteer_account
+from services.hours.ledger.domain.merges import origin_of
+from shared.stored_texts import MERGED, UNMERGED
+
+IMPORT: Final = "import"
+IMPORT_REVERSAL: Final = "import_reversal"
+IMPORTED_KINDS: tuple[str, ...] = (IMPORT, IMPORT_REVERSAL)
+IMPORTED_VOLUME = 0
+"""Places these journals in the ledger's index, apart from every month of check-ins."""
+
+
+class ImportedJournal(TypedDict):
+    """An immutable credit of imported hours, or its reversal."""
+
+    _id: str
+    kind: Literal["import", "import_reversal"]
+    volume: int
+    volunteer_id: str
+    import_id: str
+    key: str  # the row's fingerprint, which does not depend on the person or the file
+    organisation_id: str
+    organisation_path: str
+    date: str | None  # "2019-03-05", "2019-03" or "2019"
+    title: str | None
+    source: str
+    honorary: bool  # listed as 荣誉时数 in the source
+    submitted_by: str
+    approved_by: str
+    imported_at: datetime
+    row_minutes: int  # as approved; a merge may credit 0 instead
+    lines: list[JournalLine]
+    at: datetime
+    earning_id: NotRequired[str]  # if it earns time credits: the credit that they were paid for
+    reverses: NotRequired[str]
+    reason: NotRequired[str]
+    merged_from: NotRequired[str]  # the record that the row was imported for
+    merged_ids: NotRequired[list[str]]  # in a merge: the records whose certificates stay valid
+
+
+def build_import(
+    entry_id: str, decision: Mapping[str, Any], row: Mapping[str, Any], at: datetime
+) -> ImportedJournal:
+    """Build the credit for one row of an ``earlier_hours_decided`` event."""
+    issuer = f"issued:{decision['organisation_id']}:{(row['date'] or 'undated')[:7]}"
+    credit: ImportedJournal = {
+        "_id": journal_id(entry_id, 0),
+        "kind": IMPORT,
+        "volume": IMPORTED_VOLUME,
+        "volunteer_id": decision["volunteer_id"],
+        "import_id": decision["import_id"],
+        "key": row["key"],
+        "organisation_id": decision["organisation_id"],
+        "organisation_path": decision["organisation_path"],
+        "date": row["date"],
+        "title": row["title"],
+        "source": row["source"],
+        "honorary": row["honorary"],
+        "submitted_by": decision["submitted_by"],
+        "approved_by": decision["approved_by"],
+        "imported_at": at,
+        "row_minutes": row["minutes"],
+        "lines": [
+            {"account": volunteer_account(decision["volunteer_id"]), "minutes": row["minutes"]},
+            {"account": issuer, "minutes": -row["minutes"]},
+        ],
+        "at": at,
+    }
+    if decision.get("time_credits") and not row["honorary"]:
+        credit["earning_id"] = credit["_id"]
+    return credit
+
+
+def build_import_reversal(credit: ImportedJournal, reason: str, at: datetime) -> ImportedJournal:
+    reversal: ImportedJournal = {
+        **credit,
+        "_id": _next_id(credit),
+        "kind": IMPORT_REVERSAL,
+        "lines": [{**line, "minutes": -line["minutes"]} for line in credit["lines"]],
+        "reverses": credit["_id"],
+        "reason": reason,
+        "at": at,
+    }
+    reversal.pop("merged_ids", None)
+    return reversal
+
+
+def plan_import_moves(
+    active: Iterable[ImportedJournal], chains: Mapping[str, Sequence[str]], at: datetime
+) -> Iterator[ImportedJournal]:
+    """Yield the reversals and new credits that move hours between merged volunteer profiles.
+
+    ``chains`` maps each profile that rows were imported for to those it is merged into. A row
+    counts 0 minutes while the kept profile has the same row, or belongs to the row's approver.
+    """
+    held: set[tuple[str, str]] = set()
+    for credit in sorted(active, key=lambda row: (len(chains[origin_of(row)]), row["_id"])):
+        origin = origin_of(credit)
+        ids = [origin, *chains[origin]]
+        holder, is_own = ids[-1], credit["approved_by"] in ids
+        is_duplicate = holder != origin and (holder, credit["key"]) in held
+        minutes = 0 if is_own or is_duplicate else credit["row_minutes"]
+        if minutes:
+            held.add((holder, credit["key"]))
+        if (holder, minutes) == (credit["volunteer_id"], imported_minutes(credit)):
+            continue
+        reason = UNMERGED if holder == origin else MERGED
+        reversal = build_import_reversal(credit, reason, at)
+        yield {**reversal, "merged_ids": [] if is_own else ids}
+        moved: ImportedJournal = {
+            **credit,
+            "_id": _next_id(reversal),
+            "volunteer_id": holder,
+            "merged_from": origin,
+            "merged_ids": ids,
+            "reason": reason,
+            "lines": [
+                {"account": volunteer_account(holder), "minutes": minutes},
+                {**credit["lines"][1], "minutes": -minutes},
+            ],
+            "at": at,
+        }
+        if "earning_id" in credit and minutes != imported_minutes(credit):
+            moved["earning_id"] = moved["_id"]
+        yield moved
+
+
+def imported_minutes(journal: ImportedJournal) -> int:
+    """Return the minutes added to the volunteer's hours; negative for a reversal."""
+    return journal["lines"][0]["minutes"]
+
+
+def last_in_chains(journals: Iterable[ImportedJournal]) -> dict[str, ImportedJournal]:
+    """Return the last journal of each row, by entry id."""
+    ordered = sorted(journals, key=lambda journal: journal["_id"])
+    return {journal["_id"].rpartition("-")[0]: journal for journal in ordered}
+
+
+def active_imports(journals: Iterable[ImportedJournal]) -> list[ImportedJournal]:
+    """Return the unreversed credits by date, the undated first."""
+    active = (last for last in last_in_chains(journals).values() if last["kind"] == IMPORT)
+    return sorted(active, key=lambda credit: (credit["date"] or "", credit["_id"]))
+
+
+def lies_within(period: str, first: date, last: date, imported_on: date) -> bool:
+    """Return whether a day, month or year is inside the range, ignoring days after the import."""
+    year, *rest = map(int, period.split("-"))
+    begins = date(year, *[*rest, 1, 1][:2])
+    month = rest[0] if rest else 12
+    ends = begins if len(rest) == 2 else date(year, month, monthrange(year, month)[1])
+    return first <= begins and min(ends, imported_on) <= last
+
+
+def _next_id(journal: ImportedJournal) -> str:
+    entry_id, _, number = journal["_id"].rpartition("-")
+    return journal_id(entry_id, int(number) + 1)

@@ -1,0 +1,183 @@
+"""Build the journals of the hours ledger, and the ids and counters of its accounts.
+
+An attendance's journals form a chain, numbered from 0 in their ids: credit, reversal, credit… Only
+the last can be an active (unreversed) credit, so an attendance never counts twice.
+"""
+
+from collections.abc import Iterable, Mapping
+from datetime import datetime
+from typing import Any, Final, cast
+
+from services.hours.ledger.domain.allocation import Posting
+from services.hours.ledger.domain.claims import BACK_ENTRY, Claim, Count, Session
+from services.hours.ledger.domain.journal_types import (
+    AttendanceSnapshot,
+    Journal,
+    JournalLine,
+    OptionalFields,
+)
+from services.hours.ledger.domain.times import to_epoch_minute
+from services.hours.rules.domain.values import Terms
+from shared.stored_texts import CORRECTED_REASON, OVERLAP_REASON
+
+_JOURNAL_ONLY_FIELDS = Journal.__annotations__.keys() - AttendanceSnapshot.__annotations__.keys()
+_OPTIONAL_FIELDS: Final = ("rest", "travel", "held", "limit")
+
+OPTIONAL_COUNTERS = ("back_minutes", "imported_minutes")
+"""Counters that most account documents omit."""
+
+
+def journal_id(attendance_id: str, entry: int) -> str:
+    """Return an id that sorts by attendance and then by sequence number."""
+    return f"{attendance_id}-{entry:03d}"
+
+
+def entry_number(journal: Journal) -> int:
+    """Return the journal's sequence number in its attendance's chain."""
+    return int(journal["_id"].rpartition("-")[2])
+
+
+def volunteer_account(volunteer_id: str) -> str:
+    return f"volunteer:{volunteer_id}"
+
+
+def minutes_of(journal: Journal) -> int:
+    """Return the minutes added to the volunteer's hours; negative for a reversal."""
+    return journal["lines"][0]["minutes"]
+
+
+def build_credit(claim: Claim, count: Count, entry: int, at: datetime) -> Journal:
+    """Build the journal that moves a claim's minutes from the organisation to the volunteer.
+
+    A claim worth zero minutes also gets a journal, which records why.
+    """
+    is_adjusted = count.rest or count.travel or count.held
+    adjustments: OptionalFields = _optional_fields(count) if is_adjusted else {}
+    return {
+        "_id": journal_id(claim.attendance_id, entry),
+        "kind": "credit",
+        **claim.record,
+        "overlap": count.overlap,
+        "short": count.short,
+        "lines": _lines(claim, count.minutes),
+        "at": at,
+        **adjustments,
+    }
+
+
+def build_reversal(claim: Claim, reason: str, at: datetime) -> Journal:
+    """Build the journal that reverses an active credit."""
+    return {
+        "_id": journal_id(claim.attendance_id, claim.entry + 1),
+        "kind": "reversal",
+        **claim.record,
+        "overlap": claim.count.overlap,
+        "short": claim.count.short,
+        **_optional_fields(claim.count),
+        "lines": _lines(claim, -claim.count.minutes),
+        "reverses": journal_id(claim.attendance_id, claim.entry),
+        "reason": reason,
+        "at": at,
+    }
+
+
+def journals_for_posting(
+    posting: Posting, next_entry: int, reason: str, at: datetime
+) -> list[Journal]:
+    """Return the one or two journals of a posting, the reversal first.
+
+    ``next_entry`` is the next sequence number in the attendance's chain; ``reason`` is recorded on
+    the reversal.
+    """
+    journals = []
+    if posting.reversed:
+        journals.append(build_reversal(posting.reversed, reason, at))
+        next_entry = posting.reversed.entry + 2
+    if posting.credited:
+        journals.append(build_credit(posting.credited, posting.counted, next_entry, at))
+    return journals
+
+
+def reversal_reason(posting: Posting) -> str:
+    """Return the default reason for a posting's reversal."""
+    if not posting.requested or posting.credited is None:
+        return OVERLAP_REASON
+    return posting.credited.record["reason"] or CORRECTED_REASON
+
+
+def unreversed_claims(journals: Iterable[Journal]) -> list[Claim]:
+    """Return the claims of the unreversed credits. ``journals`` must include their reversals."""
+    all_journals = list(journals)
+    reversed_ids = {
+        journal["reverses"] for journal in all_journals if journal["kind"] == "reversal"
+    }
+    return [
+        claim_from_journal(journal)
+        for journal in all_journals
+        if journal["kind"] == "credit" and journal["_id"] not in reversed_ids
+    ]
+
+
+def claim_from_journal(journal: Journal) -> Claim:
+    """Rebuild a credit's claim, with the rules that applied when it was posted."""
+    source = journal["lines"][1]["account"]
+    window = journal["window"]
+    attendance = {key: value for key, value in journal.items() if key not in _JOURNAL_ONLY_FIELDS}
+    return Claim(
+        journal["attendance_id"],
+        journal["volunteer_id"],
+        journal["attendance_revision"],
+        to_epoch_minute(journal["check_in_at"]),
+        to_epoch_minute(window["start"]),
+        to_epoch_minute(window["end"]),
+        journal["void"],
+        Session(source, journal["shift_id"], journal["day"]),
+        journal["rules"]["needed"],
+        Terms.from_snapshot(journal["rules"]),
+        cast("AttendanceSnapshot", attendance),
+        entry_number(journal),
+        Count(
+            minutes_of(journal),
+            journal["overlap"],
+            journal["short"],
+            journal.get("rest", 0),
+            journal.get("travel", 0),
+            journal.get("held", 0),
+            journal.get("limit", 0),
+        ),
+    )
+
+
+def _optional_fields(count: Count) -> OptionalFields:
+    """Return the count's optional fields that are not zero."""
+    adjustments: OptionalFields = {}
+    for name in _OPTIONAL_FIELDS:
+        if value := getattr(count, name):
+            adjustments[name] = value
+    return adjustments
+
+
+def _lines(claim: Claim, minutes: int) -> list[JournalLine]:
+    return [
+        {"account": volunteer_account(claim.volunteer_id), "minutes": minutes},
+        {"account": claim.session.account, "minutes": -minutes},
+    ]
+
+
+def imported_part(*rows: Mapping[str, Any]) -> dict[str, int]:
+    """Return the rows' total ``imported_minutes`` as a field, which is left out if it is 0."""
+    minutes = sum(row.get("imported_minutes", 0) for row in rows)
+    return {"imported_minutes": minutes} if minutes else {}
+
+
+def parse_account_id(key: str) -> dict[str, str]:
+    """Return the organisation and month encoded in an "issued:" account id, otherwise {}."""
+    if not key.startswith("issued:"):
+        return {}
+    organisation_id, _, month = key.removeprefix("issued:").rpartition(":")
+    return {"organisation_id": organisation_id, "month": month}
+
+
+def back_minutes_of(journal: Journal, minutes: int) -> int:
+    """Return ``minutes`` if the journal is for a back-entry, otherwise 0."""
+    return minutes if journal["checked_in_by"] == BACK_ENTRY else 0

@@ -1,0 +1,31 @@
+"""Domain errors for reading and reversing journals."""
+
+from shared.refusal import Conflict, Forbidden, NotFound
+
+
+class OwnHours(Forbidden):
+    """Raised when the caller makes a decision about their own hours."""
+
+    zh = "不能处理自己的时长，请由另一位管理员操作。"
+    en = "You cannot manage your own hours. Ask another coordinator."
+
+
+class NoSuchJournal(NotFound):
+    """Raised when there is no journal of that id."""
+
+    zh = "未找到该时长记录。"
+    en = "Entry not found."
+
+
+class NotACredit(Conflict):
+    """Raised when the journal to reverse is itself a reversal, or is void."""
+
+    zh = "只能冲销有效的时长记录。"
+    en = "Only a valid credit can be reversed."
+
+
+class AlreadyReversed(Conflict):
+    """Raised when the credit has already been reversed."""
+
+    zh = "该时长记录已冲销。"
+    en = "This entry has already been reversed."

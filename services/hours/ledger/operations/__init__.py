@@ -1,0 +1,1 @@
+"""Allocate, post and reverse hours, and build their events."""

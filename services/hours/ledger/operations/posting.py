@@ -1,0 +1,257 @@
+"""Allocate several volunteers' claims and post the result to the ledger.
+
+Allocation allows for approved extra hours. Posting writes journals, updates accounts and publishes
+events.
+"""
+
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from datetime import date, datetime, tzinfo
+from functools import partial
+
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
+from services.hours.ledger.domain.allocation import Allocation, Claims, Posting, allocate
+from services.hours.ledger.domain.claims import Claim
+from services.hours.ledger.domain.daily_limits import DailyLimits, LongDay, build_approval_request
+from services.hours.ledger.domain.journal_types import Journal, OptionalFields
+from services.hours.ledger.domain.journals import (
+    back_minutes_of,
+    entry_number,
+    journals_for_posting,
+    reversal_reason,
+    volunteer_account,
+)
+from services.hours.ledger.domain.merges import origin_of
+from services.hours.ledger.operations.events import (
+    hours_corrected_event,
+    hours_credited_event,
+    star_reached_event,
+)
+from services.hours.ledger.store.accounts import Change
+from services.hours.rules.domain.stars import has_custom_star_rules, new_stars
+from services.hours.store import Store
+from shared.contracts.envelope import Event
+from shared.storage.mongo import Document
+from shared.storage.outbox import pack_events
+
+Changes = Mapping[str, Mapping[str, Claim | None]]
+"""Claims by volunteer id and attendance id; None removes a claim."""
+
+_LARGE_BATCH = 100  # journals; for fewer, starting a thread is not worth its cost
+
+
+def allocate_all(
+    changes: Changes,
+    credited: Mapping[str, Claims],
+    days: DailyLimits,
+    *,
+    store: Store,
+    session: ClientSession,
+    recount_ids: Collection[str] = (),
+) -> dict[str, Allocation]:
+    """Return each volunteer's allocation; ``recount_ids`` lists attendances to recount unchanged.
+
+    If a day is over its limit, one query loads its approvals and another records the held minutes.
+    """
+    allocations = {
+        person: allocate(own_changes, credited.get(person, {}), days, recount_ids)
+        for person, own_changes in changes.items()
+    }
+    over_limit = {
+        person: allocation.long_days
+        for person, allocation in allocations.items()
+        if allocation.long_days
+    }
+    if not over_limit:
+        return allocations
+    for person, limits in _approved_limits(over_limit, store, session).items():
+        own_limits = replace(days, approved=limits)
+        allocations[person] = allocate(
+            changes[person], credited.get(person, {}), own_limits, recount_ids
+        )
+    store.approvals.save_days(
+        [
+            build_approval_request(person, day, its, days)
+            for person, allocation in allocations.items()
+            for day, its in allocation.long_days.items()
+            if day in _changed_days(allocation, days)
+        ],
+        session,
+    )
+    return allocations
+
+
+def _approved_limits(
+    over_limit: Mapping[str, Mapping[date, LongDay]], store: Store, session: ClientSession
+) -> dict[str, dict[date, int]]:
+    """Return the highest limit approved for each day, also under records merged since."""
+    sources = {
+        (person, record_id, day)
+        for person, long_days in over_limit.items()
+        for day, long_day in long_days.items()
+        for record_id in (person, *(origin_of(claim.record) for claim, _ in long_day.claims))
+    }
+    approved = store.approvals.approved_limits([source[1:] for source in sources], session)
+    limits: dict[str, dict[date, int]] = {}
+    for person, record_id, day in sources:
+        if limit := approved.get(record_id, {}).get(day):
+            own = limits.setdefault(person, {})
+            own[day] = max(limit, own.get(day, 0))
+    return limits
+
+
+def _changed_days(allocation: Allocation, days: DailyLimits) -> set[date]:
+    claims = [
+        claim for posting in allocation.postings for claim in (posting.credited, posting.reversed)
+    ]
+    return {days.day_of(claim) for claim in claims if claim}
+
+
+@dataclass(slots=True)
+class Entry:
+    """One volunteer's allocation, with the details needed to post it."""
+
+    volunteer_id: str
+    allocation: Allocation
+    next_entries: Mapping[str, int]
+    """The next journal sequence number by attendance id; 0 if absent."""
+    request_id: str
+    reason: str | None = None
+    """The coordinator's reason for a manual reversal."""
+    extra_fields: Mapping[str, OptionalFields] | None = None
+    """Further fields by journal id, with which a merge marks its journals."""
+
+
+def post_journals(
+    entries: Sequence[Entry], *, context: Context, session: ClientSession, at: datetime
+) -> list[Journal]:
+    """Write and return the journals in the open transaction (three round trips)."""
+    store, zone = context.store, context.zone
+    postings = [
+        (entry, posting, _build_posting(entry, posting, at))
+        for entry in entries
+        for posting in entry.allocation.postings
+    ]
+    journals = [journal for _, _, written in postings for journal in written]
+    if not journals:
+        return []
+    changes = _sum_by_account(entries, journals)
+    people = [entry.volunteer_id for entry in entries]
+    accounts = store.accounts.get_many(list(changes), session)
+    today = at.astimezone(zone).date()
+    thresholds = star_thresholds(people, context.settings.stars, today, store, session)
+    stars = _star_events(entries, changes, accounts, thresholds, at)
+    batch = store.journals.encode(journals, accounts, at)
+    update_accounts = partial(store.accounts.add, changes, accounts, batch.block, session)
+    with _meanwhile(update_accounts, in_thread=len(journals) >= _LARGE_BATCH):
+        events = [_build_event(entry, post, written[-1], zone) for entry, post, written in postings]
+        outbox = pack_events(events + stars)
+    store.journals.append(batch, outbox, session)
+    return journals
+
+
+@contextmanager
+def _meanwhile(write: Callable[[], None], *, in_thread: bool) -> Iterator[None]:
+    """Let MongoDB work on ``write`` during the block, which must not use the same session.
+
+    However the block ends, the write has finished by then. Its errors propagate.
+    """
+    if not in_thread:
+        write()
+        yield
+        return
+    with ThreadPoolExecutor(1) as executor:
+        pending = executor.submit(write)
+        yield
+        pending.result()
+
+
+def _build_posting(entry: Entry, posting: Posting, at: datetime) -> list[Journal]:
+    """Build one posting's journals."""
+    next_entry = entry.next_entries.get(posting.attendance_id, 0)
+    written = journals_for_posting(posting, next_entry, _reason(entry, posting), at)
+    if entry.extra_fields:
+        return [{**journal, **entry.extra_fields[journal["_id"]]} for journal in written]
+    return written
+
+
+def _build_event(entry: Entry, posting: Posting, last: Journal, zone: tzinfo) -> Event:
+    """Build the event that notifies the volunteer, from the posting's last journal."""
+    if posting.credited and not entry_number(last):
+        return hours_credited_event(last, zone, entry.request_id)
+    before = posting.reversed.count.minutes if posting.reversed else 0
+    return hours_corrected_event(last, before, _reason(entry, posting), zone, entry.request_id)
+
+
+def _reason(entry: Entry, posting: Posting) -> str:
+    return entry.reason if posting.requested and entry.reason else reversal_reason(posting)
+
+
+def _sum_by_account(entries: Sequence[Entry], journals: Sequence[Journal]) -> dict[str, Change]:
+    """Sum journal lines and attendance counts into one change per account."""
+    changes: defaultdict[str, Change] = defaultdict(Change)
+    for journal in journals:
+        for line in journal["lines"]:
+            change = changes[line["account"]]
+            change.minutes += line["minutes"]
+            change.back_minutes += back_minutes_of(journal, line["minutes"])
+            change.journals += 1
+    for entry in entries:
+        for session, delta in entry.allocation.attendance_deltas.items():
+            changes[session.account].attendances += delta
+            changes[volunteer_account(entry.volunteer_id)].attendances += delta
+    return changes
+
+
+def star_thresholds(
+    people: Sequence[str],
+    defaults: Sequence[int],
+    today: date,
+    store: Store,
+    session: ClientSession,
+) -> dict[str, Sequence[int]]:
+    """Return each volunteer's star thresholds in minutes; empty if stars need an application.
+
+    Queries the database only if star rules have been customised.
+    """
+    book = store.rules.book()
+    if not has_custom_star_rules(book):
+        return dict.fromkeys(people, defaults)
+    replicas = store.copies.people(people, session)
+    paths = {
+        person_id: replicas.get(person_id, {}).get("organisation_path", "/") for person_id in people
+    }
+    rules = {person_id: book.rules_for(path, today) for person_id, path in paths.items()}
+    return {
+        person_id: () if own_rules.stars_on_application else own_rules.stars
+        for person_id, own_rules in rules.items()
+    }
+
+
+def _star_events(
+    entries: Sequence[Entry],
+    changes: Mapping[str, Change],
+    accounts: Mapping[str, Document],
+    thresholds: Mapping[str, Sequence[int]],
+    at: datetime,
+) -> list[Event]:
+    """Build an event for each star reached for the first time, and record it in ``changes``."""
+    events = []
+    for entry in entries:
+        key = volunteer_account(entry.volunteer_id)
+        change = changes.get(key)
+        if change is None or change.minutes <= 0:
+            continue
+        account = accounts.get(key, {})
+        minutes = account.get("minutes", 0) + change.minutes
+        for star in new_stars(minutes, account.get("star", 0), thresholds[entry.volunteer_id]):
+            change.star = star
+            events.append(
+                star_reached_event(entry.volunteer_id, star, minutes, at, entry.request_id)
+            )
+    return events

@@ -1,0 +1,81 @@
+"""Reverse an incorrect credit and recount any credits that overlapped it."""
+
+from datetime import datetime
+
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
+from services.hours.ledger.domain.daily_limits import DailyLimits
+from services.hours.ledger.domain.journal_types import Journal
+from services.hours.ledger.domain.journals import (
+    claim_from_journal,
+    entry_number,
+    journal_id,
+    unreversed_claims,
+)
+from services.hours.ledger.domain.refusals import (
+    AlreadyReversed,
+    NoSuchJournal,
+    NotACredit,
+    OwnHours,
+)
+from services.hours.ledger.operations.posting import Changes, Entry, allocate_all, post_journals
+from services.hours.store import Store
+from shared.auth import Identity
+from shared.context import request_id
+from shared.storage.repeats import is_retry
+
+
+def reverse_journal(key: str, reason: str, *, by: Identity, context: Context) -> Journal:
+    """Write and return the reversal of the credit ``key``.
+
+    A later correction of the attendance credits it again.
+
+    Raises NoSuchJournal, OutOfScope, OwnHours (the hours are the caller's), NotACredit,
+    AlreadyReversed.
+    """
+
+    def write(session: ClientSession) -> Journal:
+        journal = context.store.journals.find(key, session)
+        if journal is None:
+            raise NoSuchJournal
+        authorise_reversal(journal, by, context.store)
+        chain = context.store.journals.chains([journal["attendance_id"]], session)
+        if existing := next((other for other in chain if other.get("reverses") == key), None):
+            if is_retry(existing):
+                return existing
+            raise AlreadyReversed
+        return reverse_in_transaction(session, journal, reason, context=context, at=context.clock())
+
+    return context.store.transaction(write)
+
+
+def reverse_in_transaction(
+    session: ClientSession, journal: Journal, reason: str, *, context: Context, at: datetime
+) -> Journal:
+    """Reverse an active credit in the open transaction and return the reversal."""
+    claim = claim_from_journal(journal)
+    person = claim.volunteer_id
+    near = unreversed_claims(context.store.journals.near([claim], session))
+    own_claims = {other.attendance_id: other for other in near if other.volunteer_id == person}
+    # If the attendance was moved by days, the query may find only its first, reversed credit.
+    own_claims[claim.attendance_id] = claim
+    days = DailyLimits(context.store.rules.book(), context.zone)
+    removal: Changes = {person: {claim.attendance_id: None}}
+    allocations = allocate_all(
+        removal, {person: own_claims}, days, store=context.store, session=session
+    )
+    entry = Entry(person, allocations[person], {}, request_id.get(), reason)
+    written = post_journals([entry], context=context, session=session, at=at)
+    reversal_id = journal_id(claim.attendance_id, entry_number(journal) + 1)
+    return next(other for other in written if other["_id"] == reversal_id)
+
+
+def authorise_reversal(journal: Journal, by: Identity, store: Store) -> None:
+    """Check that the caller may reverse the journal. Raises OutOfScope, OwnHours, NotACredit."""
+    organisation = store.copies.organisation(journal["organisation_id"])
+    by.must_reach("coordinator", (organisation or {"path": journal["organisation_path"]})["path"])
+    if journal["volunteer_id"] == by.volunteer_id:
+        raise OwnHours
+    if journal["kind"] != "credit" or journal["void"]:
+        raise NotACredit

@@ -1,0 +1,1 @@
+"""Journals, accounts and hash chains."""

@@ -1,0 +1,179 @@
+"""The ``journals`` collection: the append-only hours ledger.
+
+The collection also holds the hash-chain blocks, of kind "page" (ledger/domain/blocks.py).
+The ``outbox`` of a block carries the events of its journals until they are published.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import datetime
+from typing import Any, cast
+
+from pymongo import ASCENDING, DESCENDING, IndexModel
+from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
+
+from services.hours.ledger.domain.allocation import REACH
+from services.hours.ledger.domain.blocks import BLOCK
+from services.hours.ledger.domain.claims import Claim
+from services.hours.ledger.domain.journal_types import Journal
+from services.hours.ledger.domain.journals import journal_id
+from services.hours.ledger.domain.times import from_epoch_minute, to_epoch_minute, volume_of
+from services.hours.ledger.store.chains import RECORD, Chain, EncodedBatch
+from services.hours.ledger.store.commands import run_write_command
+from services.hours.rules.domain.values import DAY
+from shared.storage.mongo import Db, Document
+from shared.storage.outbox import OutboxEntry, outbox_index
+from shared.storage.repeats import command_id_field
+
+COLLECTION = RECORD.journals
+INDEXES = [
+    IndexModel(
+        [
+            ("volume", DESCENDING),
+            ("volunteer_id", ASCENDING),
+            ("check_in_at", DESCENDING),
+            ("_id", DESCENDING),
+        ],
+        name="volumes",
+    ),
+    outbox_index(),
+]
+NO_BLOCK = {"kind": {"$ne": BLOCK}}
+_OF_ATTENDANCES = {"kind": {"$in": ["credit", "reversal"]}}
+_SUMMARY_PROJECTION = dict.fromkeys(
+    (
+        "kind",
+        "attendance_id",
+        "attendance_revision",
+        "volunteer_id",
+        "merged_from",
+        "shift_id",
+        "check_in_at",
+        "window",
+    ),
+    1,
+)
+_BATCH_SIZE = 100_000
+
+
+def journal_collection(database: Db) -> Collection[Journal]:
+    """Return the collection, typed for queries that match journals and no blocks."""
+    return cast("Collection[Journal]", database[COLLECTION])
+
+
+class Journals:
+    """Repository of hours journals. Each method is one round trip.
+
+    Blocks and imported hours have no check-in, so only queries by id exclude them.
+    """
+
+    def __init__(self, database: Db, chain: Chain) -> None:
+        self._rows = journal_collection(database)
+        self._database = database
+        self._chain = chain
+
+    def nearby_summaries(self, claims: Iterable[Claim], session: ClientSession) -> list[Journal]:
+        """Return summaries of nearby journals, enough to rule out duplicates and overlaps.
+
+        Covers each attendance's first journal and the volunteer's journals within a day.
+        """
+        return self._find(_nearby_query(claims, DAY), _SUMMARY_PROJECTION, session)
+
+    def near(self, claims: Iterable[Claim], session: ClientSession) -> list[Journal]:
+        """Return each attendance's first journal and the volunteer's journals within 2 * REACH."""
+        return self._find(_nearby_query(claims, 2 * REACH), None, session)
+
+    def chains(
+        self, attendance_ids: Iterable[str], session: ClientSession | None = None
+    ) -> list[Journal]:
+        """Return all journals of these attendances."""
+        ranges = [{"_id": {"$gte": f"{key}-", "$lt": f"{key}."}} for key in attendance_ids]
+        return self._find({"$or": ranges, **_OF_ATTENDANCES}, None, session)
+
+    def list_for_volunteers(
+        self, volunteer_ids: Sequence[str], session: ClientSession
+    ) -> list[Journal]:
+        """Return all attendance journals of these volunteers."""
+        query = {"volume": {"$gt": 0}, "volunteer_id": {"$in": list(volunteer_ids)}}
+        return self._find(query, None, session)
+
+    def at_shift(self, record: Mapping[str, Any], session: ClientSession) -> list[Journal]:
+        """Return the journals for the volunteer and shift in ``record``."""
+        first, last = (
+            to_epoch_minute(record["shift_start"]) - DAY,
+            to_epoch_minute(record["shift_end"]) + DAY,
+        )
+        query: Document = {
+            "volume": {"$gte": volume_of(first), "$lte": volume_of(last)},
+            "volunteer_id": record["volunteer_id"],
+            "check_in_at": {"$gt": from_epoch_minute(first), "$lt": from_epoch_minute(last)},
+            "shift_id": record["shift_id"],
+        }
+        return self._find(query, None, session)
+
+    def find(self, key: str, session: ClientSession | None = None) -> Journal | None:
+        return self._rows.find_one({"_id": key, **_OF_ATTENDANCES}, session=session)
+
+    def services(self, keys: Iterable[str]) -> dict[str, Journal]:
+        """Return the activity title and check-in time, or import source, of these journals."""
+        fields = {"activity_title": 1, "check_in_at": 1, "source": 1}
+        return {row["_id"]: row for row in self._rows.find({"_id": {"$in": list(keys)}}, fields)}
+
+    def encode(
+        self, journals: Sequence[Mapping[str, Any]], accounts: Mapping[str, Document], at: datetime
+    ) -> EncodedBatch:
+        """Prepare the next block, without a round trip; ``accounts`` includes the chain head."""
+        if command_fields := command_id_field():
+            journals = [{**journal, **command_fields} for journal in journals]
+        return self._chain.build_block(journals, accounts, at)
+
+    def append(
+        self, batch: EncodedBatch, outbox: list[OutboxEntry], session: ClientSession
+    ) -> None:
+        """Insert journals and their block. Raises BulkWriteError if a journal already exists."""
+        run_write_command(self._database, self._chain.insert_command(batch, outbox), session)
+
+    def statement(
+        self, volunteer_id: str, after: tuple[datetime, str] | None, limit: int
+    ) -> list[Journal]:
+        """List a volunteer's journals, latest check-in first, after the cursor ``after``."""
+        query: Document = {"volume": {"$gt": 0}, "volunteer_id": volunteer_id}
+        if after:
+            moment, key = after
+            query["volume"] = {"$lte": volume_of(to_epoch_minute(moment))}
+            query["check_in_at"] = {"$lte": moment}
+            query["$or"] = [{"check_in_at": {"$lt": moment}}, {"_id": {"$lt": key}}]
+        order = [("volume", DESCENDING), ("check_in_at", DESCENDING), ("_id", DESCENDING)]
+        return list(self._rows.find(query, limit=limit, hint="volumes").sort(order))
+
+    def _find(
+        self, query: Document, fields: Document | None, session: ClientSession | None
+    ) -> list[Journal]:
+        return list(self._rows.find(query, fields, batch_size=_BATCH_SIZE, session=session))
+
+
+def _nearby_query(claims: Iterable[Claim], reach: int) -> Document:
+    """Build a query for journals within ``reach`` minutes of each claim.
+
+    Claims on the same day share a clause: a batch usually covers one day, a replay many.
+    """
+    heads: list[str] = []
+    people: dict[int, set[str]] = {}
+    spans: dict[int, tuple[int, int]] = {}
+    for claim in claims:
+        heads.append(journal_id(claim.attendance_id, 0))
+        day = claim.check_in // DAY
+        people.setdefault(day, set()).add(claim.volunteer_id)
+        low, high = spans.get(day, (claim.check_in, claim.check_in))
+        spans[day] = (min(low, claim.check_in), max(high, claim.check_in))
+    clauses: list[Document] = [{"_id": {"$in": heads}}]
+    for day, (low, high) in spans.items():
+        first, last = low - reach, high + 1 + reach
+        clauses.append(
+            {
+                "volume": {"$in": list({volume_of(first), volume_of(last)})},
+                "volunteer_id": {"$in": list(people[day])},
+                "check_in_at": {"$gt": from_epoch_minute(first), "$lt": from_epoch_minute(last)},
+            }
+        )
+    return {"$or": clauses}

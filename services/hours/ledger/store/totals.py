@@ -1,0 +1,53 @@
+"""Sum one volunteer's journals by month or by recording organisation."""
+
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+from typing import Any
+
+from services.hours.ledger.domain.imported import IMPORTED_VOLUME
+from services.hours.ledger.domain.times import to_epoch_minute, volume_of
+from services.hours.ledger.store.chains import RECORD
+from shared.storage.mongo import Db, Document
+
+_REACH = timedelta(days=2)  # maximum gap between a check-in and the start of its shift
+_MINUTES: Document = {"$arrayElemAt": ["$lines.minutes", 0]}
+_BACK_MINUTES: Document = {"$cond": [{"$eq": ["$checked_in_by", "back_entry"]}, _MINUTES, 0]}
+
+
+class VolunteerTotals:
+    """Per-volunteer aggregations. Each is one round trip on the ``volumes`` index."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database[RECORD.journals]
+
+    def months(
+        self, volunteer_id: str, first: datetime, end: datetime, zone: str
+    ) -> Iterator[Document]:
+        """Yield {_id: "2026-05", minutes, back_minutes} by local month of the shift's start.
+
+        Covers shifts from ``first`` until before ``end``.
+        """
+        volumes = {"$gte": _volume(first - _REACH), "$lte": _volume(end + _REACH)}
+        query = {
+            "volume": volumes,
+            "volunteer_id": volunteer_id,
+            "shift_start": {"$gte": first, "$lt": end},
+        }
+        month = {"$dateToString": {"date": "$shift_start", "format": "%Y-%m", "timezone": zone}}
+        sums: Document = {"minutes": {"$sum": _MINUTES}, "back_minutes": {"$sum": _BACK_MINUTES}}
+        yield from self._aggregate(query, {"_id": month, **sums})
+
+    def organisations(self, volunteer_id: str) -> Iterator[Document]:
+        """Yield {_id: organisation id, minutes} for each organisation that recorded hours."""
+        query = {"volume": {"$gte": IMPORTED_VOLUME}, "volunteer_id": volunteer_id}
+        yield from self._aggregate(
+            query, {"_id": "$organisation_id", "minutes": {"$sum": _MINUTES}}
+        )
+
+    def _aggregate(self, query: Document, group: Document) -> Iterator[Any]:
+        pipeline: list[Document] = [{"$match": query}, {"$group": group}]
+        yield from self._rows.aggregate(pipeline, hint="volumes")
+
+
+def _volume(moment: datetime) -> int:
+    return volume_of(to_epoch_minute(moment))

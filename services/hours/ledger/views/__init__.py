@@ -1,0 +1,1 @@
+"""A volunteer's balance and ledger entries."""

@@ -1,0 +1,127 @@
+"""Read a volunteer's total hours, star rating and hours by month."""
+
+from collections import Counter
+from datetime import date, datetime, tzinfo
+from typing import Any, NamedTuple
+
+from services.hours.context import Context
+from services.hours.ledger.domain.imported import imported_minutes
+from services.hours.ledger.domain.journals import imported_part
+from services.hours.rules.domain.stars import current_star, has_custom_star_rules, star_for_minutes
+from services.hours.store import Store
+from shared.storage.mongo import Document
+
+_MONTHS_A_YEAR = 12
+_EARLIEST, _LATEST = 1990, 2200
+
+
+def get_balance(volunteer_id: str, today: date, *, store: Store) -> dict[str, Any]:
+    """Return the volunteer's totals, which are zero if they have no hours yet.
+
+    ``back_minutes`` is the back-entered part. ``next_star`` is {star, minutes still needed}, or
+    None at the top rating. ``may_apply_for`` is a rating reached but not yet granted, or None.
+    Takes one round trip unless star rules are customised.
+    """
+    account = store.accounts.find_for_volunteer(volunteer_id) or {"minutes": 0, "attendances": 0}
+    star = get_star_rating(volunteer_id, account, today, store=store)
+    next_star = None
+    if star.reached < len(star.thresholds):
+        missing = star.thresholds[star.reached] - account["minutes"]
+        next_star = {"star": star.reached + 1, "minutes": missing}
+    return {
+        "volunteer_id": volunteer_id,
+        "minutes": account["minutes"],
+        "back_minutes": account.get("back_minutes", 0),
+        **imported_part(account),
+        "attendances": account["attendances"],
+        "star": star.held,
+        "next_star": next_star,
+        "may_apply_for": star.reached if star.reached > star.held else None,
+    }
+
+
+class StarRating(NamedTuple):
+    """The rating ``reached`` by hours and the rating ``held``, lower if it must be applied for."""
+
+    held: int
+    reached: int
+    thresholds: tuple[int, ...]
+
+
+def get_star_rating(
+    volunteer_id: str, account: Document, today: date, *, store: Store
+) -> StarRating:
+    """Return the rating, querying the database only if star rules are customised."""
+    book = store.rules.book()
+    if not has_custom_star_rules(book):
+        reached = star_for_minutes(account["minutes"], book.defaults.stars)
+        return StarRating(reached, reached, book.defaults.stars)
+    person = store.copies.person(volunteer_id) or {"organisation_path": "/"}
+    rules = book.rules_for(person["organisation_path"], today)
+    reached = star_for_minutes(account["minutes"], rules.stars)
+    on_application = rules.stars_on_application
+    granted = store.star_applications.granted_star(volunteer_id) if on_application else 0
+    return StarRating(
+        current_star(account, reached, granted, on_application=on_application), reached, rules.stars
+    )
+
+
+class Month(NamedTuple):
+    """A calendar month; ``number`` is 1 to 12."""
+
+    year: int
+    number: int
+
+    @classmethod
+    def from_datetime(cls, at: datetime) -> "Month":
+        return cls(at.year, at.month)
+
+    @classmethod
+    def read(cls, text: str) -> "Month | None":
+        """Parse "2026-05"; return None if it is malformed or out of range."""
+        year, _, number = text.partition("-")
+        if not (year.isascii() and year.isdigit() and number.isascii() and number.isdigit()):
+            return None
+        is_valid = len(year) == 4 and len(number) == 2 and 1 <= int(number) <= _MONTHS_A_YEAR
+        return (
+            cls(int(year), int(number)) if is_valid and _EARLIEST <= int(year) < _LATEST else None
+        )
+
+    def __str__(self) -> str:
+        return f"{self.year}-{self.number:02d}"
+
+    def plus(self, months: int) -> "Month":
+        """Add a number of months, which may be negative."""
+        year, number = divmod(self.year * _MONTHS_A_YEAR + self.number - 1 + months, _MONTHS_A_YEAR)
+        return Month(year, number + 1)
+
+    def begins(self, zone: tzinfo) -> datetime:
+        return datetime(self.year, self.number, 1, tzinfo=zone)
+
+
+def monthly_hours(
+    volunteer_id: str, last: Month, count: int, *, context: Context
+) -> list[dict[str, Any]]:
+    """Return [{month, minutes, back_minutes, imported_minutes}] for the months up to ``last``.
+
+    Months without hours are included. ``back_minutes`` is the back-entered part.
+    """
+    first = last.plus(1 - count)
+    span = (first.begins(context.zone), last.plus(1).begins(context.zone))
+    totals = {
+        row["_id"]: row
+        for row in context.store.volunteer_totals.months(volunteer_id, *span, context.zone.key)
+    }
+    imported: Counter[str] = Counter()
+    for credit in context.store.imported.active([volunteer_id]):
+        imported[(credit["date"] or "")[:7]] += imported_minutes(credit)
+    months = [first.plus(step) for step in range(count)]
+    return [
+        {
+            "month": month,
+            "minutes": totals.get(str(month), {}).get("minutes", 0) + imported[str(month)],
+            "imported_minutes": imported[str(month)],
+            "back_minutes": totals.get(str(month), {}).get("back_minutes", 0),
+        }
+        for month in months
+    ]

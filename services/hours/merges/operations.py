@@ -1,0 +1,142 @@
+"""Move hours, time credits and records from a duplicate volunteer profile to the one that is kept.
+
+Undoing the merge moves them back. The *origin* is the duplicate. The *holder* is the profile that
+should have its data now: the kept one, or after an undo the duplicate again. Each step reads the
+stored state and is safe to rerun.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from functools import partial
+
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
+from services.hours.earlier_hours.operations import move_imported_hours
+from services.hours.ledger.domain import merges
+from services.hours.ledger.domain.claims import Claim
+from services.hours.ledger.domain.daily_limits import DailyLimits
+from services.hours.ledger.domain.journals import claim_from_journal, unreversed_claims
+from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
+from services.hours.time_credits.domain.journals import (
+    MERGE,
+    build_time_credit_journal,
+    volunteer_wallet,
+)
+from services.hours.time_credits.operations import post_time_credits
+from shared.context import request_id
+from shared.ids import new_id
+from shared.merges import Merge
+from shared.stored_texts import MERGED, UNMERGED
+
+BATCH_SIZE = 200
+
+
+def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> None:
+    """Move the data of any merges, or undone merges, that involve these profiles."""
+    for merge in context.store.merges.involving(volunteer_ids):
+        _follow(merge, context)
+
+
+def move_leftovers(*, context: Context) -> int:
+    """Move what duplicates still have: late records, and balances that were frozen.
+
+    Return the number of such profiles.
+    """
+    store = context.store
+    if not (merged := store.merges.merged_ids()):
+        return 0
+    wallets = store.wallets.get_many(map(volunteer_wallet, merged))
+    funded = {key for key in merged if wallets.get(volunteer_wallet(key), {}).get("minutes")}
+    leftovers = funded | store.merges.with_rows(merged)
+    follow_merges(leftovers, context=context)
+    return len(leftovers)
+
+
+def _follow(merge: Merge, context: Context) -> None:
+    """Move one duplicate's attendance hours, imported hours, wallet balance and other records."""
+    store = context.store
+    while store.transaction(partial(_move_credits, merge.origin, context)):
+        pass
+    store.transaction(partial(_move_imported, merge.origin, context))
+    store.transaction(partial(_move_wallet, merge.origin, context))
+    store.merges.move_rows(merge)
+
+
+def _move_credits(origin: str, context: Context, session: ClientSession) -> bool:
+    """Move one batch of attendance hours, reapplying overlap rules and daily limits.
+
+    Return whether any moved.
+    """
+    store = context.store
+    merge = store.merges.lock(origin, session)
+    journals = store.journals.list_for_volunteers(merge.holders, session)
+    origins = set(map(merges.origin_of, journals))
+    people = store.copies.people({merge.holder, *origins}, session)
+    if merge.holder not in people:  # the holder's own event resumes the merge
+        return False
+    is_identified = people[merge.holder].get("identified", True)
+    moves = merges.plan_moves(journals, origin, merge.chain, is_identified=is_identified)
+    moves = moves[:BATCH_SIZE]
+    if not moves:
+        return False
+
+    changes: defaultdict[str, dict[str, Claim | None]] = defaultdict(dict)
+    for journal, holder in moves:
+        key = journal["attendance_id"]
+        if journal["kind"] == "credit":
+            changes[journal["volunteer_id"]][key] = None
+        if holder:
+            changes[holder][key] = merges.reassign(claim_from_journal(journal), holder)
+        elif not is_identified:
+            store.unidentified.hold_again(merges.attendance_data(journal), session)
+    credited: defaultdict[str, dict[str, Claim]] = defaultdict(dict)
+    for claim in unreversed_claims(journals):
+        credited[claim.volunteer_id][claim.attendance_id] = claim
+    days = DailyLimits(store.rules.book(), context.zone)
+    allocations = allocate_all(changes, credited, days, store=store, session=session)
+
+    last = merges.last_journals(journals)
+    fields = merges.merge_fields(
+        [posting for allocation in allocations.values() for posting in allocation.postings],
+        last,
+        {key: [key, *people.get(key, {}).get("merge_chain", ())] for key in origins},
+    )
+    next_entries = {key: merges.next_credit_entry(journal) for key, journal in last.items()}
+    reason = MERGED if merge.chain else UNMERGED
+    entries = [
+        Entry(person, allocation, next_entries, request_id.get(), reason, fields)
+        for person, allocation in allocations.items()
+    ]
+    post_journals(entries, context=context, session=session, at=context.clock())
+    return True
+
+
+def _move_imported(origin: str, context: Context, session: ClientSession) -> None:
+    move_imported_hours(context.store.merges.lock(origin, session).holders, context, session)
+
+
+def _move_wallet(origin: str, context: Context, session: ClientSession) -> None:
+    """Transfer the duplicate's time credits. A frozen wallet waits until it is unfrozen."""
+    store, at = context.store, context.clock()
+    merge = store.merges.lock(origin, session)
+    name, target = volunteer_wallet(origin), volunteer_wallet(merge.holder)
+    wallet = store.wallets.find(name, session)
+    own_minutes = wallet["minutes"]
+    lines: defaultdict[str, int] = defaultdict(int)
+    for journal in store.time_credit_journals.merges_of(
+        map(volunteer_wallet, merge.holders), session
+    ):
+        for line in journal["lines"]:
+            if line["purse"] == name:
+                own_minutes -= line["minutes"]
+            if journal["refers"] == name:
+                lines[line["purse"]] -= line["minutes"]
+    is_carried = bool(merge.chain) and not wallet.get("frozen")
+    if is_carried:
+        lines[name] -= own_minutes
+        lines[target] += own_minutes
+    store.wallets.forward(name, target if is_carried else None, session)
+    if any(lines.values()):
+        journal = build_time_credit_journal(f"{MERGE}:{new_id()}", MERGE, lines, at=at, refers=name)
+        post_time_credits([journal], store=store, session=session, at=at)

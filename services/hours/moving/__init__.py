@@ -1,0 +1,1 @@
+"""Move data in and out: import honours and training, and export them with hours."""

@@ -1,0 +1,26 @@
+"""Pages that import and export honours and training records, and export hours."""
+
+from services.hours.context import Context
+from services.hours.moving.cases import HonourImporter, TrainingImporter
+from services.hours.moving.operations import build_exporter
+from shared.exports import routes as exports
+from shared.imports.replicated import import_pages
+from shared.pages import Both, Pages
+
+
+def blueprints(context: Context) -> list[Pages]:
+    return [
+        import_pages(
+            HonourImporter(context),
+            "/office/records/import-honours",
+            Both("导入荣誉", "Import honours"),
+            context,
+        ),
+        import_pages(
+            TrainingImporter(context),
+            "/office/records/import-trainings",
+            Both("导入培训记录", "Import training records"),
+            context,
+        ),
+        exports.pages(build_exporter(context)),
+    ]

@@ -1,0 +1,164 @@
+"""List the credits on public notice, and determine whether one is on notice, held or final."""
+
+from collections.abc import Mapping, Sequence
+from datetime import date, datetime, tzinfo
+from typing import Any, TypedDict
+
+from services.hours.context import Context
+from services.hours.ledger.domain.journal_types import Journal
+from services.hours.ledger.domain.merges import noticed_id
+from services.hours.ledger.domain.visits import is_visit
+from services.hours.ledger.views.entries import FINAL, HELD, NOTICE, NoticeState
+from services.hours.notices.domain import NotInNotice, NotOfTheOrganisation, weighted_minutes
+from services.hours.replicas.domain import NoSuchOrganisation
+from services.hours.store import Store
+from shared import paging
+from shared.auth import Identity
+
+
+class NoticeEntry(TypedDict):
+    journal_id: str
+    volunteer_id: str
+    name: str | None
+    number: str | None
+    activity_id: str
+    activity_title: str
+    organisation_id: str
+    day: date
+    minutes: int
+    back_entered: bool
+    until: datetime  # end of the notice period
+    held: bool  # an objection is open
+
+
+def public_notice(
+    organisation_id: str | None, cursor: str | None, limit: int, *, by: Identity, context: Context
+) -> paging.CursorPage[NoticeEntry]:
+    """Return a page of entries for an organisation and its descendants, newest first.
+
+    Defaults to the caller's organisation. Open to members and staff. Raises NoSuchOrganisation,
+    NotOfTheOrganisation, CursorInvalid.
+    """
+    path = _authorised_path(organisation_id, by, context.store)
+    before, skip = _decode_cursor(cursor)
+    items: list[dict[str, Any]] = []
+    for batch in context.store.notices.within(path, before, limit + 1):
+        lines = batch["lines"][skip if batch["_id"] == before else 0 :]
+        for offset, line in enumerate(lines, len(batch["lines"]) - len(lines)):
+            if len(items) == limit:
+                rows = _with_details(items, context)
+                return {"items": rows, "next_cursor": paging.encode([batch["_id"], offset])}
+            items.append({**line, "batch": batch})
+    return {"items": _with_details(items, context), "next_cursor": None}
+
+
+def line_in_notice(journal_id: str, *, by: Identity, context: Context) -> NoticeEntry:
+    """Return one entry if the caller may see it. Raises NotInNotice, NotOfTheOrganisation."""
+    batches = context.store.notices.batches_containing([journal_id])
+    items = [
+        {**line, "batch": batch}
+        for batch in batches
+        for line in batch["lines"]
+        if line["journal_id"] == journal_id
+    ]
+    entries = _with_details(items[:1], context)
+    if not entries:
+        raise NotInNotice
+    _authorised_path(entries[0]["organisation_id"], by, context.store)
+    return entries[0]
+
+
+def _authorised_path(organisation_id: str | None, by: Identity, store: Store) -> str:
+    person = store.copies.person(by.volunteer_id) or {}
+    own: str = person.get("organisation_path", "")
+    if organisation_id is None:
+        if not own:
+            raise NoSuchOrganisation
+        return own
+    organisation = store.copies.organisation(organisation_id)
+    if organisation is None:
+        raise NoSuchOrganisation
+    path: str = organisation["path"]
+    member = own and (own.startswith(path) or path.startswith(own))
+    if not member and not by.reaches("organiser", path):
+        raise NotOfTheOrganisation
+    return path
+
+
+def _decode_cursor(cursor: str | None) -> tuple[str | None, int]:
+    if cursor is None:
+        return None, 0
+    batch, offset = paging.decode(cursor, 2)
+    if not isinstance(batch, str) or not isinstance(offset, int):
+        raise paging.CursorInvalid(field="cursor")
+    return batch, max(0, offset)
+
+
+def _with_details(items: list[dict[str, Any]], context: Context) -> list[NoticeEntry]:
+    """Add journal and volunteer details to notice lines; two round trips."""
+    keys = [item["journal_id"] for item in items]
+    journals = {
+        journal["_id"]: journal for journal in context.store.notices.journals_for_display(keys)
+    }
+    people = context.store.copies.people({item["volunteer_id"] for item in items})
+    return [
+        _serialise_entry(
+            item, journals[item["journal_id"]], people.get(item["volunteer_id"], {}), context.zone
+        )
+        for item in items
+        if item["journal_id"] in journals
+    ]
+
+
+def _serialise_entry(
+    item: Mapping[str, Any], journal: Journal, person: Mapping[str, Any], zone: tzinfo
+) -> NoticeEntry:
+    return {
+        "journal_id": journal["_id"],
+        "volunteer_id": item["volunteer_id"],
+        "name": person.get("name"),
+        "number": person.get("number"),
+        "activity_id": journal["activity_id"],
+        "activity_title": journal["activity_title"],
+        "organisation_id": journal["organisation_id"],
+        "day": journal["shift_start"].astimezone(zone).date(),
+        "minutes": journal["lines"][0]["minutes"],
+        "back_entered": journal["checked_in_by"] == "back_entry",
+        "until": item["batch"]["due"],
+        "held": bool(item["held"]),
+    }
+
+
+def get_notice_states(journals: Sequence[Journal], *, context: Context) -> dict[str, NoticeState]:
+    """Return the notice state of each credit by journal id; two round trips.
+
+    Visits and journals that earn no time credits are omitted, because they are final at once.
+    """
+    book = context.store.rules.book()
+    credit_ids = [
+        noticed_id(journal)
+        for journal in journals
+        if journal["kind"] == "credit"
+        and not is_visit(journal)
+        and weighted_minutes(journal, book, context.zone) > 0
+    ]
+    if not credit_ids:
+        return {}
+    states = {}
+    for batch in context.store.notices.batches_containing(credit_ids):
+        for line in batch["lines"]:
+            state = HELD if line["held"] else NOTICE
+            states[line["journal_id"]] = NoticeState(state, batch["due"])
+    unlisted = [key for key in credit_ids if key not in states]
+    earned = (
+        context.store.time_credit_journals.existing_ids([f"earn:{key}" for key in unlisted])
+        if unlisted
+        else set()
+    )
+    for key in unlisted:
+        states[key] = NoticeState(FINAL if f"earn:{key}" in earned else NOTICE)
+    return {
+        journal["_id"]: states[key]
+        for journal in journals
+        if (key := noticed_id(journal)) in states
+    }

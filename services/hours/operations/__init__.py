@@ -1,1 +1,0 @@
-"""Use cases of the hours service that change data."""

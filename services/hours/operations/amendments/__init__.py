@@ -1,1 +1,0 @@
-"""Use cases for submitting and reviewing back-entries and correction requests."""

@@ -1,1 +1,0 @@
-"""Use cases for issuing, verifying and revoking certificates."""

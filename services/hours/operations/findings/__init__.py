@@ -1,1 +1,0 @@
-"""Use cases for running anomaly scans."""

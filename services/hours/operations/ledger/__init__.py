@@ -1,1 +1,0 @@
-"""Use cases for moving time credits and maintaining the ledgers."""

@@ -1,1 +1,0 @@
-"""Move hours, time credits and records between merged volunteer records."""

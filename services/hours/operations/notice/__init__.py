@@ -1,1 +1,0 @@
-"""Background jobs that open and finalise public notices and send deadline reminders."""

@@ -1,1 +1,0 @@
-"""Use cases for rewards, training records and the record export."""

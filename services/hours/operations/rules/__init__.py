@@ -1,1 +1,0 @@
-"""Use cases for changing and simulating hour rules and approving extra hours."""

@@ -1,0 +1,1 @@
+"""Helpers and template macros that the pages of several features use."""

@@ -1,0 +1,1 @@
+"""Helpers for volunteers' pages and for office pages."""

@@ -1,0 +1,106 @@
+"""The context, status labels, redirects and downloads that the office pages share."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from typing import Any
+
+from flask import Response
+from marshmallow import fields
+
+from services.hours.context import Context
+from shared.auth import Identity
+from shared.pages import Both, done
+from shared.people.directory import Directory
+from shared.refusal import Refusal
+from shared.web.problems import language
+from shared.web.schemas import CursorArgs, Id
+
+_NEXT = Both("请处理下一条。", "The next item is shown below.")
+_NONE_LEFT = Both("暂无其他待办。", "There is nothing else to review.")
+
+_TYPES = {
+    "csv": "text/csv; charset=utf-8",
+    "zip": "application/zip",
+    "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class OfficeContext(Context):
+    """The service context, extended with organisation and volunteer pickers."""
+
+    def organisation_choices(self, by: Identity, role: str) -> list[tuple[str, str]]:
+        """Return (id, label) choices for the organisations where the user holds ``role``."""
+        return self.store.copies.choices(by.paths(role))
+
+    def select_organisation(
+        self, by: Identity, role: str, requested_id: str | None
+    ) -> tuple[list[tuple[str, str]], str]:
+        """Return the organisation choices and the selected id, by default the first (or empty)."""
+        units = self.organisation_choices(by, role)
+        return units, requested_id or (units[0][0] if units else "")
+
+    def directory(self, by: Identity) -> Directory:
+        """Return a directory of the volunteers in the organiser's scope."""
+        people = self.store.copies.kept["people"].rows
+        return Directory(people, by.paths("organiser"), self.today, include_former=True)
+
+
+def get_denial_message(check: Callable[[], object]) -> str | None:
+    """Run a permission check and return its localised error message, or None if it passes."""
+    try:
+        check()
+    except Refusal as error:
+        return error.text(language())
+    return None
+
+
+@contextmanager
+def rename_error_fields(**names: str) -> Iterator[None]:
+    """Map the field of any domain error to its form field, e.g. ``volunteer_id="number"``."""
+    try:
+        yield
+    except Refusal as error:
+        error.field = names.get(error.field or "", error.field)
+        raise
+
+
+def redirect_to_next(
+    remaining: Sequence[Mapping[str, Any]], href: Callable[[Any], str], back: str, message: Both
+) -> Response:
+    """Redirect to the next pending item, or to the list if none remains."""
+    if remaining:
+        return done(href(remaining[0]), message.zh + _NEXT.zh, f"{message.en} {_NEXT.en}")
+    return done(back, message.zh + _NONE_LEFT.zh, f"{message.en} {_NONE_LEFT.en}")
+
+
+def download(data: bytes, name: str) -> Response:
+    """Return a CSV, Excel or zip file as an uncacheable attachment."""
+    response = Response(data, mimetype=_TYPES[name.rpartition(".")[2]])
+    response.headers["Content-Disposition"] = f'attachment; filename="{name}"'
+    response.headers["Cache-Control"] = "no-store"
+    return response
+
+
+STATES = {
+    "filed": Both("待处理", "Pending"),
+    "checked": Both("已核查，待审核", "Checked, awaiting decision"),
+    "approved": Both("已通过", "Approved"),
+    "accepted": Both("已通过", "Approved"),
+    "declined": Both("已驳回", "Rejected"),
+    "withdrawn": Both("已撤回", "Withdrawn"),
+    "open": Both("待处理", "Pending"),
+    "dismissed": Both("已排除", "Dismissed"),
+    "frozen": Both("已冻结", "Frozen"),
+    "reserved": Both("待领取", "Ready to collect"),
+    "handed_over": Both("已领取", "Collected"),
+    "given_back": Both("已退回", "Refunded"),
+}
+
+
+class OrganisationArgs(CursorArgs):
+    """The organisation whose rules to show."""
+
+    organisation_id = Id(load_default=None)
+    date = fields.Date(load_default=None)

@@ -1,0 +1,94 @@
+"""API routes for honours, training records and evaluations."""
+
+from typing import Any
+
+from flask_smorest import Blueprint
+from marshmallow import Schema, fields, validate
+
+from services.hours.context import Context
+from services.hours.recognition.cases import RECORDS
+from services.hours.recognition.cases.records import TRAININGS, list_records, record_training
+from shared.cases import (
+    CasePage,
+    CaseType,
+    schemas,
+)
+from shared.cases.routes import CaseRoutes
+from shared.numbers import MINUTES
+from shared.web import allow, current
+from shared.web.schema_fields import Day
+from shared.web.schemas import CursorArgs, Id, Input, Prose, WholeNumber
+
+_MAX_MINUTES, _MAX_PARTICIPANTS = 1_000 * 60, 500
+
+
+class OfArgs(CursorArgs):
+    """The volunteer whose records to list, with pagination."""
+
+    volunteer_id = Id(required=True)
+
+
+class TrainingBody(Input):
+    """A training session for up to 500 participants. ``minutes`` is its duration."""
+
+    organisation_id = Id(required=True)
+    title = Prose(required=True, max=100)
+    content = Prose(required=True, max=2000)
+    minutes = WholeNumber(unit=MINUTES, required=True, min=1, max=_MAX_MINUTES)
+    date = Day(required=True)
+    unit = Prose(load_default=None, allow_none=True, max=100)
+    volunteer_ids = fields.List(Id(), required=True, validate=validate.Length(1, _MAX_PARTICIPANTS))
+
+
+def blueprints(context: Context) -> list[Blueprint]:
+    """Return one blueprint per record kind."""
+    return [_build_blueprint(kind, context) for kind in RECORDS.values()]
+
+
+def _build_blueprint(kind: CaseType, context: Context) -> Blueprint:
+    name, record_schema = kind.collection, schemas.response_schema(kind)
+    routes = Blueprint(name, __name__, url_prefix=f"/api/v1/{name}", description=kind.title[1])
+    _add_read_routes(routes, kind, context, schemas.page_schema(record_schema))
+    case_routes = CaseRoutes(routes, kind, context, response=record_schema)
+    if kind is TRAININGS:
+        _add_training_route(routes, context, record_schema)
+    else:
+        case_routes.add_create()
+    case_routes.add_transitions()
+    return routes
+
+
+def _add_read_routes(
+    routes: Blueprint, kind: CaseType, context: Context, page_schema: Schema
+) -> None:
+    @routes.get("/me")
+    @allow("volunteer")
+    @routes.arguments(CursorArgs(), location="query")
+    @routes.response(200, page_schema)
+    def get_my_records(args: dict[str, Any]) -> CasePage:
+        """List your records, newest first."""
+        by = current()
+        return list_records(kind, by.volunteer_id, **args, by=by, context=context)
+
+    @routes.get("")
+    @allow("volunteer")
+    @routes.arguments(OfArgs(), location="query")
+    @routes.response(200, page_schema)
+    def get_volunteer_records(args: dict[str, Any]) -> CasePage:
+        """List a volunteer's records (the volunteer or their coordinators)."""
+        return list_records(kind, args.pop("volunteer_id"), **args, by=current(), context=context)
+
+
+def _add_training_route(routes: Blueprint, context: Context, record_schema: Schema) -> None:
+    response_schema = Schema.from_dict(
+        {"items": fields.List(fields.Nested(record_schema))}, name="Trained"
+    )
+
+    @routes.post("")
+    @allow("organiser")
+    @routes.arguments(TrainingBody())
+    @routes.response(201, response_schema())
+    def post_training(body: dict[str, Any]) -> dict[str, Any]:
+        """Record a training session for all its participants."""
+        volunteer_ids = body.pop("volunteer_ids")
+        return {"items": record_training(body, volunteer_ids, by=current(), context=context)}

@@ -1,0 +1,64 @@
+"""Handle events about awards: send a nominee's hours and training, or record a winner's honour."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+
+from services.hours.context import Context
+from services.hours.ledger.views.balance import get_balance
+from services.hours.merges.operations import follow_merges
+from services.hours.recognition.cases.records import HONOURS
+from services.hours.recognition.domain import AlreadyRevoked
+from shared.cases import SYSTEM, CaseRepository
+from shared.contracts.envelope import Event
+from shared.contracts.hours_rewards import ServiceSummarised
+from shared.contracts.registers_awards import HonourDecided
+from shared.merges import Merge
+from shared.messaging.outcomes import Hold
+from shared.storage.mongo import Document
+from shared.storage.outbox import outbox_entry
+
+_LISTED_TRAININGS = 10
+
+
+def handle_award_events(events: Sequence[Event], *, context: Context) -> None:
+    """Handle each event once. Raises Hold (retry later) while a volunteer is not known here."""
+    for event in events:
+        (_record_honour if event["type"] == HonourDecided.type else _summarise)(event, context)
+
+
+def _record_honour(event: Event, context: Context) -> None:
+    data, honours = event["data"], CaseRepository(HONOURS, context)
+    _get_person(data["volunteer_id"], context)
+    values = {field.name: data[field.name] for field in HONOURS.fields}
+    honours.create(values, by=SYSTEM, case_id=data["honour_id"])
+    follow_merges([data["volunteer_id"]], context=context)
+    if reason := data["revocation_reason"]:
+        with suppress(AlreadyRevoked):
+            honours.apply(data["honour_id"], "revoke", {"reason": reason}, by=SYSTEM)
+
+
+def _summarise(event: Event, context: Context) -> None:
+    """Publish the total hours and training of a nominee, or of a nominated group's members."""
+    request, store = event["data"], context.store
+    ids = {Merge.from_person(_get_person(key, context)).holder for key in request["volunteer_ids"]}
+    balances = [get_balance(key, context.today, store=store) for key in ids]
+    trainings = [row for row in store.trainings.of_volunteers(ids) if not row.get("revoked")]
+    person = _get_person(min(ids), context) if len(ids) == 1 else {}
+    summary = {
+        "nomination_id": request["nomination_id"],
+        "request": request["request"],
+        "minutes": sum(balance["minutes"] for balance in balances),
+        "training_minutes": sum(row["minutes"] for row in trainings),
+        "trainings": [*dict.fromkeys(row["title"] for row in trainings)][-_LISTED_TRAININGS:],
+        "star": balances[0]["star"] if person else None,
+        "sex": person.get("sex"),
+        "birth_date": person.get("birth_date"),
+    }
+    entry = outbox_entry(ServiceSummarised, request["nomination_id"], summary, at=context.clock())
+    store.reply_once(event["id"], entry)
+
+
+def _get_person(volunteer_id: str, context: Context) -> Document:
+    if person := context.store.copies.person(volunteer_id):
+        return person
+    raise Hold(f"volunteer {volunteer_id} is not known yet")

@@ -1,0 +1,155 @@
+"""Evaluations of a volunteer's service at an activity, by its organiser or a beneficiary.
+
+Order 67, articles 10 and 11, requires a dated record within ten working days of the activity.
+Beneficiaries have no account, so an organiser enters their evaluation and their name.
+"""
+
+from datetime import date, timedelta
+from typing import Any
+
+from services.hours.recognition.cases.records import (
+    RECORD_OPTIONS,
+    VOLUNTEER_FIELD,
+    get_subject,
+    record_policy,
+    revocation_transitions,
+)
+from services.hours.recognition.domain import (
+    ORGANISER,
+    SERVED,
+    AlreadyEvaluated,
+    NoSuchActivity,
+    NotOverYet,
+    SpeakerMissing,
+    WasNotThere,
+)
+from shared.auth import Identity
+from shared.cases import (
+    SYSTEM,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    Record,
+)
+from shared.pages.words import day
+
+_LOOK_BACK = timedelta(days=92)
+_MAX_ACTIVITIES = 200
+
+
+def _prepare_evaluation(change: CaseChange) -> None:
+    """Validate a new evaluation and add its activity details and due date.
+
+    Raises NoSuchActivity, OutOfScope, AboutOneself (the caller is the subject), NoSuchVolunteer,
+    SpeakerMissing (the beneficiary is not named), NotOverYet, WasNotThere (no recorded attendance),
+    AlreadyEvaluated.
+    """
+    store, values = change.context.store, change.values
+    activity = store.copies.activity(values["activity_id"])
+    if activity is None:
+        raise NoSuchActivity(field="activity_id")
+    change.by.must_reach("organiser", store.copies.path_of(activity))
+    volunteer_id = get_subject(change)["_id"]
+    if (values["kind"] == SERVED) is (values["said_by"] is None):
+        raise SpeakerMissing(field="said_by")
+    if activity["end"] > change.at:
+        raise NotOverYet
+    if not store.services.has_attended(volunteer_id, activity):
+        raise WasNotThere(field="volunteer_id")
+    unique_key = ":".join((activity["_id"], volunteer_id, values["kind"]))
+    if CaseRepository.joining(change, EVALUATIONS).count({"standing": unique_key}, by=SYSTEM):
+        raise AlreadyEvaluated
+    due = _due_day(activity, change.context)
+    change.record |= {
+        "activity_title": activity["title"],
+        "organisation_id": activity["organisation_id"],
+        "organisation_path": activity["organisation_path"],
+        "date": change.today.isoformat(),
+        "due": due.isoformat(),
+        "late": change.today > due,
+        "standing": unique_key,
+    }
+
+
+def _due_day(activity: Record, context: Any) -> date:
+    """Return the deadline for recording an activity's evaluations."""
+    ended: date = activity["end"].astimezone(context.zone).date()
+    rules = context.store.rules.book()
+    working_days = rules.value("recording_days", activity["organisation_path"], ended)
+    deadline: date = context.store.calendar.days().after(ended, working_days)
+    return deadline
+
+
+def _activity_choices(by: Identity, context: Any) -> list[tuple[str, str]]:
+    """Return the caller's activities that ended in the last three months, as choices."""
+    now, paths = context.clock(), by.paths("organiser")
+    activities = context.store.copies.ended_activities(
+        paths, now - _LOOK_BACK, now, _MAX_ACTIVITIES
+    )
+    return [
+        (activity["_id"], f"{day(activity['end'])} {activity['title']}") for activity in activities
+    ]
+
+
+EVALUATIONS: CaseType = CaseType(
+    "evaluation",
+    ("服务评价", "Evaluations"),
+    "evaluations",
+    fields=(
+        VOLUNTEER_FIELD,
+        CaseField(
+            name="activity_id", zh="活动", en="activity", kind="id", options=_activity_choices
+        ),
+        CaseField(name="activity_title", zh="活动", en="activity", computed=True),
+        CaseField(
+            name="kind",
+            zh="评价类型",
+            en="evaluation type",
+            kind="choice",
+            choices={
+                ORGANISER: ("组织者评价", "By the organiser"),
+                SERVED: ("服务对象评价", "By a beneficiary"),
+            },
+        ),
+        CaseField(
+            name="score",
+            zh="评分",
+            en="score",
+            kind="number",
+            least=1,
+            most=5,
+            about="From 1 (lowest) to 5 (highest).",
+            hint=("1 至 5，5 为最好。", "From 1 (lowest) to 5 (highest)."),
+        ),
+        CaseField(name="late", zh="超过期限", en="late", kind="yes", computed=True),
+        CaseField(
+            name="said_by",
+            zh="服务对象",
+            en="beneficiary's name",
+            least=1,
+            most=100,
+            needed=False,
+            blank=None,
+            hint=("服务对象评价时填写。", "Only for an evaluation by a beneficiary."),
+        ),
+        CaseField(name="text", zh="评语", en="comments", most=1000, needed=False),
+        CaseField(name="date", zh="日期", en="date", kind="date", computed=True),
+        CaseField(
+            name="due",
+            zh="登记期限",
+            en="due",
+            kind="date",
+            computed=True,
+            about="The deadline under Order 67, article 11.",
+        ),
+    ),
+    transitions=revocation_transitions(),
+    policy=record_policy("organiser"),
+    on_create=_prepare_evaluation,
+    description=(
+        "活动结束后十个工作日内登记（民政部令第67号第十、十一条）。",
+        "Record within ten working days of the activity (Order 67, articles 10 and 11).",
+    ),
+    **RECORD_OPTIONS,
+)

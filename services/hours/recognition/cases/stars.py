@@ -1,0 +1,186 @@
+"""Applications for a star rating, used where the rule ``stars_on_application`` is on."""
+
+from dataclasses import replace
+
+from services.hours.ledger.domain.journals import volunteer_account
+from services.hours.ledger.operations.events import star_reached_event
+from services.hours.rules.domain.stars import current_star, star_for_minutes
+from shared.cases import (
+    SYSTEM,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    Record,
+    RolePolicy,
+    Transition,
+)
+from shared.context import request_id
+from shared.contracts.hours_rewards import StarDeclined
+from shared.refusal import Conflict, Forbidden, Invalid, NotFound, NotYet
+from shared.storage.outbox import pack_events
+
+
+class NoSuchApplication(NotFound):
+    """Raised when no application has the given id."""
+
+    zh = "没有这条星级申请。"
+    en = "Star application not found."
+
+
+class NotOnApplication(Conflict):
+    """Raised when the applicant's organisation awards stars automatically."""
+
+    zh = "您所在组织的星级自动授予，无需申请。"
+    en = "Your organisation awards stars automatically. You do not need to apply."
+
+
+class NoStarToApplyFor(Conflict):
+    """Raised when the volunteer's hours do not qualify for a higher star rating."""
+
+    zh = "您的服务时长尚未达到更高星级的标准。"
+    en = "You do not have enough hours for a higher star rating yet."
+
+
+class ApplicationDecided(Conflict):
+    """Raised when an application has already been decided."""
+
+    zh = "这条星级申请已有处理结果。"
+    en = "This application has already been decided."
+
+
+class OwnApplication(Forbidden):
+    """Raised when a coordinator reviews their own application."""
+
+    zh = "不能审核自己的星级申请。"
+    en = "You cannot review your own application."
+
+
+class WhyMissing(Invalid):
+    """Raised when an application is declined without a reason."""
+
+    zh = "驳回时请填写原因。"
+    en = "Enter a reason for rejecting the application."
+
+
+def _prepare_application(change: CaseChange) -> Record | None:
+    """Apply for the highest star the caller qualifies for, or return their open application."""
+    store, volunteer_id = change.context.store, change.by.volunteer_id
+    person = store.copies.person(volunteer_id)
+    if person is None:
+        raise NotYet
+    rules = store.rules.book().rules_for(person["organisation_path"], change.today)
+    if not rules.stars_on_application:
+        raise NotOnApplication
+    applications = CaseRepository.joining(change, STARS)
+    if pending := applications.find_one({"standing": volunteer_id}, by=SYSTEM):
+        return pending
+    name = volunteer_account(volunteer_id)
+    account = store.accounts.get_many([name], change.session).get(name, {"minutes": 0})
+    star = star_for_minutes(account["minutes"], rules.stars)
+    if star <= current_star(
+        account,
+        star,
+        store.star_applications.granted_star(volunteer_id, change.session),
+        on_application=True,
+    ):
+        raise NoStarToApplyFor
+    organisation = {name: person[name] for name in ("organisation_id", "organisation_path")}
+    change.record |= {
+        "volunteer_id": volunteer_id,
+        **organisation,
+        "star": star,
+        "minutes": account["minutes"],
+    }
+    change.record["standing"] = volunteer_id
+    return None
+
+
+def _publish_star_awarded(change: CaseChange) -> None:
+    """Publish the award under the event id an automatic award would have, so it is sent once."""
+    row = change.record
+    event = star_reached_event(
+        row["volunteer_id"], row["star"], row["minutes"], change.at, request_id.get()
+    )
+    change.events += pack_events([event])
+
+
+def _publish_star_declined(change: CaseChange) -> None:
+    row = change.record
+    change.publish(
+        StarDeclined,
+        volunteer_id=row["volunteer_id"],
+        star=row["star"],
+        reason=row["decision"]["reason"],
+    )
+
+
+REASON = CaseField(
+    name="reason",
+    zh="理由",
+    en="reason",
+    least=2,
+    most=500,
+    missing_error=WhyMissing,
+    hint=(
+        "驳回时必填，本人会看到。",
+        "Required if you reject the application. The volunteer will see this.",
+    ),
+)
+_NOT_THE_APPLICANT = {"volunteer_id": OwnApplication}
+STARS: CaseType = CaseType(
+    "application",
+    ("星级申请", "Star rating applications"),
+    "star_applications",
+    noun=("星级申请", "star application"),
+    fields=(
+        CaseField(name="volunteer_id", zh="志愿者", en="volunteer", kind="person", computed=True),
+        CaseField(name="star", zh="申请的星级", en="star rating", kind="number", computed=True),
+        CaseField(
+            name="minutes",
+            zh="申请时的服务时长",
+            en="hours at application",
+            kind="minutes",
+            computed=True,
+            about="Minutes volunteered at the time of the application.",
+        ),
+    ),
+    states={
+        "open": ("待处理", "Pending"),
+        "granted": ("已授予", "Awarded"),
+        "declined": ("已驳回", "Rejected"),
+    },
+    transitions=(
+        Transition(
+            "grant",
+            "授予",
+            "Award star",
+            target="granted",
+            route="decide",
+            stored_as="decision",
+            inputs=(replace(REASON, needed=False, blank=None),),
+            barred=_NOT_THE_APPLICANT,
+            on_apply=_publish_star_awarded,
+        ),
+        Transition(
+            "decline",
+            "驳回",
+            "Reject",
+            target="declined",
+            route="decide",
+            stored_as="decision",
+            inputs=(REASON,),
+            barred=_NOT_THE_APPLICANT,
+            on_apply=_publish_star_declined,
+        ),
+    ),
+    policy=RolePolicy(create_role="volunteer", owner_field="volunteer_id"),
+    review_queue=True,
+    on_create=_prepare_application,
+    description=(
+        "在此审核志愿者的星级申请（仅适用于星级须申请的单位）。",
+        "Review applications from organisations that do not award stars automatically.",
+    ),
+    not_found_error=NoSuchApplication,
+    wrong_state_error=ApplicationDecided,
+)

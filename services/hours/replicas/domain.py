@@ -1,0 +1,26 @@
+"""Errors for volunteers and organisations that are unknown or inactive."""
+
+from shared.refusal import Forbidden, NotFound
+
+
+class NotActive(Forbidden):
+    """Raised when a suspended or former volunteer's hours would be spent, donated, transferred or
+    certified, all of which are irreversible.
+    """
+
+    zh = "账号已停用或已退出：时间币不能转出、捐赠、兑换，也不能开具证明。"
+    en = "This account is not active, so it cannot use time credits or create certificates."
+
+
+class NoSuchVolunteer(NotFound):
+    """Raised when there is no volunteer with that id."""
+
+    zh = "未找到该志愿者。"
+    en = "Volunteer not found."
+
+
+class NoSuchOrganisation(NotFound):
+    """Raised when there is no organisation of that id."""
+
+    zh = "未找到该组织。"
+    en = "Organisation not found."

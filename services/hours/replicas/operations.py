@@ -1,0 +1,64 @@
+"""Replicate volunteers with their membership history, activities and course training from events.
+
+Training from courses is stored alongside manual training records (order 67, article 8).
+"""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime, tzinfo
+from typing import Any
+
+from services.hours.store import Store
+from shared.contracts.envelope import Event
+
+_LAPSED_REASON = "考勤更正后未达到到课比例 · too few lessons after a correction"
+
+
+def replicate_volunteers(events: Sequence[Event], *, store: Store, zone: tzinfo) -> None:
+    """Update the volunteer replicas; events may arrive in any order."""
+    store.copies.kept["people"].keep(event["data"] for event in events)
+    store.memberships.record(events, zone)
+
+
+def replicate_activities(events: Sequence[Event], *, store: Store) -> None:
+    """Store the highest revision of each activity, regardless of arrival order."""
+    store.copies.kept["activities"].keep(_to_replica(event["data"]) for event in events)
+
+
+def _to_replica(data: Mapping[str, Any]) -> dict[str, Any]:
+    shifts = [
+        {
+            "shift_id": shift["shift_id"],
+            "start": datetime.fromisoformat(shift["start"]),
+            "end": datetime.fromisoformat(shift["end"]),
+            **({"gives": shift["gives"]} if "gives" in shift else {}),
+        }
+        for shift in data["shifts"]
+    ]
+    return {
+        **data,
+        "place": data.get("place"),
+        "course": data.get("course"),
+        "void_reason": data.get("reason", "") if data.get("voided") else None,
+        "shifts": shifts,
+        "start": min((shift["start"] for shift in shifts), default=None),
+        "end": max((shift["end"] for shift in shifts), default=None),
+    }
+
+
+def replicate_training(events: Sequence[Event], *, store: Store) -> None:
+    """Store the highest revision of each record, regardless of arrival order."""
+    store.copies.kept["trainings"].keep(_to_training_record(event) for event in events)
+
+
+def _to_training_record(event: Event) -> Mapping[str, Any]:
+    data, at = event["data"], datetime.fromisoformat(event["time"])
+    lessons = f"到课{data['attended']}/{data['lessons']}节"
+    qualification = f"，获得{data['qualification']}" if data["qualification"] else ""
+    return {
+        **data,
+        "title": data["activity_title"],
+        "content": lessons + qualification,
+        "by": "",
+        "at": at,
+        "lapsed": {"by": "", "at": at, "reason": _LAPSED_REASON} if data["void"] else None,
+    }

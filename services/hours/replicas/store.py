@@ -1,0 +1,142 @@
+"""Local replicas of data owned by the volunteers and activities services.
+
+people         _id = volunteer_id, number, name, sex, birth_date, phone, language, organisation_id,
+               organisation_path, team_ids, status, revision, identified (False if known only
+               by name; absent in older documents)
+organisations  _id = organisation_id, name, level, code, parent_id, path, status, revision
+teams          _id = team_id, name, organisation_id, organisation_path, leader_ids, status, revision
+activities     _id = activity_id, title, kind, organisation_id, organisation_path,
+               person_in_charge_id, address, status, shifts: [{shift_id, start, end}], start, end
+               (of all shifts), place: None | {latitude, longitude, radius}, course (its
+               requirements; None or absent unless a course), revision, void_reason (None or
+               absent unless voided), locks (see ``lock_void_reason``)
+trainings      _id = pass_id; stored with manual training records (recognition/store.py)
+"""
+
+from collections.abc import Iterable
+from datetime import datetime
+
+from pymongo import ASCENDING, DESCENDING, IndexModel
+from pymongo.client_session import ClientSession
+
+from services.hours.replicas.domain import NoSuchOrganisation, NotActive
+from shared import copies
+from shared.copies import Replica, subtree_conditions
+from shared.storage.mongo import Db, Document
+
+_PERSON = (
+    "number",
+    "name",
+    "sex",
+    "birth_date",
+    "phone",
+    "language",
+    "organisation_id",
+    "organisation_path",
+    "team_ids",
+    "status",
+    "identified",
+)
+_ACTIVITY = (
+    "title",
+    "kind",
+    "organisation_id",
+    "organisation_path",
+    "person_in_charge_id",
+    "address",
+    "status",
+    "shifts",
+    "start",
+    "end",
+    "place",
+    "course",
+    "void_reason",
+)
+_TRAINING = (
+    "volunteer_id",
+    "title",
+    "minutes",
+    "date",
+    "unit",
+    "content",
+    "organisation_id",
+    "organisation_path",
+    "by",
+    "at",
+    "lapsed",
+)
+# A manual revocation overrides later course events. Records from earlier releases lack ``lapsed``
+# until the course sends a new event.
+_KEEP_REVOCATION = {
+    "$or": [{"$gt": ["$revoked.by", ""]}, {"$eq": [{"$type": "$lapsed"}, "missing"]}]
+}
+_REVOKED = {"$cond": [_KEEP_REVOCATION, "$revoked", "$lapsed"]}
+_TRAINING_STATE = {"revoked": _REVOKED, "status": {"$cond": [_REVOKED, "revoked", "stands"]}}
+TRAININGS = "trainings"
+INDEXES = {
+    **copies.INDEXES,
+    "people": [
+        IndexModel([("number", ASCENDING)], name="number"),
+        IndexModel([("name", ASCENDING)], name="name"),
+        IndexModel([("status", ASCENDING)], name="status"),
+    ],
+    "activities": [
+        IndexModel([("end", ASCENDING)], name="end"),
+        IndexModel([("shifts.shift_id", ASCENDING)], name="shifts"),
+    ],
+}
+
+
+class Replicas(copies.Replicas):
+    """The standard replicas, plus activities and course training records."""
+
+    missing = NoSuchOrganisation
+
+    def __init__(self, database: Db) -> None:
+        super().__init__(database, people=_PERSON)
+        self.kept["activities"] = Replica(database, "activities", "activity_id", _ACTIVITY)
+        self.kept["trainings"] = Replica(
+            database, TRAININGS, "pass_id", _TRAINING, derived=_TRAINING_STATE
+        )
+        self._people = self.kept["people"].rows
+        self._organisations = self.kept["organisations"].rows
+        self._activities = self.kept["activities"].rows
+
+    def has_several_organisations(self) -> bool:
+        return self._organisations.count_documents({}, limit=2) > 1
+
+    def has_activities(self) -> bool:
+        return self._activities.find_one({}, {}) is not None
+
+    def must_be_active(self, volunteer_id: str, session: ClientSession) -> None:
+        """Raise NotActive if the volunteer is suspended or has left."""
+        person = self._people.find_one({"_id": volunteer_id}, {"status": 1}, session=session)
+        if person and person["status"] != "active":
+            raise NotActive
+
+    def organisations_named(self, prefix: str, limit: int) -> list[Document]:
+        """Return active organisations whose names start with ``prefix``, sorted by name."""
+        query = {"name": {"$gte": prefix, "$lt": prefix + "\U0010ffff"}, "status": "active"}
+        return list(self._organisations.find(query, limit=limit).sort("name", ASCENDING))
+
+    def activity(self, activity_id: str) -> Document | None:
+        return self._activities.find_one({"_id": activity_id})
+
+    def lock_void_reason(self, activity_id: str, session: ClientSession) -> str | None:
+        """Return why an activity is voided, or None. The write keeps that true until commit."""
+        row = self._activities.find_one_and_update(
+            {"_id": activity_id}, {"$inc": {"locks": 1}}, session=session
+        )
+        return row.get("void_reason") if row else None
+
+    def activity_for_shift(self, shift_id: str) -> Document | None:
+        return self._activities.find_one({"shifts.shift_id": shift_id})
+
+    def ended_activities(
+        self, paths: Iterable[str], first: datetime, last: datetime, limit: int
+    ) -> list[Document]:
+        """Return activities under ``paths`` that ended in the time range, newest first."""
+        if not (in_scope := subtree_conditions("organisation_path", paths)):
+            return []
+        query = {"end": {"$gte": first, "$lte": last}, "void_reason": None, "$or": in_scope}
+        return list(self._activities.find(query, limit=limit).sort("end", DESCENDING))

@@ -1,0 +1,131 @@
+"""API routes and schemas for the national export and annual statistics."""
+
+from typing import Any
+
+from flask import Response
+from flask_smorest import Blueprint
+from marshmallow import Schema, fields, validate
+
+from services.hours.certificates.domain.period import DateRange
+from services.hours.context import Context
+from services.hours.reports.operations import log_export
+from services.hours.reports.views import Export, as_csv, as_xlsx
+from services.hours.statistics.api import Sums
+from services.hours.statistics.views import annual_statistics
+from shared.web import allow, current, sends
+from shared.web.problems import language
+from shared.web.schemas import Id, Input, QueryNumber
+
+_XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+_TYPES = {"csv": ("zip", "application/zip", as_csv), "xlsx": ("xlsx", _XLSX, as_xlsx)}
+
+
+class ExportArgs(Input):
+    """Export parameters. The period is inclusive and at most one year."""
+
+    organisation_id = Id(required=True)
+    first = fields.Date(required=True, data_key="from")
+    last = fields.Date(required=True, data_key="to")
+    format = fields.String(load_default="xlsx", validate=validate.OneOf(("csv", "xlsx")))
+
+
+class YearArgs(Input):
+    """The organisation and year to report on."""
+
+    organisation_id = Id(required=True)
+    year = QueryNumber(required=True, min=2000, max=2200)
+
+
+class TrainedSums(Schema):
+    """The year's training totals."""
+
+    count = fields.Integer()
+    participants = fields.Integer()
+    minutes = fields.Integer(metadata={"description": "The total for all participants."})
+
+
+class Scores(Schema):
+    """The number of evaluations and their average score."""
+
+    count = fields.Integer()
+    average = fields.Float(allow_none=True)
+
+
+class MonthLine(Sums):
+    """The totals for one month."""
+
+    month = fields.String()
+
+
+class KindLine(Schema):
+    """The totals for one kind of activity."""
+
+    kind = fields.String()
+    activities = fields.Integer()
+    minutes = fields.Integer()
+    back_minutes = fields.Integer()
+
+
+class YearOfRecords(Sums):
+    """Annual statistics (Order 67, article 18). ``back_minutes`` is the part from back-entries."""
+
+    organisation_id = fields.String()
+    name = fields.String()
+    year = fields.Integer()
+    registered = fields.Integer(metadata={"description": "Volunteers currently registered."})
+    new = fields.Integer(metadata={"description": "Current volunteers who registered that year."})
+    active = fields.Integer(metadata={"description": "Volunteers with hours that year."})
+    activities = fields.Integer(metadata={"description": "Activities with hours that year."})
+    trainings = fields.Nested(TrainedSums())
+    honours = fields.Integer()
+    evaluations = fields.Nested(Scores())
+    by_month = fields.List(fields.Nested(MonthLine()))
+    by_kind = fields.List(fields.Nested(KindLine()))
+
+
+def blueprint(context: Context) -> Blueprint:
+    """Build the routes under /api/v1/records."""
+    routes = Blueprint("records", __name__, url_prefix="/api/v1/records", description="Records")
+
+    @routes.get("/export")
+    @allow("coordinator")
+    @routes.arguments(ExportArgs(), location="query")
+    @sends(routes, *(mime for _, mime, _ in _TYPES.values()))
+    def get_export(args: dict[str, Any]) -> Response:
+        """Export the records of an organisation and its sub-organisations.
+
+        Returns people, service, training, awards and evaluations (Order 67, article 4) as five
+        Excel sheets or a zip of five CSV files. Each export is logged.
+        """
+        first, last, kind = args["first"], args["last"], args["format"]
+        organisation = log_export(
+            args["organisation_id"], first, last, kind, by=current(), context=context
+        )
+        extension, mime, write = _TYPES[kind]
+        data = write(
+            Export(
+                organisation["path"],
+                DateRange(first, last),
+                context.store,
+                context.zone,
+                language(),
+            )
+        )
+        response = Response(data, mimetype=mime)
+        name = f"records-{first}-{last}.{extension}"
+        response.headers["Content-Disposition"] = f'attachment; filename="{name}"'
+        response.headers["Cache-Control"] = "no-store"
+        return response
+
+    @routes.get("/year")
+    @allow("organiser")
+    @routes.arguments(YearArgs(), location="query")
+    @routes.response(200, YearOfRecords())
+    def get_year(args: dict[str, Any]) -> dict[str, Any]:
+        """Get an organisation's annual statistics (Order 67, article 18).
+
+        Includes sub-organisations.
+        """
+        return annual_statistics(**args, by=current(), context=context)
+
+    return routes

@@ -1,0 +1,56 @@
+"""Volunteer queries for exports, and the export audit log.
+
+exports         _id, by, at, organisation_id, from, to, format; for progress, rows (written so
+                far) and made (True once finished)
+"""
+
+from collections.abc import Iterator, Sequence
+
+from pymongo import ASCENDING, DESCENDING, IndexModel
+
+from services.hours.statistics.store.memberships import REGISTRATIONS
+from shared.storage.mongo import Db, Document
+
+EXPORTS = "exports"
+INDEXES = {
+    REGISTRATIONS: [IndexModel([("at", ASCENDING)], name="at")],
+    EXPORTS: [IndexModel([("at", ASCENDING)], name="at")],
+}
+_BATCH_SIZE = 2_000
+
+
+class People:
+    """Queries on volunteers and exports, each one round trip or a stream."""
+
+    def __init__(self, database: Db) -> None:
+        self._people = database["people"]
+        self._exports = database[EXPORTS]
+
+    def within(self, path: str) -> Iterator[Document]:
+        """Yield the volunteers of an organisation and its descendants, sorted by number."""
+        rows = self._people.find(_subtree_query(path), batch_size=_BATCH_SIZE)
+        yield from rows.sort("number", ASCENDING)
+
+    def log_export(self, row: Document) -> None:
+        self._exports.insert_one(row)
+
+    def set_export_progress(self, key: str, rows: int) -> None:
+        """Record the number of rows exported so far."""
+        self._exports.update_one({"_id": key}, {"$set": {"rows": rows}})
+
+    def finish_export(self, key: str) -> None:
+        self._exports.update_one({"_id": key}, {"$set": {"made": True}})
+
+    def last_export(self, by: str) -> Document | None:
+        """Return the user's most recent export."""
+        return self._exports.find_one({"by": by}, sort=[("at", DESCENDING), ("_id", DESCENDING)])
+
+    def exports(self, organisation_ids: Sequence[str], limit: int) -> list[Document]:
+        """List the exports of these organisations' records, newest first."""
+        query = {"organisation_id": {"$in": list(organisation_ids)}}
+        return list(self._exports.find(query, limit=limit).sort("at", DESCENDING))
+
+
+def _subtree_query(path: str) -> Document:
+    # "0" sorts right after "/", so the range is a prefix match on the path.
+    return {"organisation_path": {"$gte": path, "$lt": path[:-1] + "0"}}

@@ -1,0 +1,299 @@
+"""Create and edit rewards; reserve, hand over and refund them.
+
+A reservation is paid for at once. A refund restores the stock and the wallet balance, and is
+automatic if the reward is not collected in time.
+"""
+
+from datetime import datetime, timedelta, tzinfo
+from functools import partial
+from typing import Any
+
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
+from services.hours.ledger.domain.journals import volunteer_account
+from services.hours.ledger.domain.merges import origin_of
+from services.hours.rewards.domain import (
+    GIVEN_BACK,
+    HANDED_OVER,
+    RESERVED,
+    NotEnoughService,
+    NotReserved,
+    OfferNotForVolunteer,
+    OwnReservation,
+    PriceChanged,
+    ReasonMissing,
+    SoldOut,
+    WrongCode,
+    code_matches,
+    collection_deadline,
+    must_be_open,
+    must_close_after_opening,
+    new_code,
+)
+from services.hours.store import Store
+from services.hours.time_credits.domain.journals import (
+    REDEEM,
+    REFUND,
+    build_time_credit_journal,
+    shop_wallet,
+    volunteer_wallet,
+)
+from services.hours.time_credits.operations import post_time_credits
+from shared.auth import Identity
+from shared.contracts.hours_rewards import OfferFetched, OfferReserved, OfferReturned
+from shared.ids import command_id
+from shared.refusal import NotYet
+from shared.storage.mongo import Document
+from shared.storage.outbox import FIELD, outbox_entry
+from shared.storage.repeats import is_retry
+
+_BATCH_SIZE = 200
+NOT_COLLECTED_REASON = "逾期未领取 · not fetched in time"
+
+
+def create_offer(
+    organisation_id: str, terms: dict[str, Any], *, by: Identity, context: Context
+) -> Document:
+    """Create and return the offer.
+
+    ``terms`` has title, description, place, minutes, stock, keep_days, opens_at (None for now) and
+    closes_at. Raises NoSuchOrganisation, OutOfScope, ClosesBeforeItOpens.
+    """
+    organisation = context.store.copies.known_organisation(organisation_id)
+    by.must_reach("coordinator", organisation["path"])
+    at = context.clock()
+    opens = terms["opens_at"] or at
+    must_close_after_opening(opens, terms["closes_at"])
+    return context.store.offers.add(
+        {
+            "_id": command_id(),
+            "organisation_id": organisation_id,
+            "organisation_path": organisation["path"],
+            **terms,
+            "opens_at": opens,
+            "by": by.volunteer_id,
+            "at": at,
+        }
+    )
+
+
+def change_offer(
+    offer_id: str, changes: dict[str, Any], more: int = 0, *, by: Identity, store: Store
+) -> Document:
+    """Update and return the offer; ``more`` adjusts the stock up or down.
+
+    Existing reservations keep their price. Raises NoSuchOffer, OutOfScope, ClosesBeforeItOpens,
+    SoldOut.
+    """
+
+    def write(session: ClientSession) -> Document:
+        offer = store.offers.get(offer_id, session)
+        by.must_reach("coordinator", store.copies.path_of(offer))
+        if is_retry(offer):
+            return offer
+        updated = {**offer, **changes}
+        must_close_after_opening(updated["opens_at"], updated["closes_at"])
+        saved = store.offers.edit(offer_id, changes, more, session)
+        if saved is None:
+            raise SoldOut(field="more")
+        return saved
+
+    return store.transaction(write)
+
+
+def reserve_offer(
+    offer_id: str, minutes: int | None = None, *, by: Identity, context: Context
+) -> Document:
+    """Create and return the reservation.
+
+    Stock, wallet and reservation change in one transaction, which prevents overselling and
+    overdrafts. ``minutes`` is the price the volunteer saw.
+
+    Raises NotYet (the caller's data has not been replicated), NotActive, NoSuchOffer,
+    OfferNotForVolunteer (another organisation's reward), NotOnOffer, PriceChanged,
+    NotEnoughService, SoldOut, InsufficientBalance, WalletFrozen.
+    """
+    key, code = command_id(), new_code()
+    person = context.store.copies.person(by.volunteer_id)
+    if person is None:
+        raise NotYet
+
+    def write(session: ClientSession) -> Document:
+        if existing := context.store.reservations.find(key, session):
+            return existing
+        context.store.copies.must_be_active(by.volunteer_id, session)
+        offer, at = context.store.offers.get(offer_id, session), context.clock()
+        _must_be_eligible(offer, person, context.store)
+        must_be_open(offer, at)
+        if minutes not in (None, offer["minutes"]):
+            raise PriceChanged(minutes=offer["minutes"])
+        _must_have_enough_hours(person, at, context, session)
+        if not context.store.offers.adjust_stock(offer_id, -1, session):
+            raise SoldOut
+        row = _build_reservation(key, code, offer, person, at, context.zone)
+        _pay(row, context.store, session)
+        return context.store.reservations.add(row, session)
+
+    return context.store.transaction(write)
+
+
+def _must_be_eligible(offer: Document, person: Document, store: Store) -> None:
+    if not person["organisation_path"].startswith(store.copies.path_of(offer)):
+        raise OfferNotForVolunteer
+
+
+def _must_have_enough_hours(
+    person: Document, at: datetime, context: Context, session: ClientSession
+) -> None:
+    """Require the minimum service for redeeming (100 hours under the 2012 practice)."""
+    day = at.astimezone(context.zone).date()
+    required = context.store.rules.book().value("redeem_from", person["organisation_path"], day)
+    key = volunteer_account(person["_id"])
+    served = context.store.accounts.get_many([key], session).get(key, {}).get("minutes", 0)
+    if served < required:
+        raise NotEnoughService(asked=required, minutes=served)
+
+
+def _build_reservation(
+    key: str, code: str, offer: Document, person: Document, at: datetime, zone: tzinfo
+) -> Document:
+    until = collection_deadline(at, offer["keep_days"], zone)
+    shared = {name: offer[name] for name in ("title", "place", "minutes")}
+    event_data = {
+        "volunteer_id": person["_id"],
+        "reservation_id": key,
+        **shared,
+        "code": code,
+        "last_day": (until - timedelta(days=1)).date().isoformat(),
+    }
+    return {
+        "_id": key,
+        "offer_id": offer["_id"],
+        "organisation_id": offer["organisation_id"],
+        "organisation_path": offer["organisation_path"],
+        "volunteer_id": person["_id"],
+        **shared,
+        "code": code,
+        "until": until,
+        "at": at,
+        "status": RESERVED,
+        "handed": None,
+        "back": None,
+        FIELD: [outbox_entry(OfferReserved, key, event_data, at=at)],
+    }
+
+
+def _pay(row: Document, store: Store, session: ClientSession) -> None:
+    wallet, shop = volunteer_wallet(row["volunteer_id"]), shop_wallet(row["organisation_id"])
+    payment = build_time_credit_journal(
+        f"redeem:{row['_id']}",
+        REDEEM,
+        {wallet: -row["minutes"], shop: row["minutes"]},
+        at=row["at"],
+        by=row["volunteer_id"],
+        reason=row["title"],
+        refers=row["_id"],
+    )
+    post_time_credits([payment], store=store, session=session, at=row["at"])
+
+
+def hand_over(reservation_id: str, code: str, *, by: Identity, context: Context) -> Document:
+    """Check the collection code, then mark the reservation as collected and return it.
+
+    Raises NoSuchReservation, OutOfScope, OwnReservation, NotActive, NotReserved, WrongCode.
+    """
+
+    def write(session: ClientSession) -> Document:
+        row = context.store.reservations.get(reservation_id, session)
+        by.must_reach("organiser", context.store.copies.path_of(row))
+        if row["volunteer_id"] == by.volunteer_id:
+            raise OwnReservation
+        if is_retry(row):
+            return row
+        context.store.copies.must_be_active(row["volunteer_id"], session)
+        at = context.clock()
+        if row["status"] != RESERVED:
+            raise NotReserved
+        if not code_matches(row["code"], code):
+            raise WrongCode(field="code")
+        names = ("volunteer_id", "title", "place", "minutes")
+        data = {"reservation_id": row["_id"], **{name: row[name] for name in names}}
+        changes = {"status": HANDED_OVER, "handed": {"by": by.volunteer_id, "at": at}}
+        event = outbox_entry(OfferFetched, reservation_id, data, at=at)
+        return context.store.reservations.close(reservation_id, changes, event, session) or row
+
+    return context.store.transaction(write)
+
+
+def refund_reservation(
+    reservation_id: str, reason: str | None = None, *, by: Identity, context: Context
+) -> Document:
+    """Refund and return the reservation.
+
+    A volunteer may cancel before collection. A coordinator may also refund someone else's after
+    collection, with a reason. Raises NoSuchReservation, OutOfScope, OwnReservation, ReasonMissing,
+    NotReserved.
+    """
+
+    def write(session: ClientSession) -> Document:
+        row = context.store.reservations.get(reservation_id, session)
+        is_owner = row["volunteer_id"] == by.volunteer_id
+        if not is_owner:
+            by.must_reach("coordinator", context.store.copies.path_of(row))
+        if is_retry(row):
+            return row
+        if is_owner and row["status"] == HANDED_OVER:
+            raise OwnReservation
+        if not is_owner and not reason:
+            raise ReasonMissing(field="reason")
+        return refund_in_transaction(
+            row, by.volunteer_id, reason, context.clock(), store=context.store, session=session
+        )
+
+    return context.store.transaction(write)
+
+
+def refund_in_transaction(
+    row: Document,
+    by: str | None,
+    reason: str | None,
+    at: datetime,
+    *,
+    store: Store,
+    session: ClientSession,
+) -> Document:
+    """Refund in the open transaction; ``by`` is None for an expiry. Raises NotReserved."""
+    if row["status"] not in (RESERVED, HANDED_OVER):
+        raise NotReserved
+    wallet, shop = volunteer_wallet(origin_of(row)), shop_wallet(row["organisation_id"])
+    lines = {wallet: row["minutes"], shop: -row["minutes"]}
+    key = f"give_back:{row['_id']}"
+    refund = build_time_credit_journal(
+        key, REFUND, lines, at=at, by=by, reason=row["title"], refers=row["_id"]
+    )
+    post_time_credits([refund], store=store, session=session, at=at)
+    store.offers.adjust_stock(row["offer_id"], 1, session)
+    names = ("volunteer_id", "title", "place", "minutes")
+    data = {"reservation_id": row["_id"], **{name: row[name] for name in names}, "reason": reason}
+    changes = {"status": GIVEN_BACK, "back": {"by": by, "at": at, "reason": reason}}
+    event = outbox_entry(OfferReturned, row["_id"], data, at=at)
+    return store.reservations.close(row["_id"], changes, event, session) or row
+
+
+def expire_reservations(*, context: Context) -> int:
+    """Refund each overdue reservation in its own transaction and return the count."""
+    now, refunded = context.clock(), 0
+
+    def write(key: str, session: ClientSession) -> int:
+        row = context.store.reservations.get(key, session)
+        if row["status"] != RESERVED:
+            return 0
+        refund_in_transaction(
+            row, None, NOT_COLLECTED_REASON, now, store=context.store, session=session
+        )
+        return 1
+
+    while keys := context.store.reservations.overdue(now, _BATCH_SIZE):
+        refunded += sum(context.store.transaction(partial(write, key)) for key in keys)
+    return refunded

@@ -1,0 +1,1 @@
+"""The volunteers' shop, and the office's offers and collection counter."""

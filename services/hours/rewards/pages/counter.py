@@ -1,0 +1,118 @@
+"""Office pages to hand out rewards by collection code and to refund reservations."""
+
+from typing import Any
+
+from flask import Response, request
+from marshmallow import fields, validate
+
+from services.hours.page_helpers.pages.office import STATES, OfficeContext
+from services.hours.rewards.api import GiveBackBody, HandOverBody
+from services.hours.rewards.operations import hand_over, refund_reservation
+from services.hours.rewards.views import (
+    find_reservations_by_code,
+    list_organisation_reservations,
+    read_reservation,
+)
+from shared.pages import Form, Pages, done, show, t
+from shared.pages.form_data import load_query
+from shared.web import allow, current
+from shared.web.schemas import CursorArgs, Id
+
+HREF = "/office/shop"
+_STATES = ("reserved", "handed_over", "given_back")
+
+
+class ListArgs(CursorArgs):
+    """Filters for the reservation list."""
+
+    organisation_id = Id(load_default=None)
+    state = fields.String(load_default=None, validate=validate.OneOf(_STATES))
+
+
+def pages(context: OfficeContext) -> Pages:
+    """Build the collection and reservation pages."""
+    routes = Pages("shop_desk", __name__, url_prefix=HREF)
+
+    @routes.get("")
+    @allow("organiser")
+    def search_by_code() -> Response:
+        """Find uncollected reservations by their collection code."""
+        code = request.args.get("code", "").strip().upper()[:10]
+        reservations = (
+            find_reservations_by_code(code, by=current(), store=context.store) if code else []
+        )
+        return show(
+            "rewards/counter.html",
+            title=t("凭码领取", "Reward collection"),
+            code=code,
+            reservations=reservations,
+        )
+
+    @routes.post("/reservations/<string:key>/hand-over")
+    @allow("organiser")
+    def confirm_collection(key: str) -> Response:
+        """Record that the volunteer has collected the reward."""
+        form = Form()
+
+        def act() -> Any:
+            code = form.load(HandOverBody())["code"]
+            return hand_over(key, code, by=current(), context=context)
+
+        if form.attempt(act):
+            title = form.result["title"]
+            return done(HREF, f"已领取：{title}。", f"Collected: {title}.")
+        return show(
+            "rewards/counter.html",
+            title=t("凭码领取", "Reward collection"),
+            code="",
+            reservations=[],
+            status=form.status,
+            form=form,
+        )
+
+    @routes.get("/reservations")
+    @allow("organiser")
+    def list_reservations() -> Response:
+        by, args = current(), load_query(ListArgs())
+        units, organisation_id = context.select_organisation(
+            by, "organiser", args["organisation_id"]
+        )
+        page = (args["cursor"], args["limit"])
+        reservations = list_organisation_reservations(
+            organisation_id, args["state"], by, *page, store=context.store
+        )
+        return show(
+            "rewards/reservations.html",
+            title=t("兑换记录", "Reservations"),
+            units=units,
+            form=Form({**args, "organisation_id": organisation_id}),
+            words=STATES,
+            states=[(state, str(STATES[state])) for state in _STATES],
+            back=(HREF, t("凭码领取", "Reward collection")),
+            **reservations,
+        )
+
+    @routes.route("/reservations/<string:key>", methods=["GET", "POST"])
+    @allow("organiser")
+    def review_reservation(key: str) -> Response:
+        """Show a reservation, and cancel and refund it on request."""
+        row, form = read_reservation(key, by=current(), store=context.store), Form()
+        if form.sent and form.attempt(lambda: _cancel_reservation(form, key, context)):
+            message = ("已退回：库存与时间币已恢复。", "Time credits refunded and stock restored.")
+            return done(f"{HREF}/reservations/{key}", *message)
+        return show(
+            "rewards/reservation.html",
+            title=t("兑换详情", "Reservation details"),
+            row=row,
+            form=form,
+            status=form.status,
+            words=STATES,
+            back=(f"{HREF}/reservations", t("兑换记录", "Reservations")),
+        )
+
+    return routes
+
+
+def _cancel_reservation(form: Form, key: str, context: OfficeContext) -> Any:
+    reason = form.load(GiveBackBody())["reason"]
+    return refund_reservation(key, reason, by=current(), context=context)

@@ -1,0 +1,139 @@
+"""The service's API and page blueprints, in the order in which they are registered."""
+
+from flask_smorest import Blueprint
+
+from services.hours.anomalies import api as anomalies_api
+from services.hours.anomalies import pages as anomalies_pages
+from services.hours.certificates import api as certificates_api
+from services.hours.certificates import pages as certificates_pages
+from services.hours.context import Context
+from services.hours.corrections.api import back_entries, requests, reversals
+from services.hours.corrections.pages import back_entries as back_entries_pages
+from services.hours.corrections.pages import entries, my_requests, office_requests
+from services.hours.dashboard.pages import search, start
+from services.hours.deadlines import api as deadlines_api
+from services.hours.extra_hours import api as extra_hours_api
+from services.hours.extra_hours import pages as extra_hours_pages
+from services.hours.health.api import clock, status
+from services.hours.health.pages import clock as clock_pages
+from services.hours.health.pages import status as status_pages
+from services.hours.moving import api as moving_api
+from services.hours.moving import pages as moving_pages
+from services.hours.notices import api as notices_api
+from services.hours.notices import pages as notices_pages
+from services.hours.notices.cases import OBJECTIONS
+from services.hours.page_helpers.pages.office import OfficeContext
+from services.hours.recognition import api as recognition_api
+from services.hours.recognition import pages as recognition_pages
+from services.hours.recognition.cases.stars import STARS
+from services.hours.reports import api as reports_api
+from services.hours.reports import pages as reports_pages
+from services.hours.rewards import api as rewards_api
+from services.hours.rewards.pages import counter, offers, shop
+from services.hours.rules import api as rules_api
+from services.hours.rules.pages import rules
+from services.hours.simulations import api as simulations_api
+from services.hours.simulations import pages as simulations_pages
+from services.hours.statements import api as statements_api
+from services.hours.statements import pages as statements_pages
+from services.hours.statistics import pages as statistics_pages
+from services.hours.time_credits import api as time_credits_api
+from services.hours.time_credits import pages as time_credits_pages
+from services.hours.time_credits.cases import FREEZES
+from services.hours.transfers import api as transfers_api
+from services.hours.transfers import pages as transfers_pages
+from services.hours.transfers.cases import SUCCESSIONS, TRANSFERS
+from services.hours.working_days import api as working_days_api
+from services.hours.working_days import pages as working_days_pages
+from shared.cases.pages import pages
+from shared.cases.routes import routes
+from shared.pages import Pages
+
+_CASE_ROUTES = {"stars/applications": STARS}
+"""Case kinds by path under /api/v1/."""
+_CASE_PAGES = {
+    "objections": OBJECTIONS,
+    "hours/stars": STARS,
+    "transfers": TRANSFERS,
+    "transfers/successions": SUCCESSIONS,
+    "hours/freezes": FREEZES,
+}
+"""Case kinds by path under /office/."""
+
+
+def api_blueprints(context: Context) -> list[Blueprint]:
+    """Return all API blueprints of this service."""
+    return [
+        statements_api.blueprint(context),
+        reversals.blueprint(context),
+        rules_api.blueprint(context),
+        simulations_api.blueprint(context),
+        time_credits_api.wallets_blueprint(context),
+        extra_hours_api.blueprint(context),
+        working_days_api.blueprint(context),
+        status.blueprint(context),
+        clock.blueprint(context),
+        time_credits_api.freezes_blueprint(context),
+        anomalies_api.blueprint(context),
+        *transfers_api.blueprints(context),
+        notices_api.blueprint(context),
+        deadlines_api.deadlines_blueprint(context),
+        notices_api.objections_blueprint(context),
+        back_entries.blueprint(context),
+        requests.blueprint(context),
+        certificates_api.blueprint(context),
+        *moving_api.blueprints(context),
+        rewards_api.offers_blueprint(context),
+        rewards_api.reservations_blueprint(context),
+        *recognition_api.blueprints(context),
+        reports_api.blueprint(context),
+        *(routes(kind, context, path) for path, kind in _CASE_ROUTES.items()),
+    ]
+
+
+def page_blueprints(context: Context) -> list[Pages]:
+    """Return all page blueprints of this service."""
+    return [
+        certificates_pages.verification_pages(context),
+        statements_pages.volunteer_pages(context),
+        my_requests.pages(context),
+        time_credits_pages.pages(context),
+        shop.pages(context),
+        notices_pages.pages(context),
+        certificates_pages.volunteer_pages(context),
+        recognition_pages.star_pages(context),
+        recognition_pages.honour_pages(context),
+        transfers_pages.pages(context),
+        statistics_pages.pages(context),
+        extra_hours_pages.volunteer_pages(context.store),
+        *moving_pages.blueprints(context),
+        statements_pages.coordinator_pages(context),
+        *status_pages.routes(context.store),
+        clock_pages.routes(context),
+        *_office_blueprints(
+            OfficeContext(context.store, context.clock, context.settings, context.zone, context.url)
+        ),
+    ]
+
+
+def _office_blueprints(context: OfficeContext) -> list[Pages]:
+    """Return all office page blueprints."""
+    kinds = [pages(kind, context, path) for path, kind in _CASE_PAGES.items()]
+    return [
+        *kinds,
+        *recognition_pages.office_pages(context),
+        start.pages(context),
+        search.pages(context),
+        extra_hours_pages.office_pages(context),
+        back_entries_pages.pages(context),
+        office_requests.pages(context),
+        anomalies_pages.pages(context),
+        entries.pages(context),
+        rules.pages(context),
+        simulations_pages.pages(context),
+        reports_pages.pages(context),
+        counter.pages(context),
+        offers.pages(context),
+        certificates_pages.office_pages(context),
+        working_days_pages.pages(context),
+    ]

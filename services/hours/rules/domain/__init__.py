@@ -1,0 +1,1 @@
+"""The rules' values, inheritance and validation, and the approvals and stars they imply."""

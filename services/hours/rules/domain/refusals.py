@@ -1,0 +1,66 @@
+"""Domain errors for setting, confirming and withdrawing hour rules."""
+
+from shared.refusal import Conflict, Forbidden, Invalid, NotFound
+
+
+class RulesEmpty(Invalid):
+    """Raised when a rule change contains no values."""
+
+    zh = "请至少填写一条规则。"
+    en = "Set at least one rule."
+
+
+class RuleUnknown(Invalid):
+    """Raised when there is no rule of that name."""
+
+    zh = "没有名为“{key}”的规则。"
+    en = "There is no rule called {key}."
+
+
+class RuleInvalid(Invalid):
+    """Raised when a value is invalid for its rule."""
+
+    zh = "规则取值无效，应为{wanted_zh}。"
+    en = "This value is not valid. Enter {wanted}."
+
+
+class RuleTooEarly(Invalid):
+    """Raised when a rule would apply retroactively, which requires a simulation first."""
+
+    zh = "新规则最早从 {earliest} 起生效；要改变过去的时段，请先试算。"
+    en = "A new rule cannot start before {earliest}. To change past hours, run a simulation first."
+
+
+class RuleTooFar(Invalid):
+    """Raised when a rule would start too far in the future."""
+
+    zh = "规则生效日期最晚为 {latest}。"
+    en = "The start date must be on or before {latest}."
+
+
+class NoSuchRule(NotFound):
+    """Raised when the rule change does not exist or was withdrawn."""
+
+    zh = "未找到该规则设置。"
+    en = "Rule change not found."
+
+
+class RuleInForce(Conflict):
+    """Raised when withdrawing or confirming a rule change on or after its start date."""
+
+    zh = "规则的生效日期已到，不能再撤回或确认；请为以后的日期设置新规则。"
+    en = "The start date of this change has been reached. Create a new change with a later date."
+
+
+class SamePersonTwice(Forbidden):
+    """Raised when one person gives both approvals that a decision needs."""
+
+    zh = "此事项须由两位不同的人员处理，您已处理过一次。"
+    en = "You have already acted on this. A second person must approve it."
+
+
+class RuleTakenBack(Conflict):
+    """Raised when confirming a withdrawn rule change."""
+
+    zh = "这条规则已被撤回。"
+    en = "This rule change has been withdrawn."

@@ -1,0 +1,1 @@
+"""Office pages for the hour rules, with their form and labels."""

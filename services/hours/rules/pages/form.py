@@ -1,0 +1,79 @@
+"""Parse rule form input into stored rule values."""
+
+import re
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from services.hours.rules.pages.labels import (
+    DAYS,
+    HOURS,
+    MINUTES,
+    MONTHS,
+    PERCENT,
+    ROUNDING,
+    RULES,
+    STARS,
+    WEIGHTS,
+    YES,
+)
+from shared import numbers
+from shared.cells import read_pasted
+
+_PAIR = re.compile(r"([^=:：＝]+?) ?[=:：＝ ] ?(\d{1,6}) ?[%％]?")
+_SECOND_WEIGHT = re.compile(r"\d[ %％,，;；、]| \d+$")
+_UNITS = {
+    MINUTES: numbers.MINUTES,
+    PERCENT: numbers.PERCENT,
+    MONTHS: numbers.MONTHS,
+    DAYS: "个工作日|工作日",
+}
+
+
+def parse_rule_form(form_data: Mapping[str, str], keys: Iterable[str]) -> dict[str, Any]:
+    """Parse the rules submitted in a form.
+
+    ``values.<key>`` sets a rule; a ticked ``inherit.<key>`` gives None, which inherits the parent's
+    value. Unparseable text is returned unchanged for validation to reject.
+    """
+    values: dict[str, Any] = {}
+    for key in keys:
+        text = form_data.get(f"values.{key}", "").strip()
+        if f"inherit.{key}" in form_data:
+            values[key] = None
+        elif text:
+            values[key] = _parse_value(RULES[key].unit, text)
+    return values
+
+
+def _parse_value(unit: str, text: str) -> Any:
+    if unit == YES:
+        return {"yes": True, "no": False}.get(text, text)
+    if unit == ROUNDING:
+        return text
+    if unit == STARS:
+        parts = [part for part in re.split(r"[\s,，、;；]+", text) if part]
+        return [_parse_integer(part, HOURS) for part in parts]
+    if unit == WEIGHTS:
+        return _parse_weights(text)
+    return _parse_integer(text, unit)
+
+
+def _parse_integer(text: str, unit: str) -> int | str:
+    """Return the value as stored (hours as minutes), or the text if it is not a whole number."""
+    if unit == HOURS:
+        hours = numbers.number_in(text, numbers.HOURS)
+        amount = None if hours is None else round(hours * 60, 6)
+    else:
+        amount = numbers.number_in(text, _UNITS[unit])
+    return text if amount is None or amount > 10**9 or amount % 1 else int(amount)
+
+
+def _parse_weights(text: str) -> dict[str, int] | str:
+    """Read lines such as ``elderly = 150``; return the text if one is unclear or repeated."""
+    weights = {}
+    for row in read_pasted(text):
+        pair = _PAIR.fullmatch(" ".join(row.text.split()))
+        if pair is None or pair[1] in weights or _SECOND_WEIGHT.search(pair[1]):
+            return text
+        weights[pair[1]] = int(pair[2])
+    return weights

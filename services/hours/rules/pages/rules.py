@@ -1,0 +1,208 @@
+"""Office pages to view hour rules, and to propose, confirm or withdraw a change."""
+
+from datetime import date
+from typing import Any
+
+from flask import Response, request
+from marshmallow import fields
+
+from services.hours.page_helpers.pages.office import (
+    OfficeContext,
+    OrganisationArgs,
+    redirect_to_next,
+)
+from services.hours.replicas.views import with_people
+from services.hours.rules.domain.refusals import RuleInForce, SamePersonTwice
+from services.hours.rules.operations import confirm_rules, set_rules, withdraw_rules
+from services.hours.rules.pages.form import parse_rule_form
+from services.hours.rules.pages.labels import RULES, format_rule_value
+from services.hours.rules.views import (
+    read_rule_change,
+    rules_history,
+    rules_in_force,
+    rules_to_confirm,
+)
+from shared.auth import Identity
+from shared.pages import Both, Form, Pages, done, show, t
+from shared.pages.form_data import load_query
+from shared.web import allow, current
+from shared.web.problems import language
+from shared.web.schemas import Id, Input
+
+HREF = "/office/rules"
+_MAX_PENDING = 100
+
+
+class RuleChangeForm(Input):
+    """The organisation and local start date of a rule change."""
+
+    organisation_id = Id(required=True)
+    first = fields.Date(required=True, data_key="from")
+
+
+def pages(context: OfficeContext) -> Pages:
+    """Build the pages for current rules, their history, pending changes and the change form."""
+    routes = Pages("office_rules", __name__, url_prefix=HREF)
+
+    @routes.get("")
+    @allow("organiser")
+    def show_rules() -> Response:
+        by, args = current(), load_query(OrganisationArgs())
+        units, organisation_id = context.select_organisation(
+            by, "organiser", args["organisation_id"]
+        )
+        day = args["date"] or context.today
+        in_force = (
+            rules_in_force(organisation_id, day, store=context.store)
+            if organisation_id
+            else {"items": []}
+        )
+        return show(
+            "rules/rules.html",
+            title=t("计时规则", "Hour rules"),
+            form=Form({"organisation_id": organisation_id, "date": day.isoformat()}),
+            units=units,
+            words=RULES,
+            format_value=format_rule_value,
+            where=organisation_id,
+            rules=in_force["items"],
+            history=_history(organisation_id, args, by, context),
+            today=context.today.isoformat(),
+        )
+
+    @routes.get("/waiting")
+    @allow("coordinator")
+    def list_pending_changes() -> Response:
+        """List the rule changes that the caller can confirm."""
+        items = rules_to_confirm(current(), context.today, _MAX_PENDING, store=context.store)
+        title = t("待确认的新规则", "Rules to confirm")
+        return show(
+            "rules/pending_changes.html",
+            title=title,
+            items=items,
+            words=RULES,
+            format_value=format_rule_value,
+            back=(HREF, t("计时规则", "Hour rules")),
+        )
+
+    @routes.route("/change", methods=["GET", "POST"])
+    @allow("coordinator")
+    def propose_change() -> Response:
+        organisation_id = request.args.get("organisation_id", "")
+        form = Form({"organisation_id": organisation_id})
+        if form.sent and form.attempt(lambda: _submit_change(form, context)):
+            message = (
+                "已提交。须由另一位管理员在生效日前确认。",
+                "Change submitted. Another coordinator must confirm it before its start date.",
+            )
+            return done(f"{HREF}/rows/{form.result['_id']}", *message)
+        units, selected_id, current_values = load_rule_form_options(form, context)
+        return show(
+            "rules/new_change.html",
+            title=t("修改规则", "Change rules"),
+            form=form,
+            status=form.status,
+            units=units,
+            words=RULES,
+            format_value=format_rule_value,
+            now=current_values,
+            tomorrow=_tomorrow(context.today),
+            keys=chosen_keys(tuple(RULES)),
+            back=(f"{HREF}?organisation_id={selected_id}", t("计时规则", "Hour rules")),
+        )
+
+    _add_review_routes(routes, context)
+    return routes
+
+
+def load_rule_form_options(
+    form: Form, context: OfficeContext
+) -> tuple[list[tuple[str, str]], str, dict[str, Any]]:
+    """Return the organisation choices, the selected organisation's id and its current rules."""
+    organisation_id = form.value("organisation_id")
+    units, default_id = context.select_organisation(current(), "coordinator", None)
+    selected_id = organisation_id if organisation_id in dict(units) else default_id
+    in_force = (
+        rules_in_force(selected_id, context.today, store=context.store)["items"]
+        if selected_id
+        else []
+    )
+    return units, selected_id, {rule["key"]: rule["value"] for rule in in_force}
+
+
+def chosen_keys(all_keys: tuple[str, ...]) -> list[str]:
+    """Return the rule keys to show: those named by ``?key=``, or all of them."""
+    return [key for key in all_keys if key in request.args.getlist("key")] or list(all_keys)
+
+
+def _submit_change(form: Form, context: OfficeContext) -> Any:
+    body = form.load(RuleChangeForm())
+    values = parse_rule_form(request.form, RULES)
+    return set_rules(body["organisation_id"], body["first"], values, by=current(), context=context)
+
+
+def _history(
+    organisation_id: str, args: dict[str, Any], by: Identity, context: OfficeContext
+) -> dict[str, Any] | None:
+    """Return a page of past rule changes, or None unless the caller is a coordinator in scope."""
+    organisation = context.store.copies.organisation(organisation_id) if organisation_id else None
+    if organisation is None or not by.reaches("coordinator", organisation["path"]):
+        return None
+    page = rules_history(organisation_id, args["cursor"], 20, by=by, store=context.store)
+    return {**page, "items": with_people(page["items"], "by", store=context.store)}
+
+
+def _tomorrow(today: date) -> str:
+    return date.fromordinal(today.toordinal() + 1).isoformat()
+
+
+def _add_review_routes(routes: Pages, context: OfficeContext) -> None:
+    @routes.route("/rows/<string:key>", methods=["GET", "POST"])
+    @allow("coordinator")
+    def review_rule_change(key: str) -> Response:
+        """Show a rule change, and confirm or withdraw it."""
+        by = current()
+        row = read_rule_change(key, by=by, store=context.store)
+        forms = {name: Form(name=name) for name in ("confirm", "take_back")}
+        kwargs: dict[str, Any] = {"by": by, "context": context}
+        confirm, withdraw = forms["confirm"], forms["take_back"]
+        if confirm.sent and confirm.attempt(lambda: confirm_rules(key, **kwargs)):
+            remaining = rules_to_confirm(by, context.today, 2, store=context.store)
+            return redirect_to_next(
+                remaining, href, f"{HREF}/waiting", Both("已确认。", "Rule change confirmed.")
+            )
+        if withdraw.sent and withdraw.attempt(lambda: withdraw_rules(key, **kwargs)):
+            return done(f"{HREF}/rows/{key}", "已撤回。", "Rule change withdrawn.")
+        in_force = rules_in_force(row["organisation_id"], context.today, store=context.store)[
+            "items"
+        ]
+        return show(
+            "rules/change.html",
+            title=t("规则变更详情", "Rule change"),
+            row=row,
+            forms=forms,
+            status=max(form.status for form in forms.values()),
+            words=RULES,
+            format_value=format_rule_value,
+            now={rule["key"]: rule["value"] for rule in in_force},
+            denial_reason=_denial_reason(row, context),
+            open=_is_open(row, context),
+            back=(f"{HREF}?organisation_id={row['organisation_id']}", t("计时规则", "Hour rules")),
+        )
+
+
+def href(row: Any) -> str:
+    """Return the URL of a rule change's page."""
+    return f"{HREF}/rows/{row['_id']}"
+
+
+def _is_open(row: Any, context: OfficeContext) -> bool:
+    """Return whether the change can still be confirmed or withdrawn."""
+    return bool(row["from"] > context.today.isoformat() and not row.get("taken_back"))
+
+
+def _denial_reason(row: Any, context: OfficeContext) -> str | None:
+    """Return the reason the caller cannot confirm the change, or None if they can."""
+    if row["by"] == current().volunteer_id:
+        return SamePersonTwice().text(language())
+    return None if _is_open(row, context) else RuleInForce().text(language())

@@ -1,0 +1,126 @@
+"""The ``rules`` collection: the history of organisations' rule changes, never deleted.
+
+_id               id of the change
+organisation_id, path   the organisation and its path at that time
+from, to          local dates, "2026-05-04"; only retroactive rows have ``to``
+values            {key: value} of the changed rules; None restores inheritance
+by, at, reason    author, time and, for a retroactive row, the reason
+confirmed         {by, at} of the second approver; None until confirmed. Absent in retroactive
+                  rows, which a second person has already applied
+taken_back        {by, at} if withdrawn before taking effect
+"""
+
+from collections.abc import Mapping, Sequence
+from time import monotonic
+from typing import Any
+
+from pymongo import ASCENDING, DESCENDING, IndexModel, ReturnDocument
+from pymongo.client_session import ClientSession
+
+from services.hours.rules.domain.book import NO_END_DATE, Row, RuleBook
+from services.hours.rules.domain.values import Rules
+from shared.storage.mongo import Db, Document
+
+COLLECTION = "rules"
+INDEXES = [
+    IndexModel(
+        [("organisation_id", ASCENDING), ("from", DESCENDING), ("_id", DESCENDING)],
+        name="organisation",
+    )
+]
+CACHE_SECONDS = 5.0
+_EFFECTIVE_QUERY: Document = {
+    "taken_back": None,
+    "$or": [{"confirmed": {"$exists": False}}, {"confirmed": {"$ne": None}}],
+}
+
+
+class RuleRows:
+    """Repository of rule changes, with a cached rule book."""
+
+    def __init__(self, database: Db, defaults: Rules) -> None:
+        self._rows = database[COLLECTION]
+        self._defaults = defaults
+        self._book = RuleBook((), defaults)
+        self._read_at = float("-inf")
+
+    def book(self, *, fresh: bool = False) -> RuleBook:
+        """Return the rule book, cached for five seconds to save a round trip per batch.
+
+        Caching is safe because a change takes effect the next day at the earliest.
+        """
+        if fresh or monotonic() - self._read_at > CACHE_SECONDS:
+            read_at = monotonic()
+            rows = [to_rule_row(document) for document in self._rows.find(_EFFECTIVE_QUERY)]
+            if rows != list(self._book.rows):
+                self._book = RuleBook(rows, self._defaults)
+            self._read_at = read_at
+        return self._book
+
+    def add(self, row: Document, session: ClientSession | None = None) -> Document:
+        """Insert the row unless its id exists, and return the stored row."""
+        stored = self._rows.find_one_and_update(
+            {"_id": row["_id"]},
+            {"$setOnInsert": row},
+            upsert=True,
+            return_document=ReturnDocument.AFTER,
+            session=session,
+        )
+        self._read_at = float("-inf")
+        return stored or row
+
+    def find(self, row_id: str) -> Document | None:
+        return self._rows.find_one({"_id": row_id})
+
+    def withdraw(self, row_id: str, withdrawal: Document) -> Document:
+        """Record a withdrawal ({by, at}) unless there already is one, and return the row."""
+        self._rows.update_one(
+            {"_id": row_id, "taken_back": None}, {"$set": {"taken_back": withdrawal}}
+        )
+        self._read_at = float("-inf")
+        return self._rows.find_one({"_id": row_id}) or {}
+
+    def confirm(self, row_id: str, confirmation: Document) -> Document:
+        """Record a confirmation ({by, at}) if the row is still pending, and return the row."""
+        pending = {"_id": row_id, "confirmed": None, "taken_back": None}
+        self._rows.update_one(pending, {"$set": {"confirmed": confirmation}})
+        self._read_at = float("-inf")
+        return self._rows.find_one({"_id": row_id}) or {}
+
+    def unconfirmed(self, paths: Sequence[str], today: str, limit: int) -> list[Document]:
+        """List unconfirmed changes under ``paths`` that start after ``today``, earliest first."""
+        # "0" sorts right after "/", so the range is a prefix match on the path.
+        within = [{"path": {"$gte": path, "$lt": path[:-1] + "0"}} for path in paths]
+        if not within:
+            return []
+        pending: Document = {"confirmed": {"$type": "null"}, "taken_back": None}
+        query = {**pending, "from": {"$gt": today}, "$or": within}
+        order = [("from", ASCENDING), ("_id", ASCENDING)]
+        return list(self._rows.find(query, limit=limit).sort(order))
+
+    def history(
+        self, organisation_id: str, after: Sequence[str] | None, limit: int
+    ) -> list[Document]:
+        """List an organisation's changes, latest start first, after a (date, id) cursor."""
+        query: Document = {"organisation_id": organisation_id}
+        if after:
+            day, row_id = after
+            query["$or"] = [{"from": {"$lt": day}}, {"from": day, "_id": {"$lt": row_id}}]
+        order = [("from", DESCENDING), ("_id", DESCENDING)]
+        return list(self._rows.find(query, limit=limit).sort(order))
+
+
+def to_rule_row(document: Mapping[str, Any]) -> Row:
+    """Convert a document to a rule book row, turning lists into tuples."""
+    values: Document = {
+        key: tuple(value) if isinstance(value, list) else value
+        for key, value in document["values"].items()
+    }
+    return Row(
+        document["_id"],
+        document["organisation_id"],
+        document["from"],
+        values,
+        document["at"],
+        document.get("to") or NO_END_DATE,
+    )

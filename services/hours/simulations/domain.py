@@ -1,0 +1,174 @@
+"""Validate a simulation, and recalculate the claims of active credits under its rules."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import date, timedelta, tzinfo
+from typing import Any, NamedTuple
+
+from services.hours.ledger.domain.allocation import Claims
+from services.hours.ledger.domain.claims import ZERO_COUNT, Claim, rules_for_record
+from services.hours.ledger.domain.journal_types import Window
+from services.hours.ledger.domain.times import from_epoch_minute, to_epoch_minute, to_local_time
+from services.hours.rules.domain.book import Source
+from services.hours.rules.domain.validation import validate_rules
+from shared.refusal import Conflict, Forbidden, Invalid, NotFound
+
+MAX_DAYS = 3_653
+EARLIEST_DATE = date(2000, 1, 3)
+
+
+class RuleNotForThePast(Invalid):
+    """Raised when simulating a rule that does not affect credited minutes."""
+
+    zh = "规则“{key}”不影响已计时长，只能为以后的日期设置。"
+    en = "{key} does not affect credited hours. You can only set it for future dates."
+
+
+class TrialPeriodInvalid(Invalid):
+    """Raised when a period lies in the future, ends before it begins, or is too long."""
+
+    zh = "试算期间无效：应在 {first} 至 {today} 之间，结束不早于开始，最长 10 年。"
+    en = (
+        "The period must be between {first} and {today}, must not end before it starts and "
+        "must be no longer than 10 years."
+    )
+
+
+class NoSuchTrial(NotFound):
+    """Raised when there is no trial of that id."""
+
+    zh = "未找到该试算。"
+    en = "Simulation not found."
+
+
+class TrialNotCounted(Conflict):
+    """Raised when applying a simulation that has not finished."""
+
+    zh = "试算尚未完成，请稍后再应用。"
+    en = "This simulation is still running. Apply it when it has finished."
+
+
+class TrialTooOld(Conflict):
+    """Raised when applying a simulation whose result has expired."""
+
+    zh = "这次试算已超过 {days} 天，请重新试算后再应用。"
+    en = "This simulation is more than {days} days old. Run it again before you apply it."
+
+
+class ApproverWouldGain(Forbidden):
+    """Raised when the rules being applied would increase the caller's own hours."""
+
+    problem_type = "gains-by-it"
+    zh = "应用后您本人的时长会增加，请由另一位管理员应用。"
+    en = "This change would increase your own hours. Ask another coordinator to apply it."
+
+
+COUNTING_RULES = frozenset(
+    (
+        "grace_before",
+        "grace_after",
+        "step",
+        "rounding",
+        "minimum_share",
+        "break_after",
+        "break_minutes",
+        "travel_minutes",
+        "day_limit",
+    )
+)
+"""The rules that affect credited minutes; only these can be simulated."""
+
+
+def validate_trial(
+    values: Mapping[str, Any], first: date, last: date, today: date
+) -> dict[str, Any]:
+    """Validate the values and the local date range, and return the values to store.
+
+    Raises RulesEmpty, RuleUnknown, RuleInvalid, RuleNotForThePast (the rule does not affect
+    credited minutes), TrialPeriodInvalid.
+    """
+    validated = validate_rules(values)
+    for key in validated:
+        if key not in COUNTING_RULES:
+            raise RuleNotForThePast(field=f"values.{key}", key=key)
+    if not EARLIEST_DATE <= first <= last <= today or last - first > timedelta(days=MAX_DAYS):
+        raise TrialPeriodInvalid(field="to", first=EARLIEST_DATE, today=today)
+    return validated
+
+
+class Scope(NamedTuple):
+    """The shifts of an organisation and its descendants in an inclusive range of local dates."""
+
+    organisation_id: str
+    first: date
+    last: date
+
+    def contains(self, claim: Claim, zone: tzinfo) -> bool:
+        """Return whether the claim's shift is in this scope."""
+        record = claim.record
+        if self.organisation_id not in record["organisation_path"].split("/"):
+            return False
+        return (
+            self.first
+            <= to_local_time(to_epoch_minute(record["shift_start"]), zone)[0]
+            <= self.last
+        )
+
+
+class RecountPlan(NamedTuple):
+    """The claims that changed (``changes``) and the attendances to recount (``recount_ids``)."""
+
+    changes: Mapping[str, Claim | None]
+    recount_ids: frozenset[str]
+    complete: bool
+    """False if more claims remain for a later batch."""
+
+
+def plan_recount(
+    source: Source, claims: Claims, scope: Scope, zone: tzinfo, limit: int
+) -> RecountPlan:
+    """Plan the recount of one volunteer's claims, earliest first, up to ``limit`` changes."""
+    inside = [claim for claim in claims.values() if scope.contains(claim, zone)]
+    inside.sort(key=lambda claim: (claim.check_in, claim.attendance_id))
+    changes: dict[str, Claim | None] = {}
+    for index, claim in enumerate(inside):
+        new = rebuild_claim(claim, source, zone)
+        if _differs(claim, new):
+            if len(changes) == limit:
+                return RecountPlan(changes, _attendance_ids(inside[:index]), complete=False)
+            changes[claim.attendance_id] = new
+    return RecountPlan(changes, _attendance_ids(inside), complete=True)
+
+
+def rebuild_claim(claim: Claim, source: Source, zone: tzinfo) -> Claim:
+    """Rebuild an active credit's claim under the rules of ``source``."""
+    record = claim.record
+    begins, ends = to_epoch_minute(record["shift_start"]), to_epoch_minute(record["shift_end"])
+    rules = rules_for_record(record, begins, source, zone)
+    check_out = to_epoch_minute(record["check_out_at"])
+    start, end = rules.window(claim.check_in, check_out, begins, ends)
+    if claim.void:
+        end = start
+    needed = rules.required_minutes(begins, ends) if rules.minimum_share and not claim.void else 0
+    rules_snapshot = rules.to_snapshot(end - start, needed)
+    window: Window = {"start": from_epoch_minute(start), "end": from_epoch_minute(end)}
+    return replace(
+        claim,
+        start=start,
+        end=end,
+        needed=rules_snapshot["needed"],
+        terms=rules.terms,
+        record={**record, "window": window, "rules": rules_snapshot},
+        entry=-1,
+        count=ZERO_COUNT,
+    )
+
+
+def _differs(old: Claim, new: Claim) -> bool:
+    """Return whether the window or rules differ, ignoring the rules' version label."""
+    old_rules, new_rules = ({**claim.record["rules"], "version": ""} for claim in (old, new))
+    return (old.start, old.end) != (new.start, new.end) or old_rules != new_rules
+
+
+def _attendance_ids(claims: list[Claim]) -> frozenset[str]:
+    return frozenset(claim.attendance_id for claim in claims)

@@ -1,0 +1,186 @@
+"""Pages that show a volunteer's balance, monthly chart and statement.
+
+"My hours" (/hours) also shows each entry's history. Coordinators see the statement at
+/hours/people/<volunteer>, and a summary fragment on the profile page.
+"""
+
+from typing import Any
+
+from flask import Response, request
+
+from services.hours.access.views import authorise_read
+from services.hours.certificates.views.listing import list_own_certificates
+from services.hours.context import Context
+from services.hours.ledger.views.balance import Month, get_balance, monthly_hours
+from services.hours.page_helpers.pages.display import (
+    PAGE_SIZE,
+    Bar,
+    cursor,
+    format_month,
+    method_label,
+    next_page_url,
+    trim_leading_zeros,
+)
+from services.hours.recognition.cases import RECORDS
+from services.hours.recognition.cases.records import list_records
+from services.hours.statements.views import get_attendance_history, imported_page, read_statement
+from services.hours.time_credits.views import read_wallet
+from shared.pages import Pages, fragment, show, t
+from shared.pages.words import minutes
+from shared.web import allow, current
+from shared.web.problems import language
+
+_CHART_MONTHS = 12
+
+_SUMMARY_MONTHS, _PREVIEW_ROWS = 12, 5
+
+
+def volunteer_pages(context: Context) -> Pages:
+    """Build /hours, /hours/<journal> and the balance fragment embedded in other pages."""
+    routes = Pages("pass_book", __name__, url_prefix="/hours")
+
+    @routes.get("")
+    @allow("volunteer")
+    def show_statement() -> Response:
+        """Show the caller's statement, with a summary on the first page only."""
+        volunteer_id = current().volunteer_id
+        lines = read_statement(
+            volunteer_id, cursor(), PAGE_SIZE, context=context, language=language()
+        )
+        summary = {} if cursor() else _statement_summary(volunteer_id, context)
+        return show(
+            "statements/statement.html",
+            title=t("我的时长", "My hours"),
+            lines=lines["items"],
+            imported=imported_page(lines.get("imported", ()), request.args.get("imported", 1, int)),
+            next_href=next_page_url("/hours", lines["next_cursor"]),
+            first_href="/hours" if cursor() else "",
+            way=method_label,
+            **summary,
+        )
+
+    @routes.get("/parts/me")
+    @allow("volunteer")
+    def balance_fragment() -> Response:
+        """Render the caller's balance as a fragment."""
+        balance = get_balance(current().volunteer_id, context.today, store=context.store)
+        return fragment("statements/me_part.html", balance=balance)
+
+    @routes.get("/<string:journal_id>")
+    @allow("volunteer")
+    def show_entry(journal_id: str) -> Response:
+        """Show an entry's credits, reversals and evidence."""
+        chain = get_attendance_history(journal_id, current(), context=context, language=language())
+        is_own = chain["volunteer_id"] == current().volunteer_id
+        statement_url = f"/hours/people/{chain['volunteer_id']}"
+        return show(
+            "statements/entry.html",
+            title=chain["steps"][-1]["activity_title"],
+            back=("/hours" if is_own else statement_url, t("时长明细", "Statement")),
+            mine=is_own,
+            way=method_label,
+            **chain,
+        )
+
+    return routes
+
+
+def _statement_summary(volunteer_id: str, context: Context) -> dict[str, Any]:
+    """Return the summary shown above the statement: balances, honours and monthly chart."""
+    today = context.today
+    this_month = Month.from_datetime(context.clock().astimezone(context.zone))
+    last = min(Month.read(request.args.get("until", "")) or this_month, this_month)
+    months = monthly_hours(volunteer_id, last, _CHART_MONTHS, context=context)
+    balance = get_balance(volunteer_id, today, store=context.store)
+    next_star = balance["next_star"]
+    return {
+        "balance": balance,
+        "goal": balance["minutes"] + next_star["minutes"] if next_star else None,
+        "wallet": read_wallet(volunteer_id, today, store=context.store),
+        "honours": context.store.honours.valid(volunteer_id),
+        "bars": trim_leading_zeros([_month_bar(month) for month in months]),
+        "span": tuple(format_month(str(months[index]["month"])) for index in (0, -1)),
+        "earlier": f"/hours?until={last.plus(-_CHART_MONTHS)}#months",
+        "later": f"/hours?until={last.plus(_CHART_MONTHS)}#months" if last < this_month else "",
+    }
+
+
+def _month_bar(month: dict[str, Any]) -> tuple[str, int, str]:
+    text = minutes(month["minutes"])
+    if month["back_minutes"]:
+        back_entered = minutes(month["back_minutes"])
+        text += t(f"（其中补录 {back_entered}）", f" (back-entries: {back_entered})")
+    if month["imported_minutes"]:
+        imported = minutes(month["imported_minutes"])
+        text += t(f"（其中导入 {imported}）", f" (imported: {imported})")
+    return format_month(str(month["month"])), month["minutes"], text
+
+
+def coordinator_pages(context: Context) -> Pages:
+    """Build the statement page and the summary fragment."""
+    routes = Pages("account", __name__, url_prefix="/hours")
+
+    @routes.get("/people/<string:volunteer_id>")
+    @allow("coordinator")
+    def show_statement(volunteer_id: str) -> Response:
+        """Show the volunteer's paginated statement."""
+        authorise_read(volunteer_id, current(), context=context)
+        name = (context.store.copies.person(volunteer_id) or {}).get("name", "")
+        path = f"/hours/people/{volunteer_id}"
+        statement = read_statement(
+            volunteer_id, cursor(), PAGE_SIZE, context=context, language=language()
+        )
+        return show(
+            "statements/account.html",
+            title=t(f"时长明细：{name}", f"Statement: {name}"),
+            back=(f"/office/people/{volunteer_id}", t("志愿者资料", "Volunteer profile")),
+            of_another=volunteer_id != current().volunteer_id,
+            lines=statement["items"],
+            imported=imported_page(
+                statement.get("imported", ()), request.args.get("imported", 1, int)
+            ),
+            next_href=next_page_url(path, statement["next_cursor"]),
+            first_href=path if cursor() else "",
+        )
+
+    @routes.get("/parts/people/<string:volunteer_id>")
+    @allow("coordinator")
+    def summary_fragment(volunteer_id: str) -> Response:
+        """Render the volunteer's balances, honours and latest entries."""
+        authorise_read(volunteer_id, current(), context=context)
+        return fragment("statements/person_part.html", **_account_summary(volunteer_id, context))
+
+    return routes
+
+
+def _account_summary(volunteer_id: str, context: Context) -> dict[str, Any]:
+    now, by = context.clock().astimezone(context.zone), current()
+    months = monthly_hours(volunteer_id, Month.from_datetime(now), _SUMMARY_MONTHS, context=context)
+    statement = read_statement(
+        volunteer_id, None, _PREVIEW_ROWS, context=context, language=language()
+    )
+    corrections = context.store.corrections.list_for_volunteer(volunteer_id, None, _PREVIEW_ROWS)
+    return {
+        "volunteer_id": volunteer_id,
+        "of_another": volunteer_id != by.volunteer_id,
+        "balance": get_balance(volunteer_id, now.date(), store=context.store),
+        "waiting_minutes": context.store.unidentified.minutes(volunteer_id),
+        "wallet": read_wallet(volunteer_id, now.date(), store=context.store),
+        "bars": trim_leading_zeros([_summary_bar(month) for month in months]),
+        "lines": statement["items"],
+        "corrections": corrections,
+        "certificates": list_own_certificates(volunteer_id, None, _PREVIEW_ROWS, context=context)[
+            "items"
+        ],
+        **{
+            name: list_records(
+                RECORDS[name], volunteer_id, None, _PREVIEW_ROWS, by=by, context=context
+            )["items"]
+            for name in ("honours", "trainings")
+        },
+    }
+
+
+def _summary_bar(month: dict[str, Any]) -> Bar:
+    total_minutes = month["minutes"]
+    return format_month(str(month["month"])), total_minutes, minutes(total_minutes)

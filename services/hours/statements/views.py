@@ -1,0 +1,149 @@
+"""Build a volunteer's statement, and the history of one attendance.
+
+A statement has one explained entry per journal, and lists imported hours apart. A history shows the
+attendance's credits, reversals, objections and corrections.
+"""
+
+from collections import Counter
+from collections.abc import Sequence
+from datetime import datetime
+from typing import NamedTuple, NotRequired, TypedDict
+
+from services.hours.access.views import authorise_read
+from services.hours.certificates.domain.lines import ImportedLine, build_imported_line
+from services.hours.context import Context
+from services.hours.ledger.domain.blocks import BLOCK
+from services.hours.ledger.domain.journals import entry_number
+from services.hours.ledger.domain.refusals import NoSuchJournal
+from services.hours.ledger.views.entries import StatementEntry, serialise_entry
+from services.hours.notices.views import get_notice_states
+from services.hours.store import Store
+from shared import paging
+from shared.auth import Identity
+from shared.storage.mongo import Document
+
+_YEARS = range(1990, 2200)
+
+_PAGE_SIZE = 20
+
+
+class ImportedEntry(ImportedLine):
+    kind: str
+    import_id: str
+    organisation_id: str
+    reason: str | None
+    at: datetime
+
+
+class StatementPage(paging.CursorPage[StatementEntry]):
+    imported: NotRequired[list[ImportedEntry]]
+
+
+def read_statement(
+    volunteer_id: str, cursor: str | None, limit: int, *, context: Context, language: str
+) -> StatementPage:
+    """Return a page of entries, latest check-in first, each credit right after its reversal.
+
+    The first page also lists any ``imported`` hours. Raises CursorInvalid.
+    """
+    rows = context.store.journals.statement(volunteer_id, _decode_cursor(cursor), limit + 1)
+    page = rows[:limit]
+    next_cursor = None
+    if len(rows) > limit:
+        next_cursor = paging.encode([page[-1]["check_in_at"], page[-1]["_id"]])
+    notice_states = get_notice_states(page, context=context)
+    lines = [
+        serialise_entry(row, context.zone, language, notice_states.get(row["_id"])) for row in page
+    ]
+    statement: StatementPage = {"items": lines, "next_cursor": next_cursor}
+    if not cursor and (imported := list_imported(volunteer_id, context.store)):
+        statement["imported"] = imported
+    return statement
+
+
+def _decode_cursor(cursor: str | None) -> tuple[datetime, str] | None:
+    if cursor is None:
+        return None
+    moment, key = paging.decode(cursor, 2)
+    if not isinstance(moment, datetime) or moment.tzinfo is None or moment.year not in _YEARS:
+        raise paging.CursorInvalid(field="cursor")
+    if not isinstance(key, str):
+        raise paging.CursorInvalid(field="cursor")
+    return moment, key
+
+
+class ImportedPage(NamedTuple):
+    """One page of entries, with the net minutes of all pages by source."""
+
+    entries: Sequence[ImportedEntry]
+    sources: dict[str, int]
+    number: int
+    has_more: bool
+
+
+def list_imported(volunteer_id: str, store: Store) -> list[ImportedEntry]:
+    """List the credits and reversals, latest date first."""
+    return [
+        {
+            **build_imported_line(journal),
+            "kind": journal["kind"],
+            "import_id": journal["import_id"],
+            "organisation_id": journal["organisation_id"],
+            "reason": journal.get("reason"),
+            "at": journal["at"],
+        }
+        for journal in store.imported.list_for_volunteer(volunteer_id)
+    ]
+
+
+def imported_page(entries: Sequence[ImportedEntry], number: int) -> ImportedPage:
+    """Return the page ``number``, counted from 1, or the nearest that exists."""
+    sources: Counter[str] = Counter()
+    for entry in entries:
+        sources[entry["source"]] += entry["minutes"]
+    number = max(1, min(number, -(-len(entries) // _PAGE_SIZE)))
+    end = number * _PAGE_SIZE
+    return ImportedPage(entries[end - _PAGE_SIZE : end], +sources, number, end < len(entries))
+
+
+class AttendanceHistory(TypedDict):
+    volunteer_id: str
+    steps: list[StatementEntry]  # oldest first
+    stands: StatementEntry | None  # the active credit
+    minutes_now: int  # the current total
+    organisation: str  # name of the recording organisation
+    objections: list[Document]  # callers must not reveal who raised them
+    corrections: Sequence[Document]
+
+
+def get_attendance_history(
+    journal_id: str, by: Identity, *, context: Context, language: str
+) -> AttendanceHistory:
+    """Return the history for the volunteer or one of their coordinators.
+
+    Raises NoSuchJournal, OutOfScope.
+    """
+    attendance, _, entry = journal_id.rpartition("-")
+    rows = context.store.journals.chains([attendance]) if attendance and entry.isdigit() else []
+    chain = sorted((row for row in rows if row["kind"] != BLOCK), key=entry_number)
+    if not any(row["_id"] == journal_id for row in chain):
+        raise NoSuchJournal
+    volunteer_id = next(row["volunteer_id"] for row in chain if row["_id"] == journal_id)
+    chain = [row for row in chain if row["volunteer_id"] == volunteer_id]  # a merge spans two
+    authorise_read(volunteer_id, by, context=context)
+    notice_states = get_notice_states(chain, context=context)
+    steps = [
+        serialise_entry(row, context.zone, language, notice_states.get(row["_id"])) for row in chain
+    ]
+    last = steps[-1]
+    objections = context.store.objections.objections_to([row["_id"] for row in chain])
+    organisation = context.store.copies.organisation(last["organisation_id"]) or {}
+    return {
+        "volunteer_id": volunteer_id,
+        "steps": steps,
+        "stands": last if last["kind"] == "credit" else None,
+        "minutes_now": sum(step["minutes"] for step in steps),
+        "organisation": organisation.get("name", ""),
+        "objections": objections,
+        "corrections": context.store.corrections.list_for_attendance(volunteer_id, attendance),
+    }

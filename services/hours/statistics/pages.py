@@ -1,0 +1,64 @@
+"""The public statistics page, /public, and its fragment for the home page."""
+
+from collections.abc import Mapping
+from datetime import timedelta
+from typing import Any
+
+from flask import Response
+
+from services.hours.context import Context
+from services.hours.page_helpers.pages.cache import TtlCache
+from services.hours.page_helpers.pages.display import format_month, trim_leading_zeros
+from services.hours.statistics.views import public_figures
+from shared.english import agree
+from shared.pages import Pages, fragment, show, t
+from shared.pages.words import minutes
+from shared.web import allow
+
+_CACHE_TTL = timedelta(minutes=1)
+
+
+def pages(context: Context) -> Pages:
+    """Build the page and the fragment, which share statistics cached for one minute."""
+    routes, cache = Pages("public", __name__), TtlCache(context.clock, _CACHE_TTL)
+
+    def load_statistics() -> dict[str, Any]:
+        now = context.clock().astimezone(context.zone)
+        statistics: dict[str, Any] = cache.get_or_compute(
+            (now.year, now.month), lambda: public_figures(now, store=context.store)
+        ).value
+        return statistics
+
+    @routes.get("/public")
+    @allow("public")
+    def show_statistics() -> Response:
+        """Show hours for the last twelve months, and volunteers, teams and honours."""
+        statistics = load_statistics()
+        return show(
+            "statistics/public.html",
+            title=t("数据公开", "Public statistics"),
+            bars=trim_leading_zeros(
+                [
+                    (format_month(month["month"]), month["minutes"], _bar_label(month))
+                    for month in statistics["months"]
+                ]
+            ),
+            **statistics,
+        )
+
+    @routes.get("/hours/parts/public")
+    @allow("public")
+    def statistics_fragment() -> Response:
+        """Render the statistics fragment."""
+        statistics = load_statistics()
+        return fragment("statistics/public_part.html", **statistics)
+
+    return routes
+
+
+def _bar_label(month: Mapping[str, Any]) -> str:
+    attendances = t(
+        f"{month['attendances']:,} 人次",
+        agree(f"{month['attendances']:,} attendance[s]", month["attendances"]),
+    )
+    return f"{minutes(month['minutes'])} · {attendances}"

@@ -1,0 +1,127 @@
+"""Journal queries for evaluations, exports and annual statistics."""
+
+from collections.abc import Iterator, Sequence
+from datetime import datetime, timedelta
+
+from pymongo import ASCENDING, DESCENDING
+
+from services.hours.ledger.domain.claims import BACK_ENTRY
+from services.hours.ledger.domain.journal_types import Journal
+from services.hours.ledger.domain.times import to_epoch_minute, volume_of
+from services.hours.ledger.store.journals import COLLECTION, journal_collection
+from shared.storage.mongo import Db, Document
+
+_A_DAY = timedelta(days=1)
+_PROJECTION = dict.fromkeys(
+    (
+        "kind",
+        "reverses",
+        "volunteer_id",
+        "activity_id",
+        "activity_title",
+        "activity_kind",
+        "organisation_id",
+        "organisation_path",
+        "shift_id",
+        "day",
+        "role",
+        "check_in_at",
+        "check_out_at",
+        "checked_in_by",
+        "lines",
+        "window",
+        "void",
+    ),
+    1,
+)
+
+
+class ServiceQueries:
+    """Read-only queries on credited service. Each method is one round trip or a stream."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = journal_collection(database)
+        self._aggregate = database[COLLECTION].aggregate
+
+    def has_attended(self, volunteer_id: str, activity: Document) -> bool:
+        """Return whether the volunteer has an active credit for the activity."""
+        first, last = activity["start"] - _A_DAY, activity["end"] + _A_DAY
+        query = {
+            "volume": {"$in": volumes(first, last)},
+            "volunteer_id": volunteer_id,
+            "check_in_at": {"$gte": first, "$lt": last},
+        }
+        journals = list(self._rows.find(query, _PROJECTION, hint="volumes"))
+        reversed_ids = {
+            journal["reverses"] for journal in journals if journal["kind"] == "reversal"
+        }
+        at_activity = (journal for journal in journals if journal["activity_id"] == activity["_id"])
+        return any(
+            journal["kind"] == "credit"
+            and journal["_id"] not in reversed_ids
+            and not journal["void"]
+            for journal in at_activity
+        )
+
+    def journals_in_month(self, volume: int, organisation_ids: Sequence[str]) -> Iterator[Journal]:
+        """Yield the organisations' credits and reversals for one UTC month, sorted by volunteer."""
+        query = {"volume": volume, "organisation_id": {"$in": list(organisation_ids)}}
+        order = [("volume", DESCENDING), ("volunteer_id", ASCENDING), ("check_in_at", DESCENDING)]
+        yield from self._rows.find(query, _PROJECTION, hint="volumes", batch_size=5_000).sort(order)
+
+    def year_totals(self, year: int, organisation_ids: Sequence[str]) -> Iterator[Document]:
+        """Yield net totals: {_id: {volunteer, activity, kind}, minutes, back_minutes, credits}."""
+        key = {"volunteer": "$volunteer_id", "activity": "$activity_id", "kind": "$activity_kind"}
+        sums = {"_id": key, **_MINUTES, "credits": _ACTIVE_CREDITS}
+        pipeline = [_match_year(year, organisation_ids), {"$group": sums}]
+        yield from self._aggregate(pipeline, allowDiskUse=True)
+
+    def totals_by_kind(self, year: int, organisation_ids: Sequence[str]) -> list[Document]:
+        """Return the year's {_id: activity kind, minutes, attendances}.
+
+        An attendance is a volunteer, shift and day with an active, non-void credit.
+        """
+        names = ("activity_kind", "volunteer_id", "shift_id", "day")
+        per_attendance = {
+            "_id": {name: f"${name}" for name in names},
+            "minutes": _MINUTES["minutes"],
+            "standing": _ACTIVE_CREDITS,
+        }
+        kinds = {
+            "_id": "$_id.activity_kind",
+            "minutes": {"$sum": "$minutes"},
+            "attendances": {"$sum": {"$cond": [{"$gt": ["$standing", 0]}, 1, 0]}},
+        }
+        pipeline = [
+            _match_year(year, organisation_ids),
+            {"$group": per_attendance},
+            {"$group": kinds},
+        ]
+        return list(self._aggregate([*pipeline, {"$sort": {"_id": 1}}], allowDiskUse=True))
+
+
+_SIGN = {"$cond": [{"$eq": ["$kind", "credit"]}, 1, -1]}
+_ACTIVE_CREDITS = {"$sum": {"$cond": ["$void", 0, _SIGN]}}
+_FIRST = {"$first": "$lines.minutes"}
+_BACK = {"$cond": [{"$eq": ["$checked_in_by", BACK_ENTRY]}, _FIRST, 0]}
+_MINUTES: Document = {"minutes": {"$sum": _FIRST}, "back_minutes": {"$sum": _BACK}}
+
+
+def _match_year(year: int, organisation_ids: Sequence[str]) -> Document:
+    """Match the journals posted to a year's accounts; check-ins are at most a month outside it."""
+    return {
+        "$match": {
+            "volume": {"$gte": (year - 1) * 100 + 12, "$lte": (year + 1) * 100 + 1},
+            "organisation_id": {"$in": list(organisation_ids)},
+            "lines.account": {"$regex": f"^issued:.*:{year}-"},
+        }
+    }
+
+
+def volumes(first: datetime, last: datetime) -> list[int]:
+    """Return the ledger volumes (UTC months) that cover the time range."""
+    months, month = [], datetime(first.year, first.month, 1, tzinfo=first.tzinfo)
+    while month <= last:
+        months.append(volume_of(to_epoch_minute(month + _A_DAY)))
+        month = (month + timedelta(days=32)).replace(day=1)
+    return sorted({volume_of(to_epoch_minute(first)), *months, volume_of(to_epoch_minute(last))})

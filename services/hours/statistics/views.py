@@ -1,0 +1,257 @@
+"""Totals by month, organisation or kind of activity, annual statistics and public figures.
+
+The public figures name no individual, because that needs consent (order 685, article 20), which is
+not recorded.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from datetime import datetime, timedelta
+from typing import Any
+
+from services.hours.access.views import get_authorised_organisation
+from services.hours.context import Context
+from services.hours.ledger.domain.journals import imported_part
+from services.hours.ledger.domain.visits import VISIT_ACTIVITY_ID
+from services.hours.ledger.views.balance import Month
+from services.hours.statistics.domain import Period
+from services.hours.store import Store
+from shared.auth import Identity
+from shared.storage.mongo import Document
+
+READER = "organiser"
+_SUMS = ("minutes", "back_minutes", "attendances")
+
+_MONTHS, _MAX_HONOURS, _MAX_TEAMS, _YEAR = 12, 20, 50, timedelta(days=365)
+
+
+def totals_by_month(
+    organisation_id: str | None, period: Period, by: Identity, *, store: Store
+) -> dict[str, Any]:
+    """Return one row per month with hours, for a subtree or (None) the caller's whole scope.
+
+    Raises NoSuchOrganisation, OutOfScope.
+    """
+    roots, rows = _roots(organisation_id, by, store), []
+    for year, months in period.by_year().items():
+        ids = _ids(store.copies.within_year(roots, year))
+        rows += store.accounts.issued_totals(ids, months.first, months.last, "month")
+    return _with_total({"month": row["_id"], **_sums([row])} for row in rows)
+
+
+def totals_by_organisation(
+    organisation_id: str | None, period: Period, by: Identity, *, store: Store
+) -> dict[str, Any]:
+    """Return one row for the organisation itself and one for each child's subtree.
+
+    If none is given and the caller's scope has several subtrees, return one row for each. Raises
+    NoSuchOrganisation, OutOfScope.
+    """
+    roots = _roots(organisation_id, by, store)
+    lines: dict[str, list[Document]] = {}
+    by_path: dict[str, Document] = {}
+    for year, months in period.by_year().items():
+        organisations = store.copies.within_year(roots, year)
+        rows = store.accounts.issued_totals(
+            _ids(organisations), months.first, months.last, "organisation_id"
+        )
+        own = {row["_id"]: row for row in rows}
+        by_path |= {row["path"]: row for row in organisations}
+        current = {row["year_path"]: row["path"] for row in organisations}
+        year_roots = [by_path[root]["year_path"] if root in by_path else root for root in roots]
+        for organisation in organisations:
+            path = _row_path(organisation["year_path"], year_roots)
+            lines.setdefault(current.get(path, path), []).append(own.get(organisation["_id"], {}))
+    return _with_total(
+        {**_organisation_fields(path, by_path), **_sums(inside)} for path, inside in lines.items()
+    )
+
+
+def _row_path(path: str, roots: list[str]) -> str:
+    """Return the path of the row that an organisation counts towards."""
+    root = next((candidate for candidate in roots if path.startswith(candidate)), path)
+    if len(roots) > 1 or path == root:
+        return root
+    return root + path.removeprefix(root).split("/", 1)[0] + "/"
+
+
+def _organisation_fields(path: str, by_path: dict[str, Document]) -> dict[str, Any]:
+    """Return a row's organisation fields; the name is None until it has been replicated."""
+    organisation = by_path.get(path, {})
+    return {
+        "organisation_id": path.rstrip("/").rpartition("/")[2],
+        "name": organisation.get("name"),
+        "level": organisation.get("level"),
+        "path": path,
+    }
+
+
+def _roots(organisation_id: str | None, by: Identity, store: Store) -> list[str]:
+    """Return the root paths of the requested subtrees, without nested ones."""
+    if organisation_id is None:
+        scope = by.paths(READER)
+        return sorted(
+            {path for path in scope if not any(_is_descendant(path, other) for other in scope)}
+        )
+    organisation = store.copies.known_organisation(organisation_id)
+    by.must_reach(READER, organisation["path"])
+    return [organisation["path"]]
+
+
+def _is_descendant(path: str, other: str) -> bool:
+    return path != other and path.startswith(other)
+
+
+def _ids(organisations: Iterable[Document]) -> list[str]:
+    return [organisation["_id"] for organisation in organisations]
+
+
+def _sums(rows: Iterable[Document]) -> dict[str, int]:
+    all_rows = list(rows)
+    return {name: sum(row.get(name, 0) for row in all_rows) for name in _SUMS} | imported_part(
+        *all_rows
+    )
+
+
+def _with_total(lines: Iterable[dict[str, Any]]) -> dict[str, Any]:
+    """Return {items, total}, where the total is always the sum of the items."""
+    items = list(lines)
+    return {"items": items, "total": _sums(items)}
+
+
+def annual_totals(
+    organisation_id: str | None, year: int, *, by: Identity, store: Store
+) -> dict[str, Any]:
+    """Return {total, by_month, by_organisation} for a subtree, or the caller's whole scope.
+
+    Raises NoSuchOrganisation, OutOfScope.
+    """
+    period = Period(f"{year}-01", f"{year}-12")
+    months = totals_by_month(organisation_id, period, by, store=store)
+    units = totals_by_organisation(organisation_id, period, by, store=store)
+    return {
+        "total": months["total"],
+        "by_month": months["items"],
+        "by_organisation": units["items"],
+    }
+
+
+def totals_by_kind(paths: Sequence[str], year: int, *, store: Store) -> list[dict[str, Any]]:
+    """Return {kind, minutes, attendances} per activity kind under ``paths``.
+
+    Scans all of the year's journals, which can take seconds.
+    """
+    ids = [row["_id"] for row in store.copies.within_year(paths, year)]
+    rows = store.services.totals_by_kind(year, ids)
+    return [{"kind": row.pop("_id"), **row} for row in rows]
+
+
+def paths_in_scope(organisation_id: str | None, *, by: Identity, store: Store) -> list[str]:
+    """Return the organisation's path or, for None, all paths in the caller's scope.
+
+    Raises NoSuchOrganisation, OutOfScope.
+    """
+    if organisation_id is None:
+        return sorted(by.paths(READER))
+    organisation = store.copies.known_organisation(organisation_id)
+    by.must_reach(READER, organisation["path"])
+    return [organisation["path"]]
+
+
+def annual_statistics(
+    organisation_id: str, year: int, by: Identity, *, context: Context
+) -> dict[str, Any]:
+    """Return the year's statistics for an organisation and its descendants.
+
+    Minutes and attendances come from the monthly totals, by the month a shift began. The breakdown
+    by kind comes from the journals and has the same sum, less ``imported_minutes``, which have no
+    kind. Raises NoSuchOrganisation, OutOfScope.
+    """
+    organisation = get_authorised_organisation(organisation_id, READER, by, store=context.store)
+    period = Period(f"{year}-01", f"{year}-12")
+    totals = totals_by_month(organisation_id, period, by, store=context.store)
+    ids = [row["_id"] for row in context.store.copies.within_year([organisation["path"]], year)]
+    kinds, active, activities = _ledger_totals(ids, year, context.store)
+    members = context.store.memberships.count(ids, year, context.zone)
+    days = (f"{year}-01-01", f"{year}-12-31")
+    return {
+        "organisation_id": organisation_id,
+        "name": organisation["name"],
+        "year": year,
+        "registered": members.registered,
+        "new": members.new,
+        "active": active,
+        "activities": activities,
+        **totals["total"],
+        "trainings": context.store.trainings.training_summary(ids, *days),
+        "honours": context.store.honours.count(ids, *days),
+        "evaluations": context.store.evaluations.score_summary(ids, *days),
+        "by_month": totals["items"],
+        "by_kind": kinds,
+    }
+
+
+def _ledger_totals(
+    ids: list[str], year: int, store: Store
+) -> tuple[list[dict[str, Any]], int, int]:
+    """Return totals by activity kind and the numbers of attendees and activities with hours."""
+    people: defaultdict[str, int] = defaultdict(int)
+    activities: defaultdict[tuple[str, str], int] = defaultdict(int)
+    kinds: dict[str, dict[str, Any]] = {}
+    for row in store.services.year_totals(year, ids):
+        key = row["_id"]
+        people[key["volunteer"]] += row["credits"]
+        if key["activity"] != VISIT_ACTIVITY_ID:
+            activities[key["kind"], key["activity"]] += row["minutes"]
+        line = kinds.setdefault(
+            key["kind"], {"kind": key["kind"], "activities": 0, "minutes": 0, "back_minutes": 0}
+        )
+        line["minutes"] += row["minutes"]
+        line["back_minutes"] += row["back_minutes"]
+    credited_kinds = [kind for (kind, _), minutes in activities.items() if minutes > 0]
+    for kind in credited_kinds:
+        kinds[kind]["activities"] += 1
+    for credit in store.imported.active_in_years(ids, year, year):
+        people[credit["volunteer_id"]] += 1
+    active = sum(count > 0 for count in people.values())
+    return [kinds[kind] for kind in sorted(kinds)], active, len(credited_kinds)
+
+
+def public_figures(now: datetime, *, store: Store) -> dict[str, Any]:
+    """Return the public statistics at the local time ``now``.
+
+    ``months`` has the totals of the last twelve months. ``minutes_served``, ``back_minutes`` (the
+    back-entered part) and ``attendances`` are for the current month. ``first_teams`` is sorted by
+    name, and ``honours`` ([{title, unit, people}]) covers the last year.
+    """
+    this_month = Month.from_datetime(now)
+    period = [this_month.plus(step) for step in range(1 - _MONTHS, 1)]
+    organisations = store.copies.within(["/"])
+    ids = [organisation["_id"] for organisation in organisations]
+    rows = store.accounts.issued_totals(ids, str(period[0]), str(period[-1]), "month")
+    totals = {row["_id"]: row for row in rows}
+    months = [{"month": str(month), **_public_sums(totals.get(str(month), {}))} for month in period]
+    current = _public_sums(totals.get(str(this_month), {}))
+    days = ((now - _YEAR).date().isoformat(), now.date().isoformat())
+    names = {organisation["_id"]: organisation["name"] for organisation in organisations}
+    honours = store.figures.honours(ids, *days, _MAX_HONOURS)
+    return {
+        "month": this_month,
+        "months": months,
+        "minutes_served": current["minutes"],
+        "back_minutes": current["back_minutes"],
+        **imported_part(totals.get(str(this_month), {})),
+        "attendances": current["attendances"],
+        "volunteers": store.figures.count_volunteers(),
+        "teams": store.figures.count_teams(),
+        "first_teams": [
+            {"name": team["name"], "organisation": names.get(team["organisation_id"], "")}
+            for team in store.figures.first_teams(_MAX_TEAMS)
+        ],
+        "organisations": sum(organisation["status"] == "active" for organisation in organisations),
+        "honours": [{**row["_id"], "people": row["people"]} for row in honours],
+    }
+
+
+def _public_sums(row: dict[str, Any]) -> dict[str, int]:
+    return {name: row.get(name, 0) for name in ("minutes", "back_minutes", "attendances")}

@@ -1,1 +1,0 @@
-"""Storage for back-entries, correction requests and their proof files."""

@@ -1,1 +1,0 @@
-"""Storage for anomalies (findings) and the data that the detectors read."""

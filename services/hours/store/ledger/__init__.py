@@ -1,1 +1,0 @@
-"""Storage for hash chains, daily seals, wallets and time-credit journals."""

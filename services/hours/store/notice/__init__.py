@@ -1,1 +1,0 @@
-"""Storage for public notices, deadline reminders and the working-day calendar."""

@@ -1,1 +1,0 @@
-"""Storage for rewards, honours, training records and evaluations."""

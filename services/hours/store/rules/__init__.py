@@ -1,1 +1,0 @@
-"""Storage for hour rules, rule simulations and extra-hours approvals."""

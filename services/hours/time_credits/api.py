@@ -1,0 +1,265 @@
+"""API routes and schemas for wallets, their statements and freezes, donations and transfers.
+
+Amounts are whole minutes. Donations and transfers are irreversible.
+"""
+
+from typing import Any
+
+from flask_smorest import Blueprint
+from marshmallow import Schema, fields
+
+from services.hours.access.views import authorise_read
+from services.hours.context import Context
+from services.hours.time_credits.cases import FREEZES, unfreeze_wallet
+from services.hours.time_credits.domain.journals import (
+    TimeCreditJournal,
+    team_wallet,
+    volunteer_wallet,
+)
+from services.hours.time_credits.operations import donate_for_team, donate_minutes, transfer_minutes
+from services.hours.time_credits.views import (
+    must_reach_team,
+    organisation_wallets,
+    read_team_wallet,
+    read_wallet,
+    serialise_wallet_entries,
+    wallet_statement,
+)
+from shared.cases import CaseRepository
+from shared.cases.schemas import transition_schema
+from shared.numbers import MINUTES
+from shared.web import allow, current
+from shared.web.problems import language
+from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, WholeNumber
+
+_MAX_MINUTES = 100_000 * 60
+
+
+class StatementArgs(CursorArgs):
+    """Pagination of a wallet statement."""
+
+
+class Gift(Input):
+    """An irreversible gift of at least one minute."""
+
+    minutes = WholeNumber(unit=MINUTES, required=True, min=1, max=_MAX_MINUTES)
+    reason = Prose(load_default=None, allow_none=True, max=200)
+
+
+class DonationBody(Gift):
+    """A donation to one of the donor's teams or, without ``team_id``, their organisation's pool."""
+
+    team_id = Id(load_default=None, allow_none=True)
+
+
+class TransferBody(Gift):
+    """A transfer. ``number`` is the recipient's volunteer number."""
+
+    number = Text(required=True, max=30)
+
+
+class Sums(Schema):
+    """Wallet totals: minutes = earned + received - spent."""
+
+    minutes = fields.Integer()
+    earned = fields.Integer(metadata={"description": "From hours whose public notice has ended."})
+    received = fields.Integer()
+    spent = fields.Integer()
+    frozen = fields.String(
+        allow_none=True, metadata={"description": ("The reason, or null if not frozen.")}
+    )
+
+
+class TeamPurse(Sums):
+    """A team's wallet. Its balance can only be donated."""
+
+    team_id = fields.String()
+    name = fields.String()
+    leads = fields.Boolean()
+
+
+class Purse(Sums):
+    """A volunteer's wallet."""
+
+    volunteer_id = fields.String()
+    cap_minutes = fields.Integer(allow_none=True)
+    redeem_from = fields.Integer(
+        metadata={"description": ("Minutes of service required to redeem.")}
+    )
+    teams = fields.List(fields.Nested(TeamPurse()))
+
+
+class OrganisationPurses(Schema):
+    """The balances of an organisation's donation, reward and expiry wallets."""
+
+    organisation_id = fields.String()
+    pool = fields.Integer(metadata={"description": "Minutes donated to the organisation."})
+    shop = fields.Integer(metadata={"description": "Minutes spent on its rewards."})
+    expired = fields.Integer(metadata={"description": "Minutes that expired unused."})
+
+
+class CurrencyLine(Schema):
+    """A wallet transaction."""
+
+    journal_id = fields.String()
+    kind = fields.String()
+    minutes = fields.Integer(metadata={"description": "Negative for outgoing amounts."})
+    explanation = fields.String()
+    reason = fields.String(allow_none=True)
+    refers = fields.String(allow_none=True)
+    at = Instant()
+
+
+class CurrencyStatement(Schema):
+    """A page of wallet transactions."""
+
+    items = fields.List(fields.Nested(CurrencyLine()))
+    next_cursor = fields.String(allow_none=True)
+
+
+def wallets_blueprint(context: Context) -> Blueprint:
+    """Build the routes under /api/v1/currency."""
+    routes = Blueprint(
+        "currency", __name__, url_prefix="/api/v1/currency", description="Time credits"
+    )
+    _add_wallet_routes(routes, context)
+    _add_statement_routes(routes, context)
+    _add_gift_routes(routes, context)
+    return routes
+
+
+def _add_wallet_routes(routes: Blueprint, context: Context) -> None:
+    def wallet(volunteer_id: str) -> dict[str, Any]:
+        authorise_read(volunteer_id, current(), context=context)
+        return read_wallet(volunteer_id, context.today, store=context.store)
+
+    @routes.get("/me")
+    @allow("volunteer")
+    @routes.response(200, Purse())
+    def get_my_wallet() -> dict[str, Any]:
+        """Get your wallet and your teams' wallets."""
+        return wallet(current().volunteer_id)
+
+    @routes.get("/volunteers/<string:volunteer_id>")
+    @allow("volunteer")
+    @routes.response(200, Purse())
+    def get_wallet(volunteer_id: str) -> dict[str, Any]:
+        """Get a volunteer's wallet (the volunteer or their coordinators)."""
+        return wallet(volunteer_id)
+
+    @routes.get("/teams/<string:team_id>")
+    @allow("volunteer")
+    @routes.response(200, TeamPurse())
+    def get_team_wallet(team_id: str) -> dict[str, Any]:
+        """Get a team's wallet (its members or coordinators)."""
+        return read_team_wallet(team_id, current(), store=context.store)
+
+    @routes.get("/organisations/<string:organisation_id>")
+    @allow("organiser")
+    @routes.response(200, OrganisationPurses())
+    def get_organisation_wallets(organisation_id: str) -> dict[str, Any]:
+        """Get an organisation's donated, redeemed and expired time credits."""
+        return organisation_wallets(organisation_id, current(), store=context.store)
+
+
+def _add_statement_routes(routes: Blueprint, context: Context) -> None:
+    def statement(wallet: str, args: dict[str, Any]) -> dict[str, Any]:
+        page = (args["cursor"], args["limit"])
+        return wallet_statement(wallet, *page, context=context, language=language())
+
+    @routes.get("/me/statement")
+    @allow("volunteer")
+    @routes.arguments(StatementArgs(), location="query")
+    @routes.response(200, CurrencyStatement())
+    def get_my_statement(args: dict[str, Any]) -> dict[str, Any]:
+        """List your time credit transactions, newest first."""
+        return statement(volunteer_wallet(current().volunteer_id), args)
+
+    @routes.get("/volunteers/<string:volunteer_id>/statement")
+    @allow("volunteer")
+    @routes.arguments(StatementArgs(), location="query")
+    @routes.response(200, CurrencyStatement())
+    def get_statement(args: dict[str, Any], volunteer_id: str) -> dict[str, Any]:
+        """List a volunteer's transactions (the volunteer or their coordinators)."""
+        authorise_read(volunteer_id, current(), context=context)
+        return statement(volunteer_wallet(volunteer_id), args)
+
+    @routes.get("/teams/<string:team_id>/statement")
+    @allow("volunteer")
+    @routes.arguments(StatementArgs(), location="query")
+    @routes.response(200, CurrencyStatement())
+    def get_team_statement(args: dict[str, Any], team_id: str) -> dict[str, Any]:
+        """List the donations a team has received and made."""
+        must_reach_team(team_id, current(), store=context.store)
+        return statement(team_wallet(team_id), args)
+
+
+def _add_gift_routes(routes: Blueprint, context: Context) -> None:
+    def line(journal: TimeCreditJournal, wallet: str) -> dict[str, Any]:
+        return serialise_wallet_entries([journal], wallet, context=context, language=language())[0]
+
+    @routes.post("/donations")
+    @allow("volunteer")
+    @routes.arguments(DonationBody())
+    @routes.response(201, CurrencyLine())
+    def post_donation(body: dict[str, Any]) -> dict[str, Any]:
+        """Donate to your organisation's pool or your team. Cannot be undone."""
+        journal = donate_minutes(**body, by=current(), context=context)
+        return line(journal, volunteer_wallet(current().volunteer_id))
+
+    @routes.post("/teams/<string:team_id>/donations")
+    @allow("volunteer")
+    @routes.arguments(Gift())
+    @routes.response(201, CurrencyLine())
+    def post_team_donation(body: dict[str, Any], team_id: str) -> dict[str, Any]:
+        """Donate team credits to the organisation's pool. Cannot be undone."""
+        journal = donate_for_team(team_id, **body, by=current(), context=context)
+        return line(journal, team_wallet(team_id))
+
+    @routes.post("/transfers")
+    @allow("volunteer")
+    @routes.arguments(TransferBody())
+    @routes.response(201, CurrencyLine())
+    def post_transfer(body: dict[str, Any]) -> dict[str, Any]:
+        """Transfer time credits by volunteer number. Cannot be undone."""
+        journal = transfer_minutes(**body, by=current(), context=context)
+        return line(journal, volunteer_wallet(current().volunteer_id))
+
+
+class Freeze(Schema):
+    """A block on spending from a volunteer's wallet."""
+
+    freeze_id = fields.String(attribute="_id")
+    volunteer_id = fields.String()
+    reason = fields.String()
+    at = Instant()
+    lifted_at = Instant(attribute="lifted.at", allow_none=True, dump_default=None)
+    lifted_reason = fields.String(attribute="lifted.reason", allow_none=True, dump_default=None)
+
+
+def freezes_blueprint(context: Context) -> Blueprint:
+    """Build the routes POST …/volunteers/{id}/freeze and …/unfreeze."""
+    routes = Blueprint("freezes", __name__, url_prefix="/api/v1/hours/volunteers")
+    reason_schema = transition_schema(FREEZES, FREEZES.transitions)
+
+    @routes.post("/<string:volunteer_id>/freeze")
+    @allow("coordinator")
+    @routes.arguments(reason_schema)
+    @routes.response(200, Freeze())
+    def post_freeze(body: dict[str, Any], volunteer_id: str) -> dict[str, Any]:
+        """Freeze a volunteer's wallet.
+
+        Spending is blocked until another coordinator unfreezes it. Earning continues.
+        """
+        values = {**body, "volunteer_id": volunteer_id}
+        return CaseRepository(FREEZES, context).create(values, by=current())
+
+    @routes.post("/<string:volunteer_id>/unfreeze")
+    @allow("coordinator")
+    @routes.arguments(reason_schema)
+    @routes.response(200, Freeze())
+    def post_unfreeze(body: dict[str, Any], volunteer_id: str) -> dict[str, Any]:
+        """Unfreeze a wallet frozen by another coordinator."""
+        return unfreeze_wallet(volunteer_id, body["reason"], by=current(), context=context)
+
+    return routes

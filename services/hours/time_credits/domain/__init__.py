@@ -1,0 +1,1 @@
+"""Time-credit journals, their effect on wallets, and their descriptions."""

@@ -1,0 +1,100 @@
+"""Describe a time-credit journal for the wallet's owner."""
+
+from collections.abc import Mapping
+
+from services.hours.time_credits.domain.journals import TimeCreditJournal
+from shared.stored_texts import localise
+
+_TEXTS = {
+    ("earn", True): {
+        "zh": "{day} “{title}”公示期满，获得 {minutes}",
+        "en": "{minutes} earned for “{title}” on {day}, after public notice",
+    },
+    ("earn_reversal", False): {
+        "zh": "{day} “{title}”的时长已冲销，扣回 {minutes}",
+        "en": "{minutes} deducted: the hours for “{title}” on {day} were reversed",
+    },
+    ("cap", False): {
+        "zh": "{day} “{title}”所得超过上限，{minutes}捐入“{other}”公益池",
+        "en": (
+            "{minutes} from “{title}” on {day} exceeded the wallet limit and went to the "
+            "donation pool of {other}"
+        ),
+    },
+    ("donate", False): {"zh": "捐赠 {minutes}给“{other}”", "en": "{minutes} donated to {other}"},
+    ("donate", True): {"zh": "“{other}”捐赠 {minutes}", "en": "{minutes} donated by {other}"},
+    ("transfer", False): {"zh": "转给“{other}”{minutes}", "en": "{minutes} transferred to {other}"},
+    ("transfer", True): {"zh": "“{other}”转入 {minutes}", "en": "{minutes} transferred by {other}"},
+    ("redeem", False): {"zh": "兑换支出 {minutes}", "en": "{minutes} spent on a reward"},
+    ("give_back", True): {
+        "zh": "兑换取消，退回 {minutes}",
+        "en": "{minutes} refunded for a cancelled reservation",
+    },
+    ("merge", True): {
+        "zh": "因资料合并或撤销合并转入 {minutes}",
+        "en": "{minutes} added because profiles were merged or separated",
+    },
+    ("merge", False): {
+        "zh": "因资料合并或撤销合并转出 {minutes}",
+        "en": "{minutes} deducted because profiles were merged or separated",
+    },
+    ("expire", False): {
+        "zh": "{month} 以前所得的 {minutes}已过期",
+        "en": "{minutes} received before {month} expired",
+    },
+}
+_IMPORT_TEXTS = {
+    ("earn", True): {
+        "zh": "导入“{source}”的历史时长，获得 {minutes}",
+        "en": "{minutes} earned for hours imported from “{source}”",
+    },
+    ("earn_reversal", False): {
+        "zh": "“{source}”的历史时长已冲销，扣回 {minutes}",
+        "en": "{minutes} deducted: the hours imported from “{source}” were reversed",
+    },
+    ("cap", False): {
+        "zh": "历史时长所得超过上限，{minutes}捐入“{other}”公益池",
+        "en": "{minutes} exceeded the wallet limit and went to the donation pool of {other}",
+    },
+}
+_FALLBACK_TEXTS = {
+    True: {"zh": "收入 {minutes}", "en": "{minutes} received"},
+    False: {"zh": "支出 {minutes}", "en": "{minutes} spent"},
+}
+
+
+def wallet_change(journal: TimeCreditJournal, wallet: str) -> int:
+    """Return the minutes a journal adds to a wallet; negative for a debit."""
+    return sum(line["minutes"] for line in journal["lines"] if line["purse"] == wallet)
+
+
+def counterparty_wallets(journal: TimeCreditJournal, wallet: str) -> list[str]:
+    """Return the ids of the journal's other wallets."""
+    return [line["purse"] for line in journal["lines"] if line["purse"] != wallet]
+
+
+def explain(
+    journal: TimeCreditJournal, wallet: str, details: Mapping[str, str], language: str
+) -> str:
+    """Describe the journal's effect on ``wallet``.
+
+    ``details`` may hold the service's ``title`` and ``day`` or an import's ``source``, and the
+    counterparty's name as ``other``.
+    """
+    minutes = wallet_change(journal, wallet)
+    known = _IMPORT_TEXTS if "source" in details else _TEXTS
+    texts = known.get((journal["kind"], minutes > 0)) or _FALLBACK_TEXTS[minutes > 0]
+    sentence = texts[language].format_map(
+        {"day": "—", "other": "—", "month": journal["refers"], **details}
+        | {"title": localise(details.get("title", "—"), language)}
+        | {"minutes": _format_minutes(abs(minutes), language)}
+    )
+    if journal["reason"]:
+        sentence += ("：" if language == "zh" else ": ") + localise(journal["reason"], language)
+    return sentence
+
+
+def _format_minutes(number: int, language: str) -> str:
+    if language == "zh":
+        return f"{number} 分钟"
+    return f"{number} minute{'' if number == 1 else 's'}"

@@ -1,0 +1,267 @@
+"""Transfers and mergers, which let one organisation certify hours recorded by another.
+
+A volunteer requests a transfer, which is the consent the 2012 practice requires, and the receiving
+organisation decides. After a merger or dissolution (a succession) the successor certifies
+(民发〔2015〕149号). Journals are unchanged and still name the recording organisation.
+"""
+
+from typing import Any
+
+from services.hours.transfers.domain import (
+    CannotHandOver,
+    HasSuccessor,
+    InACircle,
+    NoSuchTransfer,
+    OwnTransfer,
+    ReceiverClosed,
+    ToItself,
+    TransferAsked,
+    TransferDecided,
+    final_successor,
+)
+from shared.auth import Identity
+from shared.cases import (
+    SYSTEM,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    OrganisationFields,
+    Record,
+    RolePolicy,
+    Transition,
+)
+from shared.contracts.hours_mergers import SuccessorChanged
+from shared.contracts.hours_people import TransferDecided as TransferDecidedEvent
+from shared.contracts.volunteers import LEVELS
+from shared.storage.repeats import is_retry
+
+
+def _prepare_transfer(change: CaseChange) -> Record | None:
+    """Validate a new transfer request.
+
+    Raises ToItself (source and receiver are the same), NoSuchOrganisation, ReceiverClosed,
+    TransferAsked (one is already pending), NotActive.
+    """
+    copies, volunteer_id = change.context.store.copies, change.by.volunteer_id
+    from_id, to_id = change.record["from_id"], change.record["to_id"]
+    if (
+        from_id == to_id
+        and change.context.store.custody.custodian(volunteer_id, from_id) == from_id
+    ):
+        raise ToItself(field="to_organisation_id")
+    copies.known_organisation(from_id, field="from_organisation_id")
+    receiver = copies.known_organisation(to_id, field="to_organisation_id")
+    if receiver["status"] != "active":
+        raise ReceiverClosed
+    query = {"volunteer_id": volunteer_id, "from_id": from_id, "status": "asked"}
+    if existing := CaseRepository.joining(change, TRANSFERS).find_one(query, by=SYSTEM):
+        if is_retry(existing):
+            return existing
+        raise TransferAsked
+    copies.must_be_active(volunteer_id, change.session)
+    change.record |= {"volunteer_id": volunteer_id, "to_path": receiver["path"]}
+    return None
+
+
+def _accept_transfer(change: CaseChange) -> None:
+    """Accept a transfer and notify the volunteer. Raises NotActive."""
+    change.context.store.copies.must_be_active(change.record["volunteer_id"], change.session)
+    _publish_decision(change)
+
+
+def _publish_decision(change: CaseChange) -> None:
+    row = change.record
+    receiver = change.context.store.copies.organisation(row["to_id"]) or {"name": row["to_id"]}
+    change.publish(
+        TransferDecidedEvent,
+        volunteer_id=row["volunteer_id"],
+        organisation=receiver["name"],
+        verdict=row["status"],
+        reason=row["decision"]["reason"],
+    )
+
+
+_REASON = CaseField(
+    name="reason",
+    zh="说明",
+    en="reason",
+    least=2,
+    most=500,
+    hint=("本人会看到。", "The volunteer will see this."),
+)
+_DECISION_OPTIONS: dict[str, Any] = {
+    "route": "decide",
+    "stored_as": "decision",
+    "barred": {"volunteer_id": OwnTransfer},
+    "inputs": (_REASON,),
+}
+_ORGANISATION_FIELDS = (
+    CaseField(
+        name="from_organisation_id",
+        zh="原组织",
+        en="from",
+        kind="organisation",
+        stored_as="from_id",
+    ),
+    CaseField(
+        name="to_organisation_id", zh="转入组织", en="to", kind="organisation", stored_as="to_id"
+    ),
+)
+TRANSFERS: CaseType = CaseType(
+    "transfer",
+    ("转入申请", "Transfers"),
+    "custody",
+    fields=(
+        CaseField(name="volunteer_id", zh="志愿者", en="volunteer", kind="person", computed=True),
+        *_ORGANISATION_FIELDS,
+    ),
+    states={
+        "asked": ("待答复", "Pending"),
+        "accepted": ("已转入", "Transferred"),
+        "declined": ("不同意", "Declined"),
+        "withdrawn": ("已撤回", "Withdrawn"),
+    },
+    transitions=(
+        Transition(
+            "accept",
+            "同意转入",
+            "Accept transfer",
+            target="accepted",
+            on_apply=_accept_transfer,
+            **_DECISION_OPTIONS,
+        ),
+        Transition(
+            "decline",
+            "不同意",
+            "Decline",
+            target="declined",
+            on_apply=_publish_decision,
+            **_DECISION_OPTIONS,
+        ),
+        Transition(
+            "withdraw",
+            "撤回",
+            "Withdraw",
+            target="withdrawn",
+            role="volunteer",
+            owner_only=True,
+            stored_as="decision",
+        ),
+    ),
+    policy=RolePolicy(create_role="volunteer", owner_field="volunteer_id"),
+    review_queue=True,
+    on_create=_prepare_transfer,
+    discriminator={"kind": "transfer"},
+    organisation=OrganisationFields("to_id", "to_path"),
+    description=(
+        "志愿者本人同意后申请把记录转入您的组织，由您的组织出具证明。",
+        "These volunteers have asked your organisation to certify hours recorded by another.",
+    ),
+    not_found_error=NoSuchTransfer,
+    wrong_state_error=TransferDecided,
+)
+
+
+def _prepare_succession(change: CaseChange) -> None:
+    """Record a successor. The caller must administer both organisations.
+
+    Raises ToItself, NoSuchOrganisation, OutOfScope, ReceiverClosed, HasSuccessor, InACircle (a
+    cycle of successors), CannotHandOver.
+    """
+    store, from_id, to_id = change.context.store, change.record["from_id"], change.record["to_id"]
+    if from_id == to_id:
+        raise ToItself(field="to_organisation_id")
+    for field, key in (("from_organisation_id", from_id), ("to_organisation_id", to_id)):
+        organisation = store.copies.known_organisation(key, field=field)
+        change.by.must_reach("administrator", organisation["path"])
+        if key == to_id and organisation["status"] != "active":
+            raise ReceiverClosed
+    successors = store.custody.successors(change.session)
+    if from_id in successors:
+        raise HasSuccessor
+    if final_successor(to_id, successors) == from_id:
+        raise InACircle
+    change.record |= {"to_path": organisation["path"]}
+    change.record["decision"] |= {"by": change.by.volunteer_id, "at": change.at}
+    predecessor = store.copies.known_organisation(from_id)
+    if change.record.get("hands_over") and not _can_absorb(organisation, predecessor):
+        raise CannotHandOver(field="hands_over")
+    _publish_successor(change, to_id)
+
+
+def _can_absorb(successor: Record, predecessor: Record) -> bool:
+    """Check that the successor can take the predecessor's place in the tree."""
+    is_lower = LEVELS.index(successor["level"]) > LEVELS.index(predecessor["level"])
+    return not is_lower and not successor["path"].startswith(predecessor["path"])
+
+
+def _publish_successor(change: CaseChange, successor_id: str | None = None) -> None:
+    """Have the other services hand members, activities and figures over or, for None, back."""
+    if change.record.get("hands_over"):
+        key = change.record["from_id"]
+        revision = change.context.store.custody.count_succession_changes(key, change.session) + 1
+        change.publish(
+            SuccessorChanged, organisation_id=key, successor_id=successor_id, revision=revision
+        )
+
+
+def _must_reach_predecessor(record: Record, by: Identity, context: Any) -> None:
+    predecessor = context.store.copies.known_organisation(record["from_id"])
+    by.must_reach("administrator", predecessor["path"])
+
+
+SUCCESSIONS = CaseType(
+    "succession",
+    ("机构合并承接", "Mergers"),
+    "custody",
+    noun=("机构合并承接", "merger"),
+    fields=(
+        *_ORGANISATION_FIELDS,
+        CaseField(
+            name="reason", zh="理由", en="reason", least=2, most=500, stored_as="decision.reason"
+        ),
+        CaseField(
+            name="hands_over",
+            zh="停用原组织并移交志愿者、活动和数据",
+            en="close the old organisation and hand over",
+            kind="yes",
+            needed=False,
+            blank=False,
+        ),
+    ),
+    states={"accepted": ("已承接", "In effect"), "revoked": ("已撤销", "Revoked")},
+    transitions=(
+        Transition(
+            "revoke",
+            "撤销",
+            "Revoke",
+            target="revoked",
+            role="administrator",
+            guard=_must_reach_predecessor,
+            on_apply=_publish_successor,
+            inputs=(
+                CaseField(
+                    name="reason", zh="撤销原因", en="reason for revoking", least=2, most=500
+                ),
+            ),
+        ),
+    ),
+    policy=RolePolicy(create_role="administrator"),
+    on_create=_prepare_succession,
+    discriminator={"kind": "succession"},
+    organisation=OrganisationFields("to_id", "to_path"),
+    description=(
+        (
+            "承接组织为原组织的记录出具证明（民发〔2015〕149号）。选择移交的，原组织停用，"
+            "其志愿者、服务队、下级组织、未开始的活动和本年数据转入承接组织；"
+            "往年数据和人员权限不变。登记有误的可以撤销。"
+        ),
+        (
+            "The successor certifies the old organisation's records. If you also hand over, the "
+            "old organisation closes, and its volunteers, teams, sub-organisations, upcoming "
+            "activities and this year's figures go to the successor. Earlier years and staff roles "
+            "stay as they are. A wrong entry can be revoked."
+        ),
+    ),
+)

@@ -1,0 +1,101 @@
+"""Determine a service record's custodian, and the errors of transfers and mergers.
+
+Custody starts with the organisation that recorded the hours. It moves when the volunteer transfers,
+or when that organisation merges into a successor.
+"""
+
+from collections.abc import Iterable, Mapping
+
+from shared.refusal import Conflict, Forbidden, Invalid, NotFound
+
+
+class ToItself(Invalid):
+    """Raised when the source and the receiving organisation are the same."""
+
+    zh = "记录已在该组织，请选择另一个组织。"
+    en = "That organisation already holds these records. Choose another organisation."
+
+
+class ReceiverClosed(Conflict):
+    """Raised when the receiving organisation has closed."""
+
+    zh = "接收的组织已注销。"
+    en = "The receiving organisation has closed."
+
+
+class TransferAsked(Conflict):
+    """Raised when a transfer of the same record is already pending."""
+
+    zh = "这个组织的记录已有一个转移申请在处理中。"
+    en = "A transfer of this organisation's records is already pending."
+
+
+class NoSuchTransfer(NotFound):
+    """Raised when there is no transfer of that id."""
+
+    zh = "未找到该转移申请。"
+    en = "Transfer not found."
+
+
+class TransferDecided(Conflict):
+    """Raised when the transfer has already been decided or withdrawn."""
+
+    zh = "这个转移申请已有结果。"
+    en = "This transfer has already been decided."
+
+
+class OwnTransfer(Forbidden):
+    """Raised when the caller decides their own transfer."""
+
+    zh = "不能处理自己的转移申请，请由另一位管理员处理。"
+    en = "You cannot review your own transfer. Ask another coordinator."
+
+
+class CannotHandOver(Conflict):
+    """Raised when a successor cannot take its predecessor's place in the tree."""
+
+    zh = "承接组织层级较低或是原组织的下级，只能承接出具证明，不能移交。"
+    en = (
+        "A successor of a lower level, or under the old organisation, can only certify its records."
+    )
+
+
+class HasSuccessor(Conflict):
+    """Raised when the organisation already has a successor."""
+
+    zh = "该组织的记录已由其他组织承接。"
+    en = "Another organisation has already taken over these records."
+
+
+class InACircle(Invalid):
+    """Raised when a merger would create a cycle of successors."""
+
+    zh = "组织之间不能循环承接。"
+    en = "Organisations cannot take over each other's records."
+
+
+def final_successor(organisation_id: str, successors: Mapping[str, str]) -> str:
+    """Return the organisation at the end of a line of successors."""
+    while organisation_id in successors:
+        organisation_id = successors[organisation_id]
+    return organisation_id
+
+
+def find_custodian(
+    recorder: str, transfers: Iterable[tuple[str, str]], successors: Mapping[str, str]
+) -> str:
+    """Replay a volunteer's accepted transfers, given as (from, to) with the oldest first.
+
+    A transfer moves what its source recorded, and whatever the source keeps at that time.
+    """
+    custodian = recorder
+    for source, receiver in transfers:
+        if source in (recorder, custodian) or source in _successor_chain(custodian, successors):
+            custodian = receiver
+    return final_successor(custodian, successors)
+
+
+def _successor_chain(organisation_id: str, successors: Mapping[str, str]) -> Iterable[str]:
+    while organisation_id in successors:
+        organisation_id = successors[organisation_id]
+        yield organisation_id

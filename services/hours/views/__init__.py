@@ -1,1 +1,0 @@
-"""Read models of the hours service, shared by its API and pages."""

@@ -1,1 +1,0 @@
-"""Read models of back-entries and correction requests."""

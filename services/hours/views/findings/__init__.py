@@ -1,1 +1,0 @@
-"""Read models of anomalies (findings) for coordinators."""

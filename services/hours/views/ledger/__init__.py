@@ -1,1 +1,0 @@
-"""Read models of time-credit wallets: balances, statements and recipients."""

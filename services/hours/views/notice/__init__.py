@@ -1,1 +1,0 @@
-"""Read models of public notices, deadlines and the working-day calendar."""

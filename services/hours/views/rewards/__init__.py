@@ -1,1 +1,0 @@
-"""Read models for rewards, annual statistics and the record export."""

@@ -1,1 +1,0 @@
-"""Read models of hour rules, rule simulations and extra-hours approvals."""

@@ -1,0 +1,1 @@
+"""The working-day calendar, by which deadlines run: official holidays and local exceptions."""

@@ -1,0 +1,77 @@
+"""Office page for the working-day calendar: official holidays and local exceptions."""
+
+from datetime import date
+from typing import Any
+
+from flask import Response
+from marshmallow import fields
+
+from services.hours.page_helpers.pages.office import OfficeContext
+from services.hours.working_days.api import DayArgs, DayBody, require_root_administrator
+from services.hours.working_days.views import calendar_for_year
+from shared.pages import Form, Pages, done, show, t
+from shared.pages.form_data import load_query
+from shared.web import allow, current
+from shared.web.problems import language
+from shared.web.schemas import Input, QueryNumber
+
+HREF = "/office/hours/calendar"
+
+
+class YearArgs(Input):
+    """The calendar year to show."""
+
+    year = QueryNumber(load_default=None, min=2017, max=2100)
+
+
+class ExceptionForm(DayBody):
+    """A calendar exception from a form, where ``working`` is a yes/no choice."""
+
+    working = fields.Boolean(required=True)
+
+
+def pages(context: OfficeContext) -> Pages:
+    """Build the calendar page. Only an administrator of the root organisation can edit it."""
+    routes = Pages("calendar_days", __name__, url_prefix=HREF)
+
+    @routes.route("", methods=["GET", "POST"])
+    @allow("organiser")
+    def edit_calendar() -> Response:
+        """Show a year's calendar, and save an exception."""
+        selected_year = load_query(YearArgs())["year"] or context.today.year
+        form = Form({"day": context.today, "working": "no"})
+        if form.sent and form.attempt(lambda: _save_exception(form, context)):
+            return done(f"{HREF}?year={form.result.year}", "已保存。", "Saved.")
+        calendar = calendar_for_year(selected_year, store=context.store, language=language())
+        return show(
+            "working_days/calendar.html",
+            title=t("工作日历", "Working days"),
+            form=form,
+            status=form.status,
+            may=current().has("administrator"),
+            **calendar,
+        )
+
+    @routes.post("/forget")
+    @allow("administrator")
+    def remove_exception() -> Response:
+        form = Form()
+        if form.attempt(lambda: _delete_exception(form, context)):
+            return done(f"{HREF}?year={form.result.year}", "已恢复。", "Default restored.")
+        return done(HREF, "没有改动。", "Nothing was changed.")
+
+    return routes
+
+
+def _save_exception(form: Form, context: OfficeContext) -> date:
+    by, body = require_root_administrator(context.store), form.load(ExceptionForm())
+    context.store.calendar.set_override(**body, by=by.volunteer_id, at=context.clock())
+    day: date = body["day"]
+    return day
+
+
+def _delete_exception(form: Form, context: OfficeContext) -> Any:
+    require_root_administrator(context.store)
+    day = form.load(DayArgs())["day"]
+    context.store.calendar.delete_override(day)
+    return day
