@@ -14,7 +14,7 @@ from deploy.example.annual_events import log_annual_events
 from deploy.example.api_client import ExampleClient
 from deploy.example.awards import complete_awards
 from deploy.example.language import translate
-from services.registers.pages.report import default_period
+from services.registers.reports.pages import default_period
 from shared.json_types import JsonDict
 
 

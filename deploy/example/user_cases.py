@@ -2,10 +2,10 @@
 
 from datetime import datetime, timedelta
 
-import services.registers.cases  # noqa: F401 (registers the confidential types)
+import services.registers.office.cases.catalogue  # noqa: F401 (registers the confidential types)
 from deploy.example.manifest_file import ExampleManifest
 from deploy.example.programme import LONGEST_DUTY_HOURS
-from services.registers.views.confidential_types import REGISTERED
+from services.registers.figures.views.confidential_types import REGISTERED
 from shared.cases.indexes import HISTORY
 from shared.storage.mongo import Db
 

@@ -1,8 +1,6 @@
 """Event handlers of the registers service.
 
-A fact row (``Line``) is one countable record behind the statistics, such as a session held or an
-attendance. Handlers named ``keep_*`` update a local replica, and those named ``count_*`` update
-fact rows.
+Handlers named ``keep_*`` update a local replica, and those named ``count_*`` update fact rows.
 
 Events about volunteers, organisations, activities, attendance and hours become fact rows for the
 statistics. A correction arrives as a later revision and updates its row.
@@ -11,25 +9,30 @@ statistics. A correction arrives as a later revision and updates its row.
 from collections.abc import Callable
 from functools import partial
 
-from services.registers.cases.announcement_upkeep import record_alert_deliveries
-from services.registers.cases.awards.service_records import update_nominations
-from services.registers.cases.care.families import follow_closed_accounts
-from services.registers.cases.care.own_confirmations import review_confirmations
-from services.registers.cases.care.pauses import maintain_pauses
-from services.registers.cases.desk_upkeep import report_account_changes
-from services.registers.cases.lasting_denials import (
+import services.registers.office.cases.catalogue  # noqa: F401 (registers the confidential types)
+from services.registers.awards.cases.nominations import update_nominations
+from services.registers.context import Context
+from services.registers.families.cases.confirmation import review_confirmations
+from services.registers.families.cases.families import follow_closed_accounts
+from services.registers.families.cases.safeguards import maintain_pauses
+from services.registers.figures.operations import (
+    count_activity,
+    count_attendance,
+    count_honour,
+    count_hours,
+    count_unit,
+    follow_merges,
+)
+from services.registers.office.operations import follow_moves
+from services.registers.rights_desk.cases.members import (
     end_lapsed_invitations,
     end_lapsed_seats,
     exclude_before_renaming,
 )
-from services.registers.context import Context
-from services.registers.operations.count_activity import count_activity
-from services.registers.operations.count_attendance import count_attendance
-from services.registers.operations.count_honour import count_honour
-from services.registers.operations.count_hours import count_hours
-from services.registers.operations.count_unit import count_unit
-from services.registers.operations.follow_merges import follow_merges
-from services.registers.operations.follow_moves import follow_moves
+from services.registers.rights_desk.cases.upkeep import (
+    record_alert_deliveries,
+    report_account_changes,
+)
 from services.registers.store import OUTBOXES
 from services.registers.store.inventory import INVENTORY
 from shared import site

@@ -6,18 +6,15 @@ from shared.worker import WorkerConfig, run  # isort: skip  (first: it prepares 
 import os
 
 from services.registers import settings
-from services.registers.cases.care.age_review import AgeReview
-from services.registers.cases.care.own_confirmations import review_all_confirmations
-from services.registers.cases.care.pauses import maintain_pauses
-from services.registers.cases.desk_upkeep import maintain_desks
-from services.registers.cases.imports import run_imports
-from services.registers.cases.reminders import send_reminders
-from services.registers.cases.retention import enforce_retention
-from services.registers.cases.timed_types import TIMED_TYPES
 from services.registers.consumers import handlers
 from services.registers.context import Context
-from services.registers.operations.count_cases import count_cases
-from services.registers.operations.follow_moves import follow_moves
+from services.registers.families.cases.age_review import AgeReview
+from services.registers.families.cases.confirmation import review_all_confirmations
+from services.registers.families.cases.safeguards import maintain_pauses
+from services.registers.office.cases.catalogue import TIMED_TYPES
+from services.registers.office.cases.jobs import enforce_retention, run_imports, send_reminders
+from services.registers.office.operations import count_cases, follow_moves
+from services.registers.rights_desk.cases.upkeep import maintain_desks
 from services.registers.store import OUTBOXES, Store
 from services.registers.store.format import FORMAT
 from shared.archives.process import archive_job

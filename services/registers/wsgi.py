@@ -4,7 +4,7 @@ from pathlib import Path
 
 from flask import Flask
 
-from services.registers import http, pages
+from services.registers import routes
 from services.registers.context import Context
 from services.registers.settings import RegistersSettings
 from services.registers.settings import read as read_own
@@ -28,11 +28,11 @@ def create(
     app = create_app(
         settings,
         title="Registers",
-        blueprints=http.blueprints(context),
+        blueprints=routes.api_blueprints(context),
         database=context.store.database,
         clock=context.clock,
     )
-    register_pages(app, pages.blueprints(context), service="registers", folder=_FOLDER)
+    register_pages(app, routes.page_blueprints(context), service="registers", folder=_FOLDER)
     return app
 
 

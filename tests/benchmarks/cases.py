@@ -15,8 +15,8 @@ import click
 from deploy.local.embedded import temporary_mongo
 from deploy.local.keys import token_pair
 from services.registers import wsgi
-from services.registers.cases.help_requests import HELP_REQUESTS, URL
-from services.registers.cases.retention import enforce_retention
+from services.registers.office.cases.jobs import enforce_retention
+from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS, URL
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from shared import keyring

@@ -11,10 +11,9 @@ import click
 from deploy.local.embedded import temporary_mongo
 from deploy.local.keys import token_pair
 from services.registers import wsgi
-from services.registers.cases.care.due import families_to_visit
-from services.registers.cases.care.duplicates import find_duplicate
-from services.registers.cases.care.families import FAMILIES
-from services.registers.cases.care.schedule import update_last_seen
+from services.registers.families.cases.duplicates import find_duplicate
+from services.registers.families.cases.families import FAMILIES, families_to_visit
+from services.registers.families.cases.fields import update_last_seen
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from shared.auth import Grant, Identity

@@ -15,15 +15,15 @@ import pymongo
 from psutil import Process
 
 from deploy.local.embedded import temporary_mongo
-from services.registers.domain.figures import Figure
-from services.registers.domain.lines import Line
+from services.registers.figures.domain.figures import Figure
+from services.registers.figures.domain.rows import Line
+from services.registers.figures.store.rollups import rollup_deltas
+from services.registers.figures.store.rows import COLLECTION, INDEXES
+from services.registers.plans.views import plan_of
+from services.registers.reports.views.exports import FILE_FORMATS
+from services.registers.reports.views.report import Report
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
-from services.registers.store.lines import COLLECTION, INDEXES
-from services.registers.store.rollups import rollup_deltas
-from services.registers.views.papers import FILE_FORMATS
-from services.registers.views.plan import plan_of
-from services.registers.views.report import Report
 from shared.auth import Grant, Identity
 from shared.ids import id_from
 from shared.settings import Settings

@@ -12,9 +12,9 @@ from kombu import Connection, Queue, binding
 from pymongo import MongoClient
 
 from deploy.demo.waiting import wait_for
-from services.registers.cases import HELP_REQUESTS
+from services.registers.figures.views.confidential_types import REGISTERED
+from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.store import OUTBOXES
-from services.registers.views.confidential_types import REGISTERED
 from shared.cases.schemas import CORRECTION, REASON
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.contracts.envelope import decode_body

@@ -5,7 +5,7 @@ from itertools import chain
 from flask import Flask, g
 
 from services.registers.archiver.cases import list_cases
-from services.registers.archiver.papers import list_papers
+from services.registers.archiver.documents import list_papers
 from services.registers.context import Context
 from shared.archives.builder import build_packages
 from shared.storage.archives import ArchiveStore

@@ -7,19 +7,18 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Any
 
-from services.registers.archiver.papers import table_section
-from services.registers.cases.applications import APPLICATIONS
-from services.registers.cases.awards.nominations import NOMINATIONS
-from services.registers.cases.awards.papers import summary_table
-from services.registers.cases.awards.rounds import ROUNDS
-from services.registers.cases.calls import CALLS
-from services.registers.cases.expenses import EXPENSES
-from services.registers.cases.paper_text import full_history, local_time, paper_value
-from services.registers.cases.places import PLACES
-from services.registers.cases.projects import PROJECTS
+import services.registers.office.cases.catalogue  # noqa: F401 (registers the confidential types)
+from services.registers.archiver.documents import table_section
+from services.registers.awards.cases.documents import summary_table
+from services.registers.awards.cases.nominations import NOMINATIONS
+from services.registers.awards.cases.rounds import ROUNDS
 from services.registers.context import Context
-from services.registers.views.confidential_types import REGISTERED
-from services.registers.views.projects import project_results
+from services.registers.documents.cases import full_history, local_time, paper_value
+from services.registers.figures.views.confidential_types import REGISTERED
+from services.registers.projects.cases.calls import APPLICATIONS, CALLS
+from services.registers.projects.cases.projects import EXPENSES, PROJECTS
+from services.registers.projects.views import project_results
+from services.registers.venues.cases.venues import PLACES
 from shared.archives.items import Content, Enclosure, Entry, Scope, Section, facts
 from shared.auth import Identity
 from shared.cases import CaseField, CaseRepository, CaseType, Record

@@ -9,25 +9,24 @@ from typing import TypeVar
 
 from pymongo.client_session import ClientSession
 
-from services.registers.store import cases
-from services.registers.store.activities import Activities
-from services.registers.store.alert_deliveries import AlertDeliveries
-from services.registers.store.awards import Awards
-from services.registers.store.cases import Cases
-from services.registers.store.desks import Desks
+from services.registers.awards.store import Awards
+from services.registers.families.store import Pauses
+from services.registers.figures.store.moves import Moves
+from services.registers.figures.store.releases import Releases
+from services.registers.figures.store.rows import Lines
+from services.registers.figures.store.subjects import Activities, Honours
+from services.registers.forms.store import collections
+from services.registers.forms.store.settings import Forms
+from services.registers.office import store as office_store
+from services.registers.office.store import Cases
+from services.registers.replicas.store import Replicas
+from services.registers.reports.store import Items, Reports
+from services.registers.rights_desk.store.alert_deliveries import AlertDeliveries
+from services.registers.rights_desk.store.desks import Desks
+from services.registers.rights_desk.store.throttles import Throttles
 from services.registers.store.format import FORMAT
-from services.registers.store.forms import Forms
-from services.registers.store.honours import Honours
 from services.registers.store.inventory import INVENTORY
-from services.registers.store.items import Items
-from services.registers.store.layouts import Layouts
-from services.registers.store.lines import Lines
-from services.registers.store.moves import Moves
-from services.registers.store.pauses import Pauses
-from services.registers.store.releases import Releases
-from services.registers.store.replicas import Replicas
-from services.registers.store.reports import Reports
-from services.registers.store.throttles import Throttles
+from services.registers.tables.store import Layouts
 from shared.keyring import KeyRing
 from shared.merges import Merges
 from shared.office_calendar import Calendar
@@ -39,7 +38,7 @@ from shared.storage.mongo import Db, transaction
 
 Result = TypeVar("Result")
 
-OUTBOXES = (*cases.OUTBOXES, "families", "gifts", "visits", cases.PAUSES, DATA_REPLIES)
+OUTBOXES = (*office_store.OUTBOXES, "families", "gifts", "visits", collections.PAUSES, DATA_REPLIES)
 
 
 class Store:

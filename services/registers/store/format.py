@@ -3,20 +3,16 @@
 See CONTRIBUTING.md for how to add a migration.
 """
 
-from services.registers.store import (
-    activities,
-    alert_deliveries,
-    care,
-    cases,
-    forms,
-    layouts,
-    lines,
-    replicas,
-    reports,
-    throttles,
-)
-from services.registers.store.lasting_access import add_lasting_access
-from services.registers.store.recount import recount_rows
+from services.registers.families import store as families_store
+from services.registers.figures.store import rows, subjects
+from services.registers.figures.store.recount import recount_rows
+from services.registers.forms.store import settings
+from services.registers.office import store as office_store
+from services.registers.replicas import store as replicas_store
+from services.registers.reports import store as reports_store
+from services.registers.rights_desk.store import alert_deliveries, throttles
+from services.registers.store.migrations import add_lasting_access
+from services.registers.tables import store as tables_store
 from shared.cases.indexes import SHARED_INDEXES
 from shared.imports import jobs
 from shared.storage import archives, data_keys, kernel
@@ -35,16 +31,16 @@ FORMAT = Format(
         jobs.INDEXES,
         data_keys.INDEXES,
         store.INDEXES,
-        replicas.INDEXES,
-        activities.INDEXES,
+        replicas_store.INDEXES,
+        subjects.INDEXES,
         alert_deliveries.INDEXES,
-        lines.INDEXES,
-        reports.INDEXES,
-        care.INDEXES,
-        cases.INDEXES,
+        rows.INDEXES,
+        reports_store.INDEXES,
+        families_store.INDEXES,
+        office_store.INDEXES,
         SHARED_INDEXES,
-        layouts.INDEXES,
-        forms.INDEXES,
+        tables_store.INDEXES,
+        settings.INDEXES,
         throttles.INDEXES,
     ),
     STEPS,

@@ -1,6 +1,6 @@
 """The collections of the registers service, by the personal data they hold."""
 
-from services.registers.store import awards
+from services.registers.awards import store as awards_store
 from shared.storage.inventory import Inventory, Personal, derived
 
 _ABOUT_THE_FAMILY = (
@@ -11,11 +11,11 @@ INVENTORY = Inventory(
     personal=(
         Personal("lines", "统计明细", "Statistics entries", "pseudonymous", owner=("who",)),
         Personal(
-            awards.NOMINATIONS,
+            awards_store.NOMINATIONS,
             "评选推荐",
             "Award nominations",
             "pseudonymous",
-            hidden=(*awards.OFFICE_NOTES, "by", "open_objections", "_files"),
+            hidden=(*awards_store.OFFICE_NOTES, "by", "open_objections", "_files"),
         ),
         derived("people", "_id"),
         derived("alert_deliveries"),
@@ -49,7 +49,7 @@ INVENTORY = Inventory(
         derived("places", "keeper_id"),
         derived("teams", "leader_ids"),
     ),
-    erasure_steps=(awards.erase_nominee,),
+    erasure_steps=(awards_store.erase_nominee,),
     office=(
         "activities",
         "applications",

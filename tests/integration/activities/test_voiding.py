@@ -9,7 +9,7 @@ from services.activities.closing.operations.closing import end_activities
 from services.activities.sign_ups.store.sign_ups import Change
 from services.activities.voiding import operations as voiding_operations
 from services.notifications.messages.domain.builders import build_group_message
-from services.registers.domain.lines.activities import activity_rows
+from services.registers.figures.domain.service_rows import activity_rows
 from tests.integration.activities.pages.organising import organiser
 from tests.integration.activities.samples import COUNTY, PATHS, problem, shift_fields
 from tests.integration.activities.site import Site

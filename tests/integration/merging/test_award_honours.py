@@ -3,9 +3,9 @@
 import bson
 import pytest
 
-from services.registers.cases.awards.nominations import NOMINATIONS
-from services.registers.cases.awards.rounds import ROUNDS
-from services.registers.domain.awards import AlreadyNominated
+from services.registers.awards.cases.nominations import NOMINATIONS
+from services.registers.awards.cases.rounds import ROUNDS
+from services.registers.awards.domain import AlreadyNominated
 from services.registers.store import OUTBOXES
 from services.registers.store.inventory import INVENTORY
 from shared.auth import Grant, Identity

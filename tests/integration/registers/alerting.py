@@ -4,9 +4,9 @@ from datetime import UTC, datetime, timedelta
 
 import bson
 
-from services.registers.cases.help_requests import HELP_REQUESTS
-from services.registers.cases.incidents import INCIDENTS
-from services.registers.cases.timed_types import TIMED_TYPES
+from services.registers.office.cases.catalogue import TIMED_TYPES
+from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
+from services.registers.rights_desk.cases.incidents import INCIDENTS
 from services.registers.settings import RegistersSettings
 from shared.cases import CaseRepository
 from shared.cases.deadline_job import DeadlineJob

@@ -6,8 +6,8 @@ import pytest
 from flask import Flask
 from flask.testing import FlaskClient
 
-from services.registers.cases import KINDS
-from services.registers.views.confidential_types import REGISTERED
+from services.registers.figures.views.confidential_types import REGISTERED
+from services.registers.office.cases.catalogue import KINDS
 from tests.conftest import SettableClock
 from tests.integration.registers.conftest import Deliver
 from tests.integration.shared.walk import strays

@@ -11,7 +11,7 @@ from services.notifications.channels.domain.channels import EMAIL, SMS
 from services.notifications.channels.operations.send import ChannelState, run_channel
 from services.notifications.settings import Mail, NotificationSettings, Sms
 from services.registers import consumers as registers
-from services.registers.cases.help_requests.receipts import Receipts
+from services.registers.rights_desk.cases.help_requests.receipts import Receipts
 from services.registers.store import Store
 from shared.contracts import volunteers
 from shared.contracts.catalogue import SUBSCRIPTIONS

@@ -2,8 +2,8 @@
 
 import pytest
 
-from services.registers.cases.desk_upkeep import maintain_desks
-from services.registers.cases.help_requests.receipts import Receipts
+from services.registers.rights_desk.cases.help_requests.receipts import Receipts
+from services.registers.rights_desk.cases.upkeep import maintain_desks
 from services.registers.store import Store
 from tests.integration.registers import desks
 from tests.integration.registers.alerting import MARKER, City, credentials

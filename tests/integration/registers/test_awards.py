@@ -12,9 +12,9 @@ import pytest
 from docx import Document
 from python_calamine import CalamineWorkbook
 
-from services.registers.operations.count_cases import count_cases
+from services.registers.awards.store import erase_nominee
+from services.registers.office.operations import count_cases
 from services.registers.store import Store
-from services.registers.store.awards import erase_nominee
 from shared.contracts.hours_rewards import HonourAwarded
 from shared.ids import id_from
 from tests.contexts import context_of

@@ -4,8 +4,8 @@ import io
 
 import pytest
 
-from services.registers.cases.care.families import FAMILIES
-from services.registers.cases.imports import run_imports
+from services.registers.families.cases.families import FAMILIES
+from services.registers.office.cases.jobs import run_imports
 from shared.cases import CaseRepository
 from tests.integration.registers.care import TEAM, identity_number
 from tests.integration.registers.care import village as village

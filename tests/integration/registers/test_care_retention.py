@@ -2,8 +2,8 @@
 
 import pytest
 
-from services.registers.cases.care.families import FAMILIES
-from services.registers.cases.care.gifts import GIFTS
+from services.registers.families.cases.families import FAMILIES
+from services.registers.families.cases.gifts import GIFTS
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.retention import ChildTooYoung
 from tests.integration.registers.care import identity_number, village

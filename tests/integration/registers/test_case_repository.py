@@ -13,7 +13,7 @@ import pytest
 from webtest import Upload
 
 import shared.cases
-from services.registers.cases.counting import replace_fact_rows
+from services.registers.figures.cases import replace_fact_rows
 from services.registers.store import Store
 from shared import logs
 from shared.auth import Grant, Identity, OutOfScope

@@ -7,8 +7,8 @@ from types import SimpleNamespace
 import pytest
 from python_calamine import CalamineWorkbook
 
-from services.registers.cases.help_requests import HELP_REQUESTS
-from services.registers.cases.retention import enforce_retention
+from services.registers.office.cases.jobs import enforce_retention
+from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from shared.cases import CaseRepository

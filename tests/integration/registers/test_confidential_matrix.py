@@ -10,10 +10,10 @@ from functools import cache
 
 import pytest
 
-from services.registers.cases.desk_policy import DeskPolicy
+from services.registers.figures.views.confidential_types import REGISTERED
+from services.registers.rights_desk.cases.policy import DeskPolicy
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
-from services.registers.views.confidential_types import REGISTERED
 from shared.cases import SYSTEM, CaseRepository, CaseType, schemas
 from shared.ids import id_from, new_id
 from shared.pages import cookies

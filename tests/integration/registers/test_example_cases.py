@@ -7,7 +7,7 @@ import pytest
 
 from deploy.example.manifest_file import ExampleManifest
 from deploy.example.user_cases import count_user_cases
-from services.registers.cases.care.families import FAMILIES
+from services.registers.families.cases.families import FAMILIES
 from services.registers.store import Store
 from shared.cases import CaseRepository
 from tests.integration.registers.alerting import MARKER, City, credentials

@@ -5,8 +5,8 @@ import io
 import pytest
 from webtest import Upload
 
-from services.registers.cases.care.family_import import FamilyImporter
-from services.registers.cases.imports import run_imports
+from services.registers.families.cases.importing import FamilyImporter
+from services.registers.office.cases.jobs import run_imports
 from shared.imports import sheets
 from tests.integration.registers.care import identity_number, village
 from tests.integration.registers.desks import VILLAGE

@@ -11,7 +11,7 @@ import pytest
 from python_calamine import CalamineWorkbook
 
 from services.registers import wsgi
-from services.registers.cases.desk_upkeep import maintain_desks, report_account_changes
+from services.registers.rights_desk.cases.upkeep import maintain_desks, report_account_changes
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from shared.ids import id_from

@@ -8,8 +8,8 @@ from datetime import timedelta
 import pytest
 from docx import Document
 
-from services.registers.cases.desk_upkeep import maintain_desks
-from services.registers.domain.desk_errors import PoliceReportNeeded
+from services.registers.rights_desk.cases.upkeep import maintain_desks
+from services.registers.rights_desk.domain.errors import PoliceReportNeeded
 from services.registers.store import Store
 from shared.cases import Access
 from shared.cases.refusals import ActionNotAllowed, NoSuchCase

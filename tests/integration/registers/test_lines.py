@@ -5,11 +5,11 @@ from typing import Any
 
 import pytest
 
-from services.registers.domain.figures import TIMED_TYPES
+from services.registers.figures.domain.figures import TIMED_TYPES
+from services.registers.figures.store.rollups import HALVES, MONTHS
+from services.registers.figures.store.rows import COLLECTION
 from services.registers.store import Store
 from services.registers.store.format import STEPS
-from services.registers.store.lines import COLLECTION
-from services.registers.store.rollups import HALVES, MONTHS
 from shared.contracts.envelope import Event
 from shared.ids import id_from
 from tests.integration.registers.conftest import Deliver, in_disorder

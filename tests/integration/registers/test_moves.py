@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from services.registers.operations.follow_moves import follow_moves
+from services.registers.office.operations import follow_moves
 from services.registers.store import Store
 from tests.contexts import context_of
 from tests.integration.registers.conftest import Deliver

@@ -1,6 +1,6 @@
 """People named under "Who must not know" never read the case, however they come by access."""
 
-from services.registers.cases.help_requests import HELP_REQUESTS
+from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from shared.cases import SYSTEM, CaseRepository
 from tests.integration.registers.desks import COUNTY, add_person
 from tests.integration.registers.test_help_requests import REASON, office, with_keys

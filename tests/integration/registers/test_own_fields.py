@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from flask import Flask
 
-from services.registers.cases import KINDS
+from services.registers.office.cases.catalogue import KINDS
 from tests.integration.registers.test_calls import APPLICATION, CALL, first_of_march
 from tests.integration.registers.test_cases import HER, PLACE, PROJECT, TASK, Ask, ask, tree
 from tests.unit.registers.heard import ABOVE, PATH, TOWN, VILLAGE

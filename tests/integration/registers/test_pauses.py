@@ -5,8 +5,7 @@ from dataclasses import replace
 import bson
 import pytest
 
-from services.registers.cases.care.pauses import maintain_pauses
-from services.registers.cases.care.visitors import Visitor
+from services.registers.families.cases.safeguards import Visitor, maintain_pauses
 from services.volunteers.people.operations import renew_identity_keys
 from services.volunteers.store import Store
 from tests.integration.registers.federation import federation, reversed_twice, volunteers_service

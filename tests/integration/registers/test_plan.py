@@ -10,10 +10,10 @@ from docx import Document
 from flask import Flask
 from flask.testing import FlaskClient
 
+from services.registers.plans.store import copy_id
+from services.registers.plans.views import plan_of
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
-from services.registers.store.cases import copy_id
-from services.registers.views.plan import plan_of
 from shared.auth import Grant, Identity
 from shared.ids import id_from
 from shared.settings import Settings

@@ -8,7 +8,7 @@ from docx import Document
 from docx.oxml.ns import qn
 from PIL import Image
 
-from services.registers.domain.lines.earlier_hours import apply_imported_entry
+from services.registers.figures.domain.service_rows import apply_imported_entry
 from shared.ids import id_from
 from tests.unit.registers import heard
 from tests.unit.registers.heard import ABOVE, PATH, TOWN, VILLAGE, event

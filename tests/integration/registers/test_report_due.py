@@ -7,7 +7,7 @@ import pytest
 from environs import EnvValidationError
 from flask import Flask
 
-from services.registers.domain.report.due import DueReport, due_on
+from services.registers.reports.domain.outline import DueReport, due_on
 from services.registers.settings import read
 from tests.conftest import SettableClock
 from tests.integration.registers.test_reports import tree

@@ -7,10 +7,10 @@ import pytest
 from flask import Flask
 from flask.testing import FlaskClient
 
-from services.registers.operations.count_cases import count_cases
+from services.registers.figures.store.rollups import MONTHS
+from services.registers.figures.store.rows import COLLECTION
+from services.registers.office.operations import count_cases
 from services.registers.store import Store
-from services.registers.store.lines import COLLECTION
-from services.registers.store.rollups import MONTHS
 from tests.contexts import context_of
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.test_lines import JULY

@@ -2,8 +2,8 @@
 
 import pytest
 
-from services.registers.cases.care.age_review import AgeReview
-from services.registers.cases.care.families import FAMILIES
+from services.registers.families.cases.age_review import AgeReview
+from services.registers.families.cases.families import FAMILIES
 from shared.cases import SYSTEM, CaseRepository
 from tests.integration.registers.care import village as village
 from tests.integration.registers.test_family_import import finish, upload

@@ -20,10 +20,9 @@ from services.hours.statistics.views import annual_statistics
 from services.hours.store import Store as HoursStore
 from services.notifications.messages.domain.builders import build_message
 from services.registers import consumers as registers_consumers
-from services.registers.cases.care.confirmation import count_overdue
-from services.registers.cases.care.own_confirmations import review_all_confirmations
+from services.registers.families.cases.confirmation import count_overdue, review_all_confirmations
+from services.registers.reports.views.report import Report
 from services.registers.store.inventory import INVENTORY
-from services.registers.views.report import Report
 from shared.contracts.catalogue import SERVICES
 from shared.contracts.volunteers import VolunteerChanged
 from shared.exports.exporter import ExportScope

@@ -8,7 +8,7 @@ from importlib import import_module
 import pytest
 from pymongo import IndexModel
 
-from services.registers.store.throttles import Throttles as DeskThrottles
+from services.registers.rights_desk.store.throttles import Throttles as DeskThrottles
 from services.volunteers.accounts.store.throttles import Throttles, TooManyTries
 from shared import clock_guard
 from shared.clock import create_clock, is_simulated, read_time, system_clock

@@ -18,14 +18,14 @@ from services.hours.statistics.views import (
 )
 from services.hours.store import Store as HoursStore
 from services.registers import consumers as registers_consumers
-from services.registers.domain.figures import Figure, Period, period_of
-from services.registers.http.registers import REGISTERS
-from services.registers.operations.follow_moves import follow_moves
+from services.registers.figures.domain.figures import Figure, Period, period_of
+from services.registers.figures.views.figures import FigureScope
+from services.registers.office.operations import follow_moves
+from services.registers.plans.views import progress_of
+from services.registers.reports.views.report import Report
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store as RegistersStore
-from services.registers.views.figures import FigureScope
-from services.registers.views.plan import progress_of
-from services.registers.views.report import Report
+from services.registers.tables.api.catalogue import REGISTERS
 from services.volunteers.organisations.domain.tree import record_move
 from shared.auth import Grant, Identity
 from shared.contracts import volunteers

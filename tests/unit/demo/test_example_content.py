@@ -15,9 +15,9 @@ from deploy.example.language import choose_language, translate
 from deploy.example.office_work import last_reported_day
 from deploy.example.plan_items import plan_items
 from services.activities.programme.domain.payloads import summary_excerpt
-from services.registers.domain.figures import period_of
-from services.registers.domain.plan import pro_rata_goal
-from services.registers.pages.report import default_period
+from services.registers.figures.domain.figures import period_of
+from services.registers.plans.domain import pro_rata_goal
+from services.registers.reports.pages import default_period
 
 DAYS = [date(2026, 1, 1) + timedelta(days=days) for days in range(4 * 365 + 1)]
 

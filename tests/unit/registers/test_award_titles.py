@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.registers.domain.awards import HeldHonour, _is_prerequisite, _is_same_honour
+from services.registers.awards.domain import HeldHonour, _is_prerequisite, _is_same_honour
 
 
 @pytest.mark.parametrize(

@@ -4,14 +4,16 @@ import pytest
 from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 
-from services.registers.domain.budget import (
+from services.registers.projects.domain.budgets import (
     LinesAboveBudget,
+    NoAmount,
     OwnAboveBudget,
+    TotalDiffers,
     budget_lines,
     budget_total,
     line_labels,
+    read_budget,
 )
-from services.registers.domain.budget_text import NoAmount, TotalDiffers, read_budget
 
 
 @pytest.mark.parametrize(

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.registers.domain.report.numbers import format_approximate
+from services.registers.documents.domain import format_approximate
 
 
 @pytest.mark.parametrize(

@@ -2,9 +2,8 @@
 
 import pytest
 
-from services.registers.domain.report.sentences import compose_sentence
-from services.registers.domain.report.wording import Number, render_text
-from services.registers.domain.report.yearly import HELP
+from services.registers.reports.domain.sentences import Number, compose_sentence, render_text
+from services.registers.reports.domain.yearly import HELP
 
 
 @pytest.mark.parametrize(

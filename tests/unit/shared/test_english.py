@@ -4,9 +4,13 @@ from itertools import pairwise
 
 import pytest
 
-from services.registers.domain.report import yearly
-from services.registers.domain.report.sentences import Sentence, compose_sentence
-from services.registers.domain.report.wording import Number, render_text
+from services.registers.reports.domain import yearly
+from services.registers.reports.domain.sentences import (
+    Number,
+    Sentence,
+    compose_sentence,
+    render_text,
+)
 from shared.english import agree
 
 TEXT = "[woman|women] on {} day[s], [it is|they are] counted"

@@ -8,8 +8,8 @@ from docx import Document
 from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 
-from services.registers.views.papers.sheets import sheet_as_docx, sheet_as_xlsx
-from services.registers.views.papers.tables import Table
+from services.registers.documents.views.downloads import sheet_as_docx, sheet_as_xlsx
+from services.registers.documents.views.tables import Table
 from shared.cells import read_pasted, split_list, strip_list_marker
 from shared.tables import read_sheets
 from shared.tables.pdf import PdfDocument

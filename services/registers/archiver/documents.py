@@ -1,0 +1,137 @@
+"""A year's plans, work reports and registers as archive items."""
+
+from collections.abc import Iterator
+from functools import partial
+
+from services.registers.context import Context
+from services.registers.documents.views.tables import Table
+from services.registers.plans.cases import TASKS
+from services.registers.plans.domain import TARGETS
+from services.registers.plans.views import plan_of
+from services.registers.reports.views.document import paper_of, photo_of, photos_of, title_of
+from services.registers.reports.views.exports import tables_of
+from services.registers.reports.views.report import Report
+from services.registers.tables.api.catalogue import REGISTERS, register_rows
+from services.registers.tables.api.definition import MAX_ROWS, NUMBER
+from shared.archives.items import Content, Enclosure, Entry, Scope, Section
+from shared.cases.display import Names, format_state, format_value
+from shared.storage.archives import Notice
+from shared.storage.mongo import Document
+
+_PLAN_FIELDS = ("chapter", "title", "first_month", "last_month", "unit", "owner_id")
+
+
+def list_papers(scope: Scope, context: Context) -> Iterator[Entry | Notice]:
+    """List the organisation's registers, and the plans and reports of it and those below it."""
+    store, year = context.store, scope.year
+    home = store.copies.known_organisation(scope.organisation_id)
+    registers = [*_registers(home, scope, context)]
+    yield from registers
+    for organisation in store.copies.within_year([home["path"]], year):
+        if has_plan := bool(store.cases.plan(organisation["_id"], year)):
+            yield Entry(
+                key=f"plan/{organisation['_id']}/{year}",
+                series="reports",
+                title=f"{organisation['name']}{year}年工作计划及完成情况",
+                author=organisation["name"],
+                day=f"{year}0000",
+                load=partial(_plan, organisation, scope, context),
+            )
+        needs_report = organisation["_id"] == home["_id"] and (has_plan or registers)
+        for half in (None, 1, 2):
+            report = Report(organisation, year, half, scope.by, context)
+            if report.record["sent"] or (needs_report and half is None):
+                yield Entry(
+                    key=f"report/{report.key}",
+                    series="reports",
+                    title=(report.record["layout"].get("title") or title_of(report, "zh"))
+                    + ("" if report.record["sent"] else "（未报送稿）"),
+                    author=organisation["name"],
+                    day=f"{year}0000",
+                    load=partial(_report, organisation, half, scope, context),
+                )
+
+
+def table_section(table: Table) -> Section:
+    return Section(table.title, table.note, table.heads, table.rows_with_total)
+
+
+def _registers(home: Document, scope: Scope, context: Context) -> Iterator[Entry | Notice]:
+    for name, standard in REGISTERS.items():
+        if standard.unmasked_rows:  # confidential
+            continue
+        register = standard.with_custom_columns(home["path"], context)
+        rows = register_rows(register, home, scope.year, None, context, by=scope.by)
+        if not rows:
+            continue
+        zh, en = register.title
+        if register.is_truncated(rows):
+            yield Notice(
+                zh=f"{zh}只收入最近{MAX_ROWS}条，请按下级组织分别归档。",
+                en=f"{en}: only the latest {MAX_ROWS:,} rows fit. Archive each organisation below.",
+            )
+        columns = (NUMBER, *register.columns)
+        rows.reverse()  # they come newest first, also within a day
+        rows.sort(key=lambda row: row.get("day", ""))
+        table = Table(
+            "",
+            [column.heading(export=True)[0] for column in columns],
+            [
+                [index, *(row.get(column.name) for column in register.columns)]
+                for index, row in enumerate(rows, 1)
+            ],
+        )
+        summed = [index for index, column in enumerate(columns) if column.name in register.summed]
+        yield Entry(
+            key=f"register/{name}/{scope.year}",
+            series="registers",
+            title=f"{home['name']}{scope.year}年{zh}",
+            author=home["name"],
+            day=f"{scope.year}0000",
+            load=partial(Content, [table_section(table.with_total(summed, "zh"))]),
+        )
+
+
+def _plan(organisation: Document, scope: Scope, context: Context) -> Content:
+    plan = plan_of(organisation, scope.year, by=scope.by, context=context)
+    names = Names(TASKS, [item for item, _ in plan], context)
+    fields = [field for field in TASKS.fields if field.name in _PLAN_FIELDS]
+    rows = [
+        (
+            index,
+            *(format_value(field, item.get(field.stored_name), names) for field in fields),
+            "\n".join(
+                f"{TARGETS[target.name].zh}：计划{target.wanted}，完成{target.reached}"
+                for target in progress
+            ),
+            format_state(TASKS, item),
+        )
+        for index, (item, progress) in enumerate(plan, 1)
+    ]
+    columns = ("序号", *(field.zh for field in fields), "目标及完成情况", "状态")
+    return Content([Section("", columns=columns, rows=rows)])
+
+
+def _report(organisation: Document, half: int | None, scope: Scope, context: Context) -> Content:
+    report = Report(organisation, scope.year, half, scope.by, context)
+    paper = paper_of(report, "zh")
+    body = [
+        Section(
+            part["heading"], "\n".join(row["marker"] + row["text"] for row in part["paragraphs"])
+        )
+        for part in paper["sections"]
+    ]
+    # A draft is dated today, which would change its bytes from day to day.
+    day = paper["date"] if report.record["sent"] else ""
+    return Content(
+        [
+            Section("", paper["addressee"] and f"{paper['addressee']}："),
+            *body,
+            Section("", f"{paper['signature']}\n{day}"),
+            *map(table_section, tables_of(report, "zh")),
+        ],
+        photos=[
+            Enclosure(photo["caption"], partial(photo_of, report, photo["photo_id"]))
+            for photo in photos_of(report)
+        ],
+    )

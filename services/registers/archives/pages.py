@@ -1,0 +1,77 @@
+"""The page on which a coordinator exports a year's records for archiving (/desk/archives).
+
+An export consists of two ZIP files, called packages. This service builds the one with the
+office's records, and the activities service builds the one with the activities.
+"""
+
+from typing import cast
+
+from flask import Response, make_response, redirect, request
+
+from services.registers.context import Context
+from services.registers.replicas.views import resolve_organisation
+from shared import paging
+from shared.archives.items import RETENTION_CLASSES, SERIES
+from shared.archives.pages import URL, package_pages
+from shared.archives.routes import NewArchive
+from shared.archives.service import ArchiveRequest, Archives
+from shared.pages import Form, Pages, show, t
+from shared.web import allow, current
+
+_LAST_FILING_MONTH = 6  # a year is filed in the first half of the next
+
+
+def blueprints(context: Context) -> list[Pages]:
+    """Return the routes of the page and of this service's packages."""
+    routes, archives = Pages("archives", __name__, url_prefix=URL), Archives("office", context)
+
+    @routes.route("", methods=["GET", "POST"])
+    @allow("coordinator")
+    def show_archives() -> Response:
+        """Show the form and earlier exports. On POST, start building both ZIP files."""
+        by, today = current(), context.today
+        chosen = request.values.get("organisation_id") or None
+        organisation = resolve_organisation(chosen, by, context=context)
+        fonds, retention = archives.last_settings(organisation["_id"])
+        form = Form(
+            {
+                "organisation_id": organisation["_id"],
+                "year": today.year - 1 if today.month <= _LAST_FILING_MONTH else today.year,
+                "fonds": fonds,
+                "retention": retention,
+            }
+        )
+        if form.sent and form.attempt(
+            lambda: archives.create(cast(ArchiveRequest, form.load(NewArchive())), by)
+        ):
+            # The browser repeats the POST, so one button starts both packages.
+            return make_response(redirect("/activities/archives/start", 307))
+        watch = "watch" in request.args and not form.sent
+        return show(
+            "archives/archives.html",
+            title=t("年度归档", "Annual archives"),
+            form=form,
+            status=form.status,
+            organisation=organisation,
+            organisations=context.store.copies.choices(by.paths("coordinator")),
+            has_fonds=bool(fonds),
+            series=SERIES,
+            classes=[(code, t(*label)) for code, label in RETENTION_CLASSES.items()],
+            watch=watch,
+            lists={
+                service: _package_list_url(service, watch)
+                for service in ("activities", "registers")
+            },
+        )
+
+    return [routes, package_pages(archives, "registers", context.store.copies.person)]
+
+
+def _package_list_url(service: str, watch: bool) -> str:
+    """Return the URL of the HTML fragment that lists a service's packages.
+
+    ``watch`` is set while the user follows the progress of an export.
+    """
+    after = paging.decode_time_cursor(request.args.get(service) or None)
+    cursor = paging.encode([*after]) if after else ""
+    return f"/{service}/parts/archives?watch={watch:d}&cursor={cursor}"

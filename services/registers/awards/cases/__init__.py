@@ -1,0 +1,1 @@
+"""The case types of rounds, nominations and objections."""

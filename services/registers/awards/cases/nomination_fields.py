@@ -1,0 +1,177 @@
+"""The fields of a nomination. The nominee and the nominator see only the METADATA ones."""
+
+from functools import partial
+
+from services.registers.awards.domain import LEVELS, NOMINEE_TYPES
+from services.registers.context import Context
+from shared.auth import Identity
+from shared.cases import CaseField, Sensitivity
+from shared.cases.fields import Options
+
+PERSON_ONLY = ("volunteer_id", "sex", "birth_date", "is_official")
+GROUP_ONLY = ("nominee_members",)
+OPINION = CaseField(name="opinion", zh="审核意见", en="opinion", least=2, most=500)
+
+_VISIBLE = Sensitivity.METADATA
+_optional = partial(CaseField, needed=False, blank=None)
+_computed = partial(CaseField, computed=True, blank=None)
+_FROM_PROFILE = ("已注册的志愿者不必填写，以其资料为准。", "For a volunteer, the profile is used.")
+
+
+def _open_rounds(_by: Identity, context: Context) -> Options:
+    rounds = context.store.awards.rounds_accepting_nominations(context.today.isoformat())
+    return [(award["_id"], f"{award['title']} · {award['awarded_by']}") for award in rounds]
+
+
+FIELDS = (
+    CaseField(
+        name="award_id",
+        zh="评选项目",
+        en="award round",
+        kind="id",
+        options=_open_rounds,
+        sensitivity=_VISIBLE,
+    ),
+    _computed(name="honour", zh="荣誉名称", en="honour", sensitivity=_VISIBLE),
+    _computed(name="level", zh="级别", en="level", kind="choice", choices=LEVELS),
+    _computed(
+        name="nominee_type", zh="评选对象", en="nominee type", kind="choice", choices=NOMINEE_TYPES
+    ),
+    _optional(
+        name="volunteer_id",
+        zh="志愿者",
+        en="volunteer",
+        kind="person",
+        hint=(
+            "服务时长、星级、培训和荣誉将自动填入。没有账号的，请改填下面的姓名。",
+            (
+                "Hours, stars, training and honours are added for you. For someone without an "
+                "account, enter the name below instead."
+            ),
+        ),
+    ),
+    CaseField(
+        name="name",
+        zh="姓名或名称",
+        en="nominee's name",
+        kind="text",
+        needed=False,
+        most=60,
+        sensitivity=_VISIBLE,
+    ),
+    _optional(
+        name="organisation_id",
+        zh="所属组织",
+        en="organisation",
+        kind="organisation",
+        options=lambda _by, context: context.store.copies.choices(["/"]),
+        hint=_FROM_PROFILE,
+    ),
+    CaseField(
+        name="workplace",
+        zh="单位及职务",
+        en="workplace and position",
+        needed=False,
+        most=100,
+        sensitivity=_VISIBLE,
+    ),
+    CaseField(
+        name="deeds",
+        zh="主要事迹",
+        en="achievements",
+        least=2,
+        most=3000,
+        sensitivity=_VISIBLE,
+        hint=(
+            "一般800至1200字。公示时公开，请勿写入电话、住址或他人隐私。",
+            (
+                "This appears in the public notice. Leave out phone numbers, addresses and other "
+                "people's private details."
+            ),
+        ),
+    ),
+    _optional(
+        name="sex",
+        zh="性别",
+        en="gender",
+        kind="choice",
+        choices={"female": ("女", "Female"), "male": ("男", "Male")},
+        hint=_FROM_PROFILE,
+    ),
+    _optional(
+        name="birth_date", zh="出生日期", en="date of birth", kind="date", hint=_FROM_PROFILE
+    ),
+    _optional(name="is_official", zh="领导干部", en="senior official", kind="yes", blank=False),
+    CaseField(
+        name="nominee_members",
+        zh="成员中的志愿者",
+        en="members who volunteer",
+        kind="members",
+        needed=False,
+        most=30,
+        members=(CaseField(name="member_id", zh="志愿者", en="volunteer", kind="person"),),
+        hint=(
+            "其服务时长合并计算，本人须回避。",
+            "Their hours are added up, and they cannot decide.",
+        ),
+    ),
+    CaseField(
+        name="earlier_honours",
+        zh="系统外的曾获荣誉",
+        en="honours not on record",
+        kind="members",
+        needed=False,
+        most=10,
+        members=(
+            CaseField(name="title", zh="荣誉名称", en="title", least=1, most=100),
+            CaseField(name="level", zh="级别", en="level", kind="choice", choices=LEVELS),
+        ),
+    ),
+    _computed(
+        name="source",
+        zh="推荐方式",
+        en="nominated by",
+        kind="choice",
+        choices={
+            "self": ("自荐", "The nominee"),
+            "person": ("他荐", "Another person"),
+            "organisation": ("组织推荐", "An organisation"),
+        },
+    ),
+    _computed(name="minutes", zh="服务时长", en="hours volunteered", kind="minutes"),
+    _computed(name="star", zh="星级", en="star rating", kind="number"),
+    _computed(name="training_minutes", zh="培训时长", en="training hours", kind="minutes"),
+    _computed(name="trainings", zh="参加培训", en="training", kind="texts"),
+    _computed(name="service_as_of", zh="服务记录截至", en="service record as of", kind="moment"),
+    _computed(
+        name="reviews",
+        zh="各级意见",
+        en="reviews",
+        kind="members",
+        most=10,
+        blank=[],
+        members=(
+            CaseField(name="level_id", zh="组织", en="organisation", kind="organisation"),
+            OPINION,
+            CaseField(name="reviewer_id", zh="审核人", en="reviewer", kind="person"),
+            CaseField(name="day", zh="日期", en="date", kind="date"),
+        ),
+    ),
+    _computed(
+        name="has_consent",
+        zh="同意公开",
+        en="consent to publication",
+        kind="yes",
+        blank=False,
+        sensitivity=_VISIBLE,
+    ),
+    _computed(
+        name="notice_from",
+        zh="公示开始日期",
+        en="notice start date",
+        kind="date",
+        sensitivity=_VISIBLE,
+    ),
+    _computed(name="awarded_on", zh="授予日期", en="award date", kind="date", sensitivity=_VISIBLE),
+    _computed(name="until", zh="复核日期", en="next review", kind="date", sensitivity=_VISIBLE),
+)

@@ -1,0 +1,561 @@
+"""Nominations (推荐): review by level, vetting, public notice, award and revocation."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import replace
+from datetime import date, datetime
+from functools import partial
+
+from pymongo.client_session import ClientSession
+
+from services.registers.awards import domain as awards_domain
+from services.registers.awards.cases.nomination_fields import (
+    FIELDS,
+    GROUP_ONLY,
+    OPINION,
+    PERSON_ONLY,
+)
+from services.registers.awards.cases.policies import NominationPolicy
+from services.registers.awards.domain import ACTIVE, MAX_NOMINATIONS, PENDING, HeldHonour
+from services.registers.context import Context
+from services.registers.figures.cases import replace_fact_rows
+from services.registers.figures.domain.office_rows import award_rows
+from services.registers.rights_desk.domain.desks import ids_on_path
+from shared.cases import (
+    ATTACH,
+    SYSTEM,
+    Access,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    CaseView,
+    Record,
+    Transition,
+)
+from shared.cases.refusals import (
+    EncryptionNotConfigured,
+    FieldMissing,
+    NoSuchCase,
+    StepTaken,
+    UnknownPerson,
+)
+from shared.cases.schemas import REASON
+from shared.contracts.envelope import Event
+from shared.contracts.hours_rewards import ServiceSummarised
+from shared.contracts.registers_awards import (
+    HonourDecided,
+    ServiceSummaryRequested,
+    VolunteerNominated,
+)
+
+_SUMMARY_FIELDS = ("minutes", "star", "training_minutes", "trainings", "service_as_of")
+
+
+_EVIDENCE = (
+    CaseField(
+        name="evidence",
+        zh="书面材料",
+        en="supporting document",
+        least=2,
+        hint=("材料的名称、日期或文号。", "Its title, date or reference."),
+    ),
+    CaseField(name="file", zh="扫描件", en="scan", kind="file", needed=False),
+)
+
+
+def last_notice_day(nomination: Record, award: Record, context: Context) -> date:
+    """Count the notice's working days from the day after it appeared, in the current calendar."""
+    first = date.fromisoformat(nomination["notice_from"])
+    return context.store.calendar.days().after(first, award["notice_days"])
+
+
+def held_honours(
+    nomination: Record, context: Context, session: ClientSession | None = None
+) -> list[HeldHonour]:
+    """List the nominee's other honours: on the service record, from rounds and as declared."""
+    store, held = context.store.awards, {}
+    if nomination["nominee_type"] == "person":
+        held = store.recorded_honours(store.with_merged_records(nomination["nominee_ids"]))
+        held.pop(nomination["_id"], None)
+    for other in _of_same_nominee(nomination, {"status": "awarded"}, context, session):
+        if not other["until"] or other["until"] > context.today.isoformat():
+            held[other["_id"]] = HeldHonour(other["honour"], other["level"])
+    return [*held.values(), *(HeldHonour(**row) for row in nomination["earlier_honours"])]
+
+
+def round_details(award: Record) -> dict[str, object]:
+    """Return the values that a nomination copies from its round."""
+    copied = {name: award[name] for name in ("level", "nominee_type", "until")}
+    return {**copied, "honour": award["title"], "host_id": award["organisation_id"]}
+
+
+def list_in_round(change: CaseChange, award_id: str, *states: str) -> list[CaseView]:
+    where = {"award_id": award_id, "status": {"$in": states}}
+    return CaseRepository.joining(change, NOMINATIONS).find(where, by=SYSTEM, limit=MAX_NOMINATIONS)
+
+
+def disqualify_nominee(change: CaseChange, nomination: Record) -> None:
+    """Reject the nominee's pending nominations in the round, even one made after a withdrawal."""
+    change.context.store.awards.lock(change.session)
+    same_round = {"award_id": nomination["award_id"]}
+    others = _of_same_nominee(nomination, same_round, change.context, change.session)
+    for case in (nomination, *others):
+        if case["status"] in PENDING:
+            CaseRepository.joining(change, NOMINATIONS).apply(case["_id"], "disqualify", by=SYSTEM)
+
+
+def _of_same_nominee(
+    nomination: Record, where: Record, context: Context, session: ClientSession | None
+) -> list[CaseView]:
+    """Find the nominee's other nominations: by account or, if either has none, by name."""
+    by_name = {name: nomination[name] for name in ("name_key", "organisation_id", "nominee_type")}
+    if nomination["birth_date"]:
+        by_name["birth_date"] = {"$in": [nomination["birth_date"], None]}
+    if nomination["volunteer_id"]:
+        by_name["volunteer_id"] = None
+    matches = [by_name]
+    if nomination["nominee_type"] == "person":
+        ids = context.store.awards.with_merged_records(nomination["nominee_ids"])
+        matches.append({"nominee_ids": {"$in": ids}, "nominee_type": "person"})
+    where = {**where, "_id": {"$ne": nomination["_id"]}, "$or": matches}
+    return CaseRepository(NOMINATIONS, context, session).find(
+        where, by=SYSTEM, limit=MAX_NOMINATIONS
+    )
+
+
+def _locked_round(change: CaseChange) -> Record:
+    context: Context = change.context
+    context.store.awards.lock(change.session)
+    return context.store.awards.get_round(change.record["award_id"], change.session)
+
+
+# Nominating and editing.
+
+
+def _nominate(change: CaseChange) -> None:
+    record, award = change.record, _locked_round(change)
+    if not awards_domain.accepts_nominations(award, change.today.isoformat()):
+        raise awards_domain.NominationsClosed(first=award["starts"], last=award["nominate_by"])
+    _check_limits(change)
+    record |= {field.name: field.blank for field in FIELDS if field.name not in record}
+    record |= round_details(award) | {"summary_request": 0, "open_objections": 0}
+    awards_domain.check_public_text(record)
+    _identify_nominee(change)
+    if change.by.volunteer_id in record["service_ids"]:
+        record["source"] = "self"
+    else:
+        is_staff = change.by.reaches("organiser", record["organisation_path"])
+        record["source"] = "organisation" if is_staff else "person"
+    _start_review(change)
+
+
+def _check_limits(change: CaseChange) -> None:
+    nominations = CaseRepository.joining(change, NOMINATIONS)
+    active = {"award_id": change.record["award_id"], "status": {"$in": ACTIVE}}
+    if nominations.count(active, by=SYSTEM) >= MAX_NOMINATIONS:
+        raise awards_domain.TooManyNominations(limit=MAX_NOMINATIONS)
+    own = nominations.count({**active, "by": change.record["by"]}, by=SYSTEM)
+    if own >= awards_domain.MAX_PER_VOLUNTEER and not change.by.has("organiser"):
+        raise awards_domain.TooManyNominations(limit=awards_domain.MAX_PER_VOLUNTEER)
+
+
+def _identify_nominee(change: CaseChange) -> None:
+    """Validate the nominee's details, derive the people concerned and refuse a duplicate."""
+    record, is_person = change.record, change.record["nominee_type"] == "person"
+    for name in GROUP_ONLY if is_person else PERSON_ONLY:
+        if record[name]:
+            raise awards_domain.WrongNomineeType(field=name)
+    if record["volunteer_id"]:
+        _copy_profile(change)
+    record["name_key"] = awards_domain.comparable(record["name"])
+    if not (record["name_key"] and record["organisation_id"]):
+        raise FieldMissing(field="organisation_id" if record["name_key"] else "name")
+    if record["birth_date"] and not "1900" < record["birth_date"] <= change.today.isoformat():
+        raise awards_domain.NomineeBirthDateImpossible(field="birth_date")
+    change.move_to(record["organisation_id"])
+    members = (row["member_id"] for row in record["nominee_members"])
+    ids = sorted({*filter(None, (record["volunteer_id"], *members))})
+    if ids != record.get("service_ids"):
+        record |= dict.fromkeys(_SUMMARY_FIELDS)
+    record |= {"service_ids": ids, "nominee_ids": ids}
+    if not record["volunteer_id"]:
+        name = record["name"].removesuffix(awards_domain.FAMILY_SUFFIX)
+        record["nominee_ids"] = ids + change.context.store.awards.namesakes(
+            name, record["organisation_path"], record["birth_date"]
+        )
+    _refuse_duplicate(change, *ACTIVE)
+
+
+def _copy_profile(change: CaseChange) -> None:
+    record, before = change.record, change.before
+    person = change.context.store.copies.person(record["volunteer_id"])
+    is_new = record["volunteer_id"] != before.get("volunteer_id")
+    is_self = record["volunteer_id"] == change.by.volunteer_id
+    # Checked first, because the later errors would disclose facts about a stranger.
+    may_name = person and (is_self or change.by.reaches("organiser", person["organisation_path"]))
+    if is_new and not (may_name and person["status"] != "left"):
+        raise UnknownPerson(field="volunteer_id")
+    known_names = ("", person["name"], "" if is_new else before["name"])
+    if awards_domain.comparable(record["name"]) not in map(awards_domain.comparable, known_names):
+        raise awards_domain.NomineeNameDiffers(field="name")
+    record |= {name: None if is_new else before[name] for name in ("sex", "birth_date")}
+    record["name"] = person["name"]
+    if is_new:
+        record["organisation_id"] = person["organisation_id"]
+    if is_new and not is_self:
+        change.publish(
+            VolunteerNominated,
+            nomination_id=record["_id"],
+            volunteer_id=person["_id"],
+            title=record["honour"],
+        )
+
+
+def _refuse_duplicate(change: CaseChange, *states: str) -> None:
+    where = {"award_id": change.record["award_id"], "status": {"$in": states}}
+    for other in _of_same_nominee(change.record, where, change.context, change.session):
+        raise awards_domain.AlreadyNominated(number=other["number"])
+
+
+def _start_review(change: CaseChange) -> None:
+    """Queue the levels below the host. An organisation does not review its own nomination."""
+    record, path = change.record, change.record["organisation_path"]
+    upwards = ids_on_path(path)
+    if record["host_id"] not in upwards:
+        raise awards_domain.OutsideRound(
+            field="volunteer_id" if record["volunteer_id"] else "organisation_id"
+        )
+    levels = upwards[: upwards.index(record["host_id"])]
+    is_nominee = change.by.volunteer_id in record["nominee_ids"]
+    if not (change.before or is_nominee) and path in change.by.paths("coordinator"):
+        levels = levels[1:]
+    record |= {"pending_levels": levels, "status": "nominated" if levels else "reviewed"}
+    record |= {"reviews": [], "vetted": None, "has_consent": False, "notice_from": None}
+
+
+def _edit(change: CaseChange) -> None:
+    """Start again for a different nominee, and restart a notice whose text has changed."""
+    record, before = change.record, change.before
+    _locked_round(change)
+    awards_domain.check_public_text(record)
+    _identify_nominee(change)
+    changed = {name for name in before if record[name] != before[name]}
+    is_other_account = before["volunteer_id"] and "volunteer_id" in changed
+    if is_other_account or changed & {"name_key", "organisation_id"}:
+        _start_review(change)
+    elif record["vetted"] and changed & {*PERSON_ONLY, *GROUP_ONLY, "earlier_honours"}:
+        record |= {"status": "reviewed", "vetted": None, "notice_from": None}
+    elif record["status"] == "on_notice" and changed & {*awards_domain.PUBLIC_FIELDS}:
+        _start_notice(change)
+
+
+def _request_summary(change: CaseChange) -> None:
+    """Ask the hours service for current totals after each step, until the decision."""
+    record = change.record
+    record["summary_request"] += 1
+    if record["service_ids"] and record["status"] in PENDING:
+        change.publish(
+            ServiceSummaryRequested,
+            nomination_id=record["_id"],
+            volunteer_ids=record["service_ids"],
+            request=record["summary_request"],
+        )
+
+
+# Transitions.
+
+
+def _review(change: CaseChange) -> None:
+    """Record the opinion of the lowest pending level, or of the higher one that acts for it."""
+    record, copies = change.record, change.context.store.copies
+    pending = record["pending_levels"]
+    reached = [
+        level_id
+        for level_id in (*pending, record["host_id"])
+        if change.by.reaches("coordinator", copies.known_organisation(level_id)["path"])
+    ]
+    review = {"level_id": reached[-1], "reviewer_id": change.by.volunteer_id}
+    record["reviews"].append(
+        review | {"opinion": change.values["opinion"], "day": change.today.isoformat()}
+    )
+    record["pending_levels"] = [level_id for level_id in pending if level_id not in reached]
+    if reached[-1] == record["host_id"] or not record["pending_levels"]:
+        record |= {"status": "reviewed", "pending_levels": []}
+
+
+def _require_confirmation(change: CaseChange) -> None:
+    if not change.values["confirmed"]:
+        raise awards_domain.ConfirmationMissing(field="confirmed")
+
+
+def _give_consent(change: CaseChange) -> None:
+    _require_confirmation(change)
+    change.record["has_consent"] = True
+
+
+def _withdraw_consent(change: CaseChange) -> None:
+    change.record["has_consent"] = False
+    if change.record["status"] == "on_notice":
+        change.record |= {"status": "vetted", "notice_from": None}
+
+
+def _check_rules(change: CaseChange, award: Record) -> None:
+    held = held_honours(change.record, change.context, change.session)
+    for refusal in awards_domain.unmet_rules(award, change.record, held):
+        raise refusal
+    _refuse_duplicate(change, "awarded")  # two nominees may have been merged since
+
+
+def _publish(change: CaseChange) -> None:
+    if not change.context.store.data_keys.available:  # nobody could object
+        raise EncryptionNotConfigured
+    _check_rules(change, _locked_round(change))
+    _start_notice(change)
+
+
+def _start_notice(change: CaseChange) -> None:
+    change.record["notice_from"] = change.today.isoformat()
+
+
+def _award(change: CaseChange) -> None:
+    record, award = change.record, _locked_round(change)
+    if change.today <= (last := last_notice_day(record, award, change.context)):
+        raise awards_domain.AwardNoticeRunning(last=last.isoformat())
+    # Withdrawing and nominating again must not evade an objection.
+    contested = {"award_id": award["_id"], "open_objections": {"$gt": 0}}
+    if record["open_objections"] or _of_same_nominee(
+        record, contested, change.context, change.session
+    ):
+        raise awards_domain.AwardObjectionOpen
+    _check_rules(change, award)
+    awards_domain.check_places(award, [record, *list_in_round(change, award["_id"], "awarded")])
+    record["awarded_on"] = change.today.isoformat()
+    _record_result(change)
+
+
+def _record_result(change: CaseChange) -> None:
+    """Update the statistics and a volunteer's service record after an award or its revocation."""
+    record = change.record
+    replace_fact_rows(change, award_rows(record))
+    if record["volunteer_id"]:
+        change.publish(
+            HonourDecided,
+            honour_id=record["_id"],
+            volunteer_id=record["volunteer_id"],
+            title=record["honour"],
+            unit=_locked_round(change)["awarded_by"],
+            level=record["level"],
+            date=record["awarded_on"],
+            revocation_reason=change.values.get("reason"),
+        )
+
+
+def _erase(change: CaseChange) -> None:
+    """Erase a nominee who has no account. Erasing and nominating again must evade no objection."""
+    _require_confirmation(change)
+    if change.record["open_objections"]:
+        raise awards_domain.ErasureAwaitsObjection
+    change.record |= change.context.store.awards.erase_details(change.record, change.session)
+
+
+def _confirmation(zh: str, en: str) -> CaseField:
+    return CaseField(name="confirmed", zh=zh, en=en, kind="yes")
+
+
+_CONSENT = Transition(
+    "consent",
+    "同意公开",
+    "Consent to publication",
+    sources=PENDING,
+    when=lambda record: not record["has_consent"],
+    role="volunteer",
+    access=Access.METADATA,
+    inputs=(
+        _confirmation(
+            "我同意在公开网页上公示我的姓名、单位、主要事迹和评选结果",
+            "I agree that my name, workplace, achievements and result may appear on a public page",
+        ),
+    ),
+    on_apply=_give_consent,
+)
+_RECORD_CONSENT = replace(
+    _CONSENT,
+    name="record_consent",
+    zh="登记书面同意",
+    en="Record written consent",
+    role="organiser",
+    inputs=(
+        _confirmation(
+            "被推荐对象（未满14周岁的由监护人）已单独同意公开姓名、单位、主要事迹和评选结果",
+            "the nominee (under 14, a guardian) has separately agreed to the publication of their "
+            "name, workplace, achievements and result",
+        ),
+        *_EVIDENCE,
+    ),
+)
+_VETTED = _confirmation(
+    "已核实材料，并征求公安、纪检监察等部门意见，未发现问题",
+    "the details are verified, and the police and disciplinary checks raised no concerns",
+)
+NOMINATIONS: CaseType = CaseType(
+    "nomination",
+    ("评选推荐", "Nominations"),
+    "nominations",
+    noun=("推荐", "nomination"),
+    policy=NominationPolicy(),
+    number_prefix="荐",
+    editable=True,
+    fields=FIELDS,
+    list_fields=("name", "honour", "organisation_id"),
+    states={
+        "nominated": ("待逐级审核", "Under review"),
+        "reviewed": ("待资格审查", "Awaiting vetting"),
+        "vetted": ("待公示", "Ready for public notice"),
+        "on_notice": ("已公示，待决定", "Published, awaiting decision"),
+        "awarded": ("已授予", "Awarded"),
+        "rejected": ("未入选", "Not selected"),
+        "withdrawn": ("已撤回", "Withdrawn"),
+        "revoked": ("已撤销", "Revoked"),
+    },
+    transitions=(
+        Transition(
+            "review",
+            "审核通过",
+            "Endorse",
+            sources=("nominated",),
+            inputs=(OPINION,),
+            on_apply=_review,
+        ),
+        Transition(
+            "vet",
+            "资格审查",
+            "Record vetting",
+            target="vetted",
+            sources=("reviewed",),
+            inputs=(_VETTED, *_EVIDENCE),
+            on_apply=_require_confirmation,
+        ),
+        _CONSENT,
+        _RECORD_CONSENT,
+        Transition(
+            "publish",
+            "发布公示",
+            "Publish notice",
+            target="on_notice",
+            sources=("vetted",),
+            on_apply=_publish,
+        ),
+        Transition(
+            "award",
+            "授予荣誉",
+            "Make award",
+            target="awarded",
+            sources=("on_notice",),
+            inputs=(
+                CaseField(name="decision", zh="决定文号", en="decision reference", needed=False),
+            ),
+            on_apply=_award,
+        ),
+        replace(ATTACH, sources=ACTIVE),
+        Transition(
+            "refresh",
+            "更新服务记录",
+            "Update service record",
+            sources=PENDING,
+            when=lambda record: bool(record["service_ids"]),
+        ),
+        Transition(
+            "reject", "不予入选", "Reject", target="rejected", sources=PENDING, inputs=(REASON,)
+        ),
+        Transition(
+            "withdraw_consent",
+            "撤回公开同意",
+            "Withdraw consent",
+            sources=(*ACTIVE, "revoked"),
+            when=lambda record: record["has_consent"],
+            role="volunteer",
+            access=Access.METADATA,
+            inputs=(replace(REASON, needed=False, least=0),),
+            on_apply=_withdraw_consent,
+        ),
+        Transition(
+            "withdraw",
+            "撤回推荐",
+            "Withdraw nomination",
+            target="withdrawn",
+            sources=PENDING,
+            role="volunteer",
+            access=Access.METADATA,
+            inputs=(REASON,),
+        ),
+        Transition(
+            "revoke",
+            "撤销荣誉",
+            "Revoke award",
+            target="revoked",
+            sources=("awarded",),
+            inputs=(replace(REASON, hint=("本人会看到。", "The volunteer will see this.")),),
+            on_apply=_record_result,
+        ),
+        Transition(
+            "erase",
+            "删除个人信息",
+            "Erase personal data",
+            sources=(*ACTIVE, "rejected", "withdrawn", "revoked"),
+            when=lambda record: not record["volunteer_id"],
+            inputs=(
+                _confirmation(
+                    "应被推荐对象要求，永久删除本推荐的姓名、文字和附件；尚未决定的推荐随之撤回",
+                    "at the nominee's request, permanently delete this nomination's name, text and "
+                    "files, and withdraw it if it is pending",
+                ),
+            ),
+            on_apply=_erase,
+        ),
+        Transition(
+            "restart_notice",
+            "重新公示",
+            "Notice restarted",
+            sources=("on_notice",),
+            role="system",
+            on_apply=_start_notice,
+        ),
+        Transition(
+            "disqualify",
+            "异议成立",
+            "Objection upheld",
+            target="rejected",
+            sources=PENDING,
+            role="system",
+        ),
+        Transition(
+            "lapse", "评选结束", "Round closed", target="rejected", sources=PENDING, role="system"
+        ),
+    ),
+    on_create=_nominate,
+    on_edit=_edit,
+    on_save=_request_summary,
+)
+
+
+def update_nominations(events: Sequence[Event], *, context: Context) -> None:
+    """Store service summaries, and revoke awards whose honour was revoked. Safe to rerun."""
+    nominations = CaseRepository(NOMINATIONS, context)
+    for event in events:
+        data = event["data"]
+        with suppress(NoSuchCase, StepTaken):  # not from a round, or already revoked
+            if event["type"] == ServiceSummarised.type:
+                nominations.update(data["nomination_id"], partial(_store_summary, event), by=SYSTEM)
+            else:
+                nominations.apply(
+                    data["honour_id"], "revoke", {"reason": data["reason"]}, by=SYSTEM
+                )
+
+
+def _store_summary(event: Event, change: CaseChange) -> None:
+    record, summary = change.record, event["data"]
+    if summary["request"] == record["summary_request"] and record["status"] in PENDING:
+        personal = ("star", "trainings", "sex", "birth_date") if record["volunteer_id"] else ()
+        record |= {name: summary[name] for name in ("minutes", "training_minutes", *personal)}
+        record["service_as_of"] = datetime.fromisoformat(event["time"])

@@ -1,0 +1,113 @@
+"""Access to award rounds, nominations and objections."""
+
+from collections.abc import Iterable
+
+from services.registers.awards.domain import PENDING, InterestedParty
+from shared.cases import AccessRules, Caller, Policy, Record, RolePolicy
+from shared.cases.refusals import ActionNotAllowed, StepTaken
+
+_DECISIONS = ("review", "reject", "vet", "publish", "award", "revoke", "erase")
+
+
+class RoundPolicy(RolePolicy):
+    """Coordinators manage their own rounds. Staff also read those that they can nominate for."""
+
+    def rules(self, caller: Caller) -> AccessRules:
+        paths = caller.paths(self.read_role)
+        above = [key for path in paths for key in path.strip("/").split("/")]
+        return AccessRules(
+            content=[{"organisation_id": {"$in": above + _organisations(caller, paths)}}]
+        )
+
+    def check_read(self, caller: Caller, record: Record) -> None:
+        """Refuse nobody, since a round's details are public."""
+
+
+class NominationPolicy(Policy):
+    """Coordinators read nominations. The nominee and nominator follow their progress."""
+
+    def rules(self, caller: Caller) -> AccessRules:
+        own, scope = caller.person_ids, _organisations(caller, caller.paths("coordinator"))
+        return AccessRules(
+            content=[
+                {field: {"$in": scope}, "nominee_ids": {"$nin": own}}
+                for field in ("organisation_id", "host_id")
+            ],
+            metadata=[
+                {"by": {"$in": own}},
+                {"nominee_ids": {"$in": own}, "service_ids": {"$in": own}},
+            ],
+        )
+
+    def check_create(self, caller: Caller, record: Record) -> None:
+        identity = caller.identity
+        person = identity and caller.context.store.copies.person(identity.volunteer_id)
+        if not person or person["status"] != "active":
+            raise ActionNotAllowed
+
+    def check_edit(self, caller: Caller, record: Record) -> None:
+        """Leave edits to the level that has the nomination now, and those above it."""
+        if record["status"] not in PENDING:
+            raise StepTaken
+        _require_current_level(caller, record)
+
+    def check_export(self, caller: Caller, record: Record) -> None:
+        """Let every reader export."""
+
+    def check_transition(self, caller: Caller, record: Record, name: str, role: str) -> None:
+        own = {*caller.person_ids}
+        entitled = {
+            "consent": {record["volunteer_id"]},
+            "withdraw": {record["by"], *record["service_ids"]},
+        }
+        if name in _DECISIONS:
+            if record["_id"] in caller.context.store.awards.nominations_involving([*own]):
+                raise InterestedParty
+            _require_current_level(caller, record)
+        elif name in entitled and not own & entitled[name]:
+            raise ActionNotAllowed
+        elif name == "record_consent" or (
+            name == "withdraw_consent" and not own & {*record["service_ids"]}
+        ):
+            caller.must_reach("organiser", record)
+
+
+class ObjectionPolicy(Policy):
+    """Only uninvolved coordinators of the round's organisation, or above, see an objection."""
+
+    read_role = "coordinator"
+
+    def rules(self, caller: Caller) -> AccessRules:
+        involved = caller.context.store.awards.nominations_involving(caller.person_ids)
+        return AccessRules(
+            content=[{"organisation_id": {"$in": self.handled_organisations(caller)}}],
+            excluded=[{"nomination_id": {"$in": involved}}],
+        )
+
+    def handled_organisations(self, caller: Caller) -> list[str]:
+        """Require the coordinator's role itself. An administrator's does not include it here."""
+        grants = caller.identity.grants if caller.identity else ()
+        paths = (grant.organisation_path for grant in grants if grant.role == "coordinator")
+        return _organisations(caller, paths)
+
+    def check_create(self, caller: Caller, record: Record) -> None:
+        """Let anyone object."""
+
+    def check_export(self, caller: Caller, record: Record) -> None:
+        """Let every reader see the access log and decide retention."""
+
+    def check_transition(self, caller: Caller, record: Record, name: str, role: str) -> None:
+        """Let every reader decide."""
+
+
+def _organisations(caller: Caller, paths: Iterable[str]) -> list[str]:
+    return [row["_id"] for row in caller.context.store.copies.within(paths)]
+
+
+def _require_current_level(caller: Caller, record: Record) -> None:
+    """Require a coordinator at or above the level now responsible. Raises OutOfScope."""
+    copies = caller.context.store.copies
+    host_path = copies.known_organisation(record["host_id"])["path"]
+    if not host_path.startswith(tuple(caller.paths("coordinator"))):
+        level = copies.known_organisation([*record["pending_levels"], record["host_id"]][0])
+        caller.must_reach("coordinator", {"organisation_path": level["path"]})

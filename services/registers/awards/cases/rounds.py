@@ -1,0 +1,200 @@
+"""Award rounds: one title at one level, with its places, dates and rules."""
+
+from functools import partial
+
+from services.registers.awards import domain as awards_domain
+from services.registers.awards.cases.nominations import NOMINATIONS, list_in_round, round_details
+from services.registers.awards.cases.policies import RoundPolicy
+from services.registers.awards.domain import LEVELS, NOMINEE_TYPES, PENDING, RoundInUse
+from services.registers.forms.cases.options import reopen_transition
+from shared.cases import SYSTEM, CaseChange, CaseField, CaseRepository, CaseType, Transition
+from shared.cases.refusals import FieldMissing
+
+_ON_CERTIFICATE = ("title", "level", "awarded_by", "approval", "until")
+_IN_NOTICE = ("title", "level", "awarded_by", "approval", "notice_days")
+MIN_NOTICE_DAYS = 5
+
+
+def _validate(change: CaseChange) -> None:
+    record = change.record
+    host = change.context.store.copies.known_organisation(record["organisation_id"])
+    if not record["awarded_by"] and host["level"] == record["level"]:
+        record["awarded_by"] = host["name"]
+    for name in (
+        "title",
+        "awarded_by",
+        *(["prerequisite"] if record["prerequisite_level"] else []),
+    ):
+        if not awards_domain.comparable(record[name]):
+            raise FieldMissing(field=name)
+    awards_domain.validate_round(record)
+
+
+def _edit(change: CaseChange) -> None:
+    """Refuse edits that contradict results, and pass the others on to pending nominations."""
+    _validate(change)
+    change.context.store.awards.lock(change.session)
+    record, nominations = change.record, CaseRepository.joining(change, NOMINATIONS)
+    changed = {name for name in change.before if record[name] != change.before[name]}
+    pending = list_in_round(change, record["_id"], *PENDING)
+    certified = list_in_round(change, record["_id"], "awarded", "revoked")
+    winners = [nomination for nomination in certified if nomination["status"] == "awarded"]
+    conflicts = {
+        **{name: certified and name in changed for name in _ON_CERTIFICATE},
+        "nominee_type": (pending or certified) and "nominee_type" in changed,
+        "places": len(winners) > record["places"],
+        "official_share": sum(row["is_official"] for row in winners)
+        > awards_domain.max_officials(record),
+    }
+    for name in filter(conflicts.get, conflicts):
+        raise RoundInUse(field=name)
+    details = round_details(record)
+    for nomination in pending:
+        if details != round_details(change.before):
+            nominations.update(
+                nomination["_id"], lambda edit: edit.record.update(details), by=SYSTEM
+            )
+        if nomination["status"] == "on_notice" and changed.intersection(_IN_NOTICE):
+            nominations.apply(nomination["_id"], "restart_notice", by=SYSTEM)
+
+
+def _close(change: CaseChange) -> None:
+    change.context.store.awards.lock(change.session)
+    pending = list_in_round(change, change.record["_id"], *PENDING)
+    if pending and not change.values.get("reject_pending"):
+        raise awards_domain.ConfirmationMissing(field="reject_pending")
+    for nomination in pending:
+        CaseRepository.joining(change, NOMINATIONS).apply(nomination["_id"], "lapse", by=SYSTEM)
+
+
+_text = partial(CaseField, needed=False, most=100)
+_number = partial(CaseField, kind="number", needed=False, blank=None, least=1)
+_flag = partial(CaseField, kind="yes", needed=False, blank=False)
+ROUNDS = CaseType(
+    "award",
+    ("评选表彰", "Awards"),
+    "awards",
+    noun=("评选项目", "award round"),
+    description=(
+        "推荐、逐级审核、资格审查、公示、授予。评选项目的名称和条件对外公开。",
+        (
+            "Nominations are reviewed at each level, vetted and published before the award. "
+            "A round's title and rules are public."
+        ),
+    ),
+    policy=RoundPolicy(create_role="coordinator", read_role="organiser"),
+    editable=True,
+    timeline=True,
+    fields=(
+        CaseField(
+            name="title",
+            zh="荣誉名称",
+            en="title",
+            least=1,
+            most=100,
+            hint=("不含年份和级别，如“三八红旗手”。", "Leave out the year and the level."),
+        ),
+        CaseField(name="organisation_id", zh="主办单位", en="organisation", kind="organisation"),
+        CaseField(name="level", zh="级别", en="level", kind="choice", choices=LEVELS),
+        CaseField(
+            name="nominee_type", zh="评选对象", en="open to", kind="choice", choices=NOMINEE_TYPES
+        ),
+        CaseField(
+            name="places",
+            zh="名额",
+            en="places",
+            kind="number",
+            least=1,
+            most=awards_domain.MAX_NOMINATIONS,
+        ),
+        CaseField(name="starts", zh="推荐开始日期", en="nominations open", kind="date"),
+        CaseField(name="nominate_by", zh="推荐截止日期", en="nominations close", kind="date"),
+        _text(
+            name="awarded_by",
+            zh="授予单位",
+            en="awarded by",
+            hint=(
+                "本级荣誉不填即主办单位；其他级别的须填写。",
+                "Required if the award is not at the organisation's own level.",
+            ),
+        ),
+        _text(
+            name="approval",
+            zh="批准文号",
+            en="approval number",
+            hint=(
+                "没有批准文号的为寻找、揭晓活动，不称表彰。",
+                "Without one, the round is a recognition, not an official commendation.",
+            ),
+        ),
+        _number(
+            name="notice_days",
+            zh="公示期（工作日）",
+            en="public notice (working days)",
+            least=MIN_NOTICE_DAYS,
+            most=30,
+            blank=MIN_NOTICE_DAYS,
+        ),
+        _text(name="criteria", zh="评选条件", en="criteria", most=3000),
+        _number(
+            name="min_hours", zh="最低服务时长（小时）", en="minimum hours", least=0, most=100_000
+        ),
+        _number(name="min_age", zh="年龄下限（岁）", en="minimum age", most=120),
+        _number(name="max_age", zh="年龄上限（岁）", en="maximum age", most=120),
+        _text(name="prerequisite", zh="须曾获荣誉", en="honour required"),
+        CaseField(
+            name="prerequisite_level",
+            zh="曾获荣誉的最低级别",
+            en="lowest level of that honour",
+            kind="choice",
+            choices=LEVELS,
+            needed=False,
+            blank=None,
+        ),
+        _number(
+            name="official_share",
+            zh="领导干部最多占名额（%）",
+            en="maximum share of places for officials (%)",
+            least=0,
+            most=100,
+        ),
+        _flag(
+            name="allows_repeats",
+            zh="已获同级同一荣誉的可再次参评",
+            en="holders of this title can win again",
+        ),
+        CaseField(
+            name="until",
+            zh="复核日期",
+            en="next review",
+            kind="date",
+            needed=False,
+            blank=None,
+            hint=(
+                "仅用于家庭和集体：自该日起可重新参评。",
+                "For families and groups, which can win again from this date.",
+            ),
+        ),
+    ),
+    list_fields=("title", "level", "places", "nominate_by"),
+    states={"open": ("进行中", "Open"), "done": ("已结束", "Closed")},
+    transitions=(
+        Transition(
+            "close",
+            "结束评选",
+            "Close round",
+            target="done",
+            inputs=(
+                _flag(
+                    name="reject_pending",
+                    zh="尚未决定的推荐均记为未入选",
+                    en="mark all undecided nominations as not selected",
+                ),
+            ),
+            on_apply=_close,
+        ),
+        reopen_transition(sources=("done",), role="coordinator"),
+    ),
+    on_create=_validate,
+    on_edit=_edit,
+)

@@ -1,0 +1,1 @@
+"""The office's and the public's pages for awards."""

@@ -1,0 +1,194 @@
+"""Pages for award rounds, nominations and objections, with their documents."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
+from flask import Response, request
+
+from services.registers.awards.cases import documents
+from services.registers.awards.cases.nomination_fields import GROUP_ONLY, PERSON_ONLY
+from services.registers.awards.cases.nominations import NOMINATIONS, held_honours, last_notice_day
+from services.registers.awards.cases.notices import OBJECTIONS
+from services.registers.awards.cases.rounds import MIN_NOTICE_DAYS, ROUNDS
+from services.registers.awards.domain import (
+    PENDING,
+    InterestedParty,
+    accepts_nominations,
+    unmet_rules,
+)
+from services.registers.awards.pages import public
+from services.registers.context import Context
+from services.registers.documents.pages import BackLink, is_download, table_response
+from services.registers.documents.views.downloads import download
+from services.registers.documents.views.tables import format_full_date
+from shared.cases import SYSTEM, CaseField, CasePage, CaseRepository, CaseView, DetailRow
+from shared.cases.display import Names, list_row
+from shared.cases.pages import CasePages
+from shared.pages import Form, Pages, done, show, t
+from shared.pages.words import on_day
+from shared.web import allow, current
+from shared.web.problems import language
+
+_TABS = {
+    "/desk/awards": ROUNDS,
+    "/desk/nominations": NOMINATIONS,
+    "/desk/award-objections": OBJECTIONS,
+}
+
+
+class _AwardPages(CasePages):
+    context: Context
+
+    def list_context(self, page: CasePage) -> dict[str, Any]:
+        tabs = [
+            (url, t(*tab.title))
+            for url, tab in _TABS.items()
+            if current().has(tab.policy.read_role)
+        ]
+        return {"related": [*tabs, ("/awards", t("评选公示", "Award notices"))]}
+
+
+class RoundPages(_AwardPages):
+    detail_template = "awards/round.html"
+
+    def blueprint(self) -> Pages:
+        routes = super().blueprint()
+
+        @routes.get("/<string:key>/summary")
+        @allow("coordinator")
+        def show_summary(key: str) -> Response:
+            table = documents.summary_table(key, current(), self.context)
+            return table_response(table, "nominations", BackLink(*self._back_link(key)))
+
+        return routes
+
+    def initial_values(self) -> dict[str, Any]:
+        defaults = {"starts": self.context.today.isoformat(), "notice_days": MIN_NOTICE_DAYS}
+        return super().initial_values() | defaults
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        nominations, where = CaseRepository(NOMINATIONS, self.context), {"award_id": case["_id"]}
+        page = nominations.page(by=current(), where=where, cursor=request.args.get("after") or None)
+        names = Names(NOMINATIONS, page["items"], self.context)
+        return {
+            "rows": [
+                list_row(NOMINATIONS, row, names, "/desk/nominations") for row in page["items"]
+            ],
+            "after": page["next_cursor"],
+            "awarded": nominations.count({**where, "status": "awarded"}, by=SYSTEM),
+            "is_accepting": accepts_nominations(case, self.context.today.isoformat()),
+        }
+
+
+class NominationPages(_AwardPages):
+    detail_template = "awards/nomination.html"
+
+    def blueprint(self) -> Pages:
+        routes = super().blueprint()
+
+        @routes.get("/<string:key>/form")
+        @allow("coordinator")
+        def show_nomination_form(key: str) -> Response:
+            form = documents.nomination_form(key, current(), self.context)
+            if is_download():
+                kind = request.args["format"]
+                return download(documents.render_form(form, kind), "nomination", kind)
+            back = BackLink(*self._back_link(key))
+            return table_response(form, "nomination", back, "awards/form.html")
+
+        @routes.get("/<string:key>/certificate")
+        @allow("volunteer")
+        def show_certificate(key: str) -> Response:
+            certificate = documents.get_certificate(key, current(), self.context)
+            if request.args.get("format") == "docx":
+                return download(documents.certificate_as_docx(certificate), "certificate", "docx")
+            return show(
+                "awards/certificate.html",
+                title=certificate.title,
+                back=self._back_link(key),
+                certificate=certificate,
+                issued=format_full_date(certificate.day, language()),
+            )
+
+        return routes
+
+    def initial_values(self) -> dict[str, Any]:
+        own = {"volunteer_id": current().number} if request.args.get("self") else {}
+        return super().initial_values() | own
+
+    def show_form(
+        self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
+    ) -> Response:
+        """Leave out the fields that do not apply to this nominee or nominator."""
+        case_type, case_id = (NOMINATIONS, key) if key else (ROUNDS, form.value("award_id"))
+        if case := CaseRepository(case_type, self.context).find_one({"_id": case_id}, by=SYSTEM):
+            unused = {*(GROUP_ONLY if case["nominee_type"] == "person" else PERSON_ONLY)}
+            if request.args.get("self"):
+                unused |= {"name", "organisation_id", "sex", "birth_date"}
+            elif not current().has("organiser") and not form.value("volunteer_id"):
+                unused.add("volunteer_id")  # only staff can look up other people
+            fields = [field for field in fields if field.name not in unused - {*form.errors}]
+            if "volunteer_id" in unused:  # no profile can supply these
+                fields = [
+                    replace(field, needed=True, hint=("", ""))
+                    if field.name in ("name", "organisation_id")
+                    else field
+                    for field in fields
+                ]
+        if not key and current().has("coordinator"):
+            variables["description"] = t(
+                "推荐人须回避：您提交的推荐须由另一位管理员审核和授予。",
+                "You cannot decide a nomination that you make. Another coordinator will have to.",
+            )
+        return super().show_form(form, title, fields, key, **variables)
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        context, rows = self.context, []
+        award = context.store.awards.get_round(case["award_id"])
+        if case["notice_from"]:
+            last = last_notice_day(case, award, context)
+            rows.append(DetailRow(t("公示截止日期", "Last day of notice"), on_day(last)))
+        if not case.has_content:
+            return {"extra_rows": rows}
+        if honours := documents.describe_honours(case, context):
+            rows.append(DetailRow(t("曾获荣誉", "Honours held"), honours))
+        if case["status"] == "nominated":
+            level = context.store.copies.known_organisation(case["pending_levels"][0])
+            rows.append(DetailRow(t("当前审核单位", "Next review by"), level["name"]))
+        unmet = (
+            unmet_rules(award, case, held_honours(case, context))
+            if case["status"] in PENDING
+            else ()
+        )
+        where = {"nomination_id": case["_id"], "status": "open"}
+        obstacle = self.cases.permissions(case["_id"], by=current()).obstacle
+        return {
+            # The standard page gives a reason only if no button at all is left.
+            **(
+                {"obstacle": obstacle.text(language())}
+                if isinstance(obstacle, InterestedParty)
+                else {}
+            ),
+            "back": (f"/desk/awards/{award['_id']}", award["title"]),
+            "extra_rows": rows,
+            "unmet": [refusal.text(language()) for refusal in unmet],
+            "objections": CaseRepository(OBJECTIONS, context).count(where, by=current()),
+        }
+
+
+class ObjectionPages(_AwardPages):
+    def new_page(self) -> Response:
+        """Send staff to the notices, where an objection by phone or letter is entered too."""
+        return done(
+            "/awards", "请打开相应的公示，代为提交异议。", "Open the notice to enter the objection."
+        )
+
+
+def blueprints(context: Context) -> list[Pages]:
+    return [
+        RoundPages(ROUNDS, context, "/desk/awards").blueprint(),
+        NominationPages(NOMINATIONS, context, "/desk/nominations").blueprint(),
+        ObjectionPages(OBJECTIONS, context, "/desk/award-objections").blueprint(),
+        public.pages(context),
+    ]

@@ -1,0 +1,116 @@
+"""The public pages at /awards: rounds, notices with their objection form, and results."""
+
+from flask import Response
+
+from services.registers.awards.cases.nominations import NOMINATIONS
+from services.registers.awards.cases.notices import (
+    OBJECTIONS,
+    get_notice,
+    list_notices,
+    list_winners,
+    submit_objection,
+)
+from services.registers.awards.cases.rounds import ROUNDS
+from services.registers.awards.domain import accepts_nominations
+from services.registers.context import Context
+from shared.cases import ANONYMOUS, SYSTEM, CaseRepository, DetailRow, schemas
+from shared.cases.display import Names, format_value
+from shared.cases.forms import CaseForms
+from shared.cases.refusals import NoSuchCase
+from shared.pages import Form, Pages, done, show, t
+from shared.web import allow
+
+_MAX_ROUNDS = 50
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("public_awards", __name__, url_prefix="/awards")
+    rounds = CaseRepository(ROUNDS, context)  # every field of a round is public
+
+    @routes.get("")
+    @allow("public")
+    def list_awards() -> Response:
+        started = {"starts": {"$lte": context.today.isoformat()}}
+        return show(
+            "awards/public_list.html",
+            title=_back()[1],
+            notices=list_notices(context),
+            rounds=rounds.find(started, by=SYSTEM, limit=_MAX_ROUNDS),
+        )
+
+    @routes.get("/<string:award_id>")
+    @allow("public")
+    def show_round(award_id: str) -> Response:
+        award = rounds.get(award_id, by=SYSTEM)
+        names = Names(ROUNDS, [award], context)
+        return show(
+            "awards/public_round.html",
+            title=award["title"],
+            back=_back(),
+            award=award,
+            details=[
+                DetailRow(t(*field.words), text)
+                for field in ROUNDS.fields
+                if field.name != "title" and (text := format_value(field, award[field.name], names))
+            ],
+            is_accepting=accepts_nominations(award, context.today.isoformat()),
+            winners=list_winners(award_id, context),
+        )
+
+    @routes.route("/notices/<string:nomination_id>", methods=("GET", "POST"))
+    @allow("public", secret=True)
+    def show_notice(nomination_id: str) -> Response:
+        return _notice_page(nomination_id, context)
+
+    @routes.get("/certificates/<string:nomination_id>")
+    @allow("public")
+    def verify_certificate(nomination_id: str) -> Response:
+        nomination = CaseRepository(NOMINATIONS, context).get(nomination_id, by=SYSTEM)
+        if not nomination["awarded_on"]:
+            raise NoSuchCase
+        is_valid = nomination["status"] == "awarded"
+        return show(
+            "awards/verification.html",
+            title=t("查验荣誉证书", "Verify a certificate of honour"),
+            back=_back(),
+            award=rounds.get(nomination["award_id"], by=SYSTEM),
+            number=nomination["number"],
+            awarded_on=nomination["awarded_on"],
+            is_valid=is_valid,
+            winner=nomination["name"] if is_valid and nomination["has_consent"] else "",
+        )
+
+    @routes.after_request
+    def forbid_indexing(response: Response) -> Response:
+        """Keep a notice from outliving its period in a search engine."""
+        response.headers["X-Robots-Tag"] = "noindex, noarchive"
+        return response
+
+    return routes
+
+
+def _notice_page(nomination_id: str, context: Context) -> Response:
+    notice, form = get_notice(nomination_id, context), Form()
+    schema = schemas.input_schema("award_objection", OBJECTIONS.input_fields, for_form=True)
+    if form.sent and form.attempt(
+        lambda: submit_objection(nomination_id, form.load(schema), context)
+    ):
+        number = form.result["number"]
+        return done(
+            "/awards",
+            f"异议已提交，编号{number}。核查结束前不会授予。",
+            f"Objection {number} received. No award will be made until it has been decided.",
+        )
+    return show(
+        "awards/notice.html",
+        title=notice["honour"] + t("公示", ": public notice"),
+        status=form.status,
+        back=_back(),
+        nominee=notice,
+        form=form,
+        controls=CaseForms(OBJECTIONS, context, ANONYMOUS).controls(OBJECTIONS.input_fields),
+    )
+
+
+def _back() -> tuple[str, str]:
+    return "/awards", t("评选公示", "Award notices")

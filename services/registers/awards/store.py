@@ -1,0 +1,144 @@
+"""Queries for award rounds and nominations that their case types cannot express.
+
+Besides its declared fields, a nomination stores:
+
+host_id          the organisation that holds the round
+name_key         the name, for comparison
+service_ids      the nominee or members whose service records are summarised
+nominee_ids      those, and volunteers who may be a nominee entered only by name
+summary_request  the number of the latest request for that summary
+pending_levels   the organisations that have yet to review it, lowest first
+open_objections  their number
+"""
+
+from collections.abc import Sequence
+
+from bson import ObjectId
+from pymongo import IndexModel
+from pymongo.client_session import ClientSession
+
+from services.registers.awards.domain import FAMILY_SUFFIX, PENDING, HeldHonour, comparable
+from shared.cases.indexes import COUNTERS, FILES, HISTORY, case_indexes
+from shared.cases.refusals import NoSuchCase
+from shared.contracts.volunteer_fields import ERASED_NAME
+from shared.copies import subtree_conditions
+from shared.storage.archives import ArchiveStore
+from shared.storage.attachments import Attachments
+from shared.storage.indexes import Indexes
+from shared.storage.mongo import Db, Document, transaction
+from shared.storage.outbox import FIELD
+from shared.storage.rows import indexes_by
+
+ROUNDS, NOMINATIONS, OBJECTIONS = "awards", "nominations", "award_objections"
+INDEXES: Indexes = {
+    ROUNDS: indexes_by("organisation_id", outbox=True),
+    NOMINATIONS: [
+        *indexes_by("organisation_id", outbox=True),
+        *(
+            IndexModel(name, name=name)
+            for name in ("award_id", "host_id", "nominee_ids", "name_key", "by", "status")
+        ),
+    ],
+    OBJECTIONS: case_indexes("organisation_id"),
+}
+OFFICE_NOTES = (
+    *("reviews", "review", "vetted", "attach", "record_consent"),
+    *("rejected", "withdrawn", "revoked", "withdraw_consent"),
+)
+"""The fields of a nomination that hold what staff wrote about the nominee."""
+_ERASED: Document = {
+    **dict.fromkeys((*OFFICE_NOTES, "birth_date", "sex")),
+    **dict.fromkeys(("name_key", "workplace", "deeds"), ""),
+    **{name: [] for name in ("reviews", "earlier_honours", "trainings")},
+    "name": ERASED_NAME,
+    "has_consent": False,
+}
+
+
+class Awards:
+    """Look-ups for the rules of a round. None reads a confidential case."""
+
+    def __init__(self, database: Db) -> None:
+        self._database = database
+
+    def lock(self, session: ClientSession) -> None:
+        """Serialise award transactions. The rule against repeats spans rounds, so the lock does."""
+        self._database[COUNTERS].update_one(
+            {"_id": f"{ROUNDS}/lock"}, {"$inc": {"last": 1}}, upsert=True, session=session
+        )
+
+    def get_round(self, award_id: str, session: ClientSession | None = None) -> Document:
+        """Return a round. Raises NoSuchCase."""
+        if award := self._database[ROUNDS].find_one({"_id": award_id}, {FIELD: 0}, session=session):
+            return award
+        raise NoSuchCase(field="award_id")
+
+    def erase_details(self, nomination: Document, session: ClientSession) -> Document:
+        """Erase what is stored outside a nomination, and return the values to save in it."""
+        ArchiveStore(self._database).withdraw_all(session)
+        return _erase_details(self._database, nomination, session)
+
+    def rounds_accepting_nominations(self, today: str) -> list[Document]:
+        query = {"status": "open", "starts": {"$lte": today}, "nominate_by": {"$gte": today}}
+        return list(self._database[ROUNDS].find(query, {FIELD: 0}).sort("nominate_by"))
+
+    def nominations_involving(self, person_ids: Sequence[str]) -> list[str]:
+        """Return the nominations of or by these people, and unlinked ones in their name."""
+        names = self._database["people"].distinct("name", {"_id": {"$in": person_ids}})
+        keys = [comparable(name) + suffix for name in names for suffix in ("", FAMILY_SUFFIX)]
+        matches: list[Document] = [{field: {"$in": person_ids}} for field in ("nominee_ids", "by")]
+        matches.append({"name_key": {"$in": keys}, "volunteer_id": None})
+        return self._database[NOMINATIONS].distinct("_id", {"$or": matches})
+
+    def namesakes(self, name: str, path: str, birth_date: str | None) -> list[str]:
+        """Return the volunteers within an organisation whom a name alone may refer to."""
+        [query] = subtree_conditions("organisation_path", [path])
+        query["name"] = {"$in": [name, comparable(name)]}
+        if birth_date:
+            query["birth_date"] = {"$in": [birth_date, None]}
+        return self._database["people"].distinct("_id", query)
+
+    def with_merged_records(self, person_ids: Sequence[str]) -> list[str]:
+        """Return the ids of all records of these people."""
+        people, ids = self._database["people"], {*person_ids}
+        for field in ("merge_chain", "merged_ids"):
+            ids |= {*filter(None, people.distinct(field, {"_id": {"$in": [*ids]}}))}
+        return sorted(ids)
+
+    def recorded_honours(self, person_ids: Sequence[str]) -> dict[str, HeldHonour]:
+        """Return these volunteers' unrevoked honours by id."""
+        rows = self._database["lines"].find({"who": {"$in": person_ids}, "what": "honour"})
+        levels = {row["_id"]: row["level"] for row in rows}
+        return {
+            honour["_id"]: HeldHonour(honour["title"], levels[honour["_id"]], honour["unit"])
+            for honour in self._database["honours"].find({"_id": {"$in": [*levels]}})
+        }
+
+
+def erase_nominee(database: Db, record_ids: Sequence[str]) -> None:
+    """Withdraw a person's pending nominations and erase the text and files of all. Counts stay."""
+
+    def erase(session: ClientSession) -> None:
+        nominations = database[NOMINATIONS]
+        for nomination in nominations.find({"volunteer_id": {"$in": record_ids}}, session=session):
+            values = _erase_details(database, nomination, session)
+            nominations.update_one({"_id": nomination["_id"]}, {"$set": values}, session=session)
+
+    transaction(database, erase)
+
+
+def _erase_details(database: Db, nomination: Document, session: ClientSession) -> Document:
+    """Erase a nomination's files and the text of its history. Return the values to save in it."""
+    [entries] = subtree_conditions("_id", [f"{NOMINATIONS}/{nomination['_id']}/"])
+    database[HISTORY].update_many(
+        entries, {"$set": {"values": {}, "previous": {}}}, session=session
+    )
+    files = Attachments(database, FILES, None)
+    for attachment_id in nomination.get("_files", ()):
+        files.delete(ObjectId(attachment_id), session)
+    values, status = {**_ERASED, "_files": {}}, nomination["status"]
+    if status in PENDING:
+        values |= {"status": "withdrawn", "notice_from": None}
+    elif status in OFFICE_NOTES and (decision := nomination.get(status)):
+        values[status] = {**decision, "reason": ""}  # the archive files it by the decision's date
+    return values

@@ -1,0 +1,1 @@
+"""Tables and official papers as Word files, Excel files and printable pages."""

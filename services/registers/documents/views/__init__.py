@@ -1,0 +1,1 @@
+"""Build Word and Excel files."""

@@ -1,0 +1,73 @@
+"""Export a single table as an Excel sheet or a landscape Word document, and send such files."""
+
+import io
+
+from flask import Response
+
+from services.registers.documents.views.tables import Table
+from services.registers.documents.views.word import OfficialDocument
+from shared.text import clean_text
+
+_A4 = 9
+_MAX_PRINTED_TITLE = 120  # Excel allows 255 characters in a page header, and "&" takes two
+
+_OFFICE = "application/vnd.openxmlformats-officedocument"
+MIME_TYPES = {
+    "docx": f"{_OFFICE}.wordprocessingml.document",
+    "xlsx": f"{_OFFICE}.spreadsheetml.sheet",
+}
+
+
+def sheet_as_xlsx(table: Table, *, is_form: bool = False) -> bytes:
+    """Render the table as an .xlsx file that prints one page wide.
+
+    Programs expect the headings in the first row, so the title is in the page header.
+    A form has a column of labels and a wide one of values, and prints upright.
+    """
+    from shared.tables import fill_sheet, workbook  # imported lazily to save memory
+
+    out, rows = io.BytesIO(), table.rows_with_total
+    with workbook(out) as book:
+        align, width = ("left", 68) if is_form else ("center", 24)
+        style = {"border": 1, "text_wrap": True, "align": align, "valign": "vcenter"}
+        min_lines = 1 if table.signature_column is None else 2
+        sheet = fill_sheet(book, table.title, table.heads, rows, style, width, min_lines)
+        signatures, below = clean_text(table.signature_block), len(rows) + 2
+        if signatures:  # in one cell, which no page break divides
+            wrapped = book.add_format({"text_wrap": True, "valign": "vcenter"})
+            sheet.merge_range(below, 0, below, max(len(table.heads) - 1, 4), "", wrapped)
+            sheet.write_string(below, 0, signatures, wrapped)
+            sheet.set_row(below, 64)
+        if table.footer:
+            sheet.write_string(below + 1, 0, clean_text(table.footer))
+        title = clean_text(table.title)[:_MAX_PRINTED_TITLE].replace("&", "&&")
+        sheet.set_header(f"&C&18&B{title}", {"margin": 0.6, "scale_with_doc": False})
+        footer = clean_text(table.footer)[:_MAX_PRINTED_TITLE].replace("&", "&&")
+        sheet.set_footer(f"&L{footer}&R— &P —" if footer else "&C— &P —")
+        sheet.set_margins(top=1.2)
+        sheet.set_paper(_A4)
+        if is_form:
+            sheet.set_column(1, 1, width)
+        else:
+            sheet.set_landscape()
+        sheet.center_horizontally()
+        sheet.fit_to_pages(1, 0)
+        sheet.repeat_rows(0)
+    return out.getvalue()
+
+
+def sheet_as_docx(table: Table) -> bytes:
+    """Render the table as a .docx file."""
+    document = OfficialDocument(table.title, landscape=True)
+    document.table(table)
+    if table.footer:
+        document.footer(table.footer)
+    return document.to_bytes()
+
+
+def download(content: bytes, name: str, kind: str) -> Response:
+    """Return an uncacheable file download."""
+    response = Response(content, mimetype=MIME_TYPES[kind])
+    response.headers["Content-Disposition"] = f'attachment; filename="{name}.{kind}"'
+    response.headers["Cache-Control"] = "no-store"
+    return response

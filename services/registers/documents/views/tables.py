@@ -1,0 +1,77 @@
+"""A table with totals and signatures, and the formats of numbers and dates in documents."""
+
+from collections.abc import Iterable, Sequence
+from datetime import date
+from typing import NamedTuple
+
+Cell = str | float | None
+
+SOURCES = {
+    "checked_in": ("签到", "checked in"),
+    "counted": ("清点", "counted"),
+    "reported": ("填报", "reported"),
+    "recorded": ("系统记录", "recorded"),
+}
+
+
+class Table(NamedTuple):
+    """A titled table with an optional footnote, total row and signature lines."""
+
+    title: str
+    heads: list[str]
+    rows: list[list[Cell]]
+    note: str = ""
+    total: Sequence[Cell] = ()
+    signatures: Sequence[str] = ()
+    footer: str = ""
+    """A line at the foot of every printed page of a download."""
+    signature_column: int | None = None
+    """The column in which people sign by hand, which needs room."""
+    widths: Sequence[int] = ()
+    """The columns' relative widths in Word. By default they follow the text."""
+
+    @property
+    def rows_with_total(self) -> list[list[Cell]]:
+        return [*self.rows, [*self.total]] if self.total else self.rows
+
+    @property
+    def signature_block(self) -> str:
+        """Put the seal's line above the others, leaving room to write after each."""
+        return "\n\n".join([*self.signatures[:1], ("\u3000" * 5).join(self.signatures[1:])])
+
+    def with_total(self, columns: Iterable[int], language: str) -> "Table":
+        """Add a row with the sums of these columns, or with the row count if there are none."""
+        if not self.rows:
+            return self
+        sums = {index: round(sum(_amount(row[index]) for row in self.rows), 2) for index in columns}
+        labels = ["Total" if language == "en" else "合计"]
+        if not sums:
+            labels.append(
+                f"Records: {len(self.rows)}" if language == "en" else f"共{len(self.rows)}条"
+            )
+        unused = iter(labels)
+        cells = range(len(self.heads))
+        return self._replace(total=[sums[at] if at in sums else next(unused, "") for at in cells])
+
+    def with_signatures(self, organisation: str, language: str) -> "Table":
+        """Add the lines that an office seals, signs and dates by hand."""
+        if language == "en":
+            lines = (f"Submitted by (seal): {organisation}", "Prepared by:", "Checked by:", "Date:")
+        else:
+            day = "填报日期：\u3000\u3000年\u3000月\u3000日"
+            lines = (f"填报单位（盖章）：{organisation}", "填表人：", "审核人：", day)
+        return self._replace(signatures=lines)
+
+
+def _amount(cell: Cell) -> float:
+    return cell if isinstance(cell, int | float) else 0
+
+
+def format_number(value: float | None) -> str:
+    """Format a number for a table, or a dash for None."""
+    return "–" if value is None else f"{value:,.2f}".rstrip("0").rstrip(".")
+
+
+def format_full_date(day: date, language: str) -> str:
+    """Format a date in words, including the year."""
+    return f"{day.day} {day:%B %Y}" if language == "en" else f"{day.year}年{day.month}月{day.day}日"

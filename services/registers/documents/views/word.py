@@ -1,0 +1,271 @@
+"""Word documents in the layout of official papers (GB/T 9704).
+
+python-docx is imported on first use, because it takes 20 MB.
+"""
+
+import io
+from collections.abc import Iterable, Sequence
+from datetime import date
+from typing import Any
+
+from services.registers.documents.views.tables import Cell, Table, format_full_date, format_number
+from shared.text import clean_text
+
+_MARGINS_MM = (37, 35, 28, 26)  # top, bottom, left, right
+_BODY_SIZE, _LINE = 16, 28.9  # in points: 22 lines to a page
+_STYLES = {  # the Chinese font, its size and the line height
+    "Normal": ("仿宋", _BODY_SIZE, None),
+    "Body Text": ("仿宋", _BODY_SIZE, _LINE),
+    "Title": ("方正小标宋简体", 22, 34),
+    "Heading 1": ("黑体", _BODY_SIZE, _LINE),
+    "Heading 2": ("楷体", _BODY_SIZE, _LINE),
+    "Caption": ("楷体", 12, 22),
+    "Cell": ("仿宋", 10.5, 16),
+    "Footer": ("宋体", 14, None),
+}
+_MAX_PICTURE_HEIGHT_MM = 88  # two to a page, with their captions
+_MIN_COLUMN, _MAX_COLUMN, _UNBROKEN, _CELL_PADDING = 4, 36, 10, 2.4  # in half-width characters
+
+
+class OfficialDocument:
+    """An A4 document that starts with its title. Each method appends to it."""
+
+    def __init__(self, title: str, *, landscape: bool = False) -> None:
+        from docx import Document
+
+        self._document: Any = Document()
+        properties = self._document.core_properties
+        for element in [*properties._element]:
+            properties._element.remove(element)
+        properties.title = clean_text(title).replace("\n", "")[:255]
+        _define_styles(self._document)
+        self._width = _set_up_pages(self._document, landscape)
+        self._add(title, "Title")
+
+    def addressee(self, text: str) -> None:
+        self._add(text, "Body Text").paragraph_format.first_line_indent = 0
+
+    def heading(self, text: str, level: int = 1) -> None:
+        """Add a heading in 黑体 (level 1) or 楷体 (level 2). The caller numbers it."""
+        self._add(text, f"Heading {level}")
+
+    def paragraph(self, text: str, lead: str = "") -> None:
+        """Add an indented paragraph for each line, after an optional bold ``lead``."""
+        for line in filter(str.strip, text.splitlines()):
+            paragraph = self._add(lead, "Body Text")
+            for run in paragraph.runs:
+                run.bold = True
+            paragraph.add_run(clean_text(line))
+            lead = ""
+
+    def annex_list(self, label: str, titles: Sequence[str]) -> None:
+        """List the annexes, a blank line below the text. Several are numbered and aligned."""
+        from docx.shared import Pt
+
+        for number, title in enumerate(titles, 1):
+            entry = f"{number}. {title}" if titles[1:] else title
+            layout = self._add(
+                label + entry if number == 1 else entry, "Body Text"
+            ).paragraph_format
+            layout.keep_with_next = True
+            if number == 1:
+                self._document.paragraphs[-2].paragraph_format.keep_with_next = True
+                layout.space_before = Pt(_LINE)
+            else:
+                layout.left_indent = Pt(_display_width(label) / 2 * _BODY_SIZE)
+
+    def sign(self, organisation: str, day: date, language: str) -> None:
+        """Add the issuer centred over the date, never on a page without other text."""
+        from docx.enum.text import WD_ALIGN_PARAGRAPH
+        from docx.shared import Pt
+
+        lines = (organisation, format_full_date(day, language))
+        width = Pt((max(map(_display_width, lines)) / 2 + 8) * _BODY_SIZE)
+        for line, space in zip(lines, (2 * _LINE, 0), strict=True):
+            self._document.paragraphs[-1].paragraph_format.keep_with_next = True
+            layout = self._add(line, "Body Text").paragraph_format
+            layout.alignment, layout.first_line_indent = WD_ALIGN_PARAGRAPH.CENTER, 0
+            layout.left_indent, layout.space_before = max(self._width - width, 0), Pt(space)
+
+    def annex(self, label: str, title: str) -> None:
+        """Start an annex on a new page; ``label`` is like 附件1."""
+        layout = self._add(label, "Heading 1").paragraph_format
+        layout.page_break_before, layout.first_line_indent = True, 0
+        self._add(title, "Title")
+
+    def picture(self, image: bytes, caption: str) -> None:
+        """Add a centred PNG or JPEG above its caption."""
+        from docx.enum.text import WD_ALIGN_PARAGRAPH
+        from docx.shared import Mm
+
+        paragraph = self._add("", "Normal")
+        paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
+        paragraph.paragraph_format.keep_with_next = True
+        shape = paragraph.add_run().add_picture(io.BytesIO(image))
+        scale = min(self._width / shape.width, Mm(_MAX_PICTURE_HEIGHT_MM) / shape.height)
+        shape.width, shape.height = int(shape.width * scale), int(shape.height * scale)
+        shape._inline.docPr.set("descr", clean_text(caption))
+        self._add(caption, "Caption")
+
+    def table(self, table: Table) -> None:
+        """Add a table with its total, note and signature lines, but without its title."""
+        from docx.oxml import OxmlElement
+        from docx.shared import Pt
+
+        rows = [table.heads, *([*map(_cell_text, row)] for row in table.rows_with_total)]
+        grid = self._document.add_table(len(rows), len(table.heads), style="Table Grid")
+        grid.autofit = False
+        fixed = [self._width * share // sum(table.widths) for share in table.widths]
+        widths = fixed or _column_widths(rows, self._width, table.signature_column)
+        for column, width in zip(grid.columns, widths, strict=True):
+            column.width = width  # LibreOffice reads these, Word those of the cells
+        for line, row in zip(grid.rows, rows, strict=True):
+            line._tr.get_or_add_trPr().append(OxmlElement("w:cantSplit"))
+            if table.signature_column is not None:
+                line.height = Pt(_LINE)
+            for cell, text, width in zip(line.cells, row, widths, strict=True):
+                cell.width = width
+                [paragraph] = cell.paragraphs
+                paragraph._p.style = "Cell"  # by id, which avoids a lookup per cell
+                paragraph.add_run(clean_text(text))
+        grid.rows[0]._tr.get_or_add_trPr().append(OxmlElement("w:tblHeader"))
+        for cell in grid.rows[0].cells:
+            cell.paragraphs[0].runs[0].bold = True
+        previous = grid.rows[-1].cells[0].paragraphs[0]
+        for text, space in ((table.note, 4), (table.signature_block, 20)):
+            if text:
+                previous.paragraph_format.keep_with_next = True
+                previous = self._add(text, "Cell")
+                previous.paragraph_format.keep_together = True
+                previous.paragraph_format.space_before = Pt(space)
+
+    def footer(self, text: str) -> None:
+        """Put a line above the number of every page."""
+        section = self._document.sections[0]
+        for footer in (section.footer, section.even_page_footer):
+            footer.paragraphs[0].insert_paragraph_before(clean_text(text), "Cell")
+
+    def remove_page_numbers(self) -> None:
+        section = self._document.sections[0]
+        for footer in (section.footer, section.even_page_footer):
+            footer.paragraphs[-1].clear()
+
+    def to_bytes(self) -> bytes:
+        out = io.BytesIO()
+        self._document.save(out)
+        return out.getvalue()
+
+    def _add(self, text: str, style: str) -> Any:
+        paragraph = self._document.add_paragraph(clean_text(text))
+        paragraph._p.style = style.replace(" ", "")
+        return paragraph
+
+
+def render_document(title: str, sentences: Iterable[str], tables: Iterable[Table]) -> bytes:
+    """Render a title, paragraphs and titled tables as a .docx file."""
+    document = OfficialDocument(title)
+    for sentence in sentences:
+        document.paragraph(sentence)
+    for table in tables:
+        document.heading(table.title)
+        document.table(table)
+    return document.to_bytes()
+
+
+def _define_styles(document: Any) -> None:
+    """Redefine the template's styles, whose theme fonts are Japanese and override named ones."""
+    from docx.enum.style import WD_STYLE_TYPE
+    from docx.enum.text import WD_ALIGN_PARAGRAPH
+    from docx.oxml import OxmlElement
+    from docx.oxml.ns import qn
+    from docx.shared import Pt
+
+    styles = document.styles
+    styles.add_style("Cell", WD_STYLE_TYPE.PARAGRAPH)
+    for name, (font, size, line) in _STYLES.items():
+        style = styles[name]
+        for element in style.element.xpath("w:rPr | w:link | w:pPr/w:pBdr"):
+            element.getparent().remove(element)
+        style.font.name = font if name == "Footer" else "Times New Roman"
+        style.font.size = Pt(size)
+        style.element.rPr.rFonts.set(qn("w:eastAsia"), font)
+        layout = style.paragraph_format
+        layout.space_before = layout.space_after = Pt(0)
+        layout.line_spacing, layout.widow_control = Pt(line) if line else 1, True
+        if line == _LINE:
+            layout.first_line_indent = Pt(2 * size)
+    body = styles["Body Text"]
+    body.paragraph_format.alignment = WD_ALIGN_PARAGRAPH.JUSTIFY
+    condensed = OxmlElement("w:spacing", {qn("w:val"): "-5"})  # 28 characters to a line
+    body.element.rPr.rFonts.addnext(condensed)
+    for name, space in (("Title", _LINE), ("Caption", 8)):
+        layout = styles[name].paragraph_format
+        layout.alignment, layout.space_after = WD_ALIGN_PARAGRAPH.CENTER, Pt(space)
+    for language in (
+        *styles.element.xpath("//w:lang"),
+        *document.settings.element.xpath("w:themeFontLang"),
+    ):
+        language.set(qn("w:eastAsia"), "zh-CN")
+
+
+def _set_up_pages(document: Any, landscape: bool) -> int:
+    """Set the margins, put "— 1 —" at each page's outer edge, and return the text width."""
+    from docx.enum.section import WD_ORIENT
+    from docx.enum.text import WD_ALIGN_PARAGRAPH
+    from docx.oxml import OxmlElement
+    from docx.oxml.ns import qn
+    from docx.shared import Mm, Pt
+
+    page = document.sections[0]
+    width, height, top, bottom, left, right = map(Mm, (210, 297, *_MARGINS_MM))
+    if landscape:  # the same sheet, turned
+        page.orientation = WD_ORIENT.LANDSCAPE
+        width, height, top, bottom, left, right = height, width, left, right, bottom, top
+    page.page_width, page.page_height = width, height
+    page.top_margin, page.bottom_margin = top, bottom
+    page.left_margin, page.right_margin = left, right
+    page.footer_distance = bottom - Mm(10)
+    document.settings.odd_and_even_pages_header_footer = True
+    for footer, alignment in (
+        (page.footer, WD_ALIGN_PARAGRAPH.RIGHT),
+        (page.even_page_footer, WD_ALIGN_PARAGRAPH.LEFT),
+    ):
+        [paragraph] = footer.paragraphs
+        layout = paragraph.paragraph_format
+        layout.alignment, layout.left_indent, layout.right_indent = alignment, Pt(14), Pt(14)
+        paragraph.add_run("— ")
+        field = OxmlElement("w:fldSimple", {qn("w:instr"): "PAGE"})
+        field.append(paragraph.add_run("1")._r)
+        paragraph._p.append(field)
+        paragraph.add_run(" —")
+    return width - left - right
+
+
+def _cell_text(value: Cell) -> str:
+    return value if isinstance(value, str) else format_number(value)
+
+
+def _display_width(text: str) -> int:
+    return sum(1 + (letter > "\u2e7f") for letter in text)
+
+
+def _column_widths(
+    rows: Sequence[Sequence[str]], total_width: int, signature_column: int | None
+) -> list[int]:
+    """Give each column room for its dates and numbers, and share the rest by length of text."""
+    from docx.shared import Pt
+
+    needed, wanted = [], []
+    for index, (head, *cells) in enumerate(zip(*rows, strict=True)):
+        # A record number starts with one Chinese character.
+        unbroken = max((len(text) for text in cells if text[1:].isascii()), default=0)
+        unbroken = _UNBROKEN if index == signature_column else unbroken
+        least = max(min(unbroken, _UNBROKEN) * 1.25, _MIN_COLUMN)  # substitute fonts are wider
+        longest = max([_display_width(head) // 2, least, *map(_display_width, cells)])
+        needed.append(Pt((least + _CELL_PADDING) * _STYLES["Cell"][1] / 2))
+        wanted.append(min(longest, _MAX_COLUMN) - least + 2)
+    spare = max(total_width - sum(needed), 0)
+    shares = [
+        least + spare * more / sum(wanted) for least, more in zip(needed, wanted, strict=True)
+    ]
+    return [int(total_width * share / sum(shares)) for share in shares]

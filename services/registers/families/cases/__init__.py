@@ -1,0 +1,1 @@
+"""The case types of families, pairings, visits, gifts and their safeguards."""

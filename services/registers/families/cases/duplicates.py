@@ -1,0 +1,125 @@
+"""Duplicate family records, which only the organisation's own coordinators may learn of.
+
+Their duplicate is refused. A higher level's is saved like any other record, because a refusal
+would show that the family is listed, and the organisation's coordinators are asked to compare.
+"""
+
+import json
+from collections.abc import Iterator
+from typing import TypedDict
+
+from services.registers.context import Context
+from services.registers.families.cases.policy import (
+    is_local_coordinator,
+    local_coordinators,
+    local_organisations,
+)
+from services.registers.families.domain import is_duplicate, people_of
+from shared.auth import Identity
+from shared.cases import SYSTEM, CaseChange, CaseRepository, CaseView, Record
+from shared.contracts.registers_care import FamilyDuplicated
+from shared.refusal import Conflict
+
+FIRST_VALUES = "_first_values"
+"""A keyed hash of a record's author and the values that they entered."""
+_FLAGGED_ON = "_duplicate_on"
+MAX_PAIRS = 50
+
+
+class DuplicateFamily(Conflict):
+    zh = "此人已在家庭档案{number}中，请修改原档案。如仅为同名，请为两人填写身份证号或出生日期。"
+    en = (
+        "This person is already in family record {number}. Edit that record. If they only share "
+        "a name, enter an ID number or date of birth for both."
+    )
+
+
+class DuplicatePair(TypedDict):
+    """A record that a higher level added, and the one that it may repeat."""
+
+    family_id: str
+    number: str
+    other_id: str
+    other_number: str
+
+
+def find_duplicates(families: CaseRepository, family: Record) -> Iterator[CaseView]:
+    """Yield the open records of the same organisation that have one of this family's people."""
+    numbers = filter(None, (person.get("identity_number") for _, person in people_of(family)))
+    lookups = [families.lookup_filter("identity", number) for number in numbers]
+    lookups.append(families.lookup_filter("name", family["name"]))
+    where = {"$or": lookups, "organisation_id": family["organisation_id"], "status": "open"}
+    for listed in families.iterate(where | {"_id": {"$ne": family.get("_id")}}, by=SYSTEM):
+        if is_duplicate(family, other := families.read_unmasked(listed["_id"], by=SYSTEM)):
+            yield other
+
+
+def find_duplicate(families: CaseRepository, family: Record) -> CaseView | None:
+    return next(find_duplicates(families, family), None)
+
+
+def check_duplicates(families: CaseRepository, change: CaseChange) -> None:
+    """Refuse or flag a new duplicate. One that was there before does not block an edit."""
+    record, before = change.record, change.before
+    for other in find_duplicates(families, record):
+        if before.get("status") == "open" and is_duplicate(before, other):
+            continue
+        if before or is_local_coordinator(record["by"], record["organisation_id"], change.context):
+            raise DuplicateFamily(field="name", number=other["number"])
+        families.log_match(other, by=change.by)
+        _flag(families, change)
+        return
+
+
+def _flag(families: CaseRepository, change: CaseChange) -> None:
+    """Send one message a day while flagged records are open, as an import may add hundreds."""
+    record, today = change.record, str(change.today)
+    record[_FLAGGED_ON] = today
+    where = {"organisation_id": record["organisation_id"], "status": "open", _FLAGGED_ON: today}
+    if families.count(where, by=SYSTEM):
+        return
+    for volunteer_id in local_coordinators(record["organisation_id"], change.context):
+        change.publish(
+            FamilyDuplicated,
+            volunteer_id=volunteer_id,
+            number=record["number"],
+            case_url=f"/desk/families/{record['_id']}",
+        )
+
+
+def duplicate_pairs(
+    families: CaseRepository, by: Identity, context: Context, family_id: str | None = None
+) -> list[DuplicatePair]:
+    """List the newest flagged records of the caller's organisations that are still duplicates."""
+    where = {
+        "organisation_id": {"$in": local_organisations(by, context)},
+        "status": "open",
+        _FLAGGED_ON: {"$type": "string"},
+        **({"_id": family_id} if family_id else {}),
+    }
+    pairs: list[DuplicatePair] = []
+    for flagged in families.iterate(where, by=by):
+        if other := find_duplicate(families, families.read_unmasked(flagged["_id"], by=SYSTEM)):
+            pairs.append(
+                {
+                    "family_id": flagged["_id"],
+                    "number": flagged["number"],
+                    "other_id": other["_id"],
+                    "other_number": other["number"],
+                }
+            )
+        if len(pairs) == MAX_PAIRS:
+            break
+    return pairs
+
+
+def first_values_hash(families: CaseRepository, family: Record, author_id: str) -> str:
+    """Hash what someone entered, so that their repeated import is known without reading it."""
+    values = {field.name: family.get(field.name) for field in families.case_type.input_fields}
+    members = [_filled(member) for member in values.pop("members") or ()]
+    text = json.dumps([author_id, _filled(values), members], sort_keys=True)
+    return families.keyed_hash("first values", text)
+
+
+def _filled(values: Record) -> Record:
+    return {name: value for name, value in values.items() if value}

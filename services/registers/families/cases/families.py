@@ -1,0 +1,380 @@
+"""Families in need, those due for a visit, and the pairings that open a family's record."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+
+from services.registers.context import Context
+from services.registers.families.cases.duplicates import (
+    FIRST_VALUES,
+    check_duplicates,
+    first_values_hash,
+)
+from services.registers.families.cases.fields import (
+    CLOSED_ON,
+    FIELDS,
+    INTERVAL,
+    LAST_SEEN,
+    NEXT_VISIT,
+    update_last_seen,
+)
+from services.registers.families.cases.policy import (
+    CHILD_RETENTION,
+    LocalPolicy,
+    county_paths,
+    local_organisations,
+    open_case,
+)
+from services.registers.families.cases.safeguards import (
+    VOLUNTEER,
+    GuardianConsentMissing,
+    Visitor,
+    VisitorsNotNamed,
+    destroy_checks_of,
+    named_visitors,
+)
+from services.registers.families.domain import CHILD_TYPES, check_past, children_of, complete_people
+from services.registers.forms.cases.options import ORGANISATION_FIELD, reopen_transition
+from shared.auth import Identity
+from shared.cases import (
+    SYSTEM,
+    AccessRules,
+    Caller,
+    CaseChange,
+    CaseField,
+    CaseLink,
+    CasePage,
+    CaseRepository,
+    CaseType,
+    CaseView,
+    Record,
+    Transition,
+)
+from shared.cases.fields import Options
+from shared.cases.indexes import WAITING_SINCE
+from shared.cases.refusals import UnknownPerson
+from shared.cases.repository import PAGE_SIZE
+from shared.cases.schemas import REASON
+from shared.refusal import Conflict, Invalid
+
+VISITOR_FIELDS = ("phone", "address")
+"""The masked fields that a paired volunteer may reveal."""
+AGES_REVIEWED = "_ages_reviewed"
+"""Set once a family's children include the people of unknown age."""
+FAMILY = CaseField(name="family_id", zh="家庭", en="family", kind="case")
+
+
+class AlreadyPaired(Conflict):
+    zh = "双方已经结对（{number}）。"
+    en = "They are already paired ({number})."
+
+
+class HelperUnclear(Invalid):
+    zh = "请填写一名志愿者，或选择一支服务队（可列明队员），二者选一。"
+    en = "Enter either one volunteer, or a team and optionally its visiting members."
+
+
+class PairedWithUnclear(Invalid):
+    zh = "请选择一户家庭或一个村（社区），二者选一。"
+    en = "Choose either a family or a village."
+
+
+class TeamNotListed(Invalid):
+    zh = "本县没有该服务队，或该服务队已解散。"
+    en = "There is no such active team in your county."
+
+
+def visitable_pairings(volunteer_id: str, context: Context) -> list[CaseView]:
+    """Return the pairings under which a volunteer may see the family and visit right now."""
+    visitor, pairings = Visitor(volunteer_id, context), CaseRepository(PAIRINGS, context)
+    return [
+        pairing
+        for where in visitor.pairing_filters()
+        for pairing in pairings.iterate(where, by=SYSTEM)
+        if pairing.has_content and not visitor.obstacle(pairing)
+    ]
+
+
+class FamilyPolicy(LocalPolicy):
+    """Paired volunteers may also read. A higher level may add a family without gaining access."""
+
+    def rules(self, caller: Caller) -> AccessRules:
+        by = caller.identity
+        pairings = visitable_pairings(by.volunteer_id, caller.context) if by else ()
+        ids = [pairing["family_id"] for pairing in pairings if pairing["family_id"]]
+        return replace(super().rules(caller), read_only=[{"_id": {"$in": ids}}] if ids else [])
+
+    def check_create(self, caller: Caller, record: Record) -> None:
+        caller.must_reach("coordinator", record)
+
+    def check_reveal(self, caller: Caller, record: Record, name: str) -> None:
+        if name not in VISITOR_FIELDS:
+            self.check_edit(caller, record)
+
+
+class PairingPolicy(LocalPolicy):
+    """Helpers read their current pairings. A pairing with a village may be made from above."""
+
+    def rules(self, caller: Caller) -> AccessRules:
+        by = caller.identity
+        own = Visitor(by.volunteer_id, caller.context).pairing_filters() if by else []
+        return replace(super().rules(caller), read_only=own)
+
+
+def _create_family(change: CaseChange) -> None:
+    _validate_family(change)
+    record, families = change.record, CaseRepository.joining(change, FAMILIES)
+    record[FIRST_VALUES] = first_values_hash(families, record, record["by"])
+
+
+def _validate_family(change: CaseChange) -> None:
+    record = change.record
+    complete_people(record, change.today)
+    check_past(record.get("seen_before"), change.today, "seen_before")
+    count_children(change)
+    update_last_seen(record)
+
+
+def count_children(change: CaseChange) -> None:
+    """Count a family's children. Removing what showed the head to be one changes nothing."""
+    record, before = change.record, change.before
+    if before and before in children_of(before, change.today):
+        record["head_was_child"] = True
+    record["children"] = [child["name"] for child in children_of(record, change.today)]
+    record["child_count"] = len(record["children"])
+    record["has_children"] = bool(record["children"] or CHILD_TYPES.intersection(record["types"]))
+    record[AGES_REVIEWED] = True
+
+
+def _set_closing_day(change: CaseChange) -> None:
+    change.record["closed_on"] = None if change.record["status"] == "open" else str(change.today)
+
+
+def _save_family(change: CaseChange) -> None:
+    _set_closing_day(change)
+    if change.record["status"] == "open":
+        # Concurrent creations conflict on the case number, so the later one repeats this check.
+        check_duplicates(CaseRepository.joining(change, FAMILIES), change)
+    update_pairings(change)
+
+
+def update_pairings(change: CaseChange) -> None:
+    """Pass a family's state on to its pairings."""
+    record, pairings = change.record, CaseRepository.joining(change, PAIRINGS)
+
+    def follow(pairing: CaseChange) -> None:
+        pairing.record["has_children"] = record["has_children"]
+
+    where = {"family_id": record["_id"], "status": "open"}
+    for pairing in pairings.iterate(where, by=SYSTEM) if change.before else ():
+        if record["status"] != "open":
+            pairings.apply(pairing["_id"], "end", by=SYSTEM)
+        elif pairing["has_children"] != record["has_children"]:
+            pairings.update(pairing["_id"], follow, by=SYSTEM)
+
+
+FAMILIES = CaseType(
+    "family",
+    ("家庭档案", "Families"),
+    "families",
+    confidential=True,
+    number_prefix="家",
+    policy=FamilyPolicy(),
+    retention=replace(CHILD_RETENTION, destroyed_fields=(FIRST_VALUES,)),
+    editable=True,
+    fields=FIELDS,
+    list_fields=("name", "types", "children", "organisation_id"),
+    states={"open": ("帮扶中", "Supported"), "closed": ("已结案", "Closed")},
+    transitions=(
+        Transition("close", "结案", "Close record", target="closed", inputs=(REASON,)),
+        reopen_transition(sources=("closed",), role="coordinator"),
+    ),
+    deadlines=(NEXT_VISIT,),
+    on_create=_create_family,
+    on_edit=_validate_family,
+    on_save=_save_family,
+)
+FAMILY_LINK = {"family_id": CaseLink(FAMILIES, "/desk/families")}
+
+
+def _team_options(by: Identity, context: Context) -> Options:
+    teams = context.store.copies.active_teams(county_paths(by.paths("coordinator"), context))
+    return [(team["_id"], team["name"]) for team in teams]
+
+
+def _create_pairing(change: CaseChange) -> None:
+    """Give the pairing to the family's organisation, or to the caller's above the village."""
+    record, context = change.record, change.context
+    if bool(record["family_id"]) == bool(record["village_id"]):
+        raise PairedWithUnclear(field="family_id")
+    if record["team_id"] not in (None, *dict(_team_options(change.by, context))):
+        raise TeamNotListed(field="team_id")
+    if record["family_id"]:
+        family = open_case(change, FAMILIES, "family_id")
+        record["has_children"] = family["has_children"]
+        record["every_days"] = record["every_days"] or family["every_days"]
+        change.move_to(family["organisation_id"])
+        # This write conflicts with a concurrent closure or a newly added child.
+        CaseRepository.joining(change, FAMILIES).update(family["_id"], by=SYSTEM)
+    else:
+        record["has_children"] = False
+        village = context.store.copies.known_organisation(record["village_id"], "village_id")
+        local = local_organisations(change.by, context)
+        above = [key for key in village["path"].split("/") if key in local]
+        change.move_to(above[-1] if above else village["_id"])
+    update_last_seen(record)
+
+
+def _check_helpers(change: CaseChange) -> None:
+    """Check a new or edited pairing. People who stay in it are checked at each access instead."""
+    record, context = change.record, change.context
+    if change.transition:
+        return
+    record["every_days"] = record["every_days"] or INTERVAL.blank
+    if bool(record["volunteer_id"]) == bool(record["team_id"] or record["visitors"]) or (
+        record["visitors"] and not record["team_id"]
+    ):
+        raise HelperUnclear(field="volunteer_id")
+    if record["has_children"] and not named_visitors(record):
+        raise VisitorsNotNamed(field="visitors")
+    paths = tuple(county_paths(change.by.paths("coordinator"), context))
+    for field, volunteer_id in named_visitors(record).items():
+        if volunteer_id in named_visitors(change.before).values():
+            continue
+        visitor = Visitor(volunteer_id, context)
+        if not visitor.person.get("organisation_path", "").startswith(paths):
+            raise UnknownPerson(field=field)
+        if error := visitor.obstacle(record):
+            raise error(field="guardian_consent" if error is GuardianConsentMissing else field)
+    _check_not_paired(change)
+
+
+def _check_not_paired(change: CaseChange) -> None:
+    record = change.record
+    same = {name: record[name] for name in ("family_id", "village_id", "team_id", "status")}
+    if record["volunteer_id"]:
+        same["volunteer_id"] = {"$in": Visitor(record["volunteer_id"], change.context).ids}
+    same["_id"] = {"$ne": record["_id"]}
+    if other := CaseRepository.joining(change, PAIRINGS).find_one(same, by=change.principal):
+        raise AlreadyPaired(number=other["number"])
+
+
+PAIRINGS = CaseType(
+    "pairing",
+    ("结对", "Pairings"),
+    "pairings",
+    description=(
+        "一名志愿者或一支服务队，与一户家庭或一个村（社区）结对。与村结对不能查看家庭档案。",
+        (
+            "Pair a volunteer or a team with a family or a village. A pairing with a village does "
+            "not open any family's record."
+        ),
+    ),
+    confidential=True,
+    number_prefix="结",
+    policy=PairingPolicy(),
+    retention=CHILD_RETENTION,
+    editable=True,
+    fields=(
+        replace(FAMILY, needed=False),
+        replace(
+            ORGANISATION_FIELD,
+            name="village_id",
+            zh="村（社区）",
+            en="village",
+            needed=False,
+            blank=None,
+        ),
+        replace(VOLUNTEER, needed=False, blank=None),
+        CaseField(
+            name="team_id",
+            zh="服务队",
+            en="team",
+            kind="id",
+            needed=False,
+            blank=None,
+            options=_team_options,
+        ),
+        CaseField(
+            name="visitors",
+            zh="走访队员",
+            en="visiting team members",
+            kind="members",
+            needed=False,
+            most=10,
+            members=(VOLUNTEER,),
+            hint=(
+                "不填为全体队员；家中有儿童的必须列明。",
+                "Leave empty for the whole team. Required if the family has children.",
+            ),
+        ),
+        CaseField(
+            name="guardian_consent",
+            zh="监护人同意以上人员走访",
+            en="a guardian consents to these visitors",
+            kind="yes",
+            needed=False,
+            blank=False,
+            hint=("家中有儿童的必须征得同意。", "Required if the family has children."),
+        ),
+        replace(
+            INTERVAL,
+            blank=None,
+            hint=("不填同家庭档案；与村结对为30天。", "By default the family's, or else 30."),
+        ),
+        LAST_SEEN,
+        CLOSED_ON,
+    ),
+    links=FAMILY_LINK,
+    list_fields=("village_id", "volunteer_id", "last_seen"),
+    states={"open": ("结对中", "Active"), "ended": ("已结束", "Ended")},
+    transitions=(
+        Transition(
+            "end",
+            "结束结对",
+            "End pairing",
+            target="ended",
+            on_apply=_set_closing_day,
+            inputs=(replace(REASON, needed=False, least=0),),
+        ),
+    ),
+    deadlines=(NEXT_VISIT,),
+    on_create=_create_pairing,
+    on_save=_check_helpers,
+)
+
+
+def follow_closed_accounts(people: Iterable[Record], context: Context) -> None:
+    """End the pairings of people who have died or were erased. Safe to rerun."""
+    for person in (person for person in people if person.get("closed")):
+        ids = [person["volunteer_id"], *person.get("merged_ids", ())]
+        _end_pairings_of(ids, context)
+        if person["closed"] == "erased":
+            destroy_checks_of(ids, context)
+
+
+def _end_pairings_of(volunteer_ids: Sequence[str], context: Context) -> None:
+    pairings = CaseRepository(PAIRINGS, context)
+    where = {"volunteer_id": {"$in": volunteer_ids}, "status": "open"}
+    for pairing in pairings.iterate(where, by=SYSTEM):
+        pairings.apply(pairing["_id"], "end", by=SYSTEM)
+
+
+def families_to_visit(
+    by: Identity, context: Context, cursor: str | None = None, limit: int = PAGE_SIZE
+) -> CasePage:
+    """List the coordinator's own families: never visited first, then the longest unvisited."""
+    local = {"organisation_id": {"$in": local_organisations(by, context)}}
+    return CaseRepository(FAMILIES, context).page(
+        by=by,
+        state="open",
+        where={**local, WAITING_SINCE: {"$type": "date"}},
+        order="waiting",
+        cursor=cursor,
+        limit=limit,
+    )
+
+
+def count_overdue_families(by: Identity, context: Context) -> int:
+    local = {"organisation_id": {"$in": local_organisations(by, context)}}
+    where = {**local, "next_due": {"$lt": context.clock()}}
+    return CaseRepository(FAMILIES, context).count(where, by=by)

@@ -1,0 +1,162 @@
+"""The fields of a family record, and its visiting interval, which a visit in person restarts."""
+
+from dataclasses import replace
+from datetime import UTC, datetime
+from typing import Any
+
+from services.registers.families.domain import FAMILY_TYPES
+from services.registers.forms.cases.options import ORGANISATION_FIELD
+from shared.cases import CaseField, Deadline, Sensitivity, calendar_days
+from shared.cases.indexes import WAITING_SINCE
+from shared.storage.mongo import Document
+
+_NEVER = "1970-01-01"
+INTERVAL = CaseField(
+    name="every_days",
+    zh="走访间隔（天）",
+    en="days between visits",
+    kind="number",
+    needed=False,
+    least=1,
+    most=366,
+    blank=30,
+    hint=("不填为30天。", "30 if left empty."),
+)
+LAST_SEEN = CaseField(
+    name="last_seen", zh="最近见面", en="last seen", kind="date", blank=None, computed=True
+)
+CLOSED_ON = replace(
+    LAST_SEEN, name="closed_on", zh="结束日期", en="ended on", sensitivity=Sensitivity.METADATA
+)
+NEXT_VISIT = Deadline(
+    "visit",
+    "下次走访",
+    "Next visit",
+    within=calendar_days(lambda record, _: record.get(INTERVAL.name) or INTERVAL.blank),
+    counted_from=LAST_SEEN.name,
+    met_by=(),
+)
+
+ENCRYPTED, MASKED = Sensitivity.ENCRYPTED, Sensitivity.MASKED
+
+
+NAME = CaseField(
+    name="name", zh="姓名", en="name", kind="text", least=1, most=50, blind_index="name"
+)
+_SEXES = {"female": ("女", "Female"), "male": ("男", "Male")}
+
+
+def update_last_seen(record: Document) -> None:
+    """Take the later of the last recorded visit and the one from before the record existed."""
+    days = filter(None, (record.get("last_visit"), record.get("seen_before")))
+    record["last_seen"] = last_seen = max(days, default=None)
+    record[WAITING_SINCE] = datetime.fromisoformat(last_seen or _NEVER).replace(tzinfo=UTC)
+
+
+def _optional(name: str, zh: str, en: str, **options: Any) -> CaseField:
+    return CaseField(name=name, zh=zh, en=en, needed=False, **options)
+
+
+IDENTITY = _optional(
+    "identity_number", "身份证号", "ID number", most=30, sensitivity=MASKED, blind_index="identity"
+)
+AGE_GROUP = _optional(
+    "age_group",
+    "是否成年",
+    "adult or child",
+    kind="choice",
+    choices={"adult": ("已满18周岁", "18 or older"), "child": ("未满18周岁", "Under 18")},
+    blank=None,
+    sensitivity=ENCRYPTED,
+    hint=(
+        "没有身份证号和出生日期时填写。年龄不详的按儿童对待。",
+        "For someone without an ID number or date of birth. An unknown age counts as a child.",
+    ),
+)
+PERSON_DETAILS = (
+    _optional("relation", "与户主关系", "relationship to the head", most=20),
+    _optional(
+        "sex", "性别", "gender", kind="choice", choices=_SEXES, blank=None, sensitivity=ENCRYPTED
+    ),
+    _optional(
+        "birth_date", "出生日期", "date of birth", kind="date", blank=None, sensitivity=ENCRYPTED
+    ),
+    _optional("ethnicity", "民族", "ethnicity", most=20),
+    _optional("health", "身体情况", "health"),
+    _optional("schooling", "就学情况", "schooling"),
+)
+MEMBERS = _optional(
+    "members",
+    "其他家庭成员",
+    "other family members",
+    kind="members",
+    most=10,
+    members=(NAME, IDENTITY, AGE_GROUP, *PERSON_DETAILS),
+)
+FURTHER_DETAILS = (
+    *PERSON_DETAILS,
+    _optional("registered_address", "户籍地", "registered address", sensitivity=MASKED),
+    _optional("parents", "父母务工地点及电话", "parents' workplace and phone", sensitivity=MASKED),
+    _optional("guardian", "委托监护人及关系", "carer and relationship"),
+    _optional("assessment", "监护评估", "assessment of care"),
+    _optional("aid", "救助情况", "help received so far", most=1000),
+    _optional("seen_before", "建档前最近走访", "last earlier visit", kind="date", blank=None),
+)
+"""The form folds these away."""
+FIELDS = (
+    replace(
+        ORGANISATION_FIELD,
+        hint=(
+            "只有该组织的管理员和结对志愿者可以查看档案，上级只能看到编号和走访期限。",
+            (
+                "Only this organisation's coordinators and the paired volunteers can read the "
+                "record. Higher levels see its number and when a visit is due."
+            ),
+        ),
+    ),
+    replace(NAME, hint=("主要关爱对象或户主。", "The person you support, or the family's head.")),
+    CaseField(
+        name="types",
+        zh="困难类型",
+        en="situation",
+        kind="choices",
+        choices=FAMILY_TYPES,
+        sensitivity=ENCRYPTED,
+    ),
+    CaseField(
+        name="consent",
+        zh="建档依据",
+        en="basis for this record",
+        kind="choice",
+        radios=True,
+        choices={
+            "self": ("本人同意", "The person consented"),
+            "guardian": ("监护人同意", "A guardian consented"),
+            "duty": ("履行法定职责", "Legal duty"),
+        },
+        hint=(
+            "未填年龄时，选“本人同意”即表示此人已满18周岁。",
+            "If you give no age, “The person consented” states that they are 18 or older.",
+        ),
+    ),
+    IDENTITY,
+    AGE_GROUP,
+    _optional("phone", "联系电话", "phone", kind="phone", blind_index="phone"),
+    _optional("address", "现居住地", "address", sensitivity=MASKED),
+    _optional("needs", "困难和需求", "needs", most=2000),
+    INTERVAL,
+    MEMBERS,
+    *FURTHER_DETAILS,
+    CaseField(name="children", zh="儿童", en="children", kind="texts", blank=[], computed=True),
+    CaseField(
+        name="child_count",
+        zh="儿童人数",
+        en="number of children",
+        kind="number",
+        computed=True,
+        sensitivity=Sensitivity.METADATA,
+    ),
+    LAST_SEEN,
+    CLOSED_ON,
+)
+BY_NAME = {field.name: field for field in FIELDS}

@@ -1,0 +1,379 @@
+"""Gifts and grants (慰问): cash and goods for one member of a family.
+
+Once-only grants are matched across the installation by a keyed hash of the ID number.
+
+Only the organisation that gave the first grant is refused a second. Anyone else's is saved like
+any other gift, because a refusal would let a coordinator test who has had a cancer grant. The
+first giver is asked to stop it. Neither organisation learns which the other is.
+"""
+
+import secrets
+from dataclasses import replace
+from datetime import date
+from typing import TypedDict
+
+from services.registers.context import Context
+from services.registers.families.cases.families import FAMILIES, FAMILY, FAMILY_LINK
+from services.registers.families.cases.fields import NAME
+from services.registers.families.cases.policy import (
+    CHILD_RETENTION,
+    DAY,
+    VOID,
+    LocalPolicy,
+    local_coordinators,
+    local_organisations,
+    open_case,
+)
+from services.registers.families.domain import (
+    Person,
+    check_past,
+    children_of,
+    is_same_name,
+    people_of,
+)
+from services.registers.figures.cases import replace_fact_rows
+from services.registers.figures.domain.office_rows import gift_rows
+from shared.cases import (
+    SYSTEM,
+    Access,
+    Caller,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    Record,
+    Sensitivity,
+    Transition,
+)
+from shared.cases.refusals import ActionNotAllowed, FieldMissing
+from shared.cases.schemas import REASON
+from shared.contracts.registers import CaseAlert
+from shared.contracts.registers_care import GrantRepeated, GrantStopped
+from shared.refusal import Conflict, Invalid
+
+_MAX_YUAN = 1_000_000
+_NOT_VOID = ("planned", "given")
+
+
+_MONEY = CaseField(
+    name="cash",
+    zh="慰问金",
+    en="cash",
+    kind="money",
+    needed=False,
+    most=_MAX_YUAN,
+    sensitivity=Sensitivity.METADATA,
+)
+
+ONCE_ONLY = ("cancer", "once")
+GRANT_HASH, _REPEATS = "_grant", "_repeats"
+_CANCER_GRANT = "两癌救助"
+
+
+class GiftEmpty(Invalid):
+    zh = "请填写慰问金或物品。"
+    en = "Enter an amount of cash or some goods."
+
+
+class RecipientNotInFamily(Invalid):
+    zh = "该家庭档案中没有此人，请先添加为家庭成员。"
+    en = "This person is not in the family's record. Add them as a member first."
+
+
+class GiftPolicy(LocalPolicy):
+    read_role = "coordinator"
+
+    def check_transition(self, caller: Caller, record: Record, name: str, role: str) -> None:
+        """The level above decides on repeats for an organisation without a coordinator."""
+        is_decision = name in ("stop_repeat", "allow_repeat")
+        if not (is_decision and any(map(caller.is_person, deciders(record, caller.context)))):
+            self.check_edit(caller, record)
+
+
+def _create_gift(change: CaseChange) -> None:
+    record, gifts = change.record, CaseRepository.joining(change, GIFTS)
+    change.move_to(open_case(change, FAMILIES, "family_id")["organisation_id"])
+    if record["organisation_id"] not in local_organisations(change.by, change.context):
+        raise ActionNotAllowed  # before any message could reveal the family's members
+    _check_amounts(record)
+    record["day"] = record["day"] or str(change.today)
+    record["status"] = "planned" if record["planned"] else "given"
+    family = CaseRepository.joining(change, FAMILIES).read_unmasked(record["family_id"], by=SYSTEM)
+    person = _recipient(family, record["recipient"])
+    record["recipient"] = person["name"]
+    record["has_children"] = person in children_of(family, date.fromisoformat(record["day"]))
+    same = {**gifts.lookup_filter("name", person["name"]), "family_id": family["_id"]}
+    earlier = gifts.find_one({**same, "locked_at": None}, by=SYSTEM)
+    record["recipient_id"] = earlier["recipient_id"] if earlier else secrets.token_hex(12)
+    if record["kind"] in ONCE_ONLY:
+        check_once_only(gifts, change, person)
+
+
+def _check_amounts(gift: Record) -> None:
+    if gift["kind"] == "parcel":
+        if not gift["quantity"]:
+            raise FieldMissing(field="quantity")
+    elif (gift["goods_value"] or gift["quantity"]) and not gift["goods"]:
+        raise FieldMissing(field="goods")
+    elif not (gift["cash"] or gift["goods"]):
+        raise GiftEmpty(field="cash")
+
+
+def _recipient(family: Record, name: str) -> Person:
+    for _, person in people_of(family):
+        if not name or is_same_name(name, person["name"]):
+            return person
+    raise RecipientNotInFamily(field="recipient")
+
+
+def _stop_repeats(change: CaseChange) -> None:
+    gifts = CaseRepository.joining(change, GIFTS)
+    where = {"_id": {"$in": take_repeats(change)}, "status": {"$ne": "void"}, "locked_at": None}
+    for gift in gifts.iterate(where, by=SYSTEM):
+        gifts.apply(gift["_id"], "stop", by=SYSTEM)
+
+
+def _allow_repeats(change: CaseChange) -> None:
+    take_repeats(change)
+
+
+def _hand_over(change: CaseChange) -> None:
+    change.record |= {"day": change.values.get("day") or str(change.today), "planned": False}
+
+
+def _save_gift(change: CaseChange) -> None:
+    record = change.record
+    if record["status"] == "given":
+        check_past(record["day"], change.today, "day")
+    replace_fact_rows(change, gift_rows(record))
+
+
+REPEAT = CaseField(
+    name="repeat",
+    zh="一次性救助查重",
+    en="once-only check",
+    kind="choice",
+    blank=None,
+    computed=True,
+    choices={
+        "pending": (
+            "其他组织为此人再次登记了该项救助，请决定是否停发。",
+            "Another organisation has recorded this grant for the same person. Stop or allow it.",
+        ),
+        "stopped": (
+            "已停发：此人已登记过该项救助，每人只能享受一次。",
+            "Stopped: this grant was already recorded for this person, and is only given once.",
+        ),
+    },
+)
+
+
+def has_repeats(gift: Record) -> bool:
+    return bool(gift.get(_REPEATS))
+
+
+def mark_stopped(change: CaseChange) -> None:
+    change.record["repeat"] = "stopped"
+    recipients = local_coordinators(change.record["organisation_id"], change.context)
+    _notify(change, GrantStopped, recipients)
+
+
+GIFTS = CaseType(
+    "gift",
+    ("慰问与救助", "Gifts and grants"),
+    "gifts",
+    noun=("慰问", "gift"),
+    confidential=True,
+    number_prefix="慰",
+    policy=GiftPolicy(),
+    retention=replace(CHILD_RETENTION, closed_in=("given",), destroyed_fields=(GRANT_HASH,)),
+    fields=(
+        FAMILY,
+        CaseField(
+            name="kind",
+            zh="类别",
+            en="type",
+            kind="choice",
+            radios=True,
+            sensitivity=Sensitivity.ENCRYPTED,
+            choices={
+                "gift": ("慰问", "Gift"),
+                "parcel": ("母亲邮包", "Parcel for mothers"),
+                "cancer": ("两癌救助（每人一次）", "Cancer grant (once per person)"),
+                "once": ("其他一次性救助", "Other once-only grant"),
+            },
+            hint=(
+                "一次性救助请先勾选“尚未发放”，过几天再发放：其他组织发放过的，会通知您停发。",
+                (
+                    "Record a once-only grant as not yet handed over, and wait a few days. If "
+                    "another organisation has given it, you will be told to stop."
+                ),
+            ),
+        ),
+        _MONEY,
+        CaseField(name="goods", zh="物品", en="goods", needed=False),
+        CaseField(
+            name="quantity",
+            zh="物品数量",
+            en="quantity",
+            kind="number",
+            needed=False,
+            blank=None,
+            least=1,
+            most=1000,
+        ),
+        replace(_MONEY, name="goods_value", zh="物品折款", en="total value of goods"),
+        CaseField(
+            name="occasion",
+            zh="事由或救助项目",
+            en="occasion or name of grant",
+            needed=False,
+            most=100,
+            hint=(
+                "如“春节慰问”。其他一次性救助按此名称查重。",
+                (
+                    "For example, New Year. Always use the same name for a once-only grant, so "
+                    "that nobody receives it twice."
+                ),
+            ),
+        ),
+        replace(
+            NAME,
+            name="recipient",
+            zh="领取人",
+            en="recipient",
+            needed=False,
+            least=0,
+            hint=("不填为档案的主要关爱对象。", "By default the main person in the record."),
+        ),
+        DAY,
+        CaseField(
+            name="planned",
+            zh="尚未发放，先列入发放表",
+            en="not yet handed over",
+            kind="yes",
+            needed=False,
+            blank=False,
+        ),
+        REPEAT,
+    ),
+    links=FAMILY_LINK,
+    list_fields=("recipient", "kind", "cash", "goods", "occasion", "day"),
+    states={
+        "planned": ("待发放", "Planned"),
+        "given": ("已发放", "Handed over"),
+        "void": ("已作废", "Void"),
+    },
+    transitions=(
+        Transition(
+            "hand_over",
+            "确认发放",
+            "Mark as handed over",
+            target="given",
+            inputs=(DAY,),
+            on_apply=_hand_over,
+        ),
+        Transition(
+            "stop_repeat",
+            "停发重复的救助",
+            "Stop the second grant",
+            sources=_NOT_VOID,
+            when=has_repeats,
+            access=Access.METADATA,
+            on_apply=_stop_repeats,
+        ),
+        Transition(
+            "allow_repeat",
+            "不予停发",
+            "Allow the second grant",
+            sources=_NOT_VOID,
+            when=has_repeats,
+            access=Access.METADATA,
+            inputs=(REASON,),
+            on_apply=_allow_repeats,
+        ),
+        Transition(
+            "stop",
+            "重复登记，停发",
+            "Stopped as a second grant",
+            target="void",
+            sources=_NOT_VOID,
+            role="system",
+            stored_as="stopped",
+            on_apply=mark_stopped,
+        ),
+        replace(VOID, sources=_NOT_VOID, on_apply=_allow_repeats),
+    ),
+    on_create=_create_gift,
+    on_save=_save_gift,
+)
+
+
+class Repeat(TypedDict):
+    """A later grant that awaits the first giver's decision."""
+
+    gift_id: str
+    by: str
+
+
+class RecipientNotIdentified(Invalid):
+    zh = "一次性救助须核对身份证号，请先在家庭档案中填写领取人的身份证号。"
+    en = "A once-only grant needs the recipient's ID number. Add it to the family's record first."
+
+
+class GrantAlreadyGiven(Conflict):
+    zh = "此人已登记过该项救助，每人只能享受一次。"
+    en = "This grant has already been recorded for this person. It can only be given once."
+
+
+def check_once_only(gifts: CaseRepository, change: CaseChange, recipient: Person) -> None:
+    """Refuse the caller's own second grant, or report the new one to the first giver.
+
+    Concurrent creations conflict on the case number, so the later one repeats this check.
+    """
+    record = change.record
+    record[GRANT_HASH] = key = gifts.keyed_hash("grant", _grant_key(record, recipient))
+    earlier = [*gifts.iterate({GRANT_HASH: key, "status": {"$ne": "void"}}, by=SYSTEM)]
+    local = local_organisations(change.by, change.context)
+    if any(gift["organisation_id"] in local for gift in earlier):
+        raise GrantAlreadyGiven
+
+    def report(first: CaseChange) -> None:
+        repeat = Repeat(gift_id=record["_id"], by=record["by"])
+        first.record |= {_REPEATS: [*first.record.get(_REPEATS, ()), repeat], "repeat": "pending"}
+        _notify(first, GrantRepeated, deciders(first.record, change.context))
+
+    if unlocked := [gift for gift in earlier if not gift.get("locked_at")]:
+        gifts.update(unlocked[-1]["_id"], report, by=SYSTEM)
+
+
+def _grant_key(gift: Record, person: Person) -> str:
+    """Name a grant and its recipient, ignoring the punctuation in the grant's name."""
+    grant = _CANCER_GRANT if gift["kind"] == "cancer" else gift["occasion"]
+    if not (grant := "".join(filter(str.isalnum, grant))):
+        raise FieldMissing(field="occasion")
+    if not person.get("identity_number"):
+        raise RecipientNotIdentified(field="recipient")
+    return f"{grant}/{person['identity_number']}"
+
+
+def deciders(first: Record, context: Context) -> list[str]:
+    """Return who decides on a grant's repeats: its coordinators, or else the nearest above."""
+    authors = {repeat["by"] for repeat in first.get(_REPEATS, ())}
+    path = context.store.copies.path_of(first)
+    for organisation_id in reversed(path.strip("/").split("/")) if authors else ():
+        if people := [*{*local_coordinators(organisation_id, context)} - authors]:
+            return people
+    return []
+
+
+def take_repeats(change: CaseChange) -> list[str]:
+    """Settle the repeats that await a decision, and return their ids."""
+    change.record["repeat"] = None
+    return [repeat["gift_id"] for repeat in change.record.pop(_REPEATS, ())]
+
+
+def _notify(change: CaseChange, contract: type[CaseAlert], volunteer_ids: list[str]) -> None:
+    number, url = change.record["number"], f"/desk/gifts/{change.record['_id']}"
+    for volunteer_id in volunteer_ids:
+        change.publish(contract, volunteer_id=volunteer_id, number=number, case_url=url)

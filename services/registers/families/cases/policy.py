@@ -1,0 +1,134 @@
+"""The policy, fields and checks that all care records share.
+
+Care records are the confidential records of families in need and of their visits, gifts and
+pairings.
+"""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from services.registers.context import Context
+from services.registers.figures.domain.rows import organisation_id_of
+from services.registers.forms.cases.options import ORGANISATION_FIELD
+from shared.auth import Identity
+from shared.cases import (
+    AccessRules,
+    Caller,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    CaseView,
+    Policy,
+    Record,
+    Retention,
+    Sensitivity,
+    Transition,
+)
+from shared.cases.fields import Options
+from shared.cases.policy import id_filters
+from shared.cases.refusals import ActionNotAllowed, UnknownLinkedCase
+from shared.cases.schemas import REASON
+from shared.refusal import Conflict
+
+CHILD_RETENTION = Retention(
+    involves_child=lambda record: any(map(record.get, ("has_children", "_may_involve_child")))
+)
+VOID = Transition("void", "作废", "Void", target="void", inputs=(REASON,))
+DAY = CaseField(
+    name="day",
+    zh="日期",
+    en="date",
+    kind="date",
+    needed=False,
+    blank=None,
+    sensitivity=Sensitivity.METADATA,
+    hint=("不填为今天。", "Today if left empty."),
+)
+
+
+class CareEnded(Conflict):
+    zh = "该家庭已结案，或该结对已结束。"
+    en = "This family's record is closed, or the pairing has ended."
+
+
+def local_organisations(by: Identity | None, context: Context) -> list[str]:
+    """Return the organisations where the person is a coordinator, and those merged into them."""
+    grants, replicas = by.grants if by else (), context.store.copies
+    paths = [grant.organisation_path for grant in grants if grant.role == "coordinator"]
+    if not paths:
+        return []
+    own = [organisation_id_of(path) or (replicas.root() or {}).get("_id", "") for path in paths]
+    return replicas.with_predecessors(own)
+
+
+def local_coordinators(organisation_id: str, context: Context) -> list[str]:
+    """Return the people who read an organisation's care records, also after its merger."""
+    replicas = context.store.copies
+    return replicas.active_coordinators(replicas.with_successors(organisation_id))
+
+
+def is_local_coordinator(volunteer_id: str, organisation_id: str, context: Context) -> bool:
+    """Decide by the person's roles, because an import writes under a wider identity."""
+    return volunteer_id in local_coordinators(organisation_id, context)
+
+
+def _local_options(by: Identity, context: Context) -> Options:
+    rows = context.store.copies.organisations(local_organisations(by, context))
+    return [(key, row["name"]) for key, row in rows.items() if row["status"] == "active"]
+
+
+LOCAL_ORGANISATION = replace(ORGANISATION_FIELD, options=_local_options)
+
+
+class LocalPolicy(Policy):
+    """Coordinators read and change their own organisation's records, and count those below it."""
+
+    create_role = "coordinator"
+
+    def rules(self, caller: Caller) -> AccessRules:
+        local = self.handled_organisations(caller)
+        subtree = caller.context.store.copies.within(caller.paths("coordinator"))
+        below = [row["_id"] for row in subtree if row["_id"] not in local]
+        return AccessRules(
+            content=id_filters("organisation_id", local),
+            metadata=id_filters("organisation_id", below),
+        )
+
+    def handled_organisations(self, caller: Caller) -> list[str]:
+        return local_organisations(caller.identity, caller.context)
+
+    def check_create(self, caller: Caller, record: Record) -> None:
+        self.check_edit(caller, record)
+
+    def check_edit(self, caller: Caller, record: Record) -> None:
+        if record["organisation_id"] not in self.handled_organisations(caller):
+            raise ActionNotAllowed
+
+    def check_export(self, caller: Caller, record: Record) -> None:
+        self.check_edit(caller, record)
+
+    def check_transition(self, caller: Caller, record: Record, name: str, role: str) -> None:
+        self.check_edit(caller, record)
+
+    def people_paths(self, caller: Caller) -> list[str]:
+        """Return the caller's counties, because a village's helpers often come from elsewhere."""
+        return county_paths(caller.paths("coordinator"), caller.context)
+
+
+def county_paths(paths: Sequence[str], context: Context) -> list[str]:
+    """Widen organisation paths to the towns and counties that they lie in."""
+    ancestors = context.store.copies.organisations(key for path in paths for key in path.split("/"))
+    wider = (row["path"] for row in ancestors.values() if row.get("level") in ("county", "town"))
+    return [*paths, *wider]
+
+
+def open_case(change: CaseChange, case_type: CaseType, field: str) -> CaseView:
+    """Return the family or pairing that the record links to, which must be readable and open."""
+    cases = CaseRepository.joining(change, case_type)
+    case = cases.find_one({"_id": change.record[field]}, by=change.principal)
+    if case is None or not case.has_content:
+        raise UnknownLinkedCase(field=field)
+    if case["status"] != "open":
+        raise CareEnded(field=field)
+    return case

@@ -1,0 +1,244 @@
+"""Visits (走访) to a family, or to a village under a pairing."""
+
+from dataclasses import replace
+from functools import partial
+
+from services.registers.context import Context
+from services.registers.families.cases.concerns import (
+    CONCERN,
+    KEEP_FROM,
+    WORRIES,
+    concern_of,
+    pass_on_concern,
+)
+from services.registers.families.cases.families import (
+    FAMILIES,
+    FAMILY,
+    FAMILY_LINK,
+    PAIRINGS,
+    visitable_pairings,
+)
+from services.registers.families.cases.fields import update_last_seen
+from services.registers.families.cases.policy import (
+    CHILD_RETENTION,
+    DAY,
+    LocalPolicy,
+    local_organisations,
+    open_case,
+)
+from services.registers.families.cases.safeguards import Visitor
+from services.registers.families.cases.visit_hours import (
+    CONFIRM,
+    CORRECT,
+    END,
+    MINUTES,
+    OUTCOME,
+    REJECT,
+    RESTORE,
+    TIMES,
+    VISIT_NOTE,
+    VOID_VISIT,
+    WITHHOLD,
+)
+from services.registers.families.domain import MAX_LENGTH, check_past, whole_minute
+from services.registers.figures.cases import replace_fact_rows
+from services.registers.figures.domain.office_rows import visit_rows
+from shared.auth import Identity
+from shared.cases import (
+    SYSTEM,
+    AccessRules,
+    Caller,
+    CaseChange,
+    CaseField,
+    CaseLink,
+    CaseRepository,
+    CaseType,
+    CaseView,
+    Record,
+)
+from shared.cases.refusals import FieldMissing, UnknownLinkedCase
+from shared.refusal import Conflict, Forbidden
+
+_SAME_MEETING = ("family_id", "pairing_id", "volunteer_id", "day")
+
+
+class VisitAlreadyRecorded(Conflict):
+    zh = "您当天的这次走访已有记录（{number}）。如需更改，请先作废原记录。"
+    en = "You have already recorded this visit for that day ({number}). To change it, void it."
+
+
+class VisitInProgress(Conflict):
+    zh = "您有一次走访尚未结束（{number}），请先结束。"
+    en = "You have a visit in progress ({number}). End it first."
+
+
+class NotYourPairing(Forbidden):
+    zh = "只有可以走访的结对志愿者本人才能开始计时。"
+    en = "Only a paired volunteer who is cleared to visit can start a timed visit."
+
+
+class VisitPolicy(LocalPolicy):
+    """Volunteers record and read their own visits for as long as they may visit."""
+
+    create_role = "volunteer"
+    owner_field = "volunteer_id"
+
+    def rules(self, caller: Caller) -> AccessRules:
+        rules = super().rules(caller)
+        if not (ids := _pairing_ids(caller)):
+            return rules
+        own = {"pairing_id": {"$in": ids}, "volunteer_id": {"$in": caller.person_ids}}
+        return replace(rules, content=[*rules.content, own])
+
+    def check_create(self, caller: Caller, record: Record) -> None:
+        if record["pairing_id"] not in _pairing_ids(caller):
+            self.check_edit(caller, record)
+
+    def check_transition(self, caller: Caller, record: Record, name: str, role: str) -> None:
+        """Higher levels decide on hours too, as a village may have only one coordinator."""
+        path = caller.context.store.copies.path_of(record)
+        if role != "volunteer" and not path.startswith(tuple(caller.paths(role))):
+            self.check_edit(caller, record)
+
+
+def _pairing_ids(caller: Caller) -> list[str]:
+    by = caller.identity
+    pairings = visitable_pairings(by.volunteer_id, caller.context) if by else ()
+    return [pairing["_id"] for pairing in pairings]
+
+
+def _create_visit(change: CaseChange) -> None:
+    record, by = change.record, change.by
+    record |= {"volunteer_id": by.volunteer_id, "day": record.get("day") or str(change.today)}
+    check_past(record["day"], change.today, "day")
+    if record.get("pairing_id"):
+        visited = open_case(change, PAIRINGS, "pairing_id")
+        is_local = visited["organisation_id"] in local_organisations(by, change.context)
+        if not is_local and (error := Visitor(by.volunteer_id, change.context).obstacle(visited)):
+            raise error
+        if record.get("family_id") not in (None, visited["family_id"]):
+            raise UnknownLinkedCase(field="family_id")
+        record |= {name: visited[name] for name in ("family_id", "village_id")}
+    elif record.get("family_id"):
+        visited = open_case(change, FAMILIES, "family_id")
+        own = visitable_pairings(by.volunteer_id, change.context)
+        ids = (pairing["_id"] for pairing in own if pairing["family_id"] == visited["_id"])
+        record["pairing_id"] = next(ids, None)
+    else:
+        raise FieldMissing(field="family_id")
+    record["has_children"] = visited["has_children"]
+    change.move_to(visited["organisation_id"])
+    if "outcome" not in change.values:
+        _start_timer(change)
+
+
+def start_visit(pairing_id: str, *, by: Identity, context: Context) -> CaseView:
+    """Start a timed visit. It gets its outcome when it ends."""
+    return CaseRepository(VISITS, context).create({"pairing_id": pairing_id}, by=by)
+
+
+def _start_timer(change: CaseChange) -> None:
+    own = visitable_pairings(change.by.volunteer_id, change.context)
+    if change.record["pairing_id"] not in (pairing["_id"] for pairing in own):
+        raise NotYourPairing
+    _check_none_running(change, {})
+    untimed = {**_other_meetings(change.record, *_SAME_MEETING), "started_at": None}
+    if other := CaseRepository.joining(change, VISITS).find_one(untimed, by=SYSTEM):
+        raise VisitAlreadyRecorded(number=other["number"])
+    change.record |= {"status": "running", "started_at": whole_minute(change.at)}
+
+
+def _check_none_running(change: CaseChange, where: Record) -> None:
+    """Concurrent creations cannot both pass, because they conflict on the next record number."""
+    running = {
+        "volunteer_id": {"$in": Visitor(change.by.volunteer_id, change.context).ids},
+        "status": "running",
+        "at": {"$gte": change.at - MAX_LENGTH},
+        **where,
+    }
+    if other := CaseRepository.joining(change, VISITS).find_one(running, by=change.by):
+        raise VisitInProgress(number=other["number"])
+
+
+def _save_visit(change: CaseChange) -> None:
+    record = change.record
+    if not change.before:
+        _record_once(change)
+    replace_fact_rows(change, visit_rows(record))
+    day = _day_seen(record)
+    for case_type, field in ((FAMILIES, "family_id"), (PAIRINGS, "pairing_id")):
+        if record[field] and day != _day_seen(change.before):
+            latest = _last_visit(change, field, day)
+            cases = CaseRepository.joining(change, case_type)
+            cases.update(record[field], partial(_set_last_visit, latest), by=SYSTEM)
+
+
+def _day_seen(visit: Record) -> str:
+    return visit["day"] if visit.get("outcome") == "seen" and visit["status"] != "void" else ""
+
+
+def _other_meetings(record: Record, *same: str) -> Record:
+    where = {"_id": {"$ne": record["_id"]}, "outcome": "seen", "status": {"$ne": "void"}}
+    return where | {name: record[name] for name in same}
+
+
+def _record_once(change: CaseChange) -> None:
+    """Refuse a second record of a meeting, unless it raises a concern: then it is only void."""
+    record, visits = change.record, CaseRepository.joining(change, VISITS)
+    where = _other_meetings(record, *_SAME_MEETING)
+    if record.get("outcome") == "seen" and not concern_of(record):
+        _check_none_running(change, {"pairing_id": record["pairing_id"]})
+    if record.get("outcome") == "seen" and (other := visits.find_one(where, by=SYSTEM)):
+        if not concern_of(record):
+            raise VisitAlreadyRecorded(number=other["number"])
+        record["status"] = "void"
+    pass_on_concern(change)
+
+
+def _last_visit(change: CaseChange, field: str, day: str) -> str:
+    """Return the latest day of a visit in person. Visits may be recorded in any order."""
+    visits, others = CaseRepository.joining(change, VISITS), _other_meetings(change.record, field)
+    while later := visits.find_one({**others, "day": {"$gt": day}}, by=SYSTEM):
+        day = later["day"]
+    return day
+
+
+def _set_last_visit(day: str, change: CaseChange) -> None:
+    change.record["last_visit"] = day
+    update_last_seen(change.record)
+
+
+VISITS = CaseType(
+    "visit",
+    ("走访记录", "Visits"),
+    "visits",
+    confidential=True,
+    number_prefix="访",
+    policy=VisitPolicy(),
+    retention=replace(CHILD_RETENTION, closed_in=("recorded", "confirmed", "rejected")),
+    fields=(
+        replace(FAMILY, needed=False),
+        CaseField(name="pairing_id", zh="结对", en="pairing", kind="case", needed=False),
+        CaseField(name="volunteer_id", zh="走访人", en="visitor", kind="person", computed=True),
+        DAY,
+        *(replace(field, computed=True) for field in (*TIMES, MINUTES)),
+        OUTCOME,
+        WORRIES,
+        VISIT_NOTE,
+        CONCERN,
+        KEEP_FROM,
+    ),
+    links={**FAMILY_LINK, "pairing_id": CaseLink(PAIRINGS, "/desk/pairings")},
+    list_fields=("day", "outcome", "volunteer_id", "worries"),
+    states={
+        "recorded": ("已记录", "Recorded"),
+        "running": ("未结束", "Not ended"),
+        "ended": ("时长待确认", "Awaiting confirmation"),
+        "confirmed": ("时长已确认", "Hours confirmed"),
+        "rejected": ("时长已驳回", "Hours rejected"),
+        "void": ("已作废", "Void"),
+    },
+    transitions=(END, CONFIRM, CORRECT, REJECT, VOID_VISIT, WITHHOLD, RESTORE),
+    on_create=_create_visit,
+    on_save=_save_visit,
+)

@@ -1,0 +1,1 @@
+"""The pages of families, pairings, visits and gifts."""

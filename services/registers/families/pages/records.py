@@ -1,0 +1,180 @@
+"""The lists, forms and detail pages of care records."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from flask import Response, request
+
+from services.registers.context import Context
+from services.registers.families.cases.catalogue import CARE_TYPES
+from services.registers.families.cases.duplicates import DuplicatePair, duplicate_pairs
+from services.registers.families.cases.families import FAMILIES, VISITOR_FIELDS
+from services.registers.families.cases.fields import FURTHER_DETAILS
+from services.registers.families.cases.policy import local_organisations
+from services.registers.families.cases.safeguards import Visitor, VisitorsNotNamed, named_visitors
+from services.registers.families.domain import children_of, is_age_given
+from shared.cases import (
+    SYSTEM,
+    Access,
+    CaseField,
+    CasePage,
+    CaseRepository,
+    CaseType,
+    CaseView,
+    DetailRow,
+)
+from shared.cases.display import ListRow, Names, list_row
+from shared.cases.pages import CasePages
+from shared.pages import Form, t
+from shared.web import current
+from shared.web.problems import language
+
+_SECTION_SIZE = 10
+_RELATED = {
+    "families": {
+        "/desk/visits/due": ("走访", "Visit families"),
+        "/desk/families/import": ("导入家庭", "Import families"),
+    },
+    "pairings": {
+        f"/desk/{path}": CARE_TYPES[path].title for path in ("screenings", "visit-pauses")
+    },
+    "gifts": {"/desk/registers/distribution": ("发放表", "Distribution sheet")},
+}
+
+
+def care_rows(
+    case_type: CaseType, cases: Sequence[CaseView], url: str, context: Context
+) -> list[ListRow]:
+    """Build list rows that start with the names of the family and the team, where readable."""
+    family_ids = [*{case["family_id"] for case in cases if case.get("family_id")}]
+    families = CaseRepository(FAMILIES, context).find_by_ids(family_ids, by=current())
+    teams = context.store.copies.teams(case["team_id"] for case in cases if case.get("team_id"))
+    labels = {record["_id"]: record.get("name") for record in (*families, *teams.values())}
+    names, rows = Names(case_type, cases, context), []
+    for case in cases:
+        row = list_row(case_type, case, names, url)
+        parts = [labels.get(case.get(name)) for name in ("family_id", "team_id")]
+        if not case.has_content:
+            parts.append(names.organisation(case["organisation_id"]))
+        distinct = dict.fromkeys(filter(None, [*parts, *row.summary.split(" · ")]))
+        rows.append(row._replace(summary=" · ".join(distinct)))
+    return rows
+
+
+class CarePages(CasePages):
+    """Case pages that name the linked family, and prefill forms with it."""
+
+    context: Context
+    form_template = "families/form.html"
+    detail_template = "families/detail.html"
+    folded: tuple[str, ...] = ()
+    """The fields that the form folds away until one of them has a value or an error."""
+    sections: tuple[str, ...] = ()
+    """The paths of the types whose linked records the detail page lists."""
+
+    def list_context(self, page: CasePage) -> dict[str, Any]:
+        is_staff = current().has("coordinator")
+        related = _RELATED.get(self.case_type.collection, {}) if is_staff else {}
+        return {
+            "rows": care_rows(self.case_type, page["items"], self.url, self.context),
+            "related": [(url, t(*title)) for url, title in related.items()],
+        }
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        paths = self.sections if case.has_content else ()
+        is_local = case.access is Access.CONTENT
+        return {
+            "family": self._family(case.get("family_id")),
+            "sections": [
+                self._section(path, case) for path in paths if is_local or path == "visits"
+            ],
+        }
+
+    def initial_values(self) -> dict[str, Any]:
+        values, local = super().initial_values(), local_organisations(current(), self.context)
+        if local and not values.get("organisation_id"):
+            values["organisation_id"] = local[0]
+        return values
+
+    def show_form(
+        self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
+    ) -> Response:
+        """Replace the choice of a family with its name, if the URL already names one."""
+        family = None if key else self._family(request.args.get("family_id"))
+        settled = ("family_id", "village_id", "pairing_id") if family else ()
+        implied = ("family_id",) if request.args.get("pairing_id") else ()
+        remaining = [field for field in fields if field.name not in (*settled, *implied)]
+        folded = [field.name for field in remaining if field.name in self.folded]
+        is_unfolded = any(form.value(name) or name in form.errors for name in folded)
+        variables |= {"family": family, "folded": folded, "is_unfolded": is_unfolded}
+        return super().show_form(form, title, remaining, key, **variables)
+
+    def _family(self, family_id: str | None) -> CaseView | None:
+        families = CaseRepository(FAMILIES, self.context)
+        family = families.find_one({"_id": family_id}, by=current()) if family_id else None
+        return family if family and family.has_content else None
+
+    def _section(self, path: str, case: CaseView) -> dict[str, Any]:
+        case_type, url, link = CARE_TYPES[path], f"/desk/{path}", f"{self.case_type.name}_id"
+        page = CaseRepository(case_type, self.context).page(
+            by=current(),
+            where={link: case["_id"]},
+            cursor=request.args.get(path) or None,
+            limit=_SECTION_SIZE,
+        )
+        return {
+            "name": path,
+            "case_type": case_type,
+            "rows": care_rows(case_type, page["items"], url, self.context),
+            "next_cursor": page["next_cursor"],
+            "new_url": f"{url}/new?{link}={case['_id']}" if case["status"] == "open" else "",
+        }
+
+
+class FamilyPages(CarePages):
+    folded = tuple(field.name for field in FURTHER_DETAILS)
+    sections = ("visits", "gifts", "pairings")
+    list_template = "families/families.html"
+
+    def list_context(self, page: CasePage) -> dict[str, Any]:
+        return super().list_context(page) | {"duplicates": self._duplicates()}
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        withheld = () if case.access is Access.CONTENT else {*case.masked} - {*VISITOR_FIELDS}
+        return super().detail_context(case) | {
+            "withheld": withheld,
+            "duplicates": self._duplicates(case["_id"]),
+            "unknown_ages": self._unknown_ages(case),
+        }
+
+    def _duplicates(self, family_id: str | None = None) -> list[DuplicatePair]:
+        families = CaseRepository(FAMILIES, self.context)
+        return duplicate_pairs(families, current(), self.context, family_id)
+
+    def _unknown_ages(self, case: CaseView) -> list[str]:
+        """Name the people who count as children for want of an age, to those who can add it."""
+        if case.access is not Access.CONTENT or case["status"] != "open":
+            return []
+        family = CaseRepository(FAMILIES, self.context).read_unmasked(case["_id"], by=SYSTEM)
+        children = children_of(family, self.context.today)
+        return [child["name"] for child in children if not is_age_given(child)]
+
+
+class PairingPages(CarePages):
+    sections = ("visits",)
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        """Add the team, and whether each visitor may visit. Volunteers see only their own line."""
+        rows = []
+        if team := self.context.store.copies.team(case.get("team_id") or ""):
+            rows.append(DetailRow(t("服务队", "Team"), team["name"]))
+        if case.has_content and case["status"] == "open":
+            is_local = case.access is Access.CONTENT
+            ids = [*named_visitors(case).values()] if is_local else [current().volunteer_id]
+            for visitor in (Visitor(key, self.context) for key in ids):
+                error = visitor.obstacle(case)
+                text = error().text(language()) if error else t("可以走访", "Cleared to visit")
+                rows.append(DetailRow(visitor.person.get("name", ""), text))
+            if case["has_children"] and not ids:
+                rows.append(DetailRow(t("队员", "Members"), VisitorsNotNamed().text(language())))
+        return super().detail_context(case) | {"extra_rows": rows}

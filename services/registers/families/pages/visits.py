@@ -1,0 +1,216 @@
+"""Pages for visits: those due, recording one in a tap, timing one, and confirming its hours."""
+
+from collections.abc import Sequence
+from copy import copy
+from typing import Any
+
+from flask import Response, make_response, redirect, request
+
+from services.registers.context import Context
+from services.registers.families.api import START, VisitConfirmation
+from services.registers.families.cases.catalogue import CARE_TYPES
+from services.registers.families.cases.concerns import concern_of
+from services.registers.families.cases.confirmation import confirm_visits, pending_visits
+from services.registers.families.cases.families import PAIRINGS, families_to_visit
+from services.registers.families.cases.safeguards import Visitor
+from services.registers.families.cases.visit_hours import CONFIRM, CORRECT, END, OUTCOME
+from services.registers.families.cases.visits import VISITS, start_visit
+from services.registers.families.domain import FAMILY_TYPES, VisitNeverEnded, is_never_ended
+from services.registers.families.pages.records import (
+    CarePages,
+    FamilyPages,
+    PairingPages,
+    care_rows,
+)
+from services.registers.rights_desk.cases import incidents
+from shared.cases import CaseField, CaseRepository, CaseView, Transition
+from shared.english import agree
+from shared.pages import Form, Pages, done, show, t
+from shared.refusal import Invalid
+from shared.web import allow, current
+from shared.web.problems import language
+
+MY_PAIRINGS, PENDING = "/pairings", "/desk/visits/pending"
+
+
+class NoVisitSelected(Invalid):
+    zh = "请至少勾选一次走访。"
+    en = "Select at least one visit."
+
+
+def visit_hours_pages(context: Context) -> Pages:
+    routes = Pages("visit_hours", __name__)
+
+    @routes.route(MY_PAIRINGS, methods=["GET", "POST"])
+    @allow("volunteer", secret=True)
+    def my_pairings() -> Response:
+        form = Form()
+        if form.sent and form.attempt(
+            lambda: start_visit(form.load(START)["pairing_id"], by=current(), context=context)
+        ):
+            return done(
+                MY_PAIRINGS,
+                "走访已开始，离开时请结束走访。",
+                "Visit started. End it when you leave.",
+            )
+        return _show_pairings(form, context)
+
+    @routes.route(PENDING, methods=["GET", "POST"])
+    @allow("coordinator", secret=True)
+    def pending() -> Response:
+        form = Form()
+        if form.sent and form.attempt(lambda: _confirm_selected(form, context)):
+            count = form.result
+            return done(
+                PENDING, f"已确认{count}次走访。", agree(f"{count} visit[s] confirmed.", count)
+            )
+        page = pending_visits(current(), context, cursor=request.args.get("cursor") or None)
+        return show(
+            "families/pending.html",
+            title=t("确认走访时长", "Confirm visit hours"),
+            status=form.status,
+            form=form,
+            visits=[{**visit, "month": visit["day"][:7]} for visit in page["items"]],
+            next_cursor=page["next_cursor"],
+            organisations=context.store.copies.organisations(
+                visit["organisation_id"] for visit in page["items"]
+            ),
+            outcomes=OUTCOME.choices,
+        )
+
+    return routes
+
+
+def _confirm_selected(form: Form, context: Context) -> int:
+    names = ("visit_id", "started_at", "ended_at")
+    rows = [dict(zip(names, value.split(",", 2), strict=False)) for value in form.list("visits")]
+    if not rows:
+        raise NoVisitSelected
+    reviewed = VisitConfirmation().load({"visits": rows})["visits"]
+    return confirm_visits(reviewed, by=current(), context=context)
+
+
+def _show_pairings(form: Form, context: Context) -> Response:
+    by, visits = current(), CaseRepository(VISITS, context)
+    visitor = Visitor(by.volunteer_id, context)
+    pairings = [
+        pairing
+        for where in visitor.pairing_filters()
+        for pairing in CaseRepository(PAIRINGS, context).iterate(where, by=by)
+    ]
+    own = {"volunteer_id": {"$in": visitor.ids}}
+    running = [*visits.iterate({**own, "status": "running"}, by=by)]
+    page = visits.page(by=by, where=own, cursor=request.args.get("cursor") or None)
+    rows = care_rows(PAIRINGS, _without_visitor(pairings), "/desk/pairings", context)
+    rows += care_rows(VISITS, _without_visitor([*running, *page["items"]]), "/desk/visits", context)
+    cases, now = [*pairings, *running, *page["items"]], context.clock()
+    return show(
+        "families/my_pairings.html",
+        title=t("我的结对", "My pairings"),
+        status=form.status,
+        form=form,
+        pairings=pairings,
+        obstacles={
+            pairing["_id"]: error().text(language())
+            for pairing in pairings
+            if (error := visitor.obstacle(pairing))
+        },
+        running=[visit for visit in running if not is_never_ended(visit, now)],
+        never_ended=[visit for visit in running if is_never_ended(visit, now)],
+        never_ended_text=VisitNeverEnded().text(language()),
+        visits=page["items"],
+        next_cursor=page["next_cursor"],
+        rows={case["_id"]: row for case, row in zip(cases, rows, strict=True)},
+        current_time=now,
+    )
+
+
+def _without_visitor(cases: list[CaseView]) -> list[CaseView]:
+    """Leave the volunteer's own name and number out of their rows."""
+    copies = [*map(copy, cases)]
+    for case in copies:
+        case["volunteer_id"] = None
+    return copies
+
+
+class VisitPages(CarePages):
+    form_template = "families/visit.html"
+    folded = ("day", "worries", "note", "concern", "keep_from")
+
+    def blueprint(self) -> Pages:
+        blueprint = super().blueprint()
+        blueprint.add_url_rule("/due", "due", allow("coordinator", secret=True)(self.due_page))
+        return blueprint
+
+    def due_page(self) -> Response:
+        page = families_to_visit(current(), self.context, request.args.get("cursor") or None)
+        return show(
+            "families/due.html",
+            title=t("走访", "Visit families"),
+            families=page["items"],
+            next_cursor=page["next_cursor"],
+            types=FAMILY_TYPES,
+            current_time=self.context.clock(),
+        )
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        variables = super().detail_context(case)
+        if is_never_ended(case, self.context.clock()):
+            variables["obstacle"] = VisitNeverEnded().text(language())
+        return variables
+
+    def transition_page(self, key: str, transition: Transition) -> Response:
+        """Send a coordinator to the monthly list, where the times need no typing."""
+        response = super().transition_page(key, transition)
+        if transition is CONFIRM and request.method == "GET":
+            return make_response(redirect(PENDING))
+        return response
+
+    def show_form(
+        self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
+    ) -> Response:
+        if fields is CORRECT.inputs and not form.sent:
+            form = Form(self.forms.initial_values(fields, self.cases.get(key, by=current())))
+        variables["one_tap"] = [] if fields is CORRECT.inputs else ["outcome"]
+        return super().show_form(form, title, fields, key, **variables)
+
+    def after_write(self, case: CaseView) -> Response:
+        """Return a coordinator to the list, for the next family."""
+        has_ended = request.path.endswith(f"/{END.name}")
+        if "key" in (request.view_args or {}) and not has_ended:
+            return super().after_write(case)
+        url = f"{self.url}/due" if current().has("coordinator") else self.case_url(case)
+        url = MY_PAIRINGS if has_ended else url
+        concern = concern_of({**request.form.to_dict(), "worries": request.form.getlist("worries")})
+        if concern == "danger":
+            return done(
+                f"{incidents.URL}/reported",
+                "已记录并上报。有危险请立即拨打110。",
+                "Recorded and reported. If anyone is in danger, call 110 now.",
+            )
+        if concern:
+            return done(url, "已记录并转权益岗。", "Recorded and passed on to the desk.")
+        if has_ended and case.get("minutes"):
+            return done(
+                url,
+                "走访已结束，管理员确认后计入时长。",
+                "Visit ended. Its hours count once a coordinator confirms them.",
+            )
+        if has_ended:
+            return done(
+                url,
+                "走访已记录。不足1分钟，不计时长。",
+                "Visit recorded. It lasted under a minute, so it earns no hours.",
+            )
+        return done(url, "走访已记录。", "Visit recorded.")
+
+
+_CLASSES = {"families": FamilyPages, "pairings": PairingPages, "visits": VisitPages}
+
+
+def blueprints(context: Context) -> list[Pages]:
+    records = [
+        _CLASSES.get(path, CarePages)(case_type, context, f"/desk/{path}").blueprint()
+        for path, case_type in CARE_TYPES.items()
+    ]
+    return [*records, visit_hours_pages(context)]

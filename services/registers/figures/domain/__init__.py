@@ -1,0 +1,1 @@
+"""Fact rows, figures and their privacy rules."""

@@ -1,0 +1,145 @@
+"""Figures (指标): aggregate queries over the fact rows, also by linked plan item, project or venue.
+
+``aggregate``   rows (count) · sum:<field> · different:<field> (distinct count)
+``filters``     the field values that rows must match
+``timing``      in: dated within the period · standing: valid on its last day
+``denominator`` a key of DENOMINATORS if the figure is a percentage, else ""
+
+The input is each id's fact rows, summed by row type and by past or future: {_id: {what, ahead},
+rows, people, minutes, fen, goods: [one per row], who: distinct people}.
+"""
+
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from datetime import date, timedelta
+from typing import Any, NamedTuple
+
+from shared.refusal import Invalid, NotFound
+
+SUM_FIELDS = ("people", "minutes", "fen")
+SCHEDULED_TYPES = ("session", "course")
+"""Row types that exist before they take place, and carry their activity's links."""
+TIMED_TYPES = (*SCHEDULED_TYPES, "learner")
+"""Row types that count from the instant in ``ends``, and therefore have no rollups."""
+_ROLLUP_DIMENSIONS, _HALF_YEAR_ENDS = {"what", "kind"}, ("06-30", "12-31")
+
+# One group's totals; ``what`` is the row type, ``ahead`` marks rows yet to take place.
+Sums = Mapping[str, Any]
+
+
+class Period(NamedTuple):
+    """An inclusive range of local ISO dates."""
+
+    first: str
+    last: str
+
+    def until(self, today: str) -> "Period":
+        """Cut the period off at today, to exclude scheduled activities. A future period becomes
+        empty.
+        """
+        return Period(self.first, min(today, self.last))
+
+    @property
+    def is_whole_half_years(self) -> bool:
+        return self.first[5:] in ("01-01", "07-01") and self.last[5:] in _HALF_YEAR_ENDS
+
+    @property
+    def year_before(self) -> "Period":
+        return Period(*(f"{int(day[:4]) - 1}{day[4:]}" for day in self))
+
+
+@dataclass(frozen=True)
+class Figure:
+    """The definition of one statistic, such as the number of sessions held."""
+
+    aggregate: str = "rows"
+    filters: Mapping[str, Any] = field(default_factory=dict)
+    timing: str = "in"
+    denominator: str = ""
+
+    def to_display_units(self, value: float) -> float:
+        """Convert a raw value to display units: minutes to hours, fen to yuan."""
+        if self.denominator:
+            return round(value, 2)
+        if self.aggregate == "sum:minutes":
+            return round(value / 60, 1)
+        return value / 100 if self.aggregate == "sum:fen" else value
+
+
+def _reported(*kinds: str) -> Figure:
+    return Figure("sum:people", {"what": "reported", "kind": kinds})
+
+
+DENOMINATORS = {"help": _reported("visits", "calls"), "units": _reported("units")}
+"""The denominators of percentage figures."""
+
+
+def period_of(year: int, half: int | None = None) -> Period:
+    """Return a year's period, or that of its first or second half."""
+    first, last = {None: (1, 12), 1: (1, 6), 2: (7, 12)}[half]
+    return Period(f"{year}-{first:02}-01", f"{year}-{last:02}-{30 if last == 6 else 31}")
+
+
+def rollup_for(figure: Figure, period: Period) -> str | None:
+    """Return the rollup that can answer a figure: "months", "halves" or None.
+
+    Rollups use the fact rows' field names; ``day`` is the first day of the month or half-year.
+    """
+    if (
+        figure.timing != "in"
+        or not figure.filters.keys() <= _ROLLUP_DIMENSIONS
+        or figure.filters["what"] in TIMED_TYPES
+    ):
+        return None
+    if figure.aggregate == "different:who":
+        return "halves" if period.is_whole_half_years and "kind" not in figure.filters else None
+    if figure.aggregate == "rows" or figure.aggregate.removeprefix("sum:") in SUM_FIELDS:
+        after = (date.fromisoformat(period.last) + timedelta(days=1)).isoformat()
+        return "months" if period.first.endswith("-01") and after.endswith("-01") else None
+    return None
+
+
+def is_linked_figure(figure: Figure) -> bool:
+    """Check whether the figure can be computed from these per-id sums."""
+    return figure.filters.keys() == {"what", "ids"} and figure.timing == "in"
+
+
+def completed(sums: Iterable[Sums]) -> list[Sums]:
+    """Leave out the sums of sessions and courses that have not ended."""
+    return [group for group in sums if not group["_id"]["ahead"]]
+
+
+def value_from_sums(figure: Figure, sums: Iterable[Sums]) -> int:
+    """Compute a figure's value from the sums for its id."""
+    sums = [group for group in sums if group["_id"]["what"] == figure.filters["what"]]
+    aggregate, _, field = figure.aggregate.partition(":")
+    if aggregate == "different":
+        return len({volunteer_id for group in sums for volunteer_id in group["who"]})
+    name, _, goods_name = field.partition(".")
+    if goods_name:
+        return total_goods(sums)[goods_name]
+    return sum(group[name or "rows"] for group in sums)
+
+
+def total_goods(sums: Iterable[Sums]) -> Counter[str]:
+    """Total the goods distributed, by name."""
+    totals: Counter[str] = Counter()
+    for group in sums:
+        for goods in group["goods"]:
+            totals.update(goods)
+    return totals
+
+
+class PeriodTurned(Invalid):
+    """Raised when a period ends before it begins."""
+
+    zh = "结束日期早于开始日期。"
+    en = "The end date cannot be before the start date."
+
+
+class NoSuchFigure(NotFound):
+    """Raised when a figure page's query parameters are invalid."""
+
+    zh = "链接不完整，请从工作总结中点击数字查看。"
+    en = "This link is incomplete. Open the figure from the work report."

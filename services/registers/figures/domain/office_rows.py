@@ -1,0 +1,171 @@
+"""Fact rows for reported figures, expenses, venues, visits, gifts, awards, organisations and teams.
+
+A model venue is one officially recognised as exemplary.
+
+A gift's cash is in its "gift" row and the value of its goods in a "goods" row, so the two are never
+added up. ``who`` is a random id of the recipient.
+
+"Unit" means an organisation or a team, and ``what`` says which. ``day`` is its founding date and
+``until`` its closing date.
+"""
+
+from collections.abc import Mapping
+from datetime import tzinfo
+from typing import Any
+
+from services.registers.figures.domain.indicators import INDICATORS, PARCEL
+from services.registers.figures.domain.rows import Line, day_of
+from shared.contracts.event import Event
+from shared.refusal import Invalid
+
+Lines = dict[str, Line | None]
+"""Fact rows by id; None deletes the row."""
+
+CARE_ROW_TYPES = ("visit", "gift", "goods")
+
+
+class NoMoney(Invalid):
+    """Raised when an amount is below 0.01 yuan or has more than two decimal places."""
+
+    zh = "金额最少0.01元，最多两位小数，例如 128.50。"
+    en = "Enter at least 0.01 yuan, with up to two decimal places, like 128.50."
+
+
+def yuan_to_fen(yuan: float) -> int:
+    """Convert yuan to fen (0.01 yuan). Raises NoMoney."""
+    fen = round(yuan * 100)
+    if fen < 1 or round(yuan, 6) != fen / 100:
+        raise NoMoney(field="yuan")
+    return fen
+
+
+def reported_rows(record: Mapping[str, Any]) -> Lines:
+    """Build a reported figure's row, or delete it once voided."""
+    if record["status"] == "void":
+        return {record["_id"]: None}
+    is_money = INDICATORS[record["fact"]].unit == "元"
+    number = {"fen": record["number"] * 100} if is_money else {"people": record["number"]}
+    return {
+        record["_id"]: {**_base_row(record, "reported", record["fact"], record["day"]), **number}
+    }
+
+
+def expense_rows(record: Mapping[str, Any]) -> Lines:
+    """Build an expense's row, or delete it once voided."""
+    if record["status"] == "void":
+        return {record["_id"]: None}
+    line = _base_row(record, "spent", "", record["day"])
+    return {
+        record["_id"]: {**line, "ids": [record["project_id"]], "fen": yuan_to_fen(record["yuan"])}
+    }
+
+
+def place_rows(record: Mapping[str, Any]) -> Lines:
+    """Build a venue's row, plus a second one if it is a model venue."""
+    key, closed_on = record["_id"], record.get("left_on")
+    place = _base_row(record, "place", record["type"], record["since"])
+    rows: Lines = {key: {**place, "until": closed_on} if closed_on else place, f"{key}-model": None}
+    if record["level"]:
+        model = _base_row(record, "place", f"{record['type']}_model", record["model_since"])
+        model |= {"_id": f"{key}-model", "level": record["level"]}
+        ends = [day for day in (closed_on, record["until"]) if day]
+        rows[f"{key}-model"] = {**model, "until": min(ends)} if ends else model
+    return rows
+
+
+def _base_row(record: Mapping[str, Any], what: str, kind: str, day: str) -> Line:
+    path = record["organisation_path"]
+    return {"_id": record["_id"], "what": what, "kind": kind, "day": day, "path": path, "ids": []}
+
+
+def visit_rows(visit: Mapping[str, Any]) -> Lines:
+    """Count a visit in person, unless it is void."""
+    is_counted = visit["status"] != "void" and visit.get("outcome") == "seen"
+    return {visit["_id"]: _row(visit, "visit") if is_counted else None}
+
+
+def gift_rows(gift: Mapping[str, Any]) -> Lines:
+    """Count a gift once it has been handed over."""
+    key, goods_key = gift["_id"], f"{gift['_id']}-goods"
+    rows: Lines = {key: None, goods_key: None}
+    if gift["status"] != "given":
+        return rows
+    rows[key] = _row(gift, "gift") | {"who": gift["recipient_id"], "fen": gift["cash"] or 0}
+    if gift["goods_value"] or gift["kind"] == "parcel":
+        goods = {PARCEL: gift["quantity"]} if gift["kind"] == "parcel" else {}
+        value = {"_id": goods_key, "fen": gift["goods_value"] or 0, "goods": goods}
+        rows[goods_key] = _row(gift, "goods") | value
+    return rows
+
+
+def _row(record: Mapping[str, Any], what: str) -> Line:
+    return {
+        "_id": record["_id"],
+        "what": what,
+        "kind": "child" if record["has_children"] else "adult",
+        "day": record["day"],
+        "path": record["organisation_path"],
+        "ids": [],
+    }
+
+
+def award_rows(nomination: Mapping[str, Any]) -> Lines:
+    """Build a winner's row, or delete it once revoked."""
+    key = f"{nomination['_id']}-award"  # the plain id is that of the volunteer's honour row
+    if nomination["status"] != "awarded":
+        return {key: None}
+    row = {
+        "_id": key,
+        "what": "award",
+        "kind": nomination["nominee_type"],
+        "day": nomination["awarded_on"],
+        "path": nomination["organisation_path"],
+        "ids": [],
+        "people": 1,
+        "level": nomination["level"],
+    }
+    return {key: row | ({"until": nomination["until"]} if nomination["until"] else {})}
+
+
+def apply_unit_change(line: Line | None, event: Event, what: str, zone: tzinfo) -> Line:
+    """Apply ``organisation_changed`` or ``team_changed`` to the row.
+
+    ``history`` holds each revision's date and status, so that later edits move no earlier date. A
+    team's row stays with the organisation that founded it, whose figures follow any merger.
+    """
+    data = event["data"]
+    history = _history(line) if line else {}
+    is_oldest = all(data["revision"] < int(revision) for revision in history)
+    state = {"day": day_of(event["time"], zone), "active": data["status"] == "active"}
+    history = {**history, str(data["revision"]): state}
+    states = [history[revision] for revision in sorted(history, key=int)]
+    path = data.get("path") or data["organisation_path"]
+    return {
+        "what": what,
+        "kind": data.get("level", ""),
+        "day": min(state["day"] for state in states),
+        "ids": [],
+        "path": line["path"] if line and not is_oldest else path,
+        "history": history,
+        **_closures(states),
+    }
+
+
+def _history(line: Line) -> dict[str, Line]:
+    """Return the row's history, or what a row of an earlier release reveals of it."""
+    if "history" in line:
+        return dict(line["history"])
+    latest = {"day": line.get("until", line["day"]), "active": "until" not in line}
+    return {"0": {"day": line["day"], "active": True}, str(line["revision"]): latest}
+
+
+def _closures(states: list[Line]) -> Line:
+    """Return the row's ``until`` and ``gaps``, where they apply."""
+    fields: Line = {}
+    for state in states:
+        if not state["active"]:
+            fields.setdefault("until", state["day"])
+        elif "until" in fields:
+            gap = {"day": fields.pop("until"), "until": state["day"]}
+            fields.setdefault("gaps", []).append(gap)
+    return fields

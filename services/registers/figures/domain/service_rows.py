@@ -1,0 +1,282 @@
+"""Fact rows for sessions, courses, attendance (人次), imported hours and honours.
+
+An activity has one session row per shift, and a course one row at its last lesson. Attendance has
+one row per volunteer and shift, or per learner and course. Imported hours add minutes and
+volunteers but no attendances.
+
+A part is one check-in to check-out interval within a row.
+
+The activities service reports attendance and the hours service reports credited minutes. ``parts``
+stores the latest of both for each attendance interval:
+
+revision, void, day, turn           from attendance; ``turn`` numbers a long shift's days
+journal, minutes, stands, entered   from the credit; ``entered`` is the check-in's date
+ledger_day                          from the credit, except in events of earlier releases
+
+Service counts exactly as in the ledger: once credited, and until reversed or voided.
+
+Service rows follow the ledger's events. Learner and honour rows keep their ids and change ``who``.
+"""
+
+from collections.abc import Mapping
+from datetime import date, datetime, timedelta, tzinfo
+from typing import Any
+
+from services.registers.figures.domain.rows import EventData, Line, day_of
+from shared.contracts.event import Event
+
+_COUNTED_STATUSES = ("published", "ended", "closed")
+
+_EARLY = timedelta(hours=2)
+"""A long shift counts once per 24 hours, from two hours before its start, as in the ledger."""
+_COUNTED = ("what", "day", "people", "minutes", "ends")
+_DIMENSIONS = ("kind", "path", "ids", "who")
+Part = Mapping[str, Any]
+ROW_TYPE_BY_CREDIT = {"service": "presence", "training": "learner"}
+
+IMPORTED = "imported"
+"""The ``kind`` of these presence rows."""
+
+
+def activity_rows(activity: EventData, event_time: str, zone: tzinfo) -> list[Line]:
+    """Build the rows for an activity's latest state.
+
+    Results go on the course row, or else on the last shift's. For a cancelled activity, only shifts
+    that ended before the cancellation count.
+    """
+    if activity.get("voided"):
+        return []
+    event_time = activity.get("cancelled_at", event_time)
+    shifts = sorted(activity["shifts"], key=lambda shift: (shift["start"], shift["shift_id"]))
+    held_at: str = activity.get("held_at") or ""
+    if activity["status"] not in _COUNTED_STATUSES:
+        cancelled = activity["status"] == "cancelled"
+        shifts, held_at = (
+            [shift for shift in shifts if cancelled and shift["end"] <= event_time],
+            "",
+        )
+    if not (shifts or held_at):
+        return []
+    ids = [activity["activity_id"], *linked_ids(activity)]
+    common = {"kind": activity["kind"], "path": activity["organisation_path"], "ids": ids}
+    if not shifts:
+        session = {"_id": activity["activity_id"], "what": "session", "day": day_of(held_at, zone)}
+        return [{**session, "ends": held_at, **common, **_results(activity)}]
+    lessons = [shift for shift in shifts if activity.get("course") and is_lesson(shift)]
+    lines = [
+        {"_id": shift["shift_id"], "what": "session", **shift_dates(shift, zone), **common}
+        for shift in shifts
+        if shift not in lessons
+    ]
+    if lessons:
+        dates = shift_dates(lessons[-1], zone)
+        lines.append({"_id": activity["activity_id"], "what": "course", **dates, **common})
+    lines[-1] |= _results(activity)
+    return lines
+
+
+def shift_dates(shift: EventData, zone: tzinfo) -> dict[str, str]:
+    """Return the date that a shift counts on, and the instant from which it counts."""
+    return {"day": day_of(shift["start"], zone), "ends": shift["end"]}
+
+
+def is_lesson(shift: EventData) -> bool:
+    """Check whether a course's shift is a lesson, which is the default."""
+    return "training" in shift.get("gives", ["training"])
+
+
+def linked_ids(activity: EventData) -> list[str]:
+    """Return the ids of the activity's plan items, projects, teams and venue."""
+    place = activity.get("place_id")
+    ids = [*activity.get("belongs_to", ()), *activity.get("team_ids", ())]
+    return [*ids, place] if place else ids
+
+
+def _results(activity: EventData) -> dict[str, Any]:
+    """Return the people reached and the goods and money distributed."""
+    results = activity.get("results") or {"guests": 0, "goods": {}, "fen": 0}
+    return {"people": results["guests"], "goods": dict(results["goods"]), "fen": results["fen"]}
+
+
+def apply_attendance(line: Line | None, event: Event, zone: tzinfo) -> Line:
+    """Apply ``attendance_recorded`` to the row."""
+    data = event["data"]
+    check_in, shift_start = (
+        datetime.fromisoformat(data[name]) for name in ("check_in_at", "shift_start")
+    )
+    part = {
+        "revision": data["revision"],
+        "void": data["void"],
+        "day": day_of(data["shift_start"], zone),
+        "turn": (check_in - shift_start + _EARLY) // timedelta(days=1),
+    }
+    what = ROW_TYPE_BY_CREDIT[data.get("gives", "service")]
+    dimensions = _dimensions(what, data, [data["activity_id"], *data.get("team_ids", ())])
+    return _merge_part(
+        line, data["attendance_id"], part, "revision", ("2" + event["id"], dimensions)
+    )
+
+
+def apply_credit(line: Line | None, event: Event, zone: tzinfo) -> Line:
+    """Apply ``hours_credited`` or ``hours_corrected`` to the row.
+
+    The part's ``journal`` is the ledger transaction id, which orders credits. ``stands`` is false
+    for a voided attendance, which events of earlier releases show only as a correction to zero.
+    """
+    data = event["data"]
+    part = {
+        "journal": data["journal_id"],
+        "minutes": data["minutes"],
+        "stands": data["minutes"] > 0 or "minutes_before" not in data,
+        "entered": day_of(data["check_in_at"], zone),
+    }
+    if "day" in data:
+        part |= {"ledger_day": data["day"], "stands": not data.get("void")}
+    dimensions = _dimensions("presence", data, [data["activity_id"]])
+    return _merge_part(
+        line, data["attendance_id"], part, "journal", ("1" + event["id"], dimensions)
+    )
+
+
+def _dimensions(what: str, data: EventData, ids: list[str]) -> Line:
+    """Return the fields that statistics filter by; ``for`` is the row's type while it counts."""
+    kind, path = data.get("kind", ""), data["organisation_path"]
+    return {"for": what, "kind": kind, "path": path, "ids": ids, "who": data["volunteer_id"]}
+
+
+def _merge_part(
+    line: Line | None,
+    attendance_id: str,
+    part: Line,
+    version_key: str,
+    ranked_dimensions: tuple[str, Line],
+) -> Line:
+    """Merge a part into the row if it is newer. The highest-ranked event sets the dimensions.
+
+    Attendance outranks credits, then the later event wins. ``told`` stores the winning rank.
+    """
+    line = line or {"parts": {}, "told": ""}
+    old = line["parts"].get(attendance_id, {})
+    if version_key not in old or old[version_key] < part[version_key]:
+        line = {**line, "parts": {**line["parts"], attendance_id: {**old, **part}}}
+    rank, dimensions = ranked_dimensions
+    if line["told"] < rank:
+        line = {**line, **dimensions, "told": rank}
+    return line
+
+
+def attendance_rows(line: Line, course: Line | None) -> dict[str, Line]:
+    """Compute a row's totals from its parts, and return the resulting rows by id.
+
+    A learner takes the date of ``course``, the activity's course row. A shift that lasts into
+    another month gets a further row there.
+    """
+    key = line["_id"]
+    uncounted = {name: value for name, value in line.items() if name not in _COUNTED}
+    if line["for"] == "learner":
+        return {key: {**uncounted, **_learner_totals(line, course)}}
+    by_month: dict[str, list[Part]] = {}
+    for part in sorted(filter(_is_credited, line["parts"].values()), key=_ledger_day):
+        by_month.setdefault(_ledger_day(part)[:7], []).append(part)
+    rows = {key: uncounted}
+    for index, (month, parts) in enumerate(by_month.items()):
+        row = {name: line[name] for name in _DIMENSIONS} if index else uncounted
+        row_id, shift_day = f"{key}-{month}" if index else key, parts[0].get("day", "")
+        rows[row_id] = {
+            **row,
+            "_id": row_id,
+            "what": "presence",
+            "day": shift_day if shift_day.startswith(month) else _ledger_day(parts[0]),
+            "people": len({_ledger_day(part) for part in parts}),
+            "minutes": sum(part["minutes"] for part in parts),
+        }
+    return rows
+
+
+def _learner_totals(line: Line, course: Line | None) -> Line:
+    days = [part["day"] for part in line["parts"].values() if not part["void"]]
+    if not days or line.get("repeated"):  # repeated: counted under another of their merged records
+        return {}
+    day, ends = (course["day"], course["ends"]) if course else (max(days), "")
+    return {"what": "learner", "day": day, "ends": ends, "people": 1, "minutes": 0}
+
+
+def _is_credited(part: Part) -> bool:
+    """Check whether the part's latest journal is a credit (even-numbered) that is not void."""
+    if "journal" not in part or int(part["journal"].rpartition("-")[2]) % 2:
+        return False
+    return bool(part["stands"] if "ledger_day" in part or "void" not in part else not part["void"])
+
+
+def _ledger_day(part: Part) -> str:
+    if "ledger_day" in part or "day" not in part:
+        return str(part.get("ledger_day") or part["entered"])
+    return (date.fromisoformat(part["day"]) + timedelta(days=part.get("turn", 0))).isoformat()
+
+
+def apply_imported_entry(line: Line | None, event: Event) -> Line:
+    """Apply one entry of an import; the latest journal wins. An undated entry is in no period."""
+    entry = event["data"]
+    if line and line["journal"] >= entry["journal_id"]:
+        return line
+    if not (entry["minutes"] and entry["date"]):
+        return {"journal": entry["journal_id"]}
+    return {
+        "journal": entry["journal_id"],
+        "what": "presence",
+        "kind": IMPORTED,
+        "day": entry["date"],
+        "path": entry["organisation_path"],
+        "ids": [],
+        "who": entry["volunteer_id"],
+        "people": 0,
+        "minutes": entry["minutes"],
+    }
+
+
+def apply_honour(line: Line | None, event: Event, path: str) -> Line:
+    """Apply ``honour_awarded`` or ``honour_revoked`` to the row. Revocation is final."""
+    data = event["data"]
+    if "reason" in data or (line and line["revoked"]):
+        return {"revoked": True}
+    return {
+        "revoked": False,
+        "what": "honour",
+        "kind": "",
+        "day": data["date"],
+        "path": path,
+        "ids": [],
+        "who": data["volunteer_id"],
+        "people": 1,
+        "level": data.get("level"),
+    }
+
+
+def reassign_rows(lines: Mapping[str, Line], origin: str, holder: str) -> dict[str, Line]:
+    """Return the rows, all of which belong to the merge's records, as they should be stored."""
+    rows = {key: dict(line) for key, line in sorted(lines.items())}
+    for row in rows.values():
+        is_movable = row.get("for", row.get("what")) in ("learner", "honour")
+        if is_movable and row.get("merged_from", row["who"]) == origin:
+            row |= {"who": holder, "merged_from": origin}
+    _mark_repeated_learners([row for row in rows.values() if row.get("for") == "learner"])
+    _copy_teams([row for row in rows.values() if row.get("for") == "presence"])
+    return rows
+
+
+def _mark_repeated_learners(rows: list[Line]) -> None:
+    """Count a person once per course, however many of their records attended."""
+    counted = set()
+    for row in rows:
+        row["repeated"] = (row["who"], row["ids"][0]) in counted
+        if not all(part["void"] for part in row["parts"].values()):
+            counted.add((row["who"], row["ids"][0]))
+
+
+def _copy_teams(rows: list[Line]) -> None:
+    """Give a moved credit's row the teams that only its attendance event names."""
+    attended = {key: row for row in rows for key, part in row["parts"].items() if "void" in part}
+    for row in rows:
+        sources = [attended[key] for key in sorted(row["parts"]) if key in attended]
+        if sources and all(source is not row for source in sources):
+            row["ids"] = sources[0]["ids"]

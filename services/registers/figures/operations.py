@@ -1,0 +1,199 @@
+"""Apply other services' events to the fact rows.
+
+Each batch is one transaction. Batches run one at a time, because attendance and hours events arrive
+together and touch the same rows and rollups. If two workers conflict, the later one retries.
+"""
+
+from collections.abc import Callable, Iterable, Sequence
+from functools import partial
+from threading import Lock
+
+from pymongo.client_session import ClientSession
+
+from services.registers.context import Context
+from services.registers.figures.domain.office_rows import apply_unit_change
+from services.registers.figures.domain.rows import Line
+from services.registers.figures.domain.service_rows import (
+    ROW_TYPE_BY_CREDIT,
+    activity_rows,
+    apply_attendance,
+    apply_credit,
+    apply_honour,
+    apply_imported_entry,
+    linked_ids,
+    reassign_rows,
+)
+from services.registers.store import Store
+from shared.contracts.envelope import Event
+from shared.ids import id_from
+from shared.messaging.outcomes import Hold
+
+Rewrite = Callable[[Line | None, Event], Line]
+_LOCK = Lock()
+
+_BATCH_SIZE = 1_000
+
+
+def apply_events(
+    events: Iterable[tuple[str, Event]],
+    rewrite: Rewrite,
+    *,
+    context: Context,
+    attendances: bool = False,
+) -> None:
+    """Apply ``rewrite`` to each (row id, event) pair and save the rows.
+
+    ``attendances`` marks presence and learner rows, whose totals are derived on saving.
+    """
+    lines = context.store.lines
+    save = lines.put_attendances if attendances else lines.put
+    keyed_events = list(events)
+
+    def work(session: ClientSession) -> None:
+        before = lines.get_many({key for key, _ in keyed_events}, session)
+        after: dict[str, Line] = {}
+        for key, event in keyed_events:
+            after[key] = {**rewrite(after.get(key, before.get(key)), event), "_id": key}
+        save(before, after, session)
+
+    if keyed_events:
+        with _LOCK:
+            context.store.transaction(work)
+
+
+def count_activity(events: Sequence[Event], *, context: Context) -> None:
+    """Rebuild each activity's rows from its latest revision, deleting those of removed shifts."""
+    newest = {
+        event["data"]["activity_id"]: event
+        for event in sorted(events, key=lambda event: int(event["data"]["revision"]))
+    }
+
+    def work(session: ClientSession) -> None:
+        stored = context.store.activities.get_many(newest, session)
+        fresh = {
+            key: event
+            for key, event in newest.items()
+            if key not in stored or stored[key]["revision"] <= event["data"]["revision"]
+        }
+        after: dict[str, Line | None] = {}
+        for key, event in fresh.items():
+            shifts = stored[key]["shifts"] if key in stored else []
+            after |= dict.fromkeys([key, *(shift["shift_id"] for shift in shifts)])
+            after |= {
+                line["_id"]: line
+                for line in activity_rows(event["data"], event["time"], context.zone)
+            }
+        states = [event["data"] for event in fresh.values()]
+        context.store.activities.put([(state, linked_ids(state)) for state in states], session)
+        before = context.store.lines.get_many(after, session)
+        context.store.lines.put(before, after, session)
+        rows = (*before.values(), *after.values())
+        courses = {row["_id"] for row in rows if row and row["what"] == "course"}
+        context.store.lines.redate_learners([*courses], session)
+
+    context.store.transaction(work)
+
+
+def count_attendance(events: Sequence[Event], *, context: Context) -> None:
+    """Count one row per volunteer and shift, or per learner and course.
+
+    Roles that earn neither service nor training hours are skipped.
+    """
+    keyed_events = [
+        (_row_id(event), event)
+        for event in map(_for_origin, events)
+        if _credit_type(event) in ROW_TYPE_BY_CREDIT
+    ]
+    apply_events(
+        keyed_events,
+        lambda line, event: apply_attendance(line, event, context.zone),
+        context=context,
+        attendances=True,
+    )
+
+
+def _for_origin(event: Event) -> Event:
+    """Address a merged volunteer's corrected attendance to the row that first counted it."""
+    origin = event["data"].get("merged_from")
+    return {**event, "data": {**event["data"], "volunteer_id": origin}} if origin else event
+
+
+def _credit_type(event: Event) -> str:
+    return str(event["data"].get("gives", "service"))
+
+
+def _row_id(event: Event) -> str:
+    data = event["data"]
+    parent_id = data["activity_id"] if _credit_type(event) == "training" else data["shift_id"]
+    return id_from(parent_id, data["volunteer_id"])
+
+
+def count_hours(events: Sequence[Event], *, context: Context) -> None:
+    """Apply hours events. A back-entry has no attendance event, so this creates its row."""
+    keyed_events = [
+        (id_from(event["data"]["shift_id"], event["data"]["volunteer_id"]), event)
+        for event in events
+        if "entries" not in event["data"]
+    ]
+    apply_events(
+        keyed_events,
+        lambda line, event: apply_credit(line, event, context.zone),
+        context=context,
+        attendances=True,
+    )
+    imported: list[tuple[str, Event]] = [
+        (entry["journal_id"].rpartition("-")[0], {**event, "data": event["data"] | entry})
+        for event in events
+        for entry in event["data"].get("entries", ())
+    ]
+    for start in range(0, len(imported), _BATCH_SIZE):
+        apply_events(imported[start : start + _BATCH_SIZE], apply_imported_entry, context=context)
+
+
+def count_honour(events: Sequence[Event], *, context: Context) -> None:
+    """Store and count honours.
+
+    Raises Hold if an older event has no organisation path and its volunteer is not replicated yet.
+    """
+    context.store.honours.save_many(event["data"] for event in events)
+    people = context.store.copies.people({event["data"]["volunteer_id"] for event in events})
+
+    def rewrite(line: Line | None, event: Event) -> Line:
+        data = event["data"]
+        path = data.get("organisation_path")
+        if path is None and data["volunteer_id"] not in people:
+            raise Hold(f"volunteer {data['volunteer_id']} is not known yet")
+        return apply_honour(line, event, path or people[data["volunteer_id"]]["organisation_path"])
+
+    apply_events(
+        [(event["data"]["honour_id"], event) for event in events], rewrite, context=context
+    )
+
+
+def count_unit(events: Sequence[Event], what: str, *, context: Context) -> None:
+    """Apply change events; ``what`` is "organisation" or "team"."""
+    keyed_events = [(event["data"][f"{what}_id"], event) for event in events]
+    apply_events(
+        keyed_events,
+        lambda line, event: apply_unit_change(line, event, what, context.zone),
+        context=context,
+    )
+
+
+def follow_merges(events: Iterable[Event], *, context: Context) -> None:
+    """Follow the merges of the volunteers that these events name. Safe to rerun."""
+    store = context.store
+    ids = {event["data"].get(name) for event in events for name in ("volunteer_id", "merged_from")}
+    for merge in store.merges.involving(filter(None, ids)):
+        store.transaction(partial(_reassign, merge.origin, store))
+        store.merges.move_rows(merge)
+
+
+def _reassign(origin: str, store: Store, session: ClientSession) -> None:
+    merge = store.merges.lock(origin, session)
+    before = store.lines.list_for_people(merge.holders, session)
+    rows = reassign_rows(before, origin, merge.holder)
+    changed = {key: row for key, row in rows.items() if row != before[key]}
+    attendances = {key: changed.pop(key) for key in list(changed) if "parts" in changed[key]}
+    store.lines.put(before, changed, session)
+    store.lines.put_attendances({key: before[key] for key in attendances}, attendances, session)

@@ -1,0 +1,81 @@
+"""The statistics of confidential cases (/desk/statistics), to view, print or download."""
+
+from flask import Response
+
+from services.registers.context import Context
+from services.registers.documents.pages import BackLink, is_download, table_response
+from services.registers.documents.views.tables import Table
+from services.registers.figures.api import CaseStatisticsArgs, parse_statistics_query
+from services.registers.figures.domain.privacy import StatisticsWithheld
+from services.registers.figures.views.case_statistics import SCOPES, CaseTable, build_table
+from services.registers.figures.views.confidential_types import counted_types
+from shared.dates import year_in_review
+from shared.pages import Form, Pages, t
+from shared.pages.form_data import load_query
+from shared.web import allow, current
+from shared.web.problems import language
+
+_COLUMNS = {
+    "label": ("类别", "Category"),
+    "count": ("件数", "Cases"),
+    "share": ("占比（%）", "Share (%)"),
+    "previous": ("上年同期", "Previous year"),
+    "change": ("同比（%）", "Change (%)"),
+}
+_HALVES = {None: ("", ""), 1: ("上半年", ", first half"), 2: ("下半年", ", second half")}
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("case_statistics", __name__, url_prefix="/desk/statistics")
+
+    @routes.get("")
+    @allow("coordinator")
+    def show_statistics() -> Response:
+        """Show the table or, if it is withheld, the reason and the form to choose another."""
+        args = load_query(CaseStatisticsArgs())
+        args["year"] = args["year"] or year_in_review(context.today)
+        statistics = parse_statistics_query(args, context)
+        case_type, organisation = statistics.entry.case_type, statistics.organisation
+        year, half, name = statistics.period.first[:4], _HALVES[args["half"]], organisation["name"]
+        title = t(
+            f"{name}{year}年{half[0]}{case_type.title[0]}分类统计表",
+            f"{name}: {case_type.title[1].lower()} by category, {year}{half[1]}",
+        )
+        try:
+            table = _as_sheet(title, build_table(statistics, args["scope"]), context)
+        except StatisticsWithheld as refusal:
+            if is_download():
+                raise
+            table = Table(title, [], [], refusal.text(language()))
+        chosen = {"type": case_type.name, "organisation_id": organisation["_id"], "year": year}
+        return table_response(
+            table,
+            f"statistics-{year}",
+            BackLink("/desk/report", t("工作总结", "Work report")),
+            "figures/case_statistics.html",
+            form=Form(args | chosen),
+            types=[(key, t(*entry.case_type.title)) for key, entry in counted_types().items()],
+            organisations=context.store.copies.choices(current().paths("coordinator")),
+            scopes=[(key, t(*label)) for key, label in SCOPES.items()],
+        )
+
+    return routes
+
+
+def _as_sheet(title: str, table: CaseTable, context: Context) -> Table:
+    threshold = context.settings.privacy_threshold
+    note = t(
+        f"半年结束时汇总，此后不再变动。分类仅按全年提供，各县少于{threshold}件的类别并入“其他”。",
+        "Totals are frozen when each half-year ends. Categories are given for whole years only, "
+        f"and those with fewer than {threshold} cases in a county count as “Other”.",
+    )
+    if table["scope"] == "desk":
+        title += t("（内部）", " (desk only)")
+        note = t(
+            "仅含本单位经办的记录。分类数字可能指向具体个人，对外只报合计。上年同期为整个时段。",
+            "Covers this desk's cases only. Categories can identify people, so share only the "
+            "totals. The previous year's figures are for the whole period.",
+        )
+    rows = [*(table["categories"] or ()), *table["totals"]]
+    heads = [t(*label) for label in _COLUMNS.values()]
+    return Table(title, heads, [[row.get(name) for name in _COLUMNS] for row in rows], note)

@@ -1,0 +1,1 @@
+"""Fact rows, rollups and the frozen totals of confidential cases."""

@@ -1,0 +1,54 @@
+"""Migration: recount the fact rows of earlier releases by today's definitions."""
+
+import os
+from datetime import tzinfo
+from functools import partial
+from itertools import islice
+from zoneinfo import ZoneInfo
+
+from pymongo.client_session import ClientSession
+
+from services.registers.figures.domain.service_rows import is_lesson, shift_dates
+from services.registers.figures.store import subjects
+from services.registers.figures.store.rollups import HALVES, MONTHS
+from services.registers.figures.store.rows import COLLECTION, Lines
+from shared.settings import DEFAULT_TIMEZONE
+from shared.storage.format import Progress, rewrite
+from shared.storage.mongo import Db, Document, transaction
+
+_BATCH_SIZE = 500
+
+
+def recount_rows(database: Db, progress: Progress) -> None:
+    """Date sessions and courses by their end, and count only attendances that the ledger counts."""
+    rows, lines = database[COLLECTION], Lines(database)
+    zone = ZoneInfo(os.environ.get("TIMEZONE") or DEFAULT_TIMEZONE)
+    undated = {"what": {"$in": ["session", "course"]}, "ends": None}
+    rewrite(rows, undated, partial(_add_end, database, zone), progress)
+    for rollup in (MONTHS, HALVES):
+        database[rollup].delete_many({"what": "learner"})
+
+    def recount(keys: list[str], session: ClientSession) -> None:
+        stored = lines.get_many(keys, session)
+        lines.put_attendances(stored, stored, session)
+
+    attendances = {"parts": {"$exists": True}}
+    total, done = rows.count_documents(attendances), 0
+    cursor = rows.find(attendances, {"_id": 1}, batch_size=_BATCH_SIZE).sort("_id")
+    while keys := [row["_id"] for row in islice(cursor, _BATCH_SIZE)]:
+        transaction(database, partial(recount, keys))
+        done += len(keys)
+        progress(done, total)
+
+
+def _add_end(database: Db, zone: tzinfo, row: Document) -> Document:
+    """Build a row's update. One without a shift, or of a cancelled activity, is already over."""
+    activity = database[subjects.COLLECTION].find_one({"_id": row["ids"][0]})
+    shifts = [
+        shift
+        for shift in (activity["shifts"] if activity and activity["status"] != "cancelled" else ())
+        if (is_lesson(shift) if row["what"] == "course" else shift["shift_id"] == row["_id"])
+    ]
+    if not shifts:
+        return {"$set": {"ends": ""}}
+    return {"$set": shift_dates(max(shifts, key=lambda shift: shift["start"]), zone)}

@@ -1,0 +1,342 @@
+"""The fact rows (collection ``lines``, see domain/rows.py) and the rollups written with them.
+
+months  _id = what|kind|path|day; what, kind, path, day (first of the month), and the sums
+        rows, people, minutes, fen
+halves  _id = what|path|day|who; what, path, day (first of the half-year), who, rows;
+        used to count distinct people
+
+A county's year has 184,000 attendance rows but only 10,000 monthly sums. Sessions, courses and
+learners are few and are queried by day, so they have no rollups.
+"""
+
+from calendar import monthrange
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from pymongo import ASCENDING, DESCENDING, DeleteOne, IndexModel, InsertOne, ReplaceOne, UpdateOne
+from pymongo.client_session import ClientSession
+from pymongo.errors import OperationFailure
+
+from services.registers.figures.domain.figures import (
+    SCHEDULED_TYPES,
+    SUM_FIELDS,
+    TIMED_TYPES,
+    Figure,
+    Period,
+)
+from services.registers.figures.domain.indicators import CONFIDENTIAL
+from services.registers.figures.domain.rows import Line
+from services.registers.figures.domain.service_rows import attendance_rows
+from services.registers.figures.store.moves import Moves
+from services.registers.figures.store.rollups import HALVES, MONTHS, field_expression, rollup_deltas
+from shared.storage.mongo import Db, Document
+
+_Write = DeleteOne | InsertOne[Document] | ReplaceOne[Document] | UpdateOne
+
+COLLECTION = "lines"
+_MEMORY_LIMIT_EXCEEDED = 292
+"""MongoDB's error code for a query that exceeds the memory limit."""
+_NEWEST = [("day", DESCENDING), ("_id", DESCENDING)]
+_QUERY_PREFIX = [(name, ASCENDING) for name in ("what", "day", "path")]
+_COUNTED = {"what": {"$exists": True}}  # an attendance has no type until it is credited
+INDEXES = {
+    COLLECTION: [
+        IndexModel([("ids", ASCENDING), *_NEWEST], name="ids"),
+        IndexModel(
+            [("what", ASCENDING), *_NEWEST], name="newest", partialFilterExpression=_COUNTED
+        ),
+        IndexModel([("path", ASCENDING)], name="path"),
+        IndexModel([("who", ASCENDING)], name="who", sparse=True),
+        # Covering indexes for session and course sums, distinct people by kind, and the sessions of
+        # a plan item or project.
+        IndexModel(
+            [*_QUERY_PREFIX, *((name, ASCENDING) for name in ("people", "fen", "ends"))],
+            name="day",
+            partialFilterExpression=_COUNTED,
+        ),
+        IndexModel(
+            [(name, ASCENDING) for name in ("what", "kind", "day", "path", "who")],
+            name="kind",
+            partialFilterExpression=_COUNTED,
+        ),
+        IndexModel(
+            [(name, ASCENDING) for name in ("ids", "what", "day", "path", *SUM_FIELDS, "ends")],
+            name="held",
+            partialFilterExpression={"what": {"$in": [*SCHEDULED_TYPES]}},
+        ),
+    ],
+    MONTHS: [
+        IndexModel(
+            [*_QUERY_PREFIX, *((name, ASCENDING) for name in ("kind", "rows", *SUM_FIELDS))],
+            name="sums",
+        )
+    ],
+    HALVES: [IndexModel([*_QUERY_PREFIX, ("who", ASCENDING)], name="people")],
+}
+
+
+def only_readable(match: Document, own_paths: list[str]) -> Document:
+    """Restrict a query to public rows and the confidential rows of exactly these organisations."""
+    confidential = {"what": "reported", "kind": {"$in": sorted(CONFIDENTIAL)}}
+    return {**match, "$nor": [{**confidential, "path": {"$nin": own_paths}}]}
+
+
+class Lines:
+    """Transactional writes and aggregate queries for fact rows."""
+
+    def __init__(self, database: Db) -> None:
+        self._collections = {name: database[name] for name in (COLLECTION, MONTHS, HALVES)}
+        self._moves = Moves(database)
+
+    def get_many(self, keys: Iterable[str], session: ClientSession) -> dict[str, Line]:
+        """Return the stored rows by id."""
+        rows = self._collections[COLLECTION].find({"_id": {"$in": [*keys]}}, session=session)
+        return {line["_id"]: line for line in rows}
+
+    def list_for_people(self, ids: Iterable[str], session: ClientSession) -> dict[str, Line]:
+        """Return these volunteers' rows by id."""
+        rows = self._collections[COLLECTION].find({"who": {"$in": [*ids]}}, session=session)
+        return {line["_id"]: line for line in rows}
+
+    def batch_at_path(self, path: str, limit: int, session: ClientSession) -> dict[str, Line]:
+        """Return a batch of the rows at exactly this path, by id."""
+        rows = self._collections[COLLECTION].find({"path": path}, limit=limit, session=session)
+        return {line["_id"]: line for line in rows}
+
+    def put(
+        self, before: Mapping[str, Line], after: Mapping[str, Line | None], session: ClientSession
+    ) -> int:
+        """Write changed rows (None deletes) and update the rollups.
+
+        ``before`` must hold the stored rows among ``after``, as read in this transaction. Returns
+        the number changed, including rows whose organisation has moved.
+        """
+        relocated = self._moves.with_current_paths(after, session)
+        changed = {key: new for key, new in relocated.items() if new != before.get(key)}
+        if not changed:
+            return 0
+        writes: list[_Write] = []
+        for key, new in changed.items():
+            if new is None:
+                writes.append(DeleteOne({"_id": key}))
+            elif key in before:
+                writes.append(ReplaceOne({"_id": key}, new))
+            else:
+                writes.append(InsertOne({**new, "_id": key}))
+        self._collections[COLLECTION].bulk_write(writes, ordered=False, session=session)
+        for name, deltas in rollup_deltas(
+            (before.get(key) for key in changed), changed.values()
+        ).items():
+            self._update_rollup(name, deltas, session)
+        return len(changed)
+
+    def put_attendances(
+        self, before: Mapping[str, Line], after: Mapping[str, Line], session: ClientSession
+    ) -> None:
+        """Write presence and learner rows with their totals recomputed."""
+        course_ids = {row["ids"][0] for row in after.values() if row["for"] == "learner"}
+        courses: dict[str, Line] = {}
+        if course_ids:
+            self._lock_courses(session)
+            courses = self.get_many(course_ids, session)
+        rows: dict[str, Line | None] = {}
+        for row in before.values():
+            rows |= dict.fromkeys(attendance_rows(row, None))
+        later_months = rows.keys() - before.keys()
+        stored = {**before, **self.get_many(later_months, session)} if later_months else before
+        for row in after.values():
+            rows |= attendance_rows(row, courses.get(row["ids"][0]))
+        self.put(stored, rows, session)
+
+    def redate_learners(self, course_ids: list[str], session: ClientSession) -> None:
+        """Give the learners of these courses their course's current date."""
+        if course_ids:
+            self._lock_courses(session)
+            query = {"ids": {"$in": course_ids}, "what": "learner"}
+            rows = self._collections[COLLECTION].find(query, session=session)
+            learners = {row["_id"]: row for row in rows}
+            self.put_attendances(learners, learners, session)
+
+    def _lock_courses(self, session: ClientSession) -> None:
+        """Make a course's change conflict with a concurrent new learner, which it cannot see."""
+        lock, rows = {"_id": "courses-lock"}, self._collections[COLLECTION]
+        rows.insert_one(lock, session=session)
+        rows.delete_one(lock, session=session)
+
+    def _update_rollup(
+        self, name: str, sums: Mapping[str, Document], session: ClientSession
+    ) -> None:
+        """Apply the deltas. MongoDB inserts in bulk but upserts row by row, so read first."""
+        rollup = self._collections[name]
+        if not (keys := sorted(key for key, delta in sums.items() if any(delta["sums"].values()))):
+            return
+        stored = rollup.find({"_id": {"$in": keys}}, ["rows"], session=session)
+        counts = {row["_id"]: row["rows"] for row in stored}
+        writes: list[_Write] = []
+        for key in keys:
+            amounts = sums[key]["sums"]
+            if counts.get(key, 0) + amounts["rows"] == 0:
+                writes.append(DeleteOne({"_id": key}))
+            elif key in counts:
+                writes.append(UpdateOne({"_id": key}, {"$inc": amounts}))
+            else:
+                writes.append(InsertOne({"_id": key, **sums[key]["of"], **amounts}))
+        rollup.bulk_write(writes, ordered=False, session=session)
+
+    def figure(self, figure: Figure, match: Document, sums: str | None) -> int:
+        """Compute a figure, from the rollup collection ``sums`` if one is given."""
+        aggregate, _, field = figure.aggregate.partition(":")
+        rows: Any = field_expression(field) if aggregate == "sum" else "$rows" if sums else 1
+        pipeline: list[Document] = [{"$match": match}]
+        if aggregate == "different":
+            pipeline += [{"$group": {"_id": f"${field}"}}, {"$count": "n"}]
+        else:
+            pipeline += [{"$group": {"_id": None, "n": {"$sum": rows}}}]
+        result = next(iter(self._aggregate(sums or COLLECTION, pipeline)), {"n": 0})
+        return int(result["n"])
+
+    def sums_by_key(
+        self, filters: Mapping[str, Document], now: str, *, also: Iterable[str] = ()
+    ) -> dict[str, list[Document]]:
+        """Sum the rows matching each key's filter, in one round trip.
+
+        ``also`` adds the optional aggregates "goods" and "who".
+        """
+        kinds = {"what": "$what", "ahead": {"$gt": ["$ends", now]}}
+        optional = {"goods": {"$push": "$goods"}, "who": {"$addToSet": "$who"}}
+        sums: Document = {name: {"$sum": f"${name}"} for name in SUM_FIELDS}
+        sums |= {name: optional[name] for name in also} | {"rows": {"$sum": 1}}
+        results: dict[str, list[Document]] = {key: [] for key in filters}
+        first, *rest = [
+            [
+                {"$match": match},
+                {"$group": {"_id": kinds, **sums}},
+                {"$set": {"key": {"$literal": key}}},
+            ]
+            for key, match in filters.items()
+        ]
+        pipeline = [{"$unionWith": {"coll": COLLECTION, "pipeline": branch}} for branch in rest]
+        for row in self._aggregate(COLLECTION, [*first, *pipeline]):
+            results[row["key"]].append(row)
+        return results
+
+    def _aggregate(self, name: str, pipeline: list[Document]) -> list[Document]:
+        """Aggregate in memory where possible.
+
+        Otherwise MongoDB 8 spills groups of a few thousand rows to disk, which is eight times
+        slower.
+        """
+        try:
+            return list(self._collections[name].aggregate(pipeline, allowDiskUse=False))
+        except OperationFailure as error:
+            if error.code != _MEMORY_LIMIT_EXCEEDED:
+                raise
+            return list(self._collections[name].aggregate(pipeline, allowDiskUse=True))
+
+    def last_days(self, keys: Iterable[str]) -> dict[str, str]:
+        """Return the latest session or course date for each linked id that has one."""
+        id_filter = {"ids": {"$in": [*keys]}}
+        pipeline: list[Document] = [
+            {"$match": {**id_filter, "what": {"$in": ["session", "course"]}}},
+            {"$unwind": "$ids"},
+            {"$match": id_filter},
+            {"$group": {"_id": "$ids", "day": {"$max": "$day"}}},
+        ]
+        return {row["_id"]: row["day"] for row in self._aggregate(COLLECTION, pipeline)}
+
+    def session_totals(
+        self, keys: Iterable[str], first: str, last: str, now: str
+    ) -> dict[str, dict[str, int]]:
+        """Return the sessions and people reached in a date range for each linked id."""
+        id_filter = {"ids": {"$in": [*keys]}}
+        sums = {"sessions": {"$sum": 1}, "people": {"$sum": "$people"}}
+        pipeline: list[Document] = [
+            {"$match": {**id_filter, "what": "session", "day": {"$gte": first, "$lte": last}}},
+            {"$match": {"ends": {"$lte": now}}},
+            {"$unwind": "$ids"},
+            {"$match": id_filter},
+            {"$group": {"_id": "$ids", **sums}},
+        ]
+        return {row.pop("_id"): row for row in self._aggregate(COLLECTION, pipeline)}
+
+    def attendance_by_day(
+        self, what: str, activity_ids: Iterable[str]
+    ) -> dict[tuple[str, str], int]:
+        """Count attendances by (activity, day); ``what`` is "presence" or "learner"."""
+        pipeline: list[Document] = [
+            {"$match": {"ids": {"$in": [*activity_ids]}, "what": what}},
+            {
+                "$group": {
+                    "_id": {"id": {"$first": "$ids"}, "day": "$day"},
+                    "n": {"$sum": "$people"},
+                }
+            },
+        ]
+        rows = self._aggregate(COLLECTION, pipeline)
+        return {(row["_id"]["id"], row["_id"]["day"]): row["n"] for row in rows}
+
+    def breakdown(self, match: Document, over: str, *, summed: bool) -> list[Document]:
+        """Sum rows by month or path (``over``); ``summed`` reads the monthly rollup."""
+        by = "$path" if over == "path" else {"$substrBytes": ["$day", 0, 7]}
+        sums: Document = {name: {"$sum": f"${name}"} for name in SUM_FIELDS}
+        group = {"_id": by, "rows": {"$sum": "$rows" if summed else 1}, **sums}
+        pipeline: list[Document] = [{"$match": match}, {"$group": group}]
+        rows = self._aggregate(MONTHS if summed else COLLECTION, pipeline)
+        return [{over: row.pop("_id"), **row} for row in rows]
+
+    def page(self, match: Document, after: tuple[str, str] | None, limit: int) -> list[Line]:
+        """Return matching rows, newest first, following the (day, id) in ``after``."""
+        if after:
+            day, key = after
+            earlier = [{"day": {"$lt": day}}, {"day": day, "_id": {"$lt": key}}]
+            match = {"$and": [match, {"$or": earlier}]}
+        return list(
+            self._collections[COLLECTION].find(match, {"parts": 0}, limit=limit).sort(_NEWEST)
+        )
+
+
+def build_filter(
+    figure: Figure,
+    period: Period,
+    organisations: Document,
+    linked_ids: Mapping[str, list[str]],
+    now: str | None,
+) -> dict[str, Any]:
+    """Build the MongoDB filter for a figure's fact rows.
+
+    ``linked_ids`` maps each of the figure's ids to all ids whose rows count towards it.
+    ``organisations`` comes from ``Moves.subtree_filter``. Without ``now``, sessions and courses
+    that are only scheduled match too.
+    """
+    conditions = {name: _one_of(value) for name, value in figure.filters.items()}
+    if "ids" in conditions:
+        conditions["ids"] = {"$in": sorted({key for keys in linked_ids.values() for key in keys})}
+    if (field := figure.aggregate.removeprefix("sum:")) in SUM_FIELDS:
+        conditions[field] = {"$gt": 0}  # do not list rows that add nothing
+    when: dict[str, Any] = {"day": _days_within(period)}
+    if figure.timing == "standing":
+        when = {"day": {"$lte": period.last}, "until": {"$not": {"$lte": period.last}}}
+        closed = {"day": {"$lte": period.last}, "until": {"$gt": period.last}}
+        when["gaps"] = {"$not": {"$elemMatch": closed}}
+    if now and figure.filters["what"] in TIMED_TYPES:
+        when["ends"] = {"$lte": now}
+    return {**conditions, **when, **organisations}
+
+
+def _days_within(period: Period) -> Document:
+    """Match the days, and the bare months and years, that lie wholly within the period.
+
+    "2026" sorts just before "2026-01", and that just before "2026-01-01".
+    """
+    first, last = period
+    days: Document = {"$gte": first, "$lte": last}
+    if first.endswith("-01"):
+        days["$gte"] = first.removesuffix("-01").removesuffix("-01")
+    if not last.endswith("-12-31"):
+        year, month, day = map(int, last.split("-"))
+        days["$nin"] = [last[:4], last[:7]] if day < monthrange(year, month)[1] else [last[:4]]
+    return days
+
+
+def _one_of(value: Any) -> Any:
+    return {"$in": [*value]} if isinstance(value, tuple) else value

@@ -1,0 +1,103 @@
+"""Replicas of what fact rows do not hold: the ``activities`` and ``honours`` collections.
+
+_id = activity_id, title, status, shifts [{shift_id, start, end}], revision,
+address and summary_excerpt (absent in rows of earlier releases),
+head_counts [{start, count}] (imported activities only),
+belongings: ids of the linked plan items, projects, venue and teams
+
+_id = honour_id, title, unit (the awarding body)
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from pymongo import ASCENDING, IndexModel, ReplaceOne
+from pymongo.client_session import ClientSession
+
+from shared.contracts.envelope import format_instant
+from shared.storage.mongo import Db, Document
+
+COLLECTION = "activities"
+INDEXES = {COLLECTION: [IndexModel([("belongings", ASCENDING)], name="belongings")]}
+_REPLICATED_FIELDS = ("title", "status", "shifts", "revision")
+_OPTIONAL_FIELDS = ("head_counts", "address", "summary_excerpt")
+
+
+def next_shift(activity: Mapping[str, Any], moment: str) -> Mapping[str, Any]:
+    """Return the earliest shift that has not ended. There must be one."""
+    return min((shift for shift in activity["shifts"] if shift["end"] > moment), key=_start)
+
+
+def _start(shift: Mapping[str, Any]) -> str:
+    return str(shift["start"])
+
+
+class Activities:
+    """The activity replica. Each method is one round trip."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database[COLLECTION]
+
+    def get_many(
+        self, keys: Iterable[str], session: ClientSession | None = None
+    ) -> dict[str, Document]:
+        rows = self._rows.find({"_id": {"$in": [*keys]}}, session=session)
+        return {row["_id"]: row for row in rows}
+
+    def put(
+        self, states: Iterable[tuple[Mapping[str, Any], list[str]]], session: ClientSession
+    ) -> None:
+        """Store activities with their linked ids, overwriting any existing revision."""
+        writes = []
+        for state, belongings in states:
+            row = {
+                "_id": state["activity_id"],
+                **{name: state[name] for name in _REPLICATED_FIELDS},
+            }
+            row |= {name: state[name] for name in _OPTIONAL_FIELDS if name in state}
+            writes.append(ReplaceOne({"_id": row["_id"]}, {**row, "belongings": belongings}, True))
+        if writes:
+            self._rows.bulk_write(writes, ordered=False, session=session)
+
+    def upcoming_at(self, place_id: str, now: datetime) -> list[Document]:
+        """List a venue's current and upcoming published activities, soonest first."""
+        moment = format_instant(now)
+        query = {
+            "belongings": place_id,
+            "status": "published",
+            "shifts.end": {"$gt": moment},
+        }
+        rows = self._rows.find(query, limit=50)
+        return sorted(rows, key=lambda activity: next_shift(activity, moment)["start"])
+
+    def ids_linked_to(self, keys: Sequence[str]) -> dict[str, list[str]]:
+        """Map each plan item, project, venue or team id to its activities' ids."""
+        activity_ids: dict[str, list[str]] = {}
+        for row in self._rows.find({"belongings": {"$in": keys}}, {"belongings": 1}):
+            for key in row["belongings"]:
+                activity_ids.setdefault(key, []).append(row["_id"])
+        return activity_ids
+
+
+class Honours:
+    """Honour titles and awarding bodies. Each method is one round trip."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database["honours"]
+
+    def save_many(self, awarded: Iterable[Mapping[str, str]]) -> None:
+        """Store the honours from event data. These fields never change."""
+        writes = [
+            ReplaceOne(
+                {"_id": honour["honour_id"]},
+                {"title": honour["title"], "unit": honour["unit"]},
+                upsert=True,
+            )
+            for honour in awarded
+        ]
+        if writes:
+            self._rows.bulk_write(writes, ordered=False)
+
+    def get_many(self, keys: Iterable[str]) -> dict[str, Document]:
+        return {row["_id"]: row for row in self._rows.find({"_id": {"$in": [*keys]}})}

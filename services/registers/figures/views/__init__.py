@@ -1,0 +1,1 @@
+"""Compute figures and the statistics of confidential cases."""

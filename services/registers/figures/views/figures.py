@@ -1,0 +1,351 @@
+"""Compute figures and list their fact rows, applying the privacy rules.
+
+A linked id is that of a plan item, project, venue or team to which
+activities belong.
+"""
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import Any, TypeVar
+from urllib.parse import urlencode
+
+from services.registers.context import Context
+from services.registers.figures.domain.figures import (
+    DENOMINATORS,
+    SCHEDULED_TYPES,
+    Figure,
+    Period,
+    Sums,
+    completed,
+    is_linked_figure,
+    rollup_for,
+    total_goods,
+    value_from_sums,
+)
+from services.registers.figures.domain.indicators import (
+    INDICATORS,
+    recorded_part,
+    session_aggregate,
+)
+from services.registers.figures.domain.office_rows import CARE_ROW_TYPES
+from services.registers.figures.domain.privacy import (
+    OnlyTheDesk,
+    could_identify_people,
+    is_confidential,
+)
+from services.registers.figures.domain.rows import organisation_id_of
+from services.registers.figures.store.rows import build_filter, only_readable
+from services.registers.figures.views.case_statistics import CaseStatistics
+from services.registers.figures.views.confidential_types import counted_types
+from shared import paging
+from shared.auth import Identity
+from shared.contracts.envelope import format_instant
+from shared.json_types import JsonDict
+from shared.storage.mongo import Document
+
+Name = TypeVar("Name")
+LinkedIds = Mapping[str, list[str]]
+"""For each id, all ids whose rows count towards it."""
+_NON_NUMERIC_AGGREGATES = re.compile("sum:goods[.]|different:")
+"""Aggregates that need more than numeric sums."""
+_ROW_FIELDS = ("what", "kind", "day", "until", "people", "minutes", "fen", "goods", "level")
+
+
+@dataclass(frozen=True)
+class FigureScope:
+    """The organisation, period and caller for which figures are computed."""
+
+    organisation: Document
+    period: Period
+    by: Identity
+    context: Context
+
+    def compute(self, figure: Figure) -> float | None:
+        """Compute a figure in display units, or None if it is suppressed for this caller."""
+        return self._display_value(figure, self._count(figure))
+
+    def compute_many(self, figures: Mapping[Name, Figure]) -> dict[Name, float | None]:
+        """Compute several figures by name. Figures of linked ids are batched into a few queries."""
+        batched = {name: figure for name, figure in figures.items() if is_linked_figure(figure)}
+        sums = self.linked_sums([*batched.values()])
+        return {
+            name: self._display_value(
+                figure,
+                value_from_sums(figure, completed(sums[figure.filters["ids"]]))
+                if name in batched
+                else self._count(figure),
+            )
+            for name, figure in figures.items()
+        }
+
+    def goods(self, keys: Sequence[str]) -> dict[str, tuple[str, ...]]:
+        """Return the names of the goods distributed for each id, largest quantity first."""
+        sums_by_id = self._sums(SCHEDULED_TYPES, keys, ["goods"]) if keys else {}
+        return {
+            key: tuple(sorted(totals, key=lambda name: (-totals[name], name)))
+            for key, totals in (
+                (key, total_goods(completed(sums))) for key, sums in sums_by_id.items()
+            )
+        }
+
+    def _display_value(self, figure: Figure, value: float) -> float | None:
+        if self.is_suppressed(figure, value):
+            return None
+        if figure.denominator:
+            denominator = self._count(DENOMINATORS[figure.denominator])
+            if value and self.is_suppressed(DENOMINATORS[figure.denominator], denominator):
+                return None
+            value = 100 * value / denominator if denominator else 0
+        return figure.to_display_units(value)
+
+    def is_suppressed(self, figure: Figure, value: float) -> bool:
+        """Check whether the value must be suppressed because it could identify people."""
+        level, threshold = self.organisation["level"], self.context.settings.privacy_threshold
+        identifying = is_confidential(figure) and could_identify_people(value, level, threshold)
+        return identifying and not self._is_own_organisation()
+
+    def linked_sums(self, figures: Sequence[Figure]) -> dict[str, list[Sums]]:
+        """Fetch the grouped sums that these figures need, by linked id."""
+        sums_by_id: dict[str, list[Sums]] = defaultdict(list)
+        for scheduled in (True, False):
+            batch = [
+                figure
+                for figure in figures
+                if (figure.filters["what"] in SCHEDULED_TYPES) is scheduled
+            ]
+            if batch:
+                row_types = (
+                    SCHEDULED_TYPES
+                    if scheduled
+                    else tuple({figure.filters["what"] for figure in batch})
+                )
+                also = {
+                    "goods" if scheduled else "who"
+                    for figure in batch
+                    if _NON_NUMERIC_AGGREGATES.match(figure.aggregate)
+                }
+                for key, sums in self._sums(
+                    row_types, {figure.filters["ids"] for figure in batch}, also
+                ).items():
+                    sums_by_id[key] += sums
+        return sums_by_id
+
+    def _sums(
+        self, row_types: tuple[str, ...], keys: Iterable[str], also: Iterable[str]
+    ) -> Mapping[str, Sequence[Sums]]:
+        linked_ids = expand_linked_ids(
+            Figure(filters={"what": row_types, "ids": tuple(keys)}), self.context
+        )
+        filters = {
+            key: build_filter(
+                Figure(filters={"what": row_types, "ids": key}),
+                self.period,
+                self._subtree,
+                {key: ids},
+                None,
+            )
+            for key, ids in linked_ids.items()
+        }
+        return self.context.store.lines.sums_by_key(filters, self._now, also=also)
+
+    def page(self, figure: Figure, cursor: str | None, limit: int) -> JsonDict:
+        """Return the value and a page of the rows that the caller may read, newest first.
+
+        Raises OnlyTheDesk for another organisation's confidential rows, and CursorInvalid.
+        """
+        if is_confidential(figure) and not self._is_own_organisation():
+            raise OnlyTheDesk
+        after = _decode_cursor(cursor) if cursor else None
+        match = self._readable(figure)
+        if parts := self._recorded_parts(figure):
+            match = {"$or": [match, *map(self.row_filter, parts)]}
+        rows = self.context.store.lines.page(match, after, limit + 1)
+        items, has_more = rows[:limit], len(rows) > limit
+        next_cursor = paging.encode([items[-1]["day"], items[-1]["_id"]]) if has_more else None
+        return {
+            "value": self.compute(figure),
+            "items": self._serialise_rows(items),
+            "next_cursor": next_cursor,
+            "withheld": self._withheld(figure),
+            "from_cases": replace(figure, denominator="").to_display_units(self.from_cases(figure)),
+        }
+
+    def _withheld(self, figure: Figure) -> str:
+        """Name the restriction that applies. It never depends on whether hidden rows exist."""
+        if not is_confidential(figure):
+            return "nothing"
+        return "rows" if self.period.is_whole_half_years else "rows_and_value"
+
+    def _is_own_organisation(self) -> bool:
+        return self.organisation["path"] in self.by.paths("coordinator")
+
+    def from_cases(self, figure: Figure) -> int:
+        """Return the part of an indicator that is counted from confidential cases."""
+        is_indicator = figure.filters["what"] == "reported" and {*figure.filters} == {
+            "what",
+            "kind",
+        }
+        if not is_indicator or figure.timing != "in":
+            return 0
+        return sum(
+            self._case_totals[name]
+            for name in _as_tuple(figure.filters["kind"])
+            if name in INDICATORS
+            and figure.aggregate == ("sum:fen" if INDICATORS[name].unit == "元" else "sum:people")
+        )
+
+    def from_records(self, figure: Figure) -> int:
+        """Return the part of an indicator that nobody typed in."""
+        parts = self._recorded_parts(figure)
+        return sum(map(self._count_rows, parts)) if parts else self.from_cases(figure)
+
+    def _recorded_parts(self, figure: Figure) -> list[Figure]:
+        parts = [recorded] if (recorded := recorded_part(figure)) else []
+        if (aggregate := session_aggregate(figure)) and self._childrens_item_ids:
+            parts.append(Figure(aggregate, {"what": "session", "ids": self._childrens_item_ids}))
+        return parts
+
+    @cached_property
+    def _childrens_item_ids(self) -> tuple[str, ...]:
+        return tuple(self.context.store.cases.childrens_item_ids())
+
+    def may_count_twice(self, figure: Figure) -> bool:
+        """Check whether a figure adds manually reported numbers to those counted from cases."""
+        return bool(self.from_records(figure) and self._count_rows(figure))
+
+    @property
+    def handles_cases(self) -> bool:
+        """Check whether the caller sits on the organisation's desk."""
+        return any(statistics.is_handler for statistics in self._case_statistics)
+
+    @cached_property
+    def _case_statistics(self) -> list[CaseStatistics]:
+        return [
+            CaseStatistics(entry, self.organisation, self.period, self.by, self.context)
+            for entry in counted_types().values()
+        ]
+
+    @cached_property
+    def _case_totals(self) -> Counter[str]:
+        return sum((statistics.totals for statistics in self._case_statistics), Counter())
+
+    def _count(self, figure: Figure) -> int:
+        return self._count_rows(figure) + self.from_records(figure)
+
+    def _count_rows(self, figure: Figure) -> int:
+        # Unreadable rows count in whole half-years only, or narrowing the period finds their day.
+        match = (
+            self.row_filter(figure) if self.period.is_whole_half_years else self._readable(figure)
+        )
+        return self.context.store.lines.figure(figure, match, rollup_for(figure, self.period))
+
+    def _readable(self, figure: Figure) -> Document:
+        match = self.row_filter(figure)
+        return (
+            only_readable(match, self.by.paths("coordinator")) if is_confidential(figure) else match
+        )
+
+    def row_filter(self, figure: Figure) -> Document:
+        """Return the query for the rows that a figure counts, including confidential ones."""
+        linked_ids = expand_linked_ids(figure, self.context)
+        subtree = self._subtree_on_last_day if figure.timing == "standing" else self._subtree
+        return build_filter(figure, self.period, subtree, linked_ids, self._now)
+
+    @cached_property
+    def members(self) -> list[Document]:
+        """Return the organisation and its descendants in the tree of the period's first year."""
+        year = int(self.period.first[:4])
+        return self.context.store.copies.within_year([self.organisation["path"]], year)
+
+    @cached_property
+    def _subtree(self) -> Document:
+        return self.context.store.moves.subtree_filter(self.organisation["path"], self.period)
+
+    @cached_property
+    def _subtree_on_last_day(self) -> Document:
+        last_day = Period(self.period.last, self.period.last)
+        return self.context.store.moves.subtree_filter(self.organisation["path"], last_day)
+
+    @property
+    def _now(self) -> str:
+        return format_instant(self.context.clock())
+
+    def _serialise_rows(self, lines: list[Document]) -> list[JsonDict]:
+        """Serialise fact rows, adding the organisation's name and any activity title."""
+        units = self.context.store.copies.organisations(
+            {organisation_id_of(line["path"]) for line in lines}
+        )
+        activities = self.context.store.activities.get_many(
+            {line["ids"][0] for line in lines if line["ids"]}
+        )
+        return [
+            {
+                "id": line["_id"],
+                **{
+                    name: line[name] for name in _ROW_FIELDS if line.get(name) not in (None, "", {})
+                },
+                "organisation": units.get(organisation_id_of(line["path"]), {}).get("name", ""),
+                "organisation_id": organisation_id_of(line["path"]),
+                "volunteer_id": None if line["what"] in CARE_ROW_TYPES else line.get("who"),
+                **_activity(line, activities),
+            }
+            for line in lines
+        ]
+
+
+def expand_linked_ids(figure: Figure, context: Context) -> LinkedIds:
+    """Expand each of the figure's ids to its assigned plan items and their activities.
+
+    Session and course rows carry their links themselves, so they need no activity ids.
+    """
+    keys, row_types = (_as_tuple(figure.filters.get(name, ())) for name in ("ids", "what"))
+    if not keys:
+        return {}
+    assigned = context.store.cases.assigned_ids(keys)
+    expanded = {key: [key, *assigned.get(key, ())] for key in keys}
+    if {*row_types} <= {*SCHEDULED_TYPES}:
+        return expanded
+    activities = context.store.activities.ids_linked_to(
+        [key for ids in expanded.values() for key in ids]
+    )
+    return {
+        key: [
+            *item_ids,
+            *(activity_id for item_id in item_ids for activity_id in activities.get(item_id, ())),
+        ]
+        for key, item_ids in expanded.items()
+    }
+
+
+def _as_tuple(value: Any) -> tuple[str, ...]:
+    return value if isinstance(value, tuple) else (value,)
+
+
+def figure_api_url(figure: Figure, scope: FigureScope) -> str:
+    """Return the API URL that lists a figure's rows."""
+    params = {"take": figure.aggregate, **figure.filters, "when": figure.timing}
+    params |= {"share": figure.denominator} if figure.denominator else {}
+    period = {"first": scope.period.first, "last": max(scope.period)}
+    return "/api/v1/figures?" + urlencode(
+        {**params, **period, "organisation_id": scope.organisation["_id"]}
+    )
+
+
+def figure_page_url(url: str) -> str:
+    """Convert a figure's API URL to its page URL."""
+    return url.replace("/api/v1/", "/desk/", 1)
+
+
+def _activity(line: Mapping[str, Any], activities: Mapping[str, Document]) -> JsonDict:
+    activity = activities.get(line["ids"][0]) if line["ids"] else None
+    return {"activity_id": activity["_id"], "title": activity["title"]} if activity else {}
+
+
+def _decode_cursor(cursor: str) -> tuple[str, str]:
+    day, key = paging.decode(cursor, 2)
+    if not isinstance(day, str) or not isinstance(key, str):
+        raise paging.CursorInvalid(field="cursor")
+    return day, key

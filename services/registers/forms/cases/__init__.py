@@ -1,0 +1,1 @@
+"""Options and form settings that the case types share."""

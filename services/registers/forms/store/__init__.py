@@ -1,0 +1,1 @@
+"""Office records and form settings."""

@@ -1,0 +1,1 @@
+"""The service's case types, and periodic work across them."""

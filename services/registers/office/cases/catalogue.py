@@ -1,0 +1,31 @@
+"""The service's case types by URL segment. Importing this registers the confidential ones."""
+
+from services.registers.awards.cases.notices import OBJECTIONS
+from services.registers.families.cases.catalogue import CARE_TYPES
+from services.registers.figures.cases import REPORTED
+from services.registers.figures.views.confidential_types import REGISTERED, register
+from services.registers.plans.cases import TASKS
+from services.registers.projects.cases.calls import APPLICATIONS, CALLS
+from services.registers.projects.cases.projects import EXPENSES, PROJECTS
+from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
+from services.registers.rights_desk.cases.incidents import INCIDENTS
+from services.registers.venues.cases.venues import PLACES
+
+KINDS = {
+    "tasks": TASKS,
+    "projects": PROJECTS,
+    "calls": CALLS,
+    "applications": APPLICATIONS,
+    "places": PLACES,
+    "reported": REPORTED,
+    "expenses": EXPENSES,
+}
+"""Each kind is served under /api/v1/<key> and /desk/<key>."""
+
+TIMED_TYPES = (*KINDS.values(), *(entry.case_type for entry in REGISTERED.values()))
+
+register(OBJECTIONS, url="/desk/award-objections", api="/api/v1/award-objections")
+register(HELP_REQUESTS, url="/desk/requests", api="/api/v1/help-requests", statistics=True)
+register(INCIDENTS, url="/desk/incidents", api="/api/v1/incidents", statistics=True)
+for _path, _case_type in CARE_TYPES.items():
+    register(_case_type, url=f"/desk/{_path}", api=f"/api/v1/{_path}")

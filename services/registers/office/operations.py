@@ -1,0 +1,73 @@
+"""Rebuild the cases' fact rows, and update stored paths after an organisation moves in the tree."""
+
+from pymongo.client_session import ClientSession
+
+from services.registers.awards.store import NOMINATIONS
+from services.registers.context import Context
+from services.registers.families import store as families_store
+from services.registers.figures.domain.office_rows import (
+    Lines,
+    award_rows,
+    expense_rows,
+    place_rows,
+    reported_rows,
+)
+from services.registers.figures.store import rows
+from services.registers.forms.store.collections import EXPENSES, PLACES, REPORTED
+from services.registers.office import store as office_store
+from services.registers.reports import store as reports_store
+
+_COUNT_BATCH = 200
+_ROW_BUILDERS = {
+    REPORTED: reported_rows,
+    PLACES: place_rows,
+    EXPENSES: expense_rows,
+    NOMINATIONS: award_rows,
+}
+
+_MOVE_BATCH = 500
+
+
+def count_cases(*, context: Context) -> None:
+    """Rewrite all case fact rows in batches; correct rows are unchanged."""
+    for collection in _ROW_BUILDERS:
+        last: str | None = ""
+        while last is not None:
+            last = _count_batch(collection, last, context)
+
+
+def _count_batch(collection: str, after: str, context: Context) -> str | None:
+    """Process one batch and return its last id, or None when finished."""
+    store = context.store
+
+    def work(session: ClientSession) -> str | None:
+        rows = store.cases.batch_after(collection, after, _COUNT_BATCH, session)
+        lines: Lines = {}
+        for row in rows:
+            lines |= _ROW_BUILDERS[collection](row)
+        store.lines.put(store.lines.get_many(lines, session), lines, session)
+        return str(rows[-1]["_id"]) if rows else None
+
+    return store.transaction(work)
+
+
+def follow_moves(*, context: Context) -> int:
+    """Update outdated paths and return the number of changed records. Safe to interrupt."""
+    store, changed = context.store, 0
+    for path in store.moves.outdated_paths(rows.COLLECTION):
+        while moved := _move_batch(path, context):
+            changed += moved
+    for name in (*office_store.OUTBOXES, *families_store.INDEXES, reports_store.REPORTS):
+        for path, new_path in store.moves.outdated_paths(name).items():
+            changed += store.moves.update_path(name, path, new_path)
+    return changed
+
+
+def _move_batch(path: str, context: Context) -> int:
+    lines = context.store.lines
+
+    def work(session: ClientSession) -> int:
+        rows = lines.batch_at_path(path, _MOVE_BATCH, session)
+        return lines.put(rows, rows, session)
+
+    return context.store.transaction(work)

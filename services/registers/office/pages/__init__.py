@@ -1,0 +1,1 @@
+"""Start pages, and pages that span the case types."""

@@ -1,0 +1,130 @@
+"""Rules for the annual work plan (工作计划): months, targets, progress and assessment."""
+
+from collections.abc import Iterable, Mapping
+from datetime import date, timedelta
+from typing import Any, NamedTuple
+
+from services.registers.figures.domain.figures import Figure
+from shared.refusal import Conflict, Invalid
+
+_NUMERAL_ORDER = str.maketrans("一二三四五六七八九十、", "abcdefghij ")
+
+
+class EndMonthBeforeStart(Invalid):
+    """Raised when an item would end before it begins."""
+
+    problem_type = "months-turned"
+    zh = "完成月份早于开始月份。"
+    en = "The end month cannot be before the start month."
+
+
+class HandedDown(Conflict):
+    """Raised when the item is already assigned to an organisation."""
+
+    zh = "已下达给{names}；同一工作事项对每个组织只能下达一次。"
+    en = "This item is already assigned to {names}."
+
+
+class NobodyChosen(Invalid):
+    """Raised when an assignment names no organisation."""
+
+    zh = "请至少选择一个组织。"
+    en = "Select at least one organisation."
+
+
+class NotBelow(Invalid):
+    """Raised when an assignee is not a descendant of the item's organisation."""
+
+    zh = "只能下达给下级组织。"
+    en = "You can only assign an item to lower organisations."
+
+
+class NothingToCopy(Conflict):
+    """Raised when the previous year has no items left to copy."""
+
+    zh = "{year}年的计划里没有可复制的工作，或已全部复制。"
+    en = "The {year} plan has no items left to copy."
+
+
+class Target(NamedTuple):
+    """A type of numeric target, with its labels and the aggregate that measures it."""
+
+    zh: str
+    en: str
+    unit: str
+    aggregate: str  # the aggregate, such as "rows" (a count) or "sum:people"
+    what: str  # the type of record counted, such as "session"
+
+    def figure(self, key: str) -> Figure:
+        """Return the figure that measures this target for the given id."""
+        return Figure(self.aggregate, {"what": self.what, "ids": key})
+
+
+TARGETS = {
+    "sessions": Target("活动场次", "sessions held", "场", "rows", "session"),
+    "people": Target("受益人次", "people reached", "人次", "sum:people", "session"),
+    "courses": Target("培训期数", "courses held", "期", "rows", "course"),
+    "learners": Target("培训人次", "people trained", "人次", "rows", "learner"),
+    "volunteers": Target("参与志愿者", "volunteers", "人", "different:who", "presence"),
+}
+
+
+class Progress(NamedTuple):
+    """Progress towards one of TARGETS.
+
+    ``wanted`` is the goal, ``reached`` the value so far, and ``arranged`` includes scheduled
+    activities. ``behind`` is the shortfall against the pro-rata goal; ``lines`` is the URL of the
+    underlying rows.
+    """
+
+    name: str
+    wanted: int
+    reached: int
+    arranged: int
+    behind: int = 0
+    lines: str = ""
+    last_year: int | None = None  # the result of the item that this one was copied from
+
+    @property
+    def percent(self) -> float:
+        """Return the completion rate, rounded down so that a missed target never reads 100%."""
+        return 1000 * self.reached // self.wanted / 10
+
+    @property
+    def remaining(self) -> int:
+        return max(self.wanted - self.reached, 0)
+
+
+def chapter_sort_key(chapter: str) -> str:
+    """Return a sort key that orders Chinese numerals by value (二 before 三)."""
+    return chapter.translate(_NUMERAL_ORDER)
+
+
+def validate_months(first_month: int, last_month: int) -> None:
+    """Require the end month not to precede the start month. Raises EndMonthBeforeStart."""
+    if last_month < first_month:
+        raise EndMonthBeforeStart(field="last_month")
+
+
+def last_day(item: Mapping[str, Any]) -> date:
+    """Return the last day of the item's end month."""
+    year, month = item["year"], item["last_month"]
+    return date(year + month // 12, month % 12 + 1, 1) - timedelta(days=1)
+
+
+def pro_rata_goal(item: Mapping[str, Any], goal: int, today: date) -> int:
+    """Return the pro-rata part of a goal that is due by today."""
+    first = date(item["year"], item["first_month"], 1)
+    total_days = (last_day(item) - first).days + 1
+    return goal * min(max((today - first).days, 0), total_days) // total_days
+
+
+def split_targets(item: Mapping[str, Any], among: int) -> dict[str, int | None]:
+    """Divide the item's targets between ``among`` organisations, rounding up."""
+    return {name: item[name] and -(-item[name] // among) for name in TARGETS}
+
+
+def suggested_points(weight: int, progress: Iterable[Progress]) -> float:
+    """Suggest assessment points: weight × mean completion, with each target capped at 100%."""
+    shares = [min(1.0, target.reached / target.wanted) for target in progress]
+    return round(weight * sum(shares) / len(shares), 1) if shares else 0.0

@@ -1,0 +1,90 @@
+"""Compute the progress of work plan items towards their targets."""
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import replace
+
+from services.registers.context import Context
+from services.registers.figures.domain.figures import (
+    TIMED_TYPES,
+    completed,
+    period_of,
+    value_from_sums,
+)
+from services.registers.figures.views.figures import FigureScope, figure_api_url
+from services.registers.plans.domain import TARGETS, Progress, pro_rata_goal
+from services.registers.plans.store import copy_id
+from services.registers.replicas.views import counting_organisation
+from shared.auth import Identity
+from shared.storage.mongo import Document
+
+
+def plan_of(
+    organisation: Document, year: int, *, by: Identity, context: Context
+) -> list[tuple[Document, list[Progress]]]:
+    """List an organisation's plan items for a year, with progress and last year's results."""
+    items = context.store.cases.plan(organisation["_id"], year)
+    progress = _progress(items, organisation, year, by, context)
+    originals = context.store.cases.plan(organisation["_id"], year - 1)
+    by_copy = {copy_id(original["_id"]): original["_id"] for original in originals}
+    titles = Counter(original["title"] for original in originals)
+    by_title = {row["title"]: row["_id"] for row in originals if titles[row["title"]] == 1}
+    figures = {
+        (item["_id"], target.name): TARGETS[target.name].figure(original_id)
+        for item in items
+        if (original_id := by_copy.get(item["_id"]) or by_title.get(item["title"]))
+        for target in progress[item["_id"]]
+    }
+    results = FigureScope(organisation, period_of(year - 1), by, context).compute_many(figures)
+    for (key, name), value in results.items():
+        progress[key] = [
+            target._replace(last_year=int(value or 0)) if target.name == name else target
+            for target in progress[key]
+        ]
+    return [(item, progress[item["_id"]]) for item in items]
+
+
+def progress_of(item: Document, *, by: Identity, context: Context) -> list[Progress]:
+    """Return an item's progress, including that of the items assigned from it."""
+    organisation = context.store.copies.known_organisation(item["organisation_id"])
+    return _progress([item], organisation, item["year"], by, context)[item["_id"]]
+
+
+def progress_below(
+    item: Document, *, by: Identity, context: Context
+) -> list[tuple[Document, list[Progress]]]:
+    """List the items assigned directly from this one with their progress, in tree order."""
+    items = context.store.cases.direct_assignments(item["_id"])
+    if not items:
+        return []
+    organisation = context.store.copies.known_organisation(item["organisation_id"])
+    progress = _progress(items, organisation, item["year"], by, context)
+    items.sort(key=lambda child: str(child["organisation_path"]))
+    return [(child, progress[child["_id"]]) for child in items]
+
+
+def _progress(
+    items: Sequence[Document], organisation: Document, year: int, by: Identity, context: Context
+) -> dict[str, list[Progress]]:
+    """Return each item's progress by id, separating completed from scheduled activities."""
+    period, items_by_id = period_of(year), {item["_id"]: item for item in items}
+    scope = FigureScope(counting_organisation(organisation, year, context), period, by, context)
+    until_today = replace(scope, period=period.until(context.today.isoformat()))
+    figures = {
+        (key, name): target.figure(key)
+        for key, item in items_by_id.items()
+        for name, target in TARGETS.items()
+        if item.get(name)
+    }
+    sums = scope.linked_sums([*figures.values()])
+    progress: dict[str, list[Progress]] = {key: [] for key in items_by_id}
+    for (key, name), figure in figures.items():
+        done = arranged = value_from_sums(figure, completed(sums[key]))
+        if figure.aggregate == "rows" and figure.filters["what"] in TIMED_TYPES:
+            arranged = value_from_sums(figure, sums[key])
+        url = figure_api_url(figure, until_today)
+        item = items_by_id[key]
+        due = pro_rata_goal(item, item[name], context.today) if item["status"] == "open" else 0
+        behind = max(due - done, 0)
+        progress[key].append(Progress(name, item[name], done, arranged, behind, url))
+    return progress

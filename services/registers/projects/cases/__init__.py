@@ -1,0 +1,1 @@
+"""The case types of projects, expenses, calls and applications."""

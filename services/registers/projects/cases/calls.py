@@ -1,0 +1,335 @@
+"""Calls for projects and grant applications (申报). Signing an approved one starts a project."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from services.registers.context import Context
+from services.registers.forms.cases.options import (
+    OFFICE_RECORD,
+    ORGANISATION_FIELD,
+    reopen_transition,
+)
+from services.registers.projects.cases.projects import PROJECT_FIELDS, PROJECTS
+from services.registers.projects.domain.budgets import NoBudget, budget_total
+from services.registers.projects.domain.rules import (
+    DEFAULT_DEADLINE_DAYS,
+    OWN_SHARE,
+    Judged,
+    NotAsked,
+    accepts_applications,
+    grant_of,
+    granted_with,
+    must_accept_applications,
+    own_share,
+    resolve_deadlines,
+    validate_project_dates,
+)
+from services.registers.projects.store import MAX_LISTED, awaiting_review, valid_calls
+from shared.auth import Identity
+from shared.cases import (
+    NOT_THE_CREATOR,
+    SYSTEM,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    DetailRow,
+    Record,
+    RolePolicy,
+    Transition,
+)
+from shared.cases.display import format_state
+from shared.ids import id_from
+from shared.pages import t
+from shared.pages.words import on_day
+from shared.web import current
+
+_PROJECT_FIELD_NAMES = (
+    "title",
+    "organisation_id",
+    "partner",
+    "yuan",
+    "own_yuan",
+    "budget",
+    "starts",
+    "check_on",
+    "ends",
+    "purpose",
+)
+_REJECTION_REASON = CaseField(
+    name="reason",
+    zh="未入选原因",
+    en="reason for rejection",
+    most=500,
+    hint=("未入选时必填。", "Required if you reject the application."),
+)
+
+_DEADLINE_LABELS = {
+    "apply_by": ("申报截止日期", "application deadline"),
+    "judge_by": ("评审截止日期", "review deadline"),
+    "sign_by": ("签约截止日期", "signing deadline"),
+}
+_COUNTED_FROM = {
+    "apply_by": ("开始日期", "start date"),
+    "judge_by": _DEADLINE_LABELS["apply_by"],
+    "sign_by": _DEADLINE_LABELS["judge_by"],
+}
+
+
+def _validate(change: CaseChange) -> None:
+    """Validate a new or edited application and the caller's right to edit it; skip transitions.
+
+    Raises date and budget errors, NoSuchCase for an unknown call, CallOver or OutsideCall if the
+    call is not open, NotAsked for an ineligible organisation, and Judged if the applicant edits
+    after the review.
+    """
+    record = change.record
+    if change.transition:
+        return
+    validate_project_dates(record)
+    record["yuan"] = budget_total(record)
+    if not record["yuan"]:
+        raise NoBudget(field="yuan")
+    call = change.context.store.cases.get_call(record["call_id"], change.session)
+    copies = change.context.store.copies
+    path = copies.path_of(call)
+    if record["status"] == APPLICATIONS.initial_state:
+        must_accept_applications(call, change.today.isoformat())
+        if not copies.path_of(record).startswith(path):
+            raise NotAsked(field="organisation_id")
+    elif not change.by.reaches("coordinator", path):
+        raise Judged
+
+
+def _require_call_coordinator(record: Record, by: Identity, context: Context) -> None:
+    """Require a coordinator of the organisation that issued the call. Raises OutOfScope."""
+    call = context.store.cases.get_call(record["call_id"])
+    by.must_reach("coordinator", context.store.copies.path_of(call))
+
+
+def _start_project(change: CaseChange) -> None:
+    """Create the project from the signed application, owned by the applicant.
+
+    Updating the call's granted total serialises concurrent signings. Raises MoreThanGiven.
+    """
+    record, cases = change.record, change.context.store.cases
+    call = cases.get_call(record["call_id"], change.session)
+    cases.set_granted(record["call_id"], granted_with(call, record), change.session)
+    values = {
+        field.stored_name: record.get(field.stored_name, field.blank)
+        for field in PROJECTS.input_fields
+    }
+    values |= {"fund": call["fund"] or call["title"], "application_id": record["_id"]}
+    key = record["project_id"] = id_from("signed", record["_id"])
+    values["by"] = record["by"]
+    CaseRepository.joining(change, PROJECTS).create(values, by=change.by, case_id=key)
+
+
+def _open_calls(by: Identity, context: Context) -> list[tuple[str, str]]:
+    """List the calls open today in the caller's organisations and their ancestors."""
+    paths, today = by.paths("organiser"), context.today.isoformat()
+    organisation_ids = {organisation["_id"] for organisation in context.store.copies.within(paths)}
+    organisation_ids |= {key for path in paths for key in path.strip("/").split("/")}
+    return [
+        (call["_id"], t(f"{call['title']}（{last}截止）", f"{call['title']} (closes {last})"))
+        for call in context.store.cases.calls_accepting_applications(organisation_ids, today)
+        for last in [on_day(call["apply_by"])]
+    ]
+
+
+def describe_own_share(record: Record, call: Mapping[str, Any]) -> str:
+    """Describe the applicant's own funding share and whether it earns priority."""
+    share = own_share(record)
+    preferred = t("，符合优先条件", ", qualifies for priority") if share >= call["share"] else ""
+    return t(f"自筹{share}%{preferred}", f"{share}% match funding{preferred}")
+
+
+def _application_details(record: Record, context: Context) -> list[DetailRow]:
+    """Return detail rows for the call, the own funding share and the resulting project."""
+    call, by = context.store.cases.get_call(record["call_id"]), current()
+    can_view = by.reaches("organiser", context.store.copies.path_of(call))
+    href = f"/desk/calls/{call['_id']}" if can_view else ""
+    details = [
+        DetailRow(t("项目征集", "Call"), call["title"], href),
+        DetailRow(t("自筹比例", "Match funding share"), describe_own_share(record, call)),
+    ]
+    if key := record.get("project_id"):
+        details.append(DetailRow(t("项目", "Project"), record["title"], f"/desk/projects/{key}"))
+    return details
+
+
+_REVIEW_OPTIONS: dict[str, Any] = {
+    "guard": _require_call_coordinator,
+    "barred": NOT_THE_CREATOR,
+    "route": "judge",
+}
+APPLICATIONS = CaseType(
+    "application",
+    ("项目申报", "Applications"),
+    "applications",
+    fields=(
+        CaseField(name="call_id", zh="项目征集", en="call", kind="id", options=_open_calls),
+        *(
+            replace(PROJECT_FIELDS[name], has_default=name == "yuan")
+            for name in _PROJECT_FIELD_NAMES
+        ),
+        CaseField(name="project_id", zh="项目", en="project", kind="id", computed=True, blank=None),
+    ),
+    states={
+        "applied": ("已申报", "Submitted"),
+        "judged": ("评审通过", "Approved"),
+        "refused": ("未入选", "Rejected"),
+        "signed": ("已签约", "Signed"),
+        "void": ("已撤回", "Withdrawn"),
+    },
+    transitions=(
+        Transition("choose", "评审通过", "Approve", target="judged", **_REVIEW_OPTIONS),
+        Transition(
+            "refuse",
+            "未入选",
+            "Reject",
+            target="refused",
+            **_REVIEW_OPTIONS,
+            inputs=(_REJECTION_REASON,),
+        ),
+        Transition(
+            "sign",
+            "签约立项",
+            "Sign and start project",
+            target="signed",
+            sources=("judged",),
+            guard=_require_call_coordinator,
+            on_apply=_start_project,
+            inputs=(
+                CaseField(
+                    name="number", zh="协议编号", en="agreement number", needed=False, most=50
+                ),
+            ),
+        ),
+        Transition(
+            "withdraw",
+            "撤回",
+            "Withdraw",
+            target="void",
+            sources=("applied", "judged"),
+            role="organiser",
+        ),
+        reopen_transition(sources=("void",), target="applied"),
+    ),
+    on_save=_validate,
+    detail_rows=_application_details,
+    **OFFICE_RECORD,
+)
+
+
+def _fill_deadlines(change: CaseChange) -> None:
+    """Fill in the default deadlines. Raises CallTurned if the dates are out of order."""
+    change.record |= resolve_deadlines(change.record)
+
+
+def _call_details(record: Record, context: Context) -> list[DetailRow]:
+    """Return detail rows for the granted total, each application and the link to add one."""
+    key = record["_id"]
+    rows = CaseRepository(APPLICATIONS, context).find({"call_id": key}, by=SYSTEM, limit=MAX_LISTED)
+    granted = f"{record.get('granted', 0):,} / {record['yuan']:,}"
+    details = [DetailRow(t("已签约资助（元）", "Grants signed (yuan)"), granted)]
+    for application in rows:
+        parts = (
+            application["partner"],
+            t(f"申请{grant_of(application):,}元", f"{grant_of(application):,} yuan requested"),
+            describe_own_share(application, record),
+            format_state(APPLICATIONS, application),
+        )
+        text = " · ".join(filter(None, parts))
+        details.append(
+            DetailRow(application["title"], text, f"/desk/applications/{application['_id']}")
+        )
+    if accepts_applications(record, context.today.isoformat()):
+        new_url = (
+            f"/desk/applications/new?call_id={key}&organisation_id={record['organisation_id']}"
+        )
+        details.append(
+            DetailRow(t("申报", "Applications"), t("新增申报", "Add application"), new_url)
+        )
+    return details
+
+
+CALLS = CaseType(
+    "call",
+    ("项目征集", "Calls for projects"),
+    "calls",
+    noun=("项目征集", "call for projects"),
+    fields=(
+        CaseField(name="title", zh="征集名称", en="name", least=1, most=100),
+        ORGANISATION_FIELD,
+        CaseField(
+            name="yuan",
+            zh="资助总额（元）",
+            en="total funding (yuan)",
+            amount=True,
+            kind="number",
+            least=1,
+            most=1_000_000_000,
+        ),
+        PROJECT_FIELDS["starts"],
+        *(
+            CaseField(
+                name=name,
+                zh=zh,
+                en=en,
+                kind="date",
+                needed=False,
+                blank=None,
+                has_default=True,
+                hint=(
+                    f"默认为{_COUNTED_FROM[name][0]}后{DEFAULT_DEADLINE_DAYS[name]}天。",
+                    (
+                        f"Defaults to {DEFAULT_DEADLINE_DAYS[name]} days after "
+                        f"the {_COUNTED_FROM[name][1]}."
+                    ),
+                ),
+            )
+            for name, (zh, en) in _DEADLINE_LABELS.items()
+        ),
+        CaseField(
+            name="share",
+            zh="自筹比例优先标准（%）",
+            en="match funding threshold (%)",
+            kind="number",
+            most=100,
+            needed=False,
+            blank=OWN_SHARE,
+            hint=(
+                f"自筹资金占预算达到该比例的申报优先考虑。默认为{OWN_SHARE}%。",
+                (
+                    "Applicants who fund at least this share of their budget get priority. "
+                    f"Defaults to {OWN_SHARE}%."
+                ),
+            ),
+        ),
+        PROJECT_FIELDS["fund"],
+        CaseField(name="purpose", zh="征集方向", en="funding priorities", needed=False, most=1000),
+    ),
+    states={
+        "open": ("征集中", "Open"),
+        "done": ("已结束", "Ended"),
+        "void": ("已取消", "Cancelled"),
+    },
+    transitions=(
+        Transition("finish", "结束征集", "End call", target="done"),
+        Transition("drop", "取消", "Cancel call", target="void"),
+        reopen_transition(role="coordinator"),
+    ),
+    on_save=_fill_deadlines,
+    detail_rows=_call_details,
+    **OFFICE_RECORD | {"policy": RolePolicy(read_role="organiser")},
+)
+
+
+def count_awaiting_review(by: Identity, context: Context) -> int:
+    """Count the other people's applications to the calls that the caller coordinates."""
+    organisation_ids = (row["_id"] for row in context.store.copies.within(by.paths("coordinator")))
+    calls = CaseRepository(CALLS, context).iterate(valid_calls(organisation_ids), by=SYSTEM)
+    waiting = awaiting_review((call["_id"] for call in calls), by.volunteer_id)
+    return CaseRepository(APPLICATIONS, context).count(waiting, by=by)

@@ -1,0 +1,233 @@
+"""Projects and campaigns, and their expenses, recorded for statistics rather than accounting."""
+
+from collections.abc import Iterable
+
+from services.registers.context import Context
+from services.registers.figures.cases import replace_fact_rows
+from services.registers.figures.domain.office_rows import expense_rows, yuan_to_fen
+from services.registers.forms.cases.form_settings import load_form
+from services.registers.forms.cases.options import (
+    OFFICE_RECORD,
+    ORGANISATION_FIELD,
+    ORGANISERS,
+    cancel_transition,
+    publish_change,
+    reopen_transition,
+)
+from services.registers.projects.domain.budgets import (
+    budget_error,
+    budget_lines,
+    budget_total,
+    line_labels,
+    must_have_line,
+)
+from services.registers.projects.domain.rules import validate_expense_date, validate_project_dates
+from services.registers.projects.store import ACTIVE_PROJECTS, MAX_LISTED
+from services.registers.projects.views import budget_usage, project_results
+from shared.auth import Identity
+from shared.cases import (
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    DetailRow,
+    Record,
+    Transition,
+)
+from shared.pages import t
+from shared.pages.words import amount
+from shared.web import current
+from shared.web.problems import language
+
+
+def _on_save(change: CaseChange) -> None:
+    """Validate dates and budget, then publish the change. Raises DaysTurned and budget errors."""
+    validate_project_dates(change.record)
+    if "budget" in change.values:  # a transition must not fail on a budget stored earlier
+        change.record["yuan"] = budget_total(change.record)
+    publish_change(change, PROJECTS)
+
+
+def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
+    """Return detail rows for the project's results, budget usage and related links."""
+    by = current()
+    can_view = by.reaches("coordinator", record["organisation_path"])
+    numbers = project_results(record, by=by, context=context)
+    details = [
+        DetailRow(
+            t(result.target.zh, result.target.en.capitalize()),
+            amount(result.value),
+            result.lines if can_view else "",
+        )
+        for result in numbers
+    ]
+    *_, aid, spent = numbers
+    if budget := record["yuan"]:
+        remaining = amount(budget - aid.value - spent.value)
+        details.append(DetailRow(t("预算余额（元）", "Remaining budget (yuan)"), remaining))
+    if error := budget_error(record):
+        details.append(DetailRow(t("请核对预算", "Check the budget"), error.text(language())))
+    for share in budget_usage(record, numbers, context):
+        used = amount(share.used)
+        text = t(
+            f"预算{share.planned:,}元，已用{used}元", f"{share.planned:,} yuan planned, {used} used"
+        )
+        details.append(DetailRow(share.name or t("其他", "Other"), text))
+    key = record["_id"]
+    spend, closing = f"/desk/expenses/new?project_id={key}", f"/desk/projects/{key}/closing.docx"
+    details.append(DetailRow(t("结项报告", "Closing report"), "Word", closing))
+    if record["status"] in ("open", "midway"):
+        details.append(DetailRow(t("支出", "Expenses"), t("登记支出", "Record an expense"), spend))
+    if key := record.get("application_id"):
+        href = f"/desk/applications/{key}"
+        details.append(DetailRow(t("申报", "Application"), t("查看申报", "View application"), href))
+    return details
+
+
+PROJECTS: CaseType = CaseType(
+    "project",
+    ("项目", "Projects"),
+    "projects",
+    fields=(
+        CaseField(name="title", zh="项目名称", en="name", least=1, most=100),
+        ORGANISATION_FIELD,
+        CaseField(name="starts", zh="开始日期", en="start date", kind="date"),
+        CaseField(
+            name="check_on",
+            zh="中期检查日期",
+            en="mid-term review date",
+            kind="date",
+            needed=False,
+            blank=None,
+        ),
+        CaseField(name="ends", zh="结项日期", en="closing date", kind="date"),
+        CaseField(
+            name="yuan",
+            zh="预算（元）",
+            en="budget (yuan)",
+            amount=True,
+            kind="number",
+            most=1_000_000_000,
+            needed=False,
+            blank=None,
+        ),
+        CaseField(
+            name="own_yuan",
+            zh="其中自筹（元）",
+            en="match funding (yuan)",
+            amount=True,
+            kind="number",
+            most=1_000_000_000,
+            needed=False,
+            blank=None,
+            hint=("合作单位自己承担的部分。", "The part of the budget funded by the partner."),
+        ),
+        CaseField(
+            name="budget",
+            zh="预算科目",
+            en="budget lines",
+            needed=False,
+            most=1000,
+            hint=(
+                "每行一个科目和金额，例如：场地 3000。",
+                "Enter one item and amount per line, for example: Hall 3000.",
+            ),
+        ),
+        CaseField(name="fund", zh="资金来源", en="funding source", needed=False, most=100),
+        CaseField(name="partner", zh="合作单位", en="partner", needed=False, most=100),
+        CaseField(name="purpose", zh="项目目标", en="purpose", needed=False, most=1000),
+    ),
+    states={
+        "open": ("进行中", "In progress"),
+        "midway": ("已中期检查", "Mid-term review passed"),
+        "done": ("已结项", "Closed"),
+        "void": ("已取消", "Cancelled"),
+    },
+    transitions=(
+        Transition(
+            "check", "通过中期检查", "Pass mid-term review", target="midway", role="organiser"
+        ),
+        Transition(
+            "close",
+            "结项",
+            "Close project",
+            target="done",
+            sources=("open", "midway"),
+            role="organiser",
+        ),
+        cancel_transition(),
+        reopen_transition(),
+    ),
+    on_save=_on_save,
+    detail_rows=_detail_rows,
+    **OFFICE_RECORD,
+)
+PROJECT_FIELDS = {field.name: field for field in PROJECTS.fields}
+"""The project fields by name, reused by calls and applications."""
+
+
+def _validate_new(change: CaseChange) -> None:
+    """Validate a new expense and assign it to its project's organisation.
+
+    Raises NoSuchCase, OutOfScope, OutsideProject, NotSpentYet, NoSuchLine, NoMoney.
+    """
+    yuan_to_fen(change.record["yuan"])
+    projects = CaseRepository.joining(change, PROJECTS)
+    project = projects.get(change.record["project_id"], by=change.by)
+    validate_expense_date(project, change.record["day"], change.today.isoformat())
+    must_have_line(project, change.record["budget_line"])
+    change.record |= {name: project[name] for name in ("organisation_id", "organisation_path")}
+
+
+def _active_projects(by: Identity, context: Context) -> Iterable[Record]:
+    """List the active projects of the caller's organisations."""
+    return CaseRepository(PROJECTS, context).find(ACTIVE_PROJECTS, by=by, limit=MAX_LISTED)
+
+
+def _project_choices(by: Identity, context: Context) -> list[tuple[str, str]]:
+    return [(project["_id"], project["title"]) for project in _active_projects(by, context)]
+
+
+def _budget_line_choices(by: Identity, context: Context) -> list[tuple[str, str]]:
+    """List the budget lines of the caller's active projects."""
+    names = [name for project in _active_projects(by, context) for name in budget_lines(project)]
+    return [*line_labels(names).items()]
+
+
+EXPENSES = CaseType(
+    "expense",
+    ("项目支出", "Project expenses"),
+    "expenses",
+    fields=(
+        CaseField(name="reason", zh="用途", en="purpose", least=1, most=100),
+        CaseField(
+            name="yuan",
+            zh="金额（元）",
+            en="amount (yuan)",
+            amount=True,
+            kind="measure",
+            most=1_000_000_000,
+        ),
+        CaseField(name="day", zh="日期", en="date", kind="date"),
+        CaseField(name="project_id", zh="项目", en="project", kind="id", options=_project_choices),
+        CaseField(
+            name="budget_line",
+            zh="预算科目",
+            en="budget line",
+            needed=False,
+            most=1000,
+            options=_budget_line_choices,
+            hint=("项目预算列有科目时选填。", "If the project's budget has lines."),
+        ),
+        CaseField(name="paper", zh="票据号", en="receipt number", needed=False, most=50),
+    ),
+    states={"open": ("有效", "Valid"), "void": ("已作废", "Voided")},
+    transitions=(
+        Transition("take_back", "作废", "Void expense", target="void", role="organiser"),
+        reopen_transition(sources=("void",)),
+    ),
+    on_create=_validate_new,
+    on_save=lambda change: replace_fact_rows(change, expense_rows(change.record)),
+    policy=ORGANISERS,
+    load_form_settings=load_form,
+)

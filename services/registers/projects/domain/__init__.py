@@ -1,0 +1,1 @@
+"""Rules for projects, calls and budgets."""

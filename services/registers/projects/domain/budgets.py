@@ -1,0 +1,230 @@
+"""Project budgets: their lines (科目), total and own funds, as entered or pasted.
+
+Every number in a pasted budget must be an amount, or clearly part of a name.
+"""
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from decimal import Decimal
+from math import prod
+from typing import Any
+
+from shared.cells import read_pasted, strip_list_marker
+from shared.numbers import COUNTERS, YUAN, number_in
+from shared.refusal import Invalid
+
+MAX_YUAN = 1_000_000_000
+_LEGACY_SEPARATOR = re.compile(r"[\r\n，；;]|,(?!\d{3})")
+_LEGACY_ITEM = re.compile(
+    r"(.+?)(?:[\s:：=-]+|(?<=[^\W\d_)）]))(\d[\d,]{0,11}(?:\.\d{1,4})?)\s*(万)?元?"
+)
+
+
+_NUMERALS = "零一二两三四五六七八九十百千万壹贰叁肆伍陆柒捌玖拾佰仟萬"
+_QUANTITY_UNITS = "|".join((*COUNTERS, "天", "个月", "小时", "课时"))
+_BETWEEN_ITEMS = re.compile(
+    r"(?:[；;。]|(?<!\d)[,，]|[,，](?!\d{3})|(?<=[\d元万千百块])、)(?![^(（]*[)）])"
+)
+_HEADER = re.compile(
+    r"(序号 |no\.? )?((预算|支出)?(科目|项目)(名称)?|名称|item) "
+    r"(预算|(预算)?金额|amount) ?([(（](元|yuan)[)）])?",
+    re.I,
+)
+_TOTAL = re.compile(
+    r"(以上|预算|经费|费用|金额|项目)?(合计|总计|共计|总共|一共|共|总额度?|总金额|总预算|总费用|总经费)"
+    r"(金额|费用|经费)?|(grand)?total(cost|budget|amount)?|sum|(?P<partial>.*(小计|合计|subtotal))",
+    re.I,
+)
+_NOTE = re.compile(r"[(（][^()（）]*[)）]")
+_NUMBER_IN_NAME = re.compile(
+    r"^\d++(?:[.·]\d++)?(?![ 元块万千])|^\d\d? (?![元块万千])"  # 3.8活动, a row number
+    r"|(?<=[A-Z第])\d+(?:\.\d)?|(?<!\d)(?:20\d\d年|1?\d月(?:\d\d?日)?|\d[号期届])"  # A4纸, 3月
+    rf"|(?<![\d.])\d+ ?(?:{_QUANTITY_UNITS})$"  # 宣传册100份
+    r"|(?i:phase|day|week|room|part) \d\d?\b"
+)
+_UNCLEAR_NAME = re.compile(
+    rf"\d|[{_NUMERALS}](?:[元块]|[十百千万佰仟](?:\W|$))|[{_NUMERALS}][到至或]$"
+    r"|[负减]$|^其中|^of which"
+    r"|(?:(?<![签预合节])约|近|各|每\w\w?|人均|单价|美元|港币|[$€£×*+~～−－/.]|\b(?:about|usd|eur|x))$",
+    re.I,
+)
+_MAX_AMOUNT_LENGTH = 60
+
+
+class NoBudget(Invalid):
+    """Raised when a grant application has no amount."""
+
+    zh = "请填写预算，或在预算科目中写明金额。"
+    en = "Enter the total budget or the budget lines."
+
+
+class LinesAboveBudget(Invalid):
+    """Raised when the budget lines exceed the total."""
+
+    zh = "各科目合计{lines}元，超过预算{whole}元。"
+    en = "The budget lines add up to {lines} yuan, which is more than the budget of {whole} yuan."
+
+
+class OwnAboveBudget(Invalid):
+    """Raised when the partner's own funds exceed the total."""
+
+    zh = "自筹资金是预算的一部分，不能超过预算。"
+    en = "Own funds cannot be more than the total budget."
+
+
+class NoSuchLine(Invalid):
+    """Raised when an expense names an unknown budget line."""
+
+    zh = "这个项目的预算里没有科目“{line}”，请改选或留空。"
+    en = "This project's budget has no line “{line}”. Choose another or leave it blank."
+
+
+def budget_lines(project: Mapping[str, Any]) -> dict[str, int]:
+    """Return the stored budget's yuan by item name.
+
+    Earlier releases took the last number of each line. A budget that would now be refused keeps
+    that reading until it is edited, because its stored total and its expenses rest on it.
+    """
+    text = project.get("budget") or ""
+    if not budget_error(project):
+        return read_budget(text)
+    lines: dict[str, int] = {}
+    for line in _LEGACY_SEPARATOR.split(text):
+        if item := _LEGACY_ITEM.fullmatch(line.strip()):
+            yuan = Decimal(item[2].replace(",", "")) * (10_000 if item[3] else 1)
+            lines[item[1]] = lines.get(item[1], 0) + int(yuan)
+    return lines
+
+
+def line_labels(names: Iterable[str]) -> dict[str, str]:
+    """Map stored line names to labels, keeping a list number only to distinguish two lines."""
+    labels = {name: strip_list_marker(name) or name for name in names}
+    uses = Counter(labels.values())
+    return {name: label if uses[label] == 1 else name for name, label in labels.items()}
+
+
+def budget_error(project: Mapping[str, Any]) -> Invalid | None:
+    """Return the reason why a stored budget would be refused today, if there is one."""
+    try:
+        budget_total(project)
+    except Invalid as error:
+        return error
+    return None
+
+
+def budget_total(project: Mapping[str, Any]) -> int | None:
+    """Return the total budget, defaulting to the sum of its lines.
+
+    Raises NoAmount, LinesAboveBudget, TotalDiffers, OwnAboveBudget.
+    """
+    total: int | None = project.get("yuan")
+    if lines := sum(read_budget(project.get("budget") or "").values()):
+        total = total or min(lines, MAX_YUAN)
+        if lines > total:
+            raise LinesAboveBudget(field="budget", lines=lines, whole=total)
+    if (project.get("own_yuan") or 0) > (total or 0):
+        raise OwnAboveBudget(field="own_yuan")
+    return total
+
+
+def must_have_line(project: Mapping[str, Any], line: str) -> None:
+    """Require the named budget line, if any, to exist. Raises NoSuchLine."""
+    if line and line not in budget_lines(project):
+        raise NoSuchLine(field="budget_line", line=line)
+
+
+class NoAmount(Invalid):
+    """Raised when an item is not one name with one exact amount."""
+
+    zh = "第{number}行“{line}”应写明科目和金额（确切的整元数），每行一项，例如：场地 3000。"
+    en = (
+        "Line {number}: “{line}” should be one name and one amount in whole yuan, as in: Hall 3000."
+    )
+
+
+class TotalDiffers(Invalid):
+    """Raised when a total is not the sum of its items."""
+
+    zh = "第{number}行“{line}”与各科目之和{total}元不符。"
+    en = "Line {number}: “{line}” does not match the items, which come to {total} yuan."
+
+
+def read_budget(text: str) -> dict[str, int]:
+    """Return yuan by item name. Totals are checked, not added. Raises NoAmount, TotalDiffers."""
+    items = [
+        (row.number, item)
+        for row in read_pasted(text)
+        if not _HEADER.fullmatch(row.text)
+        for item in _split_items(row.text)
+    ]
+    budget: dict[str, int] = {}
+    totals, subtotal = [], 0
+    for number, item in items:
+        name, yuan = _read_item(item, number)
+        total = _TOTAL.fullmatch(re.sub(r"[\W\d]", "", _NOTE.sub("", strip_list_marker(name))))
+        if not total or len(items) == 1 or (total["partial"] and not subtotal):
+            budget[name] = budget.get(name, 0) + yuan
+            subtotal += 0 if total else yuan
+        elif not total["partial"]:
+            totals.append((number, item, yuan))
+        elif yuan == subtotal:
+            subtotal = 0
+        else:
+            raise TotalDiffers(field="budget", number=number, line=item, total=subtotal)
+    for number, item, yuan in totals:
+        if yuan != sum(budget.values()):
+            raise TotalDiffers(field="budget", number=number, line=item, total=sum(budget.values()))
+    return budget
+
+
+def _split_items(line: str) -> list[str]:
+    """Split a line into items. List numbers stay in the names, by which expenses refer to them."""
+    body = strip_list_marker(line)
+    first, *others = _BETWEEN_ITEMS.split(body)
+    return [item.strip() for item in (line.removesuffix(body) + first, *others) if item.strip()]
+
+
+def _read_item(item: str, number: int) -> tuple[str, int]:
+    """Take the longest ending that is an amount; the rest must be a name. Raises NoAmount."""
+    for start in range(max(1, len(item) - _MAX_AMOUNT_LENGTH), len(item)):
+        head, tail = item[:start], item[start:]
+        if _can_split(head, tail) and (yuan := _read_amount(tail)) is not None:
+            name = re.sub(r"[\s:：=—…-]+$", "", head)
+            if _is_name(name) and not yuan % 1:
+                return name, int(yuan)
+            break
+    raise NoAmount(field="budget", number=number, line=item)
+
+
+def _can_split(head: str, tail: str) -> bool:
+    if tail[0].isspace() or re.search(r"(?:[\dA-Z.,]|[\s:：]-)$", head):
+        return False  # inside a number or a code such as A4, or after a minus sign
+    if tail[0] in _NUMERALS and head[-1].isalpha():  # 庆六一 has no amount
+        return head[-1] not in f"{_NUMERALS}几数上点" and bool(re.search("[元块百千万]", tail))
+    return True
+
+
+def _is_name(name: str) -> bool:
+    words = _NUMBER_IN_NAME.sub("", _NOTE.sub("", strip_list_marker(name)).strip()).strip()
+    unclear_note = re.search(r"[(（:：](?:[万千]元?|美元)[)）]|\w[(（][\d,.]{2,}元?[)）].", name)
+    return any(map(str.isalpha, words)) and not _UNCLEAR_NAME.search(words) and not unclear_note
+
+
+def _read_amount(text: str) -> Decimal | None:
+    """Read 2000, 500x4, 500元/人×4人=2000元, or the cells 4, 500 and 2000."""
+    if cells := re.fullmatch(r"(\d\S*) (\d\S*) (\d\S*)", text):
+        text = "{}×{}={}".format(*cells.groups())
+    if re.search(r"[\d元万千百]\s+\d", text):
+        return None  # two numbers, not groups of thousands
+    formula, *results = re.split("[=＝]", text)
+    factors = re.split("[xX×*＊]", formula)
+    if len(factors) == 1:
+        return number_in(text, YUAN)
+    amounts = [
+        number_in(re.sub(rf"(?:/月|/?(?:{_QUANTITY_UNITS}))\s*$", "", factor), YUAN)
+        for factor in factors
+    ]
+    product = Decimal(prod(amount or 0 for amount in amounts))
+    agrees = all(number_in(result, YUAN) == product for result in results)
+    return product if agrees and 0 < product < 10**16 else None

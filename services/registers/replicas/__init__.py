@@ -1,0 +1,1 @@
+"""Local copies of people, organisations and teams, and a request's choice of organisation."""

@@ -1,0 +1,20 @@
+"""Determine which organisation an office page shows."""
+
+from flask import request
+
+from services.registers.context import Context
+from services.registers.replicas.domain import NoOrganisation
+from shared.storage.mongo import Document
+from shared.web import current
+
+
+def selected_organisation(context: Context) -> Document:
+    """Return the requested organisation if it is in the caller's scope, else their highest one.
+
+    Raises NoOrganisation.
+    """
+    in_scope = context.store.copies.within(current().paths("organiser"))
+    if not in_scope:
+        raise NoOrganisation
+    requested = [row for row in in_scope if row["_id"] == request.args.get("organisation_id")]
+    return min(requested or in_scope, key=lambda row: (row["path"].count("/"), row["path"]))

@@ -1,0 +1,88 @@
+"""Replicas of the volunteers service's people, organisations and teams.
+
+people         _id = volunteer_id, number, name, organisation_id, organisation_path, status,
+               roles, birth_date, team_ids, revision, and the fields on merges and the past
+organisations  _id = organisation_id, name, level, code, parent_id, path, status, revision;
+               states: the time, path and successor of each revision; successor_ids: all of these
+teams          _id = team_id, name, organisation_id, organisation_path, leader_ids, status, revision
+"""
+
+from collections.abc import Iterable, Sequence
+from datetime import datetime
+
+from pymongo import ASCENDING, IndexModel, UpdateOne
+
+from services.registers.replicas.domain import NoOrganisation
+from shared import copies
+from shared.contracts.envelope import Event
+from shared.contracts.volunteer_fields import PAST_FIELDS
+from shared.storage.mongo import Db, Document
+
+_PERSON_FIELDS = (
+    *("number", "name", "organisation_id", "organisation_path", "status", "roles"),
+    *("birth_date", "team_ids", *PAST_FIELDS),
+)
+INDEXES = {
+    "organisations": [
+        *copies.INDEXES["organisations"],
+        IndexModel("successor_id", name="merged"),
+        IndexModel("successor_ids", name="once_merged"),
+    ],
+    "people": [
+        *(IndexModel([(field, ASCENDING)], name=field) for field in ("number", "name")),
+        IndexModel("roles.organisation_id", name="role_holders"),
+        IndexModel("former_account_ids", name="former_accounts"),
+    ],
+}
+
+
+class Replicas(copies.Replicas):
+    """The shared replicas, with the volunteer fields that this service needs."""
+
+    missing = NoOrganisation
+
+    def __init__(self, database: Db) -> None:
+        super().__init__(database, people=_PERSON_FIELDS)
+
+    def record_organisation_states(self, events: Iterable[Event]) -> None:
+        """Add each event's place in the tree to its replica, which must exist. Idempotent."""
+        writes = []
+        for event in events:
+            data = event["data"]
+            state = {"at": datetime.fromisoformat(event["time"]), "path": data["path"]}
+            change: Document = {"$set": {f"states.{data['revision']}": state}}
+            if successor_id := data.get("successor_id"):
+                state["successor_id"] = successor_id
+                change["$addToSet"] = {"successor_ids": successor_id}
+            writes.append(UpdateOne({"_id": data["organisation_id"]}, change))
+        if writes:
+            self.kept["organisations"].rows.bulk_write(writes)
+
+    def with_predecessors(self, organisation_ids: Sequence[str]) -> list[str]:
+        """Add the organisations that were merged into these, directly or not."""
+        ids, rows = [*organisation_ids], self.kept["organisations"].rows
+        while merged := rows.distinct("_id", {"successor_id": {"$in": ids}, "_id": {"$nin": ids}}):
+            ids += merged
+        return ids
+
+    def with_successors(self, organisation_id: str) -> list[str]:
+        """Add the organisations that this one was merged into, directly or not."""
+        ids = [organisation_id]
+        while (key := (self.organisation(ids[-1]) or {}).get("successor_id")) and key not in ids:
+            ids.append(key)
+        return ids
+
+    def active_coordinators(self, organisation_ids: Sequence[str]) -> list[str]:
+        role = {"role": "coordinator", "organisation_id": {"$in": organisation_ids}}
+        query = {"roles": {"$elemMatch": role}, "status": "active"}
+        return self.kept["people"].rows.distinct("_id", query)
+
+    def county_paths(self, limit: int) -> list[str]:
+        query = {"level": "county", "status": "active"}
+        return [row["path"] for row in self.kept["organisations"].rows.find(query, limit=limit)]
+
+    def active_teams(self, paths: Sequence[str]) -> list[Document]:
+        """Return the active teams of these subtrees, by name."""
+        ids = [row["_id"] for row in self.within(paths)]
+        query = {"organisation_id": {"$in": ids}, "status": "active"}
+        return list(self.kept["teams"].rows.find(query).sort("name"))

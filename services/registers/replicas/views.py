@@ -1,0 +1,40 @@
+"""Resolve and authorise the organisation named in a request."""
+
+from services.registers.context import Context
+from services.registers.replicas.domain import NoOrganisation
+from shared.auth import Identity
+from shared.storage.mongo import Document
+
+
+def resolve_organisation(
+    organisation_id: str | None, by: Identity, *, context: Context, role: str = "coordinator"
+) -> Document:
+    """Return the organisation if the caller has ``role`` there; None selects their highest one.
+
+    Raises NoOrganisation, OutOfScope.
+    """
+    if organisation_id is None:
+        in_scope = context.store.copies.within(by.paths(role))
+        if not in_scope:
+            raise NoOrganisation
+        return min(in_scope, key=lambda row: (row["path"].count("/"), row["path"]))
+    organisation = context.store.copies.organisation(organisation_id)
+    if organisation is None:
+        raise NoOrganisation(field="organisation_id")
+    by.must_reach(role, organisation["path"])
+    return organisation
+
+
+def counting_organisation(organisation: Document, year: int, context: Context) -> Document:
+    """Return the organisation, or its successor if they had merged by the end of ``year``.
+
+    A merged organisation's plan items and projects still count the activities it handed over.
+    """
+    copies = context.store.copies
+    if organisation.get("successor_id") and (
+        successor := copies.final_successor(organisation["_id"])
+    ):
+        members = copies.within_year([successor["path"]], year)
+        if any(member["_id"] == organisation["_id"] for member in members):
+            return successor
+    return organisation

@@ -1,0 +1,1 @@
+"""Draft and render a report's text."""

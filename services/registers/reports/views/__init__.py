@@ -1,0 +1,1 @@
+"""Assemble a report and export it."""

@@ -1,0 +1,241 @@
+"""Load the records for a work report's draft, in a fixed number of queries."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from functools import cached_property
+
+from services.registers.figures.domain.figures import SCHEDULED_TYPES, Figure, Period
+from services.registers.figures.domain.rows import organisation_id_of
+from services.registers.figures.views.figures import FigureScope, figure_api_url
+from services.registers.plans.domain import (
+    TARGETS,
+    Progress,
+    chapter_sort_key,
+    last_day,
+    pro_rata_goal,
+)
+from services.registers.reports.domain.material import (
+    LABELS,
+    Citation,
+    Fact,
+    Highlight,
+    Honour,
+    Material,
+    PlanItem,
+    Project,
+    target_facts,
+)
+from services.registers.reports.domain.sentences import Number, source_of
+from services.registers.reports.store import ActivityTotals
+from services.registers.store import Store
+from shared.ids import id_from
+from shared.storage.mongo import Document
+
+_MAX_ACTIVITIES, _MAX_CATEGORIES, _MAX_HONOURS, _LATEST_HONOURS = 4, 6, 4, 500
+_LEVELS = ("nation", "province", "city", "county", "town", "village")
+
+
+@dataclass(frozen=True)
+class MaterialLoader:
+    """The records of one report. ``quoted_ids`` are those whose figures edited text contains."""
+
+    scope: FigureScope
+    year: int
+    half: int | None
+    plan: Sequence[Document]
+    projects: Sequence[Document]
+    quoted_ids: Collection[str]
+
+    @cached_property
+    def material(self) -> Material:
+        today, home = self.scope.context.today, self.scope.organisation
+        plan = self._plan_items(self.plan, self._progress())
+        if self.half == 1:
+            next_plan = [item for item in plan if not item.is_due]
+        else:
+            next_plan = self._plan_items(self._store.cases.plan(home["_id"], self.year + 1), {})
+        return Material(
+            organisation=home["name"],
+            year=self.year,
+            half=self.half,
+            as_of=today if today.isoformat() < self.scope.period.last else None,
+            plan=plan,
+            next_plan=next_plan,
+            projects=[
+                Project(row["_id"], *(row.get(name) or "" for name in Project._fields[1:]))
+                for row in self.projects
+            ],
+            honours=self._honours(),
+            categories={
+                name: rows[0]["kind"]
+                for name, rows in self._groups.items()
+                if name not in self._linked_ids
+            },
+            highlights=self._highlights(),
+        )
+
+    def facts(self) -> dict[str, Fact]:
+        """Return the live figures of the plans' targets and of the named activities."""
+        facts: dict[str, Fact] = {}
+        for item in self.material.next_plan:
+            facts |= target_facts(item, (f"明年{item.title}", f"{item.title} next year"))
+        for item in self.material.plan:
+            facts |= target_facts(item, (item.title, item.title))
+        for row in (row for row in self._totals if row["_id"] in self._activities):
+            subject = f"“{self._activities[row['_id']]['title']}”"
+            for name, target, value in (
+                ("sessions", TARGETS["sessions"], row["sessions"]),
+                ("guests", TARGETS["people"], row["guests"]),
+            ):
+                figure = target.figure(row["_id"])
+                facts[f"{row['_id']}.{name}"] = Fact(
+                    Number(value, target.unit),
+                    (subject, subject),
+                    LABELS[name],
+                    source_of(figure),
+                    figure_api_url(figure, self.scope),
+                )
+        return facts
+
+    @property
+    def _store(self) -> Store:
+        return self.scope.context.store
+
+    @property
+    def _cut_off(self) -> date:
+        """Return the first day that the report does not fully cover."""
+        after = date.fromisoformat(self.scope.period.last) + timedelta(days=1)
+        return min(self.scope.context.today, after)
+
+    def _is_due(self, item: Document) -> bool:
+        """Check whether an item's result is final. It may have been completed after June."""
+        return last_day(item) < self._cut_off or (item["status"] == "done" and self.half != 1)
+
+    def _progress(self) -> dict[tuple[str, str], Progress]:
+        """Measure each target from January, because targets are annual."""
+        scope = replace(self.scope, period=Period(f"{self.year}-01-01", self.scope.period.last))
+        items = {item["_id"]: item for item in self.plan}
+        figures = {
+            (key, name): target.figure(key)
+            for key, item in items.items()
+            for name, target in TARGETS.items()
+            if item.get(name)
+        }
+        progress = {}
+        for (key, name), value in scope.compute_many(figures).items():
+            goal, reached = items[key][name], int(value or 0)
+            item = items[key]
+            due = goal if self._is_due(item) else pro_rata_goal(item, goal, self._cut_off)
+            behind = max(due - reached, 0)
+            url = figure_api_url(figures[key, name], scope)
+            progress[key, name] = Progress(name, goal, reached, reached, behind, url)
+        return progress
+
+    def _plan_items(
+        self, items: Iterable[Document], progress: Mapping[tuple[str, str], Progress]
+    ) -> list[PlanItem]:
+        plan = [
+            PlanItem(
+                id=item["_id"],
+                title=item["title"],
+                chapter=item.get("chapter") or "",
+                last_month=item["last_month"],
+                responsible=item.get("unit") or "",
+                is_done=item["status"] == "done",
+                is_due=self._is_due(item),
+                targets=[
+                    progress.get((item["_id"], name)) or Progress(name, item[name], 0, 0)
+                    for name in TARGETS
+                    if item.get(name)
+                ],
+            )
+            for item in items
+        ]
+        return sorted(plan, key=lambda item: chapter_sort_key(item.chapter))
+
+    @cached_property
+    def _totals(self) -> list[ActivityTotals]:
+        return self._store.items.largest_first(map(self._filter, SCHEDULED_TYPES))
+
+    @cached_property
+    def _linked_ids(self) -> dict[str, set[str]]:
+        """Map each plan item and project to the ids whose activities count towards it."""
+        keys = [row["_id"] for row in (*self.plan, *self.projects)]
+        assigned = self._store.cases.assigned_ids(keys)
+        return {key: {key, *assigned.get(key, ())} for key in keys}
+
+    @cached_property
+    def _groups(self) -> dict[str, list[ActivityTotals]]:
+        """Choose each paragraph's largest activities. None is described in two paragraphs."""
+        groups: dict[str, list[ActivityTotals]] = {key: [] for key in self._linked_ids}
+        unplanned: dict[str, list[ActivityTotals]] = defaultdict(list)
+        for row in self._totals:
+            owners = [
+                key for key, ids in self._linked_ids.items() if not ids.isdisjoint(row["ids"])
+            ]
+            if not owners:
+                unplanned[row["kind"]].append(row)
+            elif vacant := [key for key in owners if len(groups[key]) < _MAX_ACTIVITIES]:
+                groups[vacant[0]].append(row)
+        for kind in sorted(unplanned, key=lambda kind: -len(unplanned[kind]))[:_MAX_CATEGORIES]:
+            groups["activities-" + id_from(kind)] = unplanned[kind][:_MAX_ACTIVITIES]
+        return groups
+
+    @cached_property
+    def _activities(self) -> dict[str, Document]:
+        chosen = {row["_id"] for rows in self._groups.values() for row in rows}
+        return self._store.activities.get_many({*chosen, *self.quoted_ids})
+
+    def _highlights(self) -> dict[str, list[Highlight]]:
+        store, activities = self._store, self._activities
+        hosts = {row["_id"]: row["name"] for row in self.scope.members}
+        venues = store.items.venue_names(
+            {key for row in activities.values() for key in row["belongings"]}
+        )
+        team_ids = store.items.team_ids(activities, self._filter("presence"))
+        teams = store.copies.teams({key for keys in team_ids.values() for key in keys})
+
+        def highlight(row: ActivityTotals) -> Highlight:
+            activity = activities[row["_id"]]
+            venue = next((venues[key] for key in row["ids"] if key in venues), "")
+            return Highlight(
+                id=row["_id"],
+                title=activity["title"],
+                host=hosts.get(organisation_id_of(row["path"]), ""),
+                location=venue or activity.get("address", ""),
+                first_month=int(row["first"][5:7]),
+                last_month=int(row["last"][5:7]),
+                is_course=not row["sessions"],
+                excerpt=activity.get("summary_excerpt", ""),
+                teams=[
+                    Citation(kind="team", id=key, title=teams[key]["name"])
+                    for key in team_ids.get(row["_id"], ())
+                    if key in teams
+                ],
+            )
+
+        highlights = {}
+        for name, rows in self._groups.items():
+            by_title: dict[str, Highlight] = {}
+            for activity in (highlight(row) for row in rows if row["_id"] in activities):
+                by_title.setdefault(activity.title, activity)
+            highlights[name] = [*by_title.values()]
+        return highlights
+
+    def _honours(self) -> list[Honour]:
+        """Return distinct honours, highest level first."""
+        rows = self._store.lines.page(self._filter("honour"), None, _LATEST_HONOURS)
+        ranks = {level: rank for rank, level in enumerate(_LEVELS)}
+        rows.sort(key=lambda row: ranks.get(row.get("level", ""), len(ranks)))
+        records = self._store.honours.get_many(row["_id"] for row in rows)
+        distinct = {
+            (record["title"], record["unit"]): row["_id"]
+            for row in rows
+            if (record := records.get(row["_id"]))
+        }
+        return [Honour(key, *names) for names, key in distinct.items()][:_MAX_HONOURS]
+
+    def _filter(self, what: str) -> Document:
+        return self.scope.row_filter(Figure(filters={"what": what}))

@@ -1,0 +1,1 @@
+"""The case types of desk appointments, help requests and incidents."""

@@ -1,0 +1,1 @@
+"""Help requests: their fields, workflow, public form and exports."""

@@ -1,0 +1,218 @@
+"""The case type for requests for help: calls to the 12338 hotline, visits, letters, petitions.
+
+Other staff cannot read a request.
+"""
+
+from dataclasses import replace
+from datetime import datetime
+from typing import TypedDict
+
+from services.registers.context import Context
+from services.registers.forms.store import collections
+from services.registers.rights_desk.cases.alerts import (
+    ALERT_DEADLINE,
+    ESCALATION,
+    Alerts,
+    acknowledgement,
+    alert_rows,
+    end_alerts,
+    reported_cases,
+    stop_escalation,
+)
+from services.registers.rights_desk.cases.announcements import announce_work
+from services.registers.rights_desk.cases.help_requests.fields import FIELDS
+from services.registers.rights_desk.cases.help_requests.online import (
+    ADD,
+    ADDITION_DEADLINE,
+    INBOX_TRANSITIONS,
+    REVOKE_RECEIPT,
+    HelpRequestPolicy,
+)
+from services.registers.rights_desk.cases.help_requests.workflow import (
+    DEADLINES,
+    EARLIEST_DAY,
+    STATES,
+    TRANSITIONS,
+    checked_day,
+)
+from services.registers.rights_desk.cases.routing import (
+    notify_of_access,
+    route_case,
+    route_new_case,
+)
+from services.registers.rights_desk.domain.desks import is_urgent
+from services.registers.rights_desk.domain.errors import (
+    AdditionUnread,
+    CategoryNeeded,
+    RequestEmpty,
+)
+from services.registers.rights_desk.domain.help_requests import (
+    has_unread_addition,
+    is_age_unknown,
+    is_dangerous,
+    is_from_adult,
+    is_from_child,
+    must_report_by_law,
+)
+from services.registers.rights_desk.views import Notification, notification_of
+from shared.auth import Identity
+from shared.cases import CaseChange, CaseType, Fact, Record, Retention
+from shared.cases.principals import actor_id
+from shared.cases.repository import PAGE_SIZE
+from shared.paging import CursorPage
+
+URL = "/desk/requests"
+ALERTS = Alerts(URL, recipients=lambda chain: chain[:1], is_for_all_cases=False)
+
+
+def _on_create(change: CaseChange) -> None:
+    record, desk = change.record, route_new_case(change)
+    record["received_on"] = checked_day(change, "received_on", EARLIEST_DAY)
+    if record.get("flood"):
+        record["status"] = "triage"
+    if not record.get("story"):
+        if record["by"] not in desk.eligible_ids(record):
+            raise RequestEmpty(field="story")
+        if not record.get("category"):
+            raise CategoryNeeded(field="category")
+    assess_danger(change)
+
+
+def _on_edit(change: CaseChange) -> None:
+    record = change.record
+    if change.values.get("received_on"):
+        checked_day(change, "received_on", EARLIEST_DAY, record.get("accepted_on"))
+    else:
+        record["received_on"] = change.before["received_on"]
+    if change.before.get("category") and not record.get("category"):
+        raise CategoryNeeded(field="category")
+    route_case(change)
+    assess_danger(change)
+
+
+def _on_save(change: CaseChange) -> None:
+    record = change.record
+    record["safe_contact"] = record.get("safe_contact") or "none"
+    if HELP_REQUESTS.is_final(record["status"]):
+        record["offered_to"] = None
+        if record["status"] != change.before.get("status") and has_unread_addition(record):
+            raise AdditionUnread
+    is_finished = HELP_REQUESTS.is_final(record["status"])
+    announce_work(change, URL, is_finished=is_finished, alerted_ids=_update_alerts(change))
+    change.set_facts(_statistics_facts(record))
+
+
+def _on_addition(change: CaseChange) -> None:
+    """Add the dangers that the sender reports in a further online message."""
+    record, known = change.record, change.record.get("dangers") or []
+    if new := [name for name in change.values.get("dangers") or () if name not in known]:
+        record["dangers"] = [*known, *new]
+        record["safety_plan"] = None  # it was made without knowing of them
+        record["deadlines"].pop("safety_plan", None)
+    assess_danger(change)
+
+
+def _update_alerts(change: CaseChange) -> set[str]:
+    """Alert on danger. The access that an alert gives ends with the danger or with a transfer."""
+    record = change.record
+    needs_alert = is_urgent(record) and not HELP_REQUESTS.is_final(record["status"])
+    if not needs_alert or record["organisation_id"] != change.before.get("organisation_id"):
+        record["alerts"] = []
+        stop_escalation(change)
+    if needs_alert:
+        return ALERTS.update(change)
+    end_alerts(change)
+    return set()
+
+
+def _statistics_facts(record: Record) -> list[Fact]:
+    """Return what a request adds to the statistics.
+
+    Everything counts on the day the request arrived, so the share handled cannot exceed 100%.
+    """
+    day = record["received_on"]
+    if record["status"] in ("spam", "void"):
+        return [Fact("spam", day)] if record["status"] == "spam" else []
+    answers = filter(None, map(record["deadlines"].get, ("target", "decision")))
+    results = {
+        "handled": record.get("answered_on"),
+        "legal_aid": record.get("had_legal_aid"),
+        "late": any(state["met_at"] and state["met_at"] > state["due"] for state in answers),
+        "satisfied": (record.get("follow_up") or {}).get("satisfaction") == "satisfied",
+    }
+    indicator = "calls" if record["channel"] == "phone" else "visits"
+    received = Fact(indicator, day, category=record.get("category") or "other")
+    return [received, *(Fact(name, day) for name, applies in results.items() if applies)]
+
+
+def assess_danger(change: CaseChange) -> None:
+    """Flag danger, a child's involvement and the duty to report to the police.
+
+    The flags stay set if an edit later removes the danger.
+    """
+    record = change.record
+    record["was_dangerous"] = record.get("was_dangerous") or is_dangerous(record)
+    record["reportable"] = must_report_by_law(record)
+    record["involves_adult"] = is_from_adult(record)
+    if is_from_child(record) or "minor" in (record.get("dangers") or ()):
+        record["involves_child"] = True
+    if record["reportable"]:
+        record["police_required"] = True
+    elif change.before.get("reportable"):
+        record["reportable_cleared_by"] = actor_id(change.principal)
+
+
+HELP_REQUESTS = CaseType(
+    "help_request",
+    ("求助登记", "Help requests"),
+    collections.HELP_REQUESTS,
+    noun=("求助", "help request"),
+    confidential=True,
+    number_prefix="求",
+    policy=HelpRequestPolicy(),
+    editable=True,
+    fields=FIELDS,
+    list_fields=("category", "dangers", "name", "phone", "organisation_id"),
+    states=STATES,
+    transitions=(
+        acknowledgement(STATES),
+        *INBOX_TRANSITIONS,
+        *TRANSITIONS,
+        *ESCALATION,
+        replace(ADD, on_apply=_on_addition),
+        REVOKE_RECEIPT,
+    ),
+    deadlines=(ALERT_DEADLINE, ADDITION_DEADLINE, *DEADLINES),
+    detail_rows=alert_rows,
+    retention=Retention(
+        expires=lambda record: bool(record.get("answer_now")) and not record.get("reopened"),
+        involves_child=lambda record: bool(record.get("involves_child")),
+        age_unknown=lambda record: bool(record.get("was_dangerous")) and is_age_unknown(record),
+    ),
+    on_create=_on_create,
+    on_edit=_on_edit,
+    on_save=_on_save,
+    on_access_request=notify_of_access,
+)
+
+
+class Referral(TypedDict):
+    number: str
+    at: datetime
+    notification: Notification
+
+
+def passed_on_by(
+    user: Identity, context: Context, cursor: str | None = None, limit: int = PAGE_SIZE
+) -> CursorPage[Referral]:
+    """List the requests that the user entered. It omits the desk, which shows where someone is."""
+    page = reported_cases(HELP_REQUESTS, user, context, cursor, limit)
+    items = [
+        Referral(
+            number=case["number"],
+            at=case["at"],
+            notification=notification_of(case, case["at"], context),
+        )
+        for case in page["items"]
+    ]
+    return {"items": items, "next_cursor": page["next_cursor"]}

@@ -1,0 +1,423 @@
+"""The case type for incidents, the reporter's view of one, and its written report (书面报告).
+
+The federation must promptly report each one to higher levels, state its position and act
+(三个及时).
+"""
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from datetime import datetime
+from functools import partial
+from typing import TypedDict
+
+from services.registers.context import Context
+from services.registers.documents.cases import (
+    export_case,
+    export_footer,
+    field_lines,
+    full_history,
+    local_time,
+)
+from services.registers.documents.views.word import OfficialDocument
+from services.registers.forms.store import collections
+from services.registers.rights_desk.cases.alerts import (
+    ALERT_DEADLINE,
+    ESCALATION,
+    AlertPolicy,
+    Alerts,
+    acknowledgement,
+    alert_rows,
+    end_alerts,
+    reported_cases,
+    stop_escalation,
+)
+from services.registers.rights_desk.cases.announcements import announce_work
+from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS, assess_danger
+from services.registers.rights_desk.cases.policy import desk_filters, own_desks
+from services.registers.rights_desk.cases.routing import (
+    DESK,
+    EXCLUSION_FIELDS,
+    REASON,
+    desk_transitions,
+    notify_of_access,
+    organisation_options,
+    route_case,
+    route_new_case,
+)
+from services.registers.rights_desk.domain.desks import alerts_of, up_to_county, waiting_desk_ids
+from services.registers.rights_desk.domain.help_requests import (
+    DANGERS,
+    check_can_close,
+    is_age_unknown,
+    needs_police_report,
+)
+from services.registers.rights_desk.views import AlertStatus, alert_statuses
+from shared.auth import Identity
+from shared.cases import (
+    AccessRules,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    Deadline,
+    Fact,
+    Record,
+    Retention,
+    Sensitivity,
+    Transition,
+    minutes,
+)
+from shared.cases.display import Names, entry_fields
+from shared.cases.policy import Caller
+from shared.cases.repository import PAGE_SIZE
+from shared.cases.views import HistoryEntry
+from shared.pages import t
+from shared.paging import CursorPage
+from shared.refusal import Invalid
+from shared.web.problems import language
+
+URL = "/desk/incidents"
+ALERTS = Alerts(URL, up_to_county, is_for_all_cases=True)
+_ONE_DAY = minutes(24 * 60)
+_STATES = {
+    "open": ("已上报", "Reported"),
+    "stated": ("已表明态度", "Position stated"),
+    "acting": ("处置中", "Action under way"),
+    "closed": ("已办结", "Closed"),
+    "void": ("已作废", "Void"),
+}
+_UNFINISHED = ("open", "stated", "acting")
+_SAFETY = ("police_report", "safety_plan")
+
+
+_optional = partial(CaseField, needed=False, blank=None)
+
+# Notes, exclusions, the safety plan and the reporter stay out of a paper that leaves the desk.
+_FACTS = ("what", "dangers", "place_id", "occurred_at", "source", "persons", "measures")
+_ACTION = ("四、处置情况", "4. Action taken")
+_CHAPTERS = {
+    ("三、表明态度情况", "3. Position taken"): ("state_position",),
+    _ACTION: ("police_report", "act"),
+    ("五、处理结果", "5. Outcome"): ("close", "void", "reopen"),
+}
+
+
+class IncidentInFuture(Invalid):
+    """Raised when an incident is dated after the present."""
+
+    zh = "发生时间不能晚于现在。"
+    en = "The time of the incident cannot be in the future."
+
+
+class IncidentPolicy(AlertPolicy):
+    """Every desk that an incident was reported to reads it and can act. The reporter does not."""
+
+    alerted_transitions = (
+        *AlertPolicy.alerted_transitions,
+        *_SAFETY,
+        "state_position",
+        "act",
+        "exclude",
+    )
+
+    def rules(self, caller: Caller) -> AccessRules:
+        rules, alerted = super().rules(caller), desk_filters("alerts.desk_id", self.desks(caller))
+        return replace(rules, content=[*rules.content, *alerted])
+
+    def check_export(self, caller: Caller, record: Record) -> None:
+        if not self.is_alerted(caller, record):
+            super().check_export(caller, record)
+
+
+def _on_create(change: CaseChange) -> None:
+    record = change.record
+    if place_id := record.get("place_id"):
+        change.context.store.copies.known_organisation(place_id, "place_id")
+        record["organisation_id"] = place_id
+    route_new_case(change)
+    _assess(change)
+
+
+def _on_edit(change: CaseChange) -> None:
+    route_case(change)
+    _assess(change)
+
+
+def _assess(change: CaseChange) -> None:
+    """Refuse a time in the future, then flag the duties that follow from danger."""
+    if (change.record.get("occurred_at") or change.at) > change.at:
+        raise IncidentInFuture(field="occurred_at")
+    assess_danger(change)
+
+
+def _on_save(change: CaseChange) -> None:
+    record = change.record
+    if record["status"] in _UNFINISHED:
+        alerted_ids = ALERTS.update(change, actor_acknowledges=bool(change.before))
+        announce_work(change, URL, is_finished=False, alerted_ids=alerted_ids)
+    else:
+        stop_escalation(change)
+        end_alerts(change)
+        announce_work(change, URL, is_finished=True)
+    day = record["at"].astimezone(change.context.zone).date().isoformat()
+    change.set_facts([] if record["status"] == "void" else [Fact("incidents", day)])
+
+
+def _set_progress(change: CaseChange) -> None:
+    """Set the status to the furthest step taken. Acting may precede stating a position."""
+    record = change.record
+    record["status"] = next((state for state in ("acting", "stated") if record.get(state)), "open")
+
+
+def _text_input(zh: str, en: str) -> tuple[CaseField]:
+    return (CaseField(name="text", zh=zh, en=en, least=1, most=5000),)
+
+
+INCIDENTS = CaseType(
+    "incident",
+    ("事件报告", "Incidents"),
+    collections.INCIDENTS,
+    noun=("事件", "incident"),
+    description=(
+        "侵害妇女儿童权益的事件：及时了解并上报，及时表明态度，及时行动。",
+        (
+            "When a woman or child is harmed: report it at once, then record the federation's "
+            "official position and the action taken."
+        ),
+    ),
+    confidential=True,
+    number_prefix="事",
+    policy=IncidentPolicy(),
+    editable=True,
+    fields=(
+        CaseField(
+            name="dangers",
+            zh="危险情形",
+            en="danger",
+            kind="choices",
+            needed=False,
+            choices=DANGERS,
+        ),
+        CaseField(
+            name="what",
+            zh="发生了什么",
+            en="what happened",
+            least=1,
+            most=5000,
+            hint=("一句话即可。", "One sentence is enough."),
+        ),
+        _optional(
+            name="place_id",
+            zh="发生地",
+            en="where it happened",
+            kind="organisation",
+            options=organisation_options,
+            hint=(
+                "不选则报给您所在地的权益岗。",
+                "If you leave this empty, it goes to the desks for your own area.",
+            ),
+        ),
+        _optional(
+            name="occurred_at",
+            zh="发生时间",
+            en="when it happened",
+            kind="moment",
+            sensitivity=Sensitivity.ENCRYPTED,
+        ),
+        _optional(
+            name="source",
+            zh="线索来源",
+            en="how it became known",
+            kind="choice",
+            choices={
+                "request": ("求助", "Help request"),
+                "visit": ("走访", "Visit"),
+                "media": ("媒体", "Media"),
+                "online": ("网络", "Online"),
+                "other": ("其他", "Other"),
+            },
+        ),
+        CaseField(
+            name="persons",
+            zh="涉及人员",
+            en="people involved",
+            needed=False,
+            most=1000,
+            sensitivity=Sensitivity.MASKED,
+        ),
+        CaseField(
+            name="measures", zh="已采取的措施", en="steps already taken", needed=False, most=1000
+        ),
+        _optional(name="phone", zh="报告人电话", en="reporter's phone", kind="phone"),
+        *EXCLUSION_FIELDS,
+        replace(DESK, computed=True),
+    ),
+    list_fields=("dangers", "place_id", "organisation_id"),
+    states=_STATES,
+    transitions=(
+        acknowledgement(_STATES),
+        *map(HELP_REQUESTS.transition, _SAFETY),
+        Transition(
+            "state_position",
+            "表明态度",
+            "State position",
+            target="stated",
+            sources=_UNFINISHED,
+            inputs=_text_input("态度及表达方式", "position, and how it was made known"),
+            on_apply=_set_progress,
+        ),
+        Transition(
+            "act",
+            "登记行动",
+            "Record action",
+            target="acting",
+            sources=_UNFINISHED,
+            inputs=_text_input("采取的行动", "action taken"),
+        ),
+        Transition(
+            "close",
+            "办结",
+            "Close incident",
+            target="closed",
+            sources=("acting",),
+            inputs=_text_input("处理结果", "outcome"),
+            on_apply=lambda change: check_can_close(change.record),
+        ),
+        *ESCALATION,
+        *desk_transitions(_STATES),
+        *map(HELP_REQUESTS.transition, ("require_police_report", "cancel_police_report")),
+        replace(HELP_REQUESTS.transition("void"), sources=_UNFINISHED),
+        Transition(
+            "reopen",
+            "恢复办理",
+            "Reopen",
+            target="open",
+            sources=("closed", "void"),
+            stored_as="reopened",
+            reopens=True,
+            inputs=(REASON,),
+            on_apply=_set_progress,
+        ),
+    ),
+    deadlines=(
+        ALERT_DEADLINE,
+        *(deadline for deadline in HELP_REQUESTS.deadlines if deadline.name in _SAFETY),
+        Deadline(
+            "acknowledgement",
+            "各级知悉（工作目标）",
+            "Acknowledgement by each level (target)",
+            within=_ONE_DAY,
+            applies=lambda record: bool(waiting_desk_ids(record)),
+            met_by=(),
+        ),
+        Deadline(
+            "position",
+            "表明态度（工作目标）",
+            "Position (target)",
+            within=_ONE_DAY,
+            met_by=("state_position",),
+        ),
+        Deadline(
+            "action", "采取行动（工作目标）", "Action (target)", within=_ONE_DAY, met_by=("act",)
+        ),
+    ),
+    retention=Retention(
+        involves_child=HELP_REQUESTS.retention.involves_child, age_unknown=is_age_unknown
+    ),
+    detail_rows=alert_rows,
+    on_create=_on_create,
+    on_edit=_on_edit,
+    on_save=_on_save,
+    on_access_request=notify_of_access,
+)
+
+
+class Progress(TypedDict):
+    number: str
+    at: datetime
+    alerts: list[AlertStatus]
+
+
+def reported_by(
+    user: Identity, context: Context, cursor: str | None = None, limit: int = PAGE_SIZE
+) -> CursorPage[Progress]:
+    """List the user's reports, newest first, except those from which the user is excluded."""
+    page = reported_cases(INCIDENTS, user, context, cursor, limit)
+    items = [
+        Progress(number=case["number"], at=case["at"], alerts=alert_statuses(case, context))
+        for case in page["items"]
+    ]
+    return {"items": items, "next_cursor": page["next_cursor"]}
+
+
+def write_report(case_id: str, reason: str, *, by: Identity, context: Context) -> bytes:
+    """Write the report from the caller's desk to the organisation above it, and log the export."""
+    cases, copies = CaseRepository(INCIDENTS, context), context.store.copies
+    case = export_case(cases, case_id, reason, by)
+    history, names = full_history(cases, case_id, by), Names(INCIDENTS, [case], context)
+    desks = own_desks(by, context)
+    issuer = next((desk for desk in desks if desk.id in alerts_of(case)), desks[0])
+    document = OfficialDocument(
+        t(f"关于{case['number']}号事件的情况报告", f"Report on incident {case['number']}")
+    )
+    document.footer(export_footer(INCIDENTS, by, context))
+    parent = copies.organisation(copies.known_organisation(issuer.id).get("parent_id") or "")
+    document.addressee(
+        (parent["name"] if parent else t("上级妇联", "To the federation above")) + t("：", ":")
+    )
+    document.paragraph(t("现将有关情况报告如下。", "We report the following."))
+    chapters: dict[tuple[str, str], Iterable[str]] = {
+        ("一、基本情况", "1. The incident"): field_lines(
+            [field for field in INCIDENTS.fields if field.name in _FACTS], case, names, context
+        ),
+        ("二、上报情况", "2. Reporting"): _alert_paragraphs(case, context),
+        **{
+            heading: _history_paragraphs(history, steps, names, context)
+            for heading, steps in _CHAPTERS.items()
+        },
+    }
+    if needs_police_report(case):
+        missing = t("尚未向公安机关报案。", "This has not yet been reported to the police.")
+        chapters[_ACTION] = [missing, *chapters[_ACTION]]
+    for heading, paragraphs in chapters.items():
+        document.heading(t(*heading))
+        document.paragraph("\n".join(paragraphs) or t("尚无记录。", "Nothing recorded yet."))
+    document.sign(issuer.name, context.today, language())
+    return document.to_bytes()
+
+
+def _alert_paragraphs(case: Record, context: Context) -> Iterator[str]:
+    yield t("%s接到报告。", "The report was received on %s.") % local_time(case["at"], context)
+    for status in alert_statuses(case, context):
+        desk, sent, moment = (
+            status["desk"],
+            local_time(status["sent_at"], context),
+            status["acknowledged_at"],
+        )
+        result = (
+            t("%s确认知悉。", "acknowledged on %s.") % local_time(moment, context)
+            if moment
+            else t("尚未确认。", "not yet acknowledged.")
+        )
+        yield t(f"{sent}报{desk}，{result}", f"Sent to {desk} on {sent}; {result}")
+
+
+def _history_paragraphs(
+    history: list[HistoryEntry], transitions: tuple[str, ...], names: Names, context: Context
+) -> Iterator[str]:
+    for entry in history:
+        if entry.transition in transitions:
+            step = INCIDENTS.transition(entry.transition)
+            details = t("；", "; ").join(
+                field_lines(entry_fields(INCIDENTS, entry), entry.values, names, context)
+            )
+            at = local_time(entry.at, context)
+            yield t(f"{at}{step.zh}。{details}", f"{at} ({step.en}). {details}")
+            chain = {entry.sequence}  # a correction can itself be corrected
+            for later in history:
+                if later.corrects in chain:
+                    chain.add(later.sequence)
+                    yield (
+                        t("%s更正：", "Corrected on %s: ") % local_time(later.at, context)
+                        + later.values["text"]
+                    )

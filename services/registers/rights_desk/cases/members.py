@@ -1,0 +1,274 @@
+"""Appointments to a desk, and ending seats and invitations when people change.
+
+The access rules already ignore a lapsed seat or invitation; ending it here records that and
+notifies the desk.
+"""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
+
+from services.registers.context import Context
+from services.registers.forms.store import collections
+from services.registers.rights_desk.cases.routing import (
+    EXCLUSION_FIELDS,
+    exclude_people,
+    exclude_where_named,
+)
+from services.registers.rights_desk.cases.upkeep import desk_types
+from services.registers.rights_desk.domain import errors
+from services.registers.rights_desk.domain.desks import deactivated_at, is_named_in
+from services.registers.rights_desk.domain.errors import NotAnAdviser
+from shared.auth import Identity
+from shared.cases import (
+    SYSTEM,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    Record,
+    RolePolicy,
+    Transition,
+)
+from shared.cases.principals import actor_id
+from shared.cases.refusals import EncryptionNotConfigured, OwnCase, StepTaken
+from shared.contracts.registers import DeskChanged
+from shared.contracts.volunteer_fields import ERASED_NAME
+
+URL = "/desk/members"
+
+
+def _member_ids(appointment: Record, context: Context) -> list[str]:
+    desk = context.store.desks.tree().by_id.get(appointment["organisation_id"])
+    return desk.eligible_ids() if desk else []
+
+
+def _check_can_serve(change: CaseChange) -> None:
+    store, record = change.context.store, change.record
+    store.desks.lock(record["organisation_id"], change.session)
+    if not store.desks.person(record["volunteer_id"]).can_serve(store.copies.path_of(record)):
+        raise errors.NotACoordinator(field="volunteer_id")
+
+
+def _confirm(change: CaseChange) -> None:
+    _check_can_serve(change)
+    for case_type in desk_types():
+        if EXCLUSION_FIELDS[0] in case_type.fields:
+            exclude_where_named(change, case_type)
+
+
+def _propose(change: CaseChange) -> None:
+    record, store = change.record, change.context.store
+    change.move_to(record["organisation_id"])
+    change.by.must_reach("coordinator", record["organisation_path"])
+    if not store.data_keys.available:
+        raise EncryptionNotConfigured
+    if record["volunteer_id"] == change.by.volunteer_id:
+        raise errors.SelfAppointment(field="volunteer_id")
+    _check_can_serve(change)
+    if store.desks.is_appointed(record["volunteer_id"], record["organisation_id"], change.session):
+        raise errors.AlreadyAppointed(field="volunteer_id")
+
+
+def _end_invitations(change: CaseChange) -> None:
+    """End the departing member's invitations to this desk's cases, which would outlast the seat."""
+    member_id = change.record["volunteer_id"]
+    where = {"advisers.id": member_id, "organisation_id": change.record["organisation_id"]}
+
+    def remove(case: CaseChange) -> None:
+        case.record["advisers"] = [row for row in case.record["advisers"] if row["id"] != member_id]
+
+    for case_type in desk_types():
+        repository = CaseRepository.joining(change, case_type)
+        for case in repository.iterate(where, by=SYSTEM):
+            repository.update(case["_id"], remove, by=SYSTEM)
+
+
+def _check_member(appointment: Record, user: Identity, context: Context) -> None:
+    if user.volunteer_id not in _member_ids(appointment, context):
+        raise errors.OnlyDeskMembers
+
+
+def _check_confirmer(appointment: Record, user: Identity, context: Context) -> None:
+    """Require a sitting member if there is one, and not the proposer unless they sit alone."""
+    members = [
+        key for key in _member_ids(appointment, context) if key != appointment["volunteer_id"]
+    ]
+    if members and user.volunteer_id not in members:
+        raise errors.OnlyDeskMembers
+    if user.volunteer_id == appointment["by"] and members != [user.volunteer_id]:
+        raise OwnCase
+
+
+def _check_can_end(appointment: Record, user: Identity, context: Context) -> None:
+    is_administrator = user.reaches("administrator", context.store.copies.path_of(appointment))
+    if not (is_administrator or user.volunteer_id == appointment["volunteer_id"]):
+        _check_member(appointment, user, context)
+
+
+def _notify_desk(change: CaseChange) -> None:
+    """Notify the person and the desk. For a new desk, notify those directly above and below."""
+    record, store = change.record, change.context.store
+    if change.transition == "set_contact":
+        return
+    members, path = _member_ids(record, change.context), store.copies.path_of(record)
+    if not members:
+        tree = store.desks.tree()
+        above = tree.nearest(path)
+        below = (desk for desk in tree.staffed if desk.path.startswith(path))
+        neighbours = [above, *(desk for desk in below if tree.above(desk) == above)]
+        members = [key for desk in neighbours if desk for key in desk.eligible_ids()]
+    for recipient_id in sorted({*members, record["volunteer_id"]} - {actor_id(change.principal)}):
+        change.publish(
+            DeskChanged,
+            volunteer_id=recipient_id,
+            change=change.transition or "propose",
+            organisation=store.copies.known_organisation(record["organisation_id"])["name"],
+            number=store.copies.person(record["volunteer_id"])["number"],
+            case_url=f"{URL}/{record['_id']}",
+        )
+
+
+DESK_MEMBERS = CaseType(
+    "desk_member",
+    ("权益岗", "Rights desk"),
+    collections.DESK_MEMBERS,
+    noun=("权益岗成员", "desk member"),
+    description=(
+        (
+            "只有权益岗成员能查看求助。成员须是管理员，由他人提名、在岗成员确认；"
+            "首位成员由提名人以外的另一位管理员确认。"
+        ),
+        (
+            "Only desk members can read help requests. Propose another coordinator, and a current "
+            "member confirms them. If the desk has no members yet, a coordinator other than "
+            "you or the nominee confirms."
+        ),
+    ),
+    policy=RolePolicy(),
+    timeline=True,
+    fields=(
+        CaseField(name="volunteer_id", zh="成员", en="member", kind="person"),
+        CaseField(name="organisation_id", zh="所属组织", en="organisation", kind="organisation"),
+    ),
+    states={
+        "open": ("待确认", "Awaiting confirmation"),
+        "active": ("已确认", "Confirmed"),
+        "rejected": ("未通过", "Rejected"),
+        "ended": ("已离岗", "Left the desk"),
+    },
+    transitions=(
+        Transition(
+            "confirm",
+            "确认上岗",
+            "Confirm member",
+            target="active",
+            barred={"volunteer_id": errors.SelfAppointment},
+            guard=_check_confirmer,
+            on_apply=_confirm,
+        ),
+        Transition("reject", "驳回", "Reject", target="rejected"),
+        Transition(
+            "set_contact",
+            "设置值班电话和时间",
+            "Set desk phone and hours",
+            sources=("active",),
+            guard=_check_member,
+            inputs=(
+                CaseField(
+                    name="phone",
+                    zh="对外公布的电话",
+                    en="public phone number",
+                    kind="text",
+                    needed=False,
+                    most=40,
+                ),
+                CaseField(name="hours", zh="值班时间", en="staffed hours", needed=False, most=100),
+            ),
+        ),
+        Transition(
+            "make_head",
+            "设为负责人",
+            "Make head of desk",
+            sources=("active",),
+            barred={"volunteer_id": errors.SelfAppointment},
+            guard=_check_member,
+        ),
+        Transition(
+            "end",
+            "离岗",
+            "Remove from desk",
+            target="ended",
+            sources=("active",),
+            guard=_check_can_end,
+            on_apply=_end_invitations,
+            inputs=(
+                CaseField(
+                    name="reason",
+                    zh="原因",
+                    en="reason",
+                    needed=False,
+                    hint=(
+                        "其他管理员可见，请勿写求助内容。最后一位成员离岗后，全部记录转上级权益岗。",
+                        (
+                            "Other coordinators can read this, so mention no case. When the "
+                            "last member leaves, all cases pass to the desk above."
+                        ),
+                    ),
+                ),
+            ),
+        ),
+    ),
+    on_create=_propose,
+    on_save=_notify_desk,
+)
+
+
+def end_lapsed_seats(*, context: Context) -> None:
+    """End the appointments of members who have lost the role, even briefly. Safe to rerun."""
+    appointments = CaseRepository(DESK_MEMBERS, context)
+    for seat_id in context.store.desks.lapsed_seat_ids():
+        with suppress(StepTaken):
+            appointments.apply(seat_id, "end", by=SYSTEM)
+
+
+def end_lapsed_invitations(person_ids: Sequence[str], context: Context) -> None:
+    """End the invitations of those of the people who were deactivated since. Safe to rerun."""
+    for case_type in desk_types():
+        cases = CaseRepository(case_type, context)
+        where = {"advisers.id": {"$in": person_ids}, "locked_at": None}
+        for case in cases.iterate(where, by=SYSTEM):
+            for invitation in case["advisers"]:
+                adviser = context.store.copies.person(invitation["id"]) or {}
+                if deactivated_at(adviser) > invitation["at"]:
+                    with suppress(NotAnAdviser, StepTaken):
+                        values = {"adviser_id": invitation["id"]}
+                        cases.apply(case["_id"], "end_invitation", values, by=SYSTEM)
+
+
+def exclude_before_renaming(states: Sequence[Record], context: Context) -> None:
+    """Exclude by id those whom ``keep_from`` names, before a change loses the name.
+
+    Call this before storing the states. A name is lost by a correction, an erasure or a merge.
+    """
+    if not (names := _changing_names(states, context)):
+        return
+    for case_type in desk_types():
+        cases = CaseRepository(replace(case_type, list_fields=("keep_from",)), context)
+        for case in cases.iterate({"has_keep_from": True, "locked_at": None}, by=SYSTEM):
+            text = case.get("keep_from") or ""
+            if ids := [key for key in names if any(is_named_in(name, text) for name in names[key])]:
+                cases.update(case["_id"], partial(exclude_people, person_ids=ids), by=SYSTEM)
+
+
+def _changing_names(states: Sequence[Record], context: Context) -> dict[str, set[str]]:
+    """Return the old and new names of those who are renamed or merged into another."""
+    names: dict[str, set[str]] = defaultdict(set)
+    for state in states:
+        names[state["volunteer_id"]].add(state["name"])
+    for key, row in context.store.copies.people(names).items():
+        names[key].add(row["name"])
+    merged = {state["volunteer_id"] for state in states if state.get("merged_into")}
+    return {key: own - {ERASED_NAME} for key, own in names.items() if len(own) > 1 or key in merged}

@@ -1,0 +1,1 @@
+"""Rules for desks, exclusions, alerts and help requests."""

@@ -1,0 +1,1 @@
+"""The desk's pages, and the public page for asking for help."""

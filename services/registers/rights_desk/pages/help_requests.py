@@ -1,0 +1,215 @@
+"""The desk's pages for help requests."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from typing import Any
+
+from flask import Response, request
+from pymongo.client_session import ClientSession
+
+from services.registers.context import Context
+from services.registers.documents.cases import check_can_export
+from services.registers.documents.views.downloads import download
+from services.registers.rights_desk.cases.alerts import awaiting_user
+from services.registers.rights_desk.cases.help_requests import exports
+from services.registers.rights_desk.cases.help_requests.requests import (
+    HELP_REQUESTS,
+    URL,
+    passed_on_by,
+)
+from services.registers.rights_desk.cases.policy import own_desks
+from services.registers.rights_desk.cases.routing import EXCLUSION_LISTS
+from services.registers.rights_desk.domain.desks import is_urgent, waiting_desk_ids
+from services.registers.rights_desk.domain.errors import OnlyDeskMembers
+from services.registers.rights_desk.domain.help_requests import (
+    OUTCOMES,
+    has_unread_addition,
+    is_dangerous,
+    needs_police_report,
+    needs_safety_plan,
+)
+from shared.cases import Access, CaseField, CaseRepository, CaseView
+from shared.cases.display import Names
+from shared.cases.pages import CasePages
+from shared.cases.schemas import input_schema
+from shared.cases.views import CasePage, HistoryEntry
+from shared.pages import Form, Pages, done, show, t
+from shared.web import allow, current
+
+_MAX_EARLIER_REQUESTS = 10
+_REPORTED_URL, _REPORTED_TITLE = f"{URL}/reported", ("我转交的求助", "Requests I passed on")
+_WITHOUT_MEDIATION = {name: label for name, label in OUTCOMES.items() if name != "mediation"}
+_REGISTER_FORM = input_schema("help_register_form", exports.REGISTER_INPUTS)
+_RECORD_FORM = input_schema("help_record_form", exports.RECORD_INPUTS)
+
+
+class HelpRequestPages(CasePages):
+    """The standard pages, with a short intake form, safety prompts and the two exports."""
+
+    list_template = "rights_desk/requests/list.html"
+    form_template = "rights_desk/requests/form.html"
+    detail_template = "rights_desk/requests/detail.html"
+    context: Context
+
+    def __init__(self, context: Context) -> None:
+        super().__init__(HELP_REQUESTS, context, URL)
+
+    def blueprint(self) -> Pages:
+        blueprint, guard = super().blueprint(), allow("coordinator", secret=True)
+        exporters: dict[str, Callable[..., Response]] = {
+            "/register": self.register_page,
+            "/<string:key>/record": self.record_page,
+        }
+        for rule, view in exporters.items():
+            blueprint.add_url_rule(rule, view.__name__, guard(view), methods=("GET", "POST"))
+        anyone = allow("volunteer", secret=True)
+        blueprint.add_url_rule("/reported", "reported_page", anyone(self.reported_page))
+        return blueprint
+
+    def list_context(self, page: CasePage) -> dict[str, Any]:
+        return self._desk_context() | {
+            "organisations": [],
+            "waiting": awaiting_user(self.cases, current(), self.context),
+            "triage_count": self.cases.count({"status": "triage"}, by=current()),
+        }
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        if not case.has_content:
+            return {}
+        own_ids = {desk.id for desk in own_desks(current(), self.context)}
+        today = self.context.today.isoformat()
+        advisers = [row for row in case.get("advisers", ()) if row["until"] >= today]
+        names = Names(HELP_REQUESTS, (), self.context, (row["id"] for row in advisers))
+        return {
+            "awaits_user": is_urgent(case) and bool(own_ids & waiting_desk_ids(case)),
+            "is_dangerous": is_dangerous(case),
+            "needs_police_report": needs_police_report(case),
+            "needs_safety_plan": needs_safety_plan(case),
+            "has_unread_addition": has_unread_addition(case),
+            "additions": self._latest_additions(case),
+            "advisers": [(names.person(row["id"]), row["until"]) for row in advisers],
+            "same_phone": self._with_same_phone(case) if case.get("phone") else [],
+        }
+
+    def _latest_additions(self, case: CaseView) -> list[HistoryEntry]:
+        """Return the sender's messages that are unread, or were last marked as read."""
+        if not (state := case["deadlines"].get("addition")) or not case["next_due"]:
+            return []
+        entries = self.cases.history(case["_id"], by=current(), transitions=["add"])["items"]
+        return [entry for entry in entries if entry.at >= state["started_at"]]
+
+    def initial_values(self) -> dict[str, Any]:
+        return {"channel": "phone" if own_desks(current(), self.context) else "referral"}
+
+    def create(self, values: dict[str, Any]) -> CaseView:
+        """Record a request and, if it was answered on the spot, close it in the same write."""
+        if request.form.get("next") != "answer_now":
+            return super().create(values)
+
+        def create_and_close(session: ClientSession) -> CaseView:
+            # Only the second save runs ``on_save``, so no colleague is called to a closed case.
+            unannounced = replace(HELP_REQUESTS, on_save=None)
+            case = CaseRepository(unannounced, self.context, session).create(values, by=current())
+            cases = CaseRepository(HELP_REQUESTS, self.context, session)
+            if case.access < Access.CONTENT:
+                raise OnlyDeskMembers
+            return cases.apply(case["_id"], "answer_now", by=current())
+
+        return self.context.store.transaction(create_and_close)
+
+    def after_write(self, case: CaseView) -> Response:
+        if request.form.get("next") == "answer_now":
+            number = case["number"]
+            return done(URL, f"{number}已登记并办结。", f"{number} recorded and closed.")
+        if request.path == f"{URL}/new" and case.access is Access.NONE:
+            return done(
+                _REPORTED_URL,
+                "已提交。该记录仅限经办人员查看。",
+                "Submitted. Only the people who handle this record can view it.",
+            )
+        return super().after_write(case)
+
+    def reported_page(self) -> Response:
+        page = passed_on_by(current(), self.context, request.args.get("cursor") or None)
+        return show("rights_desk/requests/reported.html", title=t(*_REPORTED_TITLE), page=page)
+
+    def show_form(
+        self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
+    ) -> Response:
+        case = self.cases.find_one({"_id": key}, by=current()) if key else None
+        if case and is_dangerous(case):
+            fields = [
+                replace(field, choices=_WITHOUT_MEDIATION) if field.name == "outcome" else field
+                for field in fields
+            ]
+        if case and case.get("category") and request.path.endswith("/accept"):
+            fields = [field for field in fields if field.name != "category"]
+        if case and case.has_content and request.path.endswith("/referral_reply"):
+            awaited = self.cases.get(key, by=current()).get("awaited_agencies") or ()
+            agencies = {name: (name, name) for name in awaited}
+            fields = [
+                replace(field, kind="choice", radios=True, choices=agencies)
+                if field.name == "body"
+                else field
+                for field in fields
+            ]
+        variables |= self._desk_context()
+        if request.path.endswith(("/new", "/accept")):
+            needed = "category" if variables["is_member"] else "story"
+            fields = [
+                replace(field, needed=True) if field.name == needed else field for field in fields
+            ]
+        if key:  # saved exclusions cannot be edited, and a transition adds new ones
+            fields = [field for field in fields if field.name not in EXCLUSION_LISTS]
+        return super().show_form(form, title, fields, key, **variables)
+
+    def register_page(self) -> Response:
+        today, fields = self.context.today, exports.REGISTER_INPUTS
+        form = Form(
+            {
+                "first_day": today.replace(day=1).isoformat(),
+                "last_day": today.isoformat(),
+                "format": "xlsx",
+            }
+        )
+        if form.sent and form.attempt(
+            lambda: exports.export_register(form.load(_REGISTER_FORM), current(), self.context)
+        ):
+            return download(form.result, "register", form.value("format"))
+        title = t("来访登记表", "Register of help requests")
+        return self.show_form(
+            form, title, fields, export="register", submit_label=t("导出", "Export")
+        )
+
+    def record_page(self, key: str) -> Response:
+        form, context = Form(), self.context
+        check_can_export(self.cases, key, current())
+
+        def export() -> exports.DatedRecord:
+            return exports.export_record(key, form.load(_RECORD_FORM)["reason"], current(), context)
+
+        if not (form.sent and form.attempt(export)):
+            title = t("出具求助记录", "Issue dated record")
+            return self.show_form(form, title, exports.RECORD_INPUTS, key, export="record")
+        record = form.result
+        if form.value("format") == "docx":
+            return download(exports.record_as_docx(record, context), "record", "docx")
+        return show(
+            "rights_desk/requests/record.html",
+            title=record.title,
+            record=record,
+            back=self._back_link(key),
+        )
+
+    def _with_same_phone(self, case: CaseView) -> list[CaseView]:
+        """List the caller's other requests, as far as the user may read them."""
+        return self.cases.find_related(
+            case["_id"], "phone", by=current(), limit=_MAX_EARLIER_REQUESTS
+        )
+
+    def _desk_context(self) -> dict[str, Any]:
+        tree = self.context.store.desks.tree()
+        return {
+            "is_member": bool(own_desks(current(), self.context, tree)),
+            "has_desk": bool(tree.staffed),
+        }

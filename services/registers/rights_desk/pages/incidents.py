@@ -1,0 +1,104 @@
+"""The pages for reporting and handling incidents."""
+
+from typing import Any
+
+from flask import Response, request
+
+from services.registers.context import Context
+from services.registers.documents.cases import check_can_export
+from services.registers.rights_desk.api import REPORT_REQUEST, report_response
+from services.registers.rights_desk.cases.alerts import awaiting_user, delivery_lines
+from services.registers.rights_desk.cases.incidents import INCIDENTS, URL, reported_by
+from services.registers.rights_desk.cases.policy import own_desks
+from services.registers.rights_desk.domain.desks import up_to_county, waiting_desk_ids
+from services.registers.rights_desk.domain.help_requests import needs_police_report
+from shared.cases import CaseView, schemas
+from shared.cases.pages import CasePages
+from shared.cases.views import CasePage
+from shared.pages import Form, Pages, done, show, t
+from shared.web import allow, current
+
+_REPORTED_URL, _REPORTED_TITLE = f"{URL}/reported", ("我上报的事件", "My reports")
+
+
+class IncidentPages(CasePages):
+    """The generated pages, with a short form, the reporter's view and the written report."""
+
+    context: Context
+    list_template = "rights_desk/incidents/list.html"
+    detail_template = "rights_desk/incidents/detail.html"
+
+    def list_context(self, page: CasePage) -> dict[str, Any]:
+        return {"waiting": awaiting_user(self.cases, current(), self.context), "organisations": []}
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        return {
+            "awaits_user": bool(self._own_desk_ids() & waiting_desk_ids(case)),
+            "needs_police_report": needs_police_report(case),
+        }
+
+    def new_page(self) -> Response:
+        form, fields = Form(self.initial_values()), INCIDENTS.input_fields
+        schema = schemas.input_schema("incident", fields, for_form=True)
+        if form.sent and form.attempt(lambda: self.create(self.forms.load(form, schema, fields))):
+            case = form.result
+            return done(
+                self.case_url(case) if case.has_content else _REPORTED_URL,
+                f"已上报，编号{case['number']}。有危险请同时打电话。",
+                f"Reported as {case['number']}. If anyone is in danger, telephone as well.",
+            )
+        store = self.context.store
+        tree, own = store.desks.tree(), own_desks(current(), self.context)
+        person = store.copies.person(current().volunteer_id)
+        path = own[0].path if own else store.copies.path_of(person) if person else ""
+        if not current().has("organiser"):  # who cannot look people up
+            fields = [field for field in fields if field.name != "excluded_people"]
+        return show(
+            "rights_desk/incidents/new.html",
+            title=t("报告事件", "Report an incident"),
+            status=form.status,
+            form=form,
+            controls=self.forms.controls(fields),
+            desks=up_to_county(tree.chain(path)),
+            is_available=bool(tree.staffed),
+        )
+
+    def _own_desk_ids(self) -> set[str]:
+        return {desk.id for desk in own_desks(current(), self.context)}
+
+
+def pages(context: Context) -> Pages:
+    incidents = IncidentPages(INCIDENTS, context, URL, related={_REPORTED_URL: _REPORTED_TITLE})
+    routes = incidents.blueprint()
+
+    @routes.get("/reported")
+    @allow("volunteer", secret=True)
+    def reported_page() -> Response:
+        page = reported_by(current(), context, request.args.get("cursor") or None)
+        return show(
+            "rights_desk/incidents/reported.html",
+            title=t(*_REPORTED_TITLE),
+            page=page,
+            delivery_lines=delivery_lines,
+        )
+
+    @routes.route("/<string:key>/report", methods=["GET", "POST"])
+    @allow("coordinator", secret=True)
+    def report_page(key: str) -> Response:
+        check_can_export(incidents.cases, key, current())
+        form = Form()
+        if form.sent and form.attempt(lambda: form.load(REPORT_REQUEST)):
+            return report_response(key, form.result["reason"], context)
+        return incidents.show_form(
+            form,
+            t("书面报告", "Written report"),
+            [schemas.REASON],
+            key,
+            description=t(
+                "报告含涉及人员的姓名。您的姓名和理由会记入访问记录。",
+                "The report names the people involved. Your name and reason go in the access log.",
+            ),
+            submit_label=t("下载 Word", "Download as Word"),
+        )
+
+    return routes

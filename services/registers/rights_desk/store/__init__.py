@@ -1,0 +1,1 @@
+"""Desks, ties, alert deliveries and rate limits."""

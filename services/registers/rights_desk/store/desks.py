@@ -1,0 +1,221 @@
+"""Desks and people's ties, read from the appointments and the replicas.
+
+desk_members  a case per appointment: volunteer_id, organisation_id, status; ``active``: its
+              confirmation; ``make_head``: when the member was last made head; ``set_contact``: the
+              desk's public phone and hours as this member entered them (the latest count);
+              ``notices``: the keys of the latest notices, on a person's first appointment
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping
+
+from pymongo.client_session import ClientSession
+
+from services.registers.forms.store.collections import DESK_MEMBERS
+from services.registers.rights_desk.domain.desks import (
+    CURRENT,
+    Desk,
+    DeskTree,
+    Link,
+    Person,
+    Ties,
+    account_links,
+    ancestor_links,
+    deactivated_at,
+    follow_links,
+    lost_role_at,
+    memberships,
+    successor_links,
+)
+from shared.copies import Replicas
+from shared.storage.mongo import Db, Document
+from shared.storage.outbox import FIELD, OutboxEntry
+
+_SEAT_FIELDS = ("volunteer_id", "organisation_id", "status", "set_contact", "active", "ended")
+_PROPOSED_OR_CONFIRMED = {"$in": ["open", "active"]}
+_NOTICES_REMEMBERED = 100
+_HEAD_FIRST = [("make_head.at", -1), ("active.at", 1), ("_id", 1)]
+
+
+class Accounts:
+    """The accounts of some people, with every account that is or was linked to one of them."""
+
+    def __init__(self, replicas: Replicas, ids: Iterable[str]) -> None:
+        self.rows: dict[str, Document] = {}
+        self._links: dict[str, set[Link]] = defaultdict(set)
+        people, queried, pending = replicas.kept["people"].rows, set[str](), set(ids)
+        while pending:
+            queried |= pending
+            wanted = {"$in": [*pending]}
+            for row in people.find({"$or": [{"_id": wanted}, {"former_account_ids": wanted}]}):
+                self.rows[row["_id"]] = row
+                for link in account_links(row):
+                    self._links[link.source].add(link)
+            pending = {link.target for links in self._links.values() for link in links} - queried
+
+    def ties(self, person_id: str) -> Ties:
+        return follow_links([(person_id, CURRENT)], self._links.__getitem__)
+
+    def same_person(self, person_id: str) -> list[str]:
+        """Return the ids of all accounts that count as this person's now."""
+        return sorted(key for key, until in self.ties(person_id).items() if until == CURRENT)
+
+
+class Desks:
+    """The desks and the people whom their cases can exclude."""
+
+    def __init__(self, database: Db, replicas: Replicas) -> None:
+        self._appointments, self._replicas = database[DESK_MEMBERS], replicas
+
+    def tree(self) -> DeskTree:
+        confirmed = self._appointments.find(
+            {"active": {"$ne": None}}, _SEAT_FIELDS, sort=_HEAD_FIRST
+        ).to_list()
+        organisations = self._replicas.organisations({row["organisation_id"] for row in confirmed})
+        members = defaultdict(list)
+        for seat, person in self._holders(confirmed, organisations):
+            if person and organisations[seat["organisation_id"]]["status"] == "active":
+                members[seat["organisation_id"]].append(person)
+        contacts = _latest_contacts(confirmed)
+        return DeskTree(
+            Desk(
+                key,
+                row["name"],
+                row["level"],
+                row["path"],
+                tuple(members[key]),
+                *contacts.get(key, ()),
+            )
+            for key, row in organisations.items()
+        )
+
+    def person(self, person_id: str) -> Person:
+        """Return a person. An unknown one is inactive."""
+        return self._people([person_id], Accounts(self._replicas, [person_id]))[person_id]
+
+    def lapsed_seat_ids(self) -> list[str]:
+        """Return the appointments that are still confirmed, although the member lost the role."""
+        seats = self._appointments.find({"status": "active"}, _SEAT_FIELDS).to_list()
+        organisations = self._replicas.organisations({seat["organisation_id"] for seat in seats})
+        lapsed = [seat for seat, person in self._holders(seats, organisations) if not person]
+        people = self._replicas.people(seat["volunteer_id"] for seat in lapsed)
+        # A merged profile opens nothing, and its seat is judged once the merge is undone.
+        merged = {key for key, row in people.items() if row.get("merged_into")}
+        return [seat["_id"] for seat in lapsed if seat["volunteer_id"] not in merged]
+
+    def appointee_ids(self) -> list[str]:
+        """Return all proposed and confirmed members, even those who cannot serve at present."""
+        return self._appointments.distinct("volunteer_id", {"status": _PROPOSED_OR_CONFIRMED})
+
+    def lock(self, organisation_id: str, session: ClientSession) -> None:
+        """Make concurrent appointments to one desk conflict, so that the later one is retried."""
+        organisations = self._replicas.kept["organisations"].rows
+        organisations.update_one(
+            {"_id": organisation_id}, {"$inc": {"desk_locks": 1}}, session=session
+        )
+
+    def is_appointed(self, person_id: str, organisation_id: str, session: ClientSession) -> bool:
+        query = {
+            "volunteer_id": person_id,
+            "organisation_id": organisation_id,
+            "status": _PROPOSED_OR_CONFIRMED,
+        }
+        return self._appointments.find_one(query, session=session) is not None
+
+    def notify_once(self, member_id: str, key: str, events: list[OutboxEntry]) -> None:
+        """Publish events for a member, unless that was already done under this key."""
+        first = min(
+            self._appointments.find({"volunteer_id": member_id}),
+            key=lambda row: (row["at"], row["_id"]),
+        )
+        push: Document = {"notices": {"$each": [key], "$slice": -_NOTICES_REMEMBERED}}
+        if events:
+            push[FIELD] = {"$each": events}
+        self._appointments.update_one(
+            {"_id": first["_id"], "notices": {"$ne": key}}, {"$push": push}
+        )
+
+    def notified_of(self, key: str) -> set[str]:
+        return set(self._appointments.distinct("volunteer_id", {"notices": key}))
+
+    def _holders(
+        self, appointments: Iterable[Document], organisations: Mapping[str, Document]
+    ) -> Iterator[tuple[Document, Person | None]]:
+        """Yield each appointment that has not ended with its member, or None if it has lapsed."""
+        seats = [row for row in appointments if row["status"] == "active"]
+        ids = {seat["volunteer_id"] for seat in seats}
+        accounts = Accounts(self._replicas, ids)
+        people = self._people(ids, accounts)
+        for seat in seats:
+            person, path = (
+                people[seat["volunteer_id"]],
+                organisations[seat["organisation_id"]]["path"],
+            )
+            has_lapsed = _has_lapsed(seat, person, accounts.rows.get(person.id, {}), path)
+            yield seat, None if has_lapsed else person
+
+    def _people(self, ids: Collection[str], accounts: Accounts) -> dict[str, Person]:
+        query = {"volunteer_id": {"$in": [*accounts.rows]}, "active": {"$ne": None}}
+        offices = defaultdict(list, {key: memberships(row) for key, row in accounts.rows.items()})
+        for seat in self._appointments.find(query, _SEAT_FIELDS):
+            until = (seat.get("ended") or {}).get("at", CURRENT)
+            offices[seat["volunteer_id"]].append((seat["organisation_id"], until))
+        office_ids = {key for rows in offices.values() for key, _ in rows}
+        links, people = organisation_links(self._replicas, office_ids), {}
+        for person_id in ids:
+            own = accounts.ties(person_id)
+            direct = [
+                (key, min(end, own[account])) for account in own for key, end in offices[account]
+            ]
+            organisations = follow_links(direct, links.__getitem__)
+            people[person_id] = _person(
+                person_id, accounts.rows.get(person_id, {}), own, organisations
+            )
+        return people
+
+
+def _latest_contacts(appointments: Iterable[Document]) -> dict[str, tuple[str, str]]:
+    entered = (row for row in appointments if row.get("set_contact"))
+    return {
+        row["organisation_id"]: (row["set_contact"]["phone"], row["set_contact"]["hours"])
+        for row in sorted(entered, key=lambda row: row["set_contact"]["at"])
+    }
+
+
+def _has_lapsed(seat: Document, person: Person, row: Document, path: str) -> bool:
+    """Return whether the member lacks the role, or has been without it since the confirmation."""
+    return not person.can_serve(path) or lost_role_at(row, path) > seat["active"]["at"]
+
+
+def _person(person_id: str, row: Document, accounts: Ties, organisations: Ties) -> Person:
+    roles = (role for role in row.get("roles", ()) if role["role"] != "organiser")
+    ties = accounts | organisations
+    former = {key: until for key, until in ties.items() if until != CURRENT}
+    return Person(
+        id=person_id,
+        name=row.get("name", ""),
+        is_active=row.get("status") == "active",
+        record_ids=frozenset([*(accounts.keys() - former.keys()), *row.get("merge_targets", ())]),
+        organisation_ids=frozenset(organisations.keys() - former.keys()),
+        coordinator_of=frozenset(role["organisation_id"] for role in roles),
+        former_ties=frozenset(former.items()),
+        deactivated_at=deactivated_at(row) if row.get("deactivated_at") else None,
+    )
+
+
+def organisation_links(replicas: Replicas, ids: Collection[str]) -> dict[str, set[Link]]:
+    """Return by source the links that lead on from these organisations, directly or not."""
+    links: dict[str, set[Link]] = defaultdict(set)
+    organisations, queried, pending = replicas.kept["organisations"].rows, set[str](), set(ids)
+    levels: dict[str, str] = {}
+    while pending:
+        queried |= pending
+        wanted = {"$in": [*pending]}
+        query = {"$or": [{name: wanted} for name in ("_id", "successor_id", "successor_ids")]}
+        rows = organisations.find(query).to_list()
+        levels |= {row["_id"]: row.get("level", "") for row in rows}
+        for row in rows:
+            for link in (*ancestor_links(row), *successor_links(row, levels)):
+                links[link.source].add(link)
+        pending = {link.target for group in links.values() for link in group} - queried
+    return links

@@ -1,0 +1,125 @@
+"""The API and page blueprints of the registers service, and its section of the status page."""
+
+from flask_smorest import Blueprint
+
+from services.registers.archives import pages as archives_pages
+from services.registers.awards import api as awards_api
+from services.registers.awards.pages import office
+from services.registers.context import Context
+from services.registers.families import api as families_api
+from services.registers.families.pages import visits
+from services.registers.figures import api as figures_api
+from services.registers.figures.pages import case_statistics, rows
+from services.registers.forms import api as forms_api
+from services.registers.forms import pages as forms_pages
+from services.registers.office import api as office_api
+from services.registers.office.cases.catalogue import KINDS
+from services.registers.office.pages import home, records
+from services.registers.plans import api as plans_api
+from services.registers.plans import pages as plans_pages
+from services.registers.projects import pages as projects_pages
+from services.registers.reports import api as reports_api
+from services.registers.reports import pages as reports_pages
+from services.registers.rights_desk import api as rights_desk_api
+from services.registers.rights_desk.pages import desks, help_requests, incidents, public_help
+from services.registers.store import Store
+from services.registers.tables import pages as tables_pages
+from services.registers.tables.api import catalogue
+from services.registers.venues import pages as venues_pages
+from shared.archives import routes as archives
+from shared.archives.service import Archives
+from shared.cases.pages import pages
+from shared.cases.routes import routes
+from shared.pages import Both, Pages
+from shared.watch.pages import pages as health_pages
+
+
+def api_blueprints(context: Context) -> list[Blueprint]:
+    """Build the service's API blueprints."""
+    case_routes = (routes(kind, context, path) for path, kind in KINDS.items())
+    return [
+        forms_api.blueprint(context, KINDS),
+        figures_api.figures_blueprint(context),
+        plans_api.blueprint(context),
+        catalogue.registers_blueprint(context),
+        catalogue.layouts_blueprint(context),
+        figures_api.case_statistics_blueprint(context),
+        plans_api.annual_plan_blueprint(context),
+        *families_api.blueprints(context),
+        *awards_api.blueprints(context),
+        *office_api.blueprints(context),
+        *rights_desk_api.help_request_blueprints(context),
+        rights_desk_api.incidents_blueprint(context),
+        archives.blueprint(Archives("office", context), "/api/v1/archives"),
+        reports_api.blueprint(context),
+        *case_routes,
+    ]
+
+
+def page_blueprints(context: Context) -> list[Pages]:
+    """Build the service's page blueprints."""
+    kinds = [
+        pages(
+            kind,
+            context,
+            path,
+            under="desk",
+            beside={f"{path}/asked": (forms_pages.TITLE.zh, forms_pages.TITLE.en)},
+        )
+        for path, kind in KINDS.items()
+    ]
+    return [
+        _status_pages(context.store),
+        reports_pages.pages(context),
+        rows.pages(context),
+        case_statistics.pages(context),
+        records.retention_pages(context),
+        *archives_pages.blueprints(context),
+        plans_pages.pages(context),
+        projects_pages.pages(context),
+        tables_pages.pages(context),
+        venues_pages.public_pages(context),
+        venues_pages.sign_pages(context),
+        *visits.blueprints(context),
+        home.desk_pages(context),
+        *office.blueprints(context),
+        *records.import_blueprints(context),
+        *desks.blueprints(context),
+        help_requests.HelpRequestPages(context).blueprint(),
+        incidents.pages(context),
+        public_help.pages(context),
+        public_help.link_fragment(context),
+        home.team_fragment(context),
+        home.office_fragment(context),
+        *kinds,
+        *(forms_pages.pages(path, kind, context) for path, kind in KINDS.items()),
+    ]
+
+
+_HANDLER_LABELS = {
+    "registers.count_activity": Both("统计活动场次", "Counting activities"),
+    "registers.count_attendance": Both("统计到场人次", "Counting attendances"),
+    "registers.update_nominations": Both("更新评选推荐", "Updating nominations"),
+    "registers.count_honour": Both("统计荣誉", "Counting honours"),
+    "registers.count_hours": Both("统计服务时长", "Counting hours"),
+    "registers.confirm_clock": Both("接收服务器时间确认", "Receiving clock confirmations"),
+    "registers.end_access": Both("撤销已失效的登录", "Revoking access"),
+    "registers.keep_organisation": Both("更新组织资料", "Updating organisations"),
+    "registers.keep_site": Both("更新网站名称和标志", "Updating the site name and logo"),
+    "registers.keep_team": Both("更新服务队资料", "Updating teams"),
+    "registers.keep_volunteer": Both("更新志愿者资料", "Updating volunteers"),
+    "registers.handle_data_request": Both(
+        "导出或删除个人信息", "Exporting or erasing personal data"
+    ),
+    "registers.watch_desk_accounts": Both(
+        "向权益岗通报账号变动", "Notifying desks of account changes"
+    ),
+    "registers.record_alert_delivery": Both("登记紧急提醒的发送结果", "Recording alert results"),
+    "registers.keep_calendar": Both("更新工作日历", "Updating working days"),
+}
+
+
+def _status_pages(store: Store) -> Pages:
+    """Build the system status routes."""
+    title = Both("台账和总结", "Registers and reports")
+    return health_pages("registers", title, _HANDLER_LABELS, store.database)

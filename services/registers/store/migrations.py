@@ -1,0 +1,38 @@
+"""The migration that adds to pauses and invitations what their access rules need."""
+
+from services.registers.families.store import HAS_EXCLUSIONS, SOURCE_COLLECTIONS, SOURCES
+from services.registers.forms.store.collections import PAUSES
+from shared.storage.format import Progress, rewrite
+from shared.storage.mongo import Db, Document
+
+
+def add_lasting_access(database: Db, progress: Progress) -> None:
+    """Date the invitations of advisers, and link each pause to its accounts and cases."""
+    undated = {"advisers": {"$elemMatch": {"at": None}}}
+    for name in SOURCE_COLLECTIONS:
+        rewrite(database[name], undated, _date_invitations, progress)
+    rewrite(database[PAUSES], {SOURCES: None}, lambda pause: _link(pause, database), progress)
+
+
+def _date_invitations(case: Document) -> Document:
+    """Use the time of the case's latest invitation, the only one that is stored in clear."""
+    at = (case.get("invite") or case)["at"]
+    return {"$set": {"advisers": [row | {"at": row.get("at") or at} for row in case["advisers"]]}}
+
+
+def _link(pause: Document, database: Db) -> Document:
+    """Take every case of the desk with an exclusion as a source, as their text cannot be read."""
+    person = database["people"].find_one({"_id": pause["volunteer_id"]}) or {}
+    ids = {pause["volunteer_id"], *person.get("merged_ids", ()), *person.get("merge_chain", ())}
+    desk_id = pause["organisation_id"]
+    known_to_desk = [
+        {"organisation_path": {"$regex": f"/{desk_id}/"}},
+        {"alerts.desk_id": desk_id},
+        {"by": pause["by"]},
+    ]
+    query = {
+        "$and": [HAS_EXCLUSIONS, {"$or": known_to_desk}],
+        "excluded_people.person_id": {"$ne": pause["by"]},
+    }
+    sources = [key for name in SOURCE_COLLECTIONS for key in database[name].distinct("_id", query)]
+    return {"$set": {"person_ids": sorted(ids), SOURCES: sorted(sources)}}

@@ -1,0 +1,1 @@
+"""The definition of each register, and the API that serves them."""

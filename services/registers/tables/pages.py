@@ -1,0 +1,240 @@
+"""Register pages (/desk/registers): view, print, export and define custom column layouts.
+
+A layout is a saved selection of columns; its ``heads`` pair each heading with a column.
+"""
+
+from collections.abc import Sequence
+
+from flask import Response, request
+from marshmallow import fields
+from werkzeug.datastructures import FileStorage
+
+from services.registers.context import Context
+from services.registers.documents.cases import export_footer
+from services.registers.documents.pages import BackLink, is_download, table_response
+from services.registers.documents.views.tables import SOURCES, Table
+from services.registers.families.cases.families import FAMILIES
+from services.registers.replicas.pages import selected_organisation
+from services.registers.tables.api.catalogue import (
+    REGISTERS,
+    RegisterExport,
+    register_of,
+    register_rows,
+)
+from services.registers.tables.api.definition import MAX_ROWS, NUMBER, Register
+from services.registers.tables.domain import Column, NoHeadings, match_headings
+from services.registers.tables.operations import delete_layout
+from shared.dates import year_in_review
+from shared.imports.headings import find_header, normalise_heading
+from shared.pages import Form, Pages, done, show, t
+from shared.pages.form_data import load_query
+from shared.storage.mongo import Document
+from shared.web import allow, current
+from shared.web.problems import language
+from shared.web.schemas import Input, QueryNumber, Text
+
+HREF = "/desk/registers"
+
+
+class RegisterArgs(Input):
+    year = QueryNumber(load_default=None, min=2000, max=2099)
+    half = QueryNumber(load_default=None, min=1, max=2)
+    layout = fields.String(load_default="")
+
+
+class NewLayout(Input):
+    name = Text(required=True, max=40)
+
+
+def pages(context: Context) -> Pages:
+    """Build the register and layout routes."""
+    routes = Pages("registers", __name__, url_prefix=HREF)
+
+    @routes.get("")
+    @allow("organiser")
+    def list_registers() -> Response:
+        """List the registers and the saved layouts."""
+        layouts = _layouts(context, selected_organisation(context))
+        return show(
+            "tables/registers.html",
+            title=t("台账", "Registers"),
+            own=layouts,
+            registers=[
+                (name, t(*definition.title))
+                for name, definition in REGISTERS.items()
+                if current().has("coordinator") or not definition.unmasked_rows
+            ],
+        )
+
+    @routes.route("/<string:name>", methods=["GET", "POST"])
+    @allow("organiser", secret=True)
+    def show_register(name: str) -> Response:
+        """Show or download one register. A POST gives the reason for unmasking it."""
+        return _register_page(context, name)
+
+    @routes.route("/<string:name>/columns", methods=["GET", "POST"])
+    @allow("organiser")
+    def columns(name: str) -> Response:
+        """Create a layout from ticked columns or an uploaded spreadsheet's headings."""
+        return _layout_page(context, name)
+
+    @routes.post("/layouts/<string:key>/delete")
+    @allow("organiser")
+    def remove_layout(key: str) -> Response:
+        delete_layout(key, by=current(), context=context)
+        return done(HREF, "已删除。", "Layout deleted.")
+
+    return routes
+
+
+def _layouts(context: Context, home: Document) -> list[Document]:
+    """Return the custom layouts of the organisation and its ancestors."""
+    return context.store.layouts.list_for_organisations(home["path"].strip("/").split("/"))
+
+
+def _register_page(context: Context, name: str) -> Response:
+    home, args = selected_organisation(context), load_query(RegisterArgs())
+    definition = register_of(name).with_custom_columns(home["path"], context)
+    year = args["year"] or context.today.year
+    unmask, reason = Form(), ""
+    if unmask.sent and unmask.attempt(lambda: unmask.load(RegisterExport())):
+        reason = unmask.result["reason"]
+    rows = register_rows(definition, home, year, args["half"], context, reason)
+    rows.reverse()  # they come newest first, also within a day
+    rows.sort(key=lambda row: row.get("day", ""))
+    layouts = context.store.layouts.available(home["path"], name)
+    selected = next((layout for layout in layouts if layout["_id"] == args["layout"]), None)
+    heads = selected["heads"] if selected else _default_headings(definition)
+    zh_title, en_title = definition.heading(export=is_download())
+    if is_download():
+        rows = [definition.export_row(row) for row in rows]
+    else:
+        heads = _page_headings(definition, heads)
+    halves = ("", t("上半年", ", 1st half"), t("下半年", ", 2nd half"))
+    when = t(f"{year}年", f" {year}") + halves[args["half"] or 0]
+    table = Table(
+        t(
+            f"{home['name']}{when}{zh_title}",
+            f"{home['name']}: {en_title}{when}",
+        ),
+        [head["head"] for head in heads],
+        [
+            [{**row, NUMBER.name: number}.get(head["column"], "") for head in heads]
+            for number, row in enumerate(rows, 1)
+        ],
+        _source_note(definition, heads),
+        footer=export_footer(FAMILIES, current(), context) if reason else "",
+        signature_column=next(
+            (index for index, head in enumerate(heads) if head["column"] == "signature"), None
+        ),
+    )
+    summed = [index for index, head in enumerate(heads) if head["column"] in definition.summed]
+    if not definition.is_truncated(rows):
+        table = table.with_total(summed, language())
+    return table_response(
+        table.with_signatures(home["name"], language()),
+        f"{name}-{year}",
+        BackLink(HREF, t("台账", "Registers")),
+        "tables/register.html",
+        register=name,
+        ended_year=year - 1
+        if year_in_review(context.today) == year - 1 != context.today.year
+        else None,
+        status=unmask.status,
+        unmask=unmask if definition.unmasked_rows else None,
+        layouts=[(layout["_id"], layout["name"]) for layout in layouts],
+        units=context.store.copies.choices(current().paths("organiser")),
+        form=Form({**args, "year": year, "organisation_id": home["_id"]}, name="period"),
+        about=_notice(heads, definition.is_truncated(rows)),
+    )
+
+
+def _source_note(definition: Register, heads: list[dict[str, str]]) -> str:
+    """Write the footnote on which columns come from check-ins and which from manual counts."""
+    by_source: dict[str, list[str]] = {}
+    sources = {column.name: column.source for column in definition.columns if column.source}
+    for head in (head for head in heads if head["column"] in sources):
+        by_source.setdefault(sources[head["column"]], []).append(head["head"])
+    return t("；", "; ").join(
+        t("：", ": ").join([t("、", ", ").join(names), t(*SOURCES[source])])
+        for source, names in by_source.items()
+    )
+
+
+def _default_headings(definition: Register) -> list[dict[str, str]]:
+    """Return every column's heading as it is exported and stored in layouts."""
+    columns = (NUMBER, *definition.columns)
+    return [{"head": t(*column.heading(export=True)), "column": column.name} for column in columns]
+
+
+def _page_headings(definition: Register, heads: list[dict[str, str]]) -> list[dict[str, str]]:
+    """Replace built-in export headings with page labels, leaving an office's own unchanged."""
+    labels = {(column.name, column.exported): column.en for column in definition.columns}
+    return [
+        {**head, "head": labels.get((head["column"], head["head"]), head["head"])} for head in heads
+    ]
+
+
+def _notice(heads: list[dict[str, str]], is_truncated: bool) -> str:
+    """Write the notice about unmatched columns and truncated rows."""
+    empty = t("、", ", ").join(head["head"] for head in heads if not head["column"])
+    unmatched = t(
+        f"以下列无对应数据，已留空：{empty}。",
+        f"These columns have no matching data and are blank: {empty}.",
+    )
+    truncated = (
+        t(
+            f"只显示最近{MAX_ROWS}条，不作合计。",
+            f"Showing the latest {MAX_ROWS} rows, without a total.",
+        )
+        if is_truncated
+        else ""
+    )
+    return f"{unmatched if empty else ''}{truncated}"
+
+
+def _layout_page(context: Context, name: str) -> Response:
+    home, form = selected_organisation(context), Form()
+    definition = register_of(name).with_custom_columns(home["path"], context)
+
+    def save() -> Document:
+        data = form.load(NewLayout())
+        file = request.files.get("file")
+        selected = form.list("columns")
+        available = {head["column"]: head for head in _default_headings(definition)}
+        heads = [available[column] for column in selected if column in available]
+        if file and file.filename:
+            heads = read_headings(file, (NUMBER, *definition.columns))
+        return context.store.layouts.save(
+            home["_id"], name, data["name"], heads or _default_headings(definition)
+        )
+
+    if form.sent and form.attempt(save):
+        url = f"{HREF}/{name}?organisation_id={home['_id']}&layout={form.result['_id']}"
+        return done(url, "已保存。", "Layout saved.")
+    return show(
+        "tables/columns.html",
+        title=t("自定义表头", "Custom columns"),
+        form=form,
+        status=form.status,
+        columns=[
+            (column.name, t(column.zh, column.en)) for column in (NUMBER, *definition.columns)
+        ],
+        back=(f"{HREF}/{name}", t(*definition.title)),
+    )
+
+
+def read_headings(file: FileStorage, columns: Sequence[Column]) -> list[dict[str, str]]:
+    """Return each heading with its matching column. Raises NotATable, TableTooLarge, NoHeadings."""
+    from shared.tables import read_sheets  # imported lazily to save memory
+
+    def column_of(title: str) -> str | None:
+        [match] = match_headings([title], columns, normalise_heading)
+        return match["column"] or None
+
+    sheets = read_sheets(file.filename or "", file.read())
+    for sheet in (sheet for sheet in sheets if sheet.lines):  # most workbooks have empty ones
+        titles = [title for title in find_header(sheet.lines, column_of).titles if title]
+        if any(column_of(title) for title in titles):
+            return match_headings(titles, columns, normalise_heading)
+    raise NoHeadings(field="file")

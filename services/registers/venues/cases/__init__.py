@@ -1,0 +1,1 @@
+"""The case type of venues, and its import and export."""

@@ -1,0 +1,192 @@
+"""Venues (阵地) where activities are held: women's homes, children's homes, service stations."""
+
+from services.registers.context import Context
+from services.registers.figures.cases import replace_fact_rows
+from services.registers.figures.domain.figures import period_of
+from services.registers.figures.domain.office_rows import place_rows
+from services.registers.forms.cases.options import (
+    OFFICE_RECORD,
+    ORGANISATION_FIELD,
+    publish_change,
+    reopen_transition,
+)
+from services.registers.venues.domain import parse_coordinates
+from services.registers.venues.views import USAGE_FIGURES, venue_usage
+from shared.cases import CaseChange, CaseField, CaseType, DetailRow, Record, Transition
+from shared.coordinates import MAP_DESCRIPTION, MAPS, MapMissing, to_wgs84
+from shared.pages import t
+from shared.pages.words import on_day
+
+STANDARD = {
+    "sign": ("有标识牌", "has an entrance sign"),
+    "room": ("有固定场所", "has dedicated premises"),
+    "equipped": ("有图书、玩具、桌椅", "has books, toys and furniture"),
+    "posted": ("开放时间和负责人上墙", "displays opening hours and contact"),
+    "rules": ("有管理制度", "has management rules"),
+    "regular": ("定期开展活动", "holds regular activities"),
+    "filed": ("有活动档案", "keeps activity records"),
+}
+"""The usual criteria of the venue standard (建设标准). Offices add others as custom yes/no fields.
+"""
+
+
+def position_of(place: Record) -> tuple[float, float]:
+    """Return a place's latitude and longitude in WGS 84. Raises OutsideCountry."""
+    return to_wgs84(*parse_coordinates(place["point"]), place.get("map"))
+
+
+def _on_save(change: CaseChange) -> None:
+    """Publish the venue's change and update its dates and fact rows. Raises OutsideCountry."""
+    record, place = change.record, None
+    if record["point"]:
+        before = change.before
+        if not record.get("map") and before.get("point") == record["point"]:
+            record["map"] = before.get("map")  # clients that omit the field must not move the place
+        latitude, longitude = position_of(record)
+        place = {"latitude": latitude, "longitude": longitude, "radius": record["radius"]}
+    publish_change(change, PLACES, address=record["address"], place=place)
+    _update_dates(change)
+    replace_fact_rows(change, place_rows(record))
+
+
+def _update_dates(change: CaseChange) -> None:
+    """Record when the venue opened, closed and became a model venue, for the statistics."""
+    record, today = change.record, change.today.isoformat()
+    record.setdefault("since", today)
+    if record["status"] == "done":
+        record.setdefault("left_on", today)
+    else:
+        record.pop("left_on", None)
+    if record["level"] != record.get("model_of"):
+        record |= {"model_of": record["level"], "model_since": today}
+
+
+def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
+    """Return detail rows for this year's usage, the last activity, the public page and QR sign."""
+    key, year = record["_id"], context.today.year
+    last = context.store.lines.last_days([key]).get(key)
+    usage = venue_usage([key], period_of(year), context=context)[key]
+    return [
+        *(
+            DetailRow(
+                t(f"{year}年{target.zh}", f"{target.en} in {year}".capitalize()), f"{usage[name]:,}"
+            )
+            for name, target in USAGE_FIGURES.items()
+        ),
+        DetailRow(
+            t("已安排到", "Scheduled until")
+            if last and last > context.today.isoformat()
+            else t("最近一次活动", "Last activity"),
+            on_day(last) if last else t("暂无", "None yet"),
+        ),
+        DetailRow(t("公开页面", "Public page"), t("查看", "View page"), f"/places/{key}"),
+        DetailRow(
+            t("门口二维码", "Entrance QR code"), t("打印", "Print"), f"/desk/places/{key}/door"
+        ),
+    ]
+
+
+PLACES = CaseType(
+    "place",
+    ("阵地", "Venues"),
+    "places",
+    noun=("阵地", "venue"),
+    fields=(
+        CaseField(name="title", zh="名称", en="name", least=1, most=100),
+        CaseField(
+            name="type",
+            zh="类型",
+            en="type",
+            kind="choice",
+            choices={
+                "women": ("妇女之家", "Women's home"),
+                "children": ("儿童之家", "Children's home"),
+                "station": ("志愿服务站", "Service station"),
+                "school": ("家长学校", "Parenting school"),
+            },
+        ),
+        ORGANISATION_FIELD,
+        CaseField(name="address", zh="地址", en="address", least=1, most=200),
+        CaseField(
+            name="rooms",
+            zh="场地",
+            en="premises",
+            needed=False,
+            most=200,
+            hint=("例如：活动室60平方米、图书室。", "For example, 60 m² hall, library."),
+        ),
+        CaseField(name="hours", zh="开放时间", en="opening hours", needed=False, most=100),
+        CaseField(
+            name="keeper_id",
+            zh="负责人",
+            en="person in charge",
+            kind="person",
+            needed=False,
+            blank=None,
+        ),
+        CaseField(
+            name="point",
+            zh="纬度和经度",
+            en="latitude and longitude",
+            needed=False,
+            most=40,
+            hint=("例如 29.4501, 119.8902", "For example, 29.4501, 119.8902"),
+        ),
+        CaseField(
+            name="map",
+            zh="坐标来源",
+            en="source of the coordinates",
+            kind="choice",
+            choices=MAPS,
+            needed=False,
+            blank=None,
+            qualifies="point",
+            missing_error=MapMissing,
+            about=MAP_DESCRIPTION,
+            hint=("填写了坐标时必选。", "Required if you enter coordinates."),
+        ),
+        CaseField(
+            name="radius",
+            zh="签到范围（米）",
+            en="check-in radius (metres)",
+            kind="number",
+            least=20,
+            most=2000,
+            needed=False,
+            blank=None,
+        ),
+        CaseField(
+            name="level",
+            zh="示范级别",
+            en="model venue level",
+            kind="choice",
+            needed=False,
+            blank=None,
+            choices={
+                "county": ("县级示范", "County"),
+                "city": ("市级示范", "City"),
+                "province": ("省级示范", "Province"),
+            },
+        ),
+        CaseField(
+            name="until",
+            zh="示范有效期至",
+            en="model status valid until",
+            kind="date",
+            needed=False,
+            blank=None,
+        ),
+        *(
+            CaseField(name=name, zh=zh, en=en, kind="yes", needed=False, blank=False)
+            for name, (zh, en) in STANDARD.items()
+        ),
+    ),
+    states={"open": ("使用中", "In use"), "done": ("已停用", "Out of use")},
+    transitions=(
+        Transition("leave", "停用", "Mark as out of use", target="done", role="organiser"),
+        reopen_transition(sources=("done",)),
+    ),
+    on_save=_on_save,
+    detail_rows=_detail_rows,
+    **OFFICE_RECORD,
+)

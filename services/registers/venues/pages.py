@@ -1,0 +1,92 @@
+"""Public venue pages (address, opening hours, activities) and the printable entrance sign."""
+
+from datetime import datetime
+from typing import Any
+
+import segno
+from flask import Response
+
+from services.registers.context import Context
+from services.registers.figures.store.subjects import next_shift
+from services.registers.venues.cases.venues import PLACES, position_of
+from shared.cases import (
+    SYSTEM,
+    CaseRepository,
+    Record,
+)
+from shared.contracts.envelope import format_instant
+from shared.pages import Pages, show, t
+from shared.web import allow, current
+
+_MAX_PLACES = 500
+
+
+def public_pages(context: Context) -> Pages:
+    """Build the public venue list and detail routes."""
+    routes = Pages("public_places", __name__, url_prefix="/places")
+    places = CaseRepository(PLACES, context)  # the templates show only the public fields
+
+    @routes.get("")
+    @allow("public")
+    def list_venues() -> Response:
+        venues = places.find({"status": PLACES.initial_state}, by=SYSTEM, limit=_MAX_PLACES)
+        return show(
+            "venues/places.html",
+            title=t("阵地", "Venues"),
+            types=_type_labels(),
+            places=sorted(venues, key=lambda venue: (venue["organisation_path"], venue["title"])),
+        )
+
+    @routes.get("/<string:key>")
+    @allow("public")
+    def place(key: str) -> Response:
+        venue = places.get(key, by=SYSTEM)
+        return show(
+            "venues/place.html",
+            title=venue["title"],
+            place=venue,
+            types=_type_labels(),
+            point=position_of(venue) if venue["point"] else None,
+            on=_upcoming_activities(venue, context),
+            back=("/places", t("阵地", "Venues")),
+        )
+
+    return routes
+
+
+def sign_pages(context: Context) -> Pages:
+    """Build the entrance sign route. Its QR code opens the public page; it is not for check-in."""
+    routes = Pages("door", __name__, url_prefix="/desk/places")
+
+    @routes.get("/<string:key>/door")
+    @allow("organiser")
+    def show_entrance_sign(key: str) -> Response:
+        venue = CaseRepository(PLACES, context).get(key, by=current())
+        code = segno.make(f"{context.url}/places/{key}", error="m", micro=False)
+        return show(
+            "venues/entrance_sign.html",
+            title=venue["title"],
+            place=venue,
+            code=code.svg_data_uri(scale=10),
+            back=(f"/desk/places/{key}", venue["title"]),
+        )
+
+    return routes
+
+
+def _type_labels() -> dict[str, str]:
+    [field] = [candidate for candidate in PLACES.fields if candidate.name == "type"]
+    return {key: t(*labels) for key, labels in field.choices.items()}
+
+
+def _upcoming_activities(place: Record, context: Context) -> list[dict[str, Any]]:
+    """List the venue's current and upcoming activities."""
+    now = context.clock()
+    activities = []
+    for activity in context.store.activities.upcoming_at(place["_id"], now):
+        shift = next_shift(activity, format_instant(now))
+        start, end = (datetime.fromisoformat(shift[name]) for name in ("start", "end"))
+        activities.append(
+            {"id": activity["_id"], "title": activity["title"], "start": start, "end": end}
+        )
+    return [{**activity, "now": activity["start"] <= now} for activity in activities]

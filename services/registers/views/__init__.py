@@ -1,1 +1,0 @@
-"""Read-only queries of the registers service."""
