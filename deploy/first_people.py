@@ -27,8 +27,8 @@ from services.volunteers.site.operations import (
 )
 from services.volunteers.store import Store
 from shared import settings
-from shared.identity_numbers import check_character
 from shared.ids import new_id
+from shared.parsing.identity_numbers import check_character
 from shared.refusal import Refusal
 from shared.storage.mongo import connect
 

@@ -6,8 +6,8 @@ from datetime import date
 from typing import Generic, Self, TypeVar
 from zoneinfo import ZoneInfo
 
-from shared.clock import Clock, create_clock
 from shared.settings import Settings
+from shared.time.clock import Clock, create_clock
 
 request_id: ContextVar[str] = ContextVar("request_id", default="")
 # The current command's id: 24 hex digits derived from its Idempotency-Key, or empty without one.

@@ -59,7 +59,7 @@ class Field:
     least: int = 0
     most: int = 200
     unit: str = ""
-    """The unit of a number (shared/numbers.py), unless ``zh`` ends with it in brackets."""
+    """The unit of a number (shared/parsing/numbers.py), unless ``zh`` ends with it in brackets."""
     longest: int = 50
     """Maximum length of each item in a list of texts."""
     choices: Mapping[str, Words] = field(default_factory=dict)

@@ -1,6 +1,6 @@
 """Put a service's database on hold, as its worker does after a clock jump."""
 
-from shared.clock_guard import ClockGuard
+from shared.storage.clock_guard import ClockGuard
 
 
 def jump(clock, *databases, **delta):

@@ -22,13 +22,13 @@ from rich.console import Console
 
 from deploy.demo.temporary_stack import DemoStack, open_demo_stack
 from deploy.local.embedded import temporary_mongo, temporary_rabbitmq
-from shared.auth import Grant, Identity
 from shared.ids import new_id
+from shared.security.auth import Grant, Identity
+from shared.security.tokens import sign
 from shared.settings import Settings
 from shared.storage import kernel, mongo
 from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db
-from shared.tokens import sign
 from shared.web import revocation_cache
 from tests.answers import Listener
 from tests.chromium import opened_chromium

@@ -13,13 +13,13 @@ from kombu import Connection
 from shared.contracts.catalogue import REPLAY_HANDLERS, SERVICES, SUBSCRIPTIONS
 from shared.contracts.envelope import EVENTS_PER_MESSAGE, compress_batch, decode_body
 from shared.contracts.hours import StarReached
+from shared.health import bus_store
+from shared.health.states import BACKLOG_THRESHOLD, UNRESPONSIVE_AFTER
 from shared.messaging.connection import connection_to
 from shared.messaging.publisher import Publisher
 from shared.storage import kernel, outbox
 from shared.storage.mongo import Db
 from shared.storage.outbox import Message
-from shared.watch import store
-from shared.watch.states import BACKLOG_THRESHOLD, UNRESPONSIVE_AFTER
 
 _BATCH_SIZE = 20
 _DAY = timedelta(days=1)
@@ -103,7 +103,9 @@ def restore_lost(amqp_uri: str, database_of: Callable[[str], Db]) -> int:
     if not lost:
         return 0
     at = max(
-        seen["at"] for service in SERVICES if (seen := store.load_snapshot(database_of(service)))
+        seen["at"]
+        for service in SERVICES
+        if (seen := bus_store.load_snapshot(database_of(service)))
     )
     late = lagging_handlers(database_of, at) & lost
     sent = sum(
@@ -123,7 +125,7 @@ def lagging_handlers(database_of: Callable[[str], Db], at: datetime) -> set[str]
     lagging = set[str]()
     for service in SERVICES:
         database = database_of(service)
-        seen, beats = store.load_snapshot(database), list(database[kernel.HEARTBEATS].find())
+        seen, beats = bus_store.load_snapshot(database), list(database[kernel.HEARTBEATS].find())
         if seen is None or seen["trouble"] or at - seen["at"] > UNRESPONSIVE_AFTER:
             lagging |= {handler for handler in SUBSCRIPTIONS if handler.startswith(f"{service}.")}
             continue
@@ -142,7 +144,7 @@ def lagging_handlers(database_of: Callable[[str], Db], at: datetime) -> set[str]
 
 
 def _has_run(handler: str, database_of: Callable[[str], Db]) -> bool:
-    seen = store.load_snapshot(database_of(handler.partition(".")[0]))
+    seen = bus_store.load_snapshot(database_of(handler.partition(".")[0]))
     return seen is not None and handler in [queue["handler"] for queue in seen["queues"]]
 
 

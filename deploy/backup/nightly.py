@@ -26,11 +26,12 @@ from deploy.backup.status import BackupStatus, LastBackup
 from deploy.backup.writer import write
 from deploy.keys import secret_store
 from deploy.local.discovery import database_of, get_endpoints
-from shared import clock_guard, logs
-from shared.clock import Clock, system_clock
 from shared.health.store import SERVICE
+from shared.observability import logs
 from shared.pages import Both
+from shared.storage import clock_guard
 from shared.storage.mongo import Db
+from shared.time.clock import Clock, system_clock
 
 START = time(2, 0)
 """When the night's backup becomes due, in the office's time zone."""

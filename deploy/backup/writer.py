@@ -12,9 +12,9 @@ from deploy.backup import contents
 from deploy.backup.contents import Manifest
 from deploy.backup.encryption import EncryptingWriter
 from deploy.backup.snapshot import Client, open_snapshot
-from shared.clock import system_clock
 from shared.contracts.catalogue import SERVICES
 from shared.settings import Keys
+from shared.time.clock import system_clock
 
 DATABASES = tuple(f"kindhours_{service}" for service in SERVICES)
 Progress = Callable[[int, int], object]

@@ -7,10 +7,10 @@ import click
 from deploy.local.discovery import database_of
 from services.hours.health.operations import ClockDiffers, confirm_clock
 from services.hours.health.store import ClockConfirmations
-from shared.clock import system_clock
-from shared.clock_guard import find_hold
 from shared.contracts.catalogue import SERVICES
 from shared.health.clock import check_clock, format_time, office_zone
+from shared.storage.clock_guard import find_hold
+from shared.time.clock import system_clock
 
 _CONFIRMATIONS_LISTED = 10
 

@@ -7,8 +7,8 @@ import click
 from deploy.health.broker import BrokerProbe
 from deploy.health.probes import Installation, run_checks
 from deploy.local.discovery import database_of, get_endpoints
-from shared.clock import system_clock
 from shared.health.checks import BADGES
+from shared.time.clock import system_clock
 
 
 @click.command("doctor")

@@ -16,7 +16,7 @@ from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, T
 from deploy.local import run_file
 from deploy.local.discovery import STATE
 from deploy.local.service_environment import ROOT
-from shared.english import agree
+from shared.language.english import agree
 
 _PLAIN_KINDS = (
     "volunteers",

@@ -18,7 +18,7 @@ from deploy.keys.rotation import (
 )
 from deploy.keys.secrets_file import quote
 from deploy.local.discovery import database_of
-from shared.keyring import KeyMissing
+from shared.security.keyring import KeyMissing
 
 
 @click.group("keys", invoke_without_command=True)

@@ -15,9 +15,9 @@ from services.hours.reports.views import Export, as_csv, as_xlsx
 from services.hours.settings import HoursSettings
 from services.hours.statistics.views import annual_statistics
 from services.hours.store import Store
-from shared.auth import Grant, Identity
-from shared.clock import system_clock
 from shared.refusal import Refusal
+from shared.security.auth import Grant, Identity
+from shared.time.clock import system_clock
 
 _OPERATOR = Identity("operator", "", (Grant("administrator", "/"),))
 _ZONE = "Asia/Shanghai"

@@ -37,8 +37,8 @@ from deploy.local.stack import Stack
 from deploy.verify.main import print_verdict
 from deploy.verify.readers import open_databases
 from deploy.verify.verifier import Evidence
-from shared.clock import system_clock
 from shared.health.store import SERVICE
+from shared.time.clock import system_clock
 
 _TIMEOUT_SECONDS = 600
 _MAX_SECRETS_BYTES = 2**20

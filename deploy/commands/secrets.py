@@ -10,8 +10,8 @@ from deploy.backup.writer import open_atomic
 from deploy.keys import secret_store
 from deploy.keys.secrets_file import format_secrets
 from deploy.local.discovery import database_of
-from shared.clock import system_clock
 from shared.health import store, stored_secrets
+from shared.time.clock import system_clock
 
 
 @click.group("secrets")

@@ -14,8 +14,8 @@ from deploy.health.watcher import ROUND_SECONDS, run_round
 from deploy.keys.secret_store import get_keys, load_secrets
 from deploy.local.discovery import database_of, get_endpoints
 from services.notifications import settings
-from shared import logs
-from shared.clock import system_clock
+from shared.observability import logs
+from shared.time.clock import system_clock
 
 
 def _read_channel_settings() -> settings.NotificationSettings:

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from deploy.example.api_client import ExampleClient
 from deploy.example.county import COUNTY, STONE, TOWN, WILLOW
 from deploy.example.report_records import Talk, log_talk
-from shared.dates import year_in_review
+from shared.time.dates import year_in_review
 
 
 class AnnualEvent(NamedTuple):

@@ -15,10 +15,10 @@ from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.example.language import Language, translate
 from deploy.local.banner import SignIn
 from deploy.verify.readers import Databases
-from shared.auth import Identity
 from shared.ids import id_from
 from shared.json_types import JsonDict
-from shared.tokens import sign
+from shared.security.auth import Identity
+from shared.security.tokens import sign
 
 Item = TypeVar("Item")
 Result = TypeVar("Result")

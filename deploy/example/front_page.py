@@ -13,7 +13,7 @@ from services.activities import settings as own_settings
 from services.activities.context import Context
 from services.activities.news.operations import WriteNews, write_news
 from services.activities.store import Store
-from shared.auth import Grant, Identity
+from shared.security.auth import Grant, Identity
 from shared.settings import read
 from shared.storage.mongo import connect
 

@@ -15,8 +15,8 @@ from deploy.example.county import Resident, Team
 from deploy.example.language import translate
 from deploy.local.keys import FIRST_ROLES
 from deploy.verify.idle import are_replicas_current
-from shared.auth import Identity
-from shared.dates import year_in_review
+from shared.security.auth import Identity
+from shared.time.dates import year_in_review
 
 
 def populate_county(cast: ExampleClient) -> None:

@@ -10,7 +10,7 @@ from pathlib import Path
 from deploy.local.banner import SignIn
 from deploy.local.stack import Stack
 from deploy.verify.readers import open_databases
-from shared.tour import TourAccount, write_accounts
+from shared.pages.tour_accounts import TourAccount, write_accounts
 
 _FILE = "tour.json"
 _SETTINGS_OF_REAL_USE = ("PUBLIC_URL", "TRUSTED_PROXIES", "MONGO_URI")

@@ -17,7 +17,7 @@ from services.volunteers.people.store.people import People
 from services.volunteers.records.domain.types import Organisation, Team, Volunteer
 from services.volunteers.site.store import DEFAULTS, SiteSettings
 from services.volunteers.teams.store import Teams
-from shared.site import COLLECTION as SITE
+from shared.replicas.site import COLLECTION as SITE
 
 TREE, SETTINGS = ("organisations", "people", "teams"), ("rules", "issuers", "offers", "calendar")
 Ids = Mapping[str, Collection[str]]

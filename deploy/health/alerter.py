@@ -27,7 +27,7 @@ from services.notifications.store import Store
 from shared.health import store as health_store
 from shared.health.checks import CONTACT, TIMEOUT_SECONDS, Check, Status
 from shared.ids import id_from, new_id
-from shared.logs import logger
+from shared.observability.logs import logger
 from shared.pages import Both
 from shared.storage.kernel import BUS_STATUS
 from shared.storage.mongo import Db

@@ -12,7 +12,7 @@ from services.notifications.channels.domain.deliveries import (
 )
 from services.notifications.settings import ChannelConfig, Group, Mail, Sms
 from services.notifications.store import Store
-from shared.keyring import KeyMissing
+from shared.security.keyring import KeyMissing
 from shared.storage.mongo import Db
 
 _ROOT_PATH = {"$regex": "^/([^/]+/)?$"}

@@ -21,15 +21,15 @@ from deploy.health.alerter import Alerter
 from deploy.health.broker import BrokerProbe
 from deploy.local.discovery import STATE
 from services.notifications.channels.store.deliveries import has_failed_deliveries
-from shared.clock_guard import find_hold
 from shared.health import clock, store
+from shared.health.bus_store import load_snapshot
 from shared.health.checks import TIMEOUT_SECONDS, Check, Status, worst_first
-from shared.office_calendar import Calendar
+from shared.health.states import BROKER_UNREACHABLE, UNDELIVERED, state_of
 from shared.pages import Both
+from shared.replicas.office_calendar import Calendar
 from shared.storage import kernel
+from shared.storage.clock_guard import find_hold
 from shared.storage.mongo import Db
-from shared.watch.states import BROKER_UNREACHABLE, UNDELIVERED, state_of
-from shared.watch.store import load_snapshot
 
 _GB = 1024**3
 _DISK_FAILING, _DISK_WARNING = 2 * _GB, 5 * _GB

@@ -14,7 +14,7 @@ from deploy.keys import secret_store
 from deploy.keys.secrets_file import how_to_export
 from shared.health import store, stored_secrets
 from shared.health.checks import CONTACT, TIMEOUT_SECONDS, WATCH, Check, export_metrics
-from shared.logs import logger
+from shared.observability.logs import logger
 from shared.pages import Both
 
 ROUND_SECONDS = 60

@@ -22,17 +22,33 @@ from setproctitle import setproctitle
 # so preloading one service's modules would store them twice.
 _SHARED = {
     "web": (
-        *("shared.web", "shared.pages", "shared.watch.pages", "shared.copies", "shared.merges"),
+        *(
+            "shared.web",
+            "shared.pages",
+            "shared.health.pages",
+            "shared.replicas.volunteers",
+            "shared.replicas.merges",
+        ),
         *("shared.imports.http", "shared.imports.pages", "shared.imports.people"),
         *("shared.exports.routes", "shared.archives.pages", "shared.pictures", "shared.context"),
-        *("shared.cases.pages", "shared.cases.routes", "shared.office_calendar", "segno"),
+        *("shared.cases.pages", "shared.cases.routes", "shared.replicas.office_calendar", "segno"),
         *("gunicorn.app.wsgiapp", "gunicorn.workers.gthread", "gunicorn.glogging"),
     ),
     "worker": (
-        "shared.worker",  # imported first, to patch for eventlet
-        *("shared.privacy.handler", "shared.copies", "shared.merges", "shared.context"),
+        "shared.background.worker",  # imported first, to patch for eventlet
+        *(
+            "shared.privacy.handler",
+            "shared.replicas.volunteers",
+            "shared.replicas.merges",
+            "shared.context",
+        ),
         *("shared.imports.processing", "shared.imports.base", "shared.imports.people"),
-        *("shared.cases", "shared.pages", "shared.office_calendar", "kombu.transport.pyamqp"),
+        *(
+            "shared.cases",
+            "shared.pages",
+            "shared.replicas.office_calendar",
+            "kombu.transport.pyamqp",
+        ),
     ),
 }
 _DIE_WITH_PARENT = 1  # PR_SET_PDEATHSIG

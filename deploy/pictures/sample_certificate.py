@@ -19,16 +19,16 @@ from services.hours.settings import HoursSettings
 from services.hours.store import Store
 from services.hours.store.format import FORMAT
 from services.hours.wsgi import create
-from shared.auth import Grant, Identity
 from shared.contracts import activities, volunteers
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import Contract, format_instant, new_event
 from shared.ids import id_from, new_id
 from shared.messaging.batch import process_events
+from shared.security.auth import Grant, Identity
+from shared.security.tokens import sign
 from shared.settings import Settings
 from shared.storage.format import migrate
 from shared.storage.mongo import connect
-from shared.tokens import sign
 
 _NOW = datetime(2026, 11, 21, 1, 0, tzinfo=UTC)
 _COUNTY, _TOWN = id_from("county"), id_from("town")

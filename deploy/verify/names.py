@@ -1,7 +1,7 @@
 """Find identity numbers that earlier releases stored as part of a volunteer's name."""
 
 from deploy.verify.readers import Db
-from shared.identity_numbers import redact
+from shared.parsing.identity_numbers import redact
 
 
 def find_identity_numbers_in_names(volunteers: Db) -> list[str]:

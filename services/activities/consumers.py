@@ -23,14 +23,14 @@ from services.activities.sign_ups.operations.rescheduling import reschedule_sign
 from services.activities.store import OUTBOXES
 from services.activities.store.inventory import INVENTORY
 from services.activities.voiding.operations import apply_voiding
-from shared import site
-from shared.clock_guard import save_confirmations
-from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler
 from shared.messaging.outcomes import Outcome
 from shared.privacy.erasure import ServiceData
 from shared.privacy.handler import data_request_handler
+from shared.replicas import site
+from shared.replicas.volunteers import replication_handler
 from shared.storage import revocations
+from shared.storage.clock_guard import save_confirmations
 
 
 def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:

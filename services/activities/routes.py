@@ -50,8 +50,8 @@ from services.activities.voiding import pages as voiding_pages
 from shared.archives import routes as archives
 from shared.archives.service import Archives
 from shared.exports import routes as exports
+from shared.health.pages import pages as health_pages
 from shared.pages import Both, Pages
-from shared.watch.pages import pages as health_pages
 
 
 def api_blueprints(context: Context) -> list[Blueprint]:
@@ -149,5 +149,5 @@ _HANDLER_LABELS = {
 
 
 def _status_pages(store: Store) -> Pages:
-    """Build the status pages; see shared.watch.pages."""
+    """Build the status pages; see shared.health.pages."""
     return health_pages("activities", Both("活动", "Activities"), _HANDLER_LABELS, store.database)

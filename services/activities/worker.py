@@ -1,6 +1,7 @@
 """Entry point for consumers, outbox relay and jobs: ``python -m services.activities.worker``."""
 
-from shared.worker import WorkerConfig, run  # isort: skip  (first: it prepares for eventlet)
+from shared.background.worker import WorkerConfig  # isort: skip  (first: it prepares for eventlet)
+from shared.background.worker import run  # isort: skip  (first: it prepares for eventlet)
 
 from services.activities import consumers, settings
 from services.activities.attendance.operations.after_shift import (
@@ -19,7 +20,7 @@ from services.activities.sign_ups.operations.waitlist import sweep_waitlists
 from services.activities.store import OUTBOXES, Store
 from services.activities.store.format import FORMAT
 from shared.archives.process import archive_job
-from shared.jobs import Job
+from shared.background.jobs import Job
 from shared.settings import Settings
 from shared.storage.mongo import connect
 

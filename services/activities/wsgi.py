@@ -10,10 +10,10 @@ from services.activities.settings import ActivitySettings
 from services.activities.settings import read as read_own
 from services.activities.store import Store
 from services.activities.store.format import FORMAT
-from shared.clock import Clock
 from shared.pages import register_pages
 from shared.settings import Settings, read
 from shared.storage.mongo import connect
+from shared.time.clock import Clock
 from shared.web import create_app, served
 
 _FOLDER = Path(__file__).parent

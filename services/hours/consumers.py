@@ -27,14 +27,14 @@ from services.hours.replicas.operations import (
 )
 from services.hours.store import OUTBOXES
 from services.hours.store.inventory import INVENTORY
-from shared import site
-from shared.clock_guard import save_confirmations
-from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler
 from shared.messaging.outcomes import Outcome
 from shared.privacy.erasure import ServiceData
 from shared.privacy.handler import data_request_handler
+from shared.replicas import site
+from shared.replicas.volunteers import replication_handler
 from shared.storage import revocations
+from shared.storage.clock_guard import save_confirmations
 
 
 def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:

@@ -1,6 +1,8 @@
 """Entry point of the hours worker: event consumers, outbox publishing and periodic jobs."""
 
-from shared.worker import WorkerConfig, owner, run  # isort: skip  (first: it prepares for eventlet)
+from shared.background.worker import WorkerConfig  # isort: skip  (first: it prepares for eventlet)
+from shared.background.worker import owner  # isort: skip  (first: it prepares for eventlet)
+from shared.background.worker import run  # isort: skip  (first: it prepares for eventlet)
 
 
 from functools import partial
@@ -23,7 +25,7 @@ from services.hours.simulations.operations import recount_by_rules
 from services.hours.store import OUTBOXES, Store
 from services.hours.store.format import FORMAT
 from services.hours.time_credits.operations import expire_minutes
-from shared.jobs import Job
+from shared.background.jobs import Job
 from shared.settings import Settings
 from shared.storage.mongo import connect
 

@@ -10,10 +10,10 @@ from services.hours.settings import HoursSettings
 from services.hours.settings import read as read_own
 from services.hours.store import Store
 from services.hours.store.format import FORMAT
-from shared.clock import Clock
 from shared.pages import register_pages
 from shared.settings import Settings, read
 from shared.storage.mongo import connect
+from shared.time.clock import Clock
 from shared.web import create_app, served
 
 _FOLDER = Path(__file__).parent

@@ -16,13 +16,13 @@ from services.notifications.context import Context
 from services.notifications.inbox.operations import notify_volunteers
 from services.notifications.store import OUTBOXES
 from services.notifications.store.inventory import INVENTORY
-from shared import site
-from shared.clock_guard import save_confirmations
-from shared.copies import State, replication_handler
 from shared.messaging.batch import Batch, Handler
 from shared.privacy.erasure import ServiceData
 from shared.privacy.handler import data_request_handler
+from shared.replicas import site
+from shared.replicas.volunteers import State, replication_handler
 from shared.storage import revocations
+from shared.storage.clock_guard import save_confirmations
 
 
 def handlers(

@@ -5,9 +5,9 @@ from services.notifications.channels.store.deliveries import has_failed_deliveri
 from services.notifications.context import Context
 from services.notifications.inbox.pages import inbox, preferences
 from services.notifications.store import Store
-from shared.clock import system_clock
+from shared.health.pages import pages as health_pages
 from shared.pages import Both, Pages
-from shared.watch.pages import pages as health_pages
+from shared.time.clock import system_clock
 
 
 def blueprints(context: Context) -> list[Pages]:

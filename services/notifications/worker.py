@@ -1,6 +1,7 @@
 """Entry point of the notifications worker: consume events, send deliveries, delete old data."""
 
-from shared.worker import WorkerConfig, run  # isort: skip  (first: it prepares for eventlet)
+from shared.background.worker import WorkerConfig  # isort: skip  (first: it prepares for eventlet)
+from shared.background.worker import run  # isort: skip  (first: it prepares for eventlet)
 
 import os
 import time
@@ -22,7 +23,7 @@ from services.notifications.context import Context
 from services.notifications.inbox.operations import delete_expired
 from services.notifications.store import OUTBOXES, Store
 from services.notifications.store.format import FORMAT
-from shared.jobs import Job
+from shared.background.jobs import Job
 from shared.settings import Settings
 from shared.storage.mongo import connect
 

@@ -11,10 +11,10 @@ from services.notifications.settings import NotificationSettings
 from services.notifications.settings import read as read_own
 from services.notifications.store import Store
 from services.notifications.store.format import FORMAT
-from shared.clock import Clock
 from shared.pages import register_pages
 from shared.settings import Settings, read
 from shared.storage.mongo import connect
+from shared.time.clock import Clock
 from shared.web import create_app, served
 
 _FOLDER = Path(__file__).parent

@@ -35,13 +35,13 @@ from services.registers.rights_desk.cases.upkeep import (
 )
 from services.registers.store import OUTBOXES
 from services.registers.store.inventory import INVENTORY
-from shared import site
-from shared.clock_guard import save_confirmations
-from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler
 from shared.privacy.erasure import ServiceData
 from shared.privacy.handler import data_request_handler
+from shared.replicas import site
+from shared.replicas.volunteers import replication_handler
 from shared.storage import revocations
+from shared.storage.clock_guard import save_confirmations
 
 
 def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:

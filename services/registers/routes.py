@@ -30,8 +30,8 @@ from shared.archives import routes as archives
 from shared.archives.service import Archives
 from shared.cases.pages import pages
 from shared.cases.routes import routes
+from shared.health.pages import pages as health_pages
 from shared.pages import Both, Pages
-from shared.watch.pages import pages as health_pages
 
 
 def api_blueprints(context: Context) -> list[Blueprint]:

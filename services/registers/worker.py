@@ -1,6 +1,7 @@
 """Entry point of the registers worker: consume events, maintain fact rows, send reminders."""
 
-from shared.worker import WorkerConfig, run  # isort: skip  (first: it prepares for eventlet)
+from shared.background.worker import WorkerConfig  # isort: skip  (first: it prepares for eventlet)
+from shared.background.worker import run  # isort: skip  (first: it prepares for eventlet)
 
 
 import os
@@ -18,8 +19,8 @@ from services.registers.rights_desk.cases.upkeep import maintain_desks
 from services.registers.store import OUTBOXES, Store
 from services.registers.store.format import FORMAT
 from shared.archives.process import archive_job
+from shared.background.jobs import Job
 from shared.cases.deadline_job import DeadlineJob
-from shared.jobs import Job
 from shared.settings import Settings
 from shared.storage.mongo import connect
 

@@ -12,9 +12,9 @@ from services.volunteers.people.operations import log_hours_read
 from services.volunteers.privacy.consumers import collect_replies
 from services.volunteers.registration.operations import register_entered
 from services.volunteers.reorganisation.operations import merge_organisation
-from shared.clock_guard import save_confirmations
-from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler
+from shared.replicas.volunteers import replication_handler
+from shared.storage.clock_guard import save_confirmations
 
 
 def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:

@@ -28,8 +28,8 @@ from services.volunteers.site import pages as site_pages
 from services.volunteers.store import Store
 from services.volunteers.teams import api as teams_api
 from services.volunteers.teams import pages as teams_pages
+from shared.health.pages import pages as health_pages
 from shared.pages import Both, Pages
-from shared.watch.pages import pages as health_pages
 
 _HANDLER_LABELS = {
     "volunteers.register_entered": Both("登记现场录入人员", "Registering people entered by name"),
@@ -100,5 +100,5 @@ def page_blueprints(context: Context) -> list[Pages]:
 
 
 def _status_pages(store: Store) -> Pages:
-    """Build the status blueprint. See shared.watch.pages."""
+    """Build the status blueprint. See shared.health.pages."""
     return health_pages("volunteers", Both("志愿者", "Volunteers"), _HANDLER_LABELS, store.database)

@@ -1,6 +1,7 @@
 """Background worker entry point: ``python -m services.volunteers.worker``."""
 
-from shared.worker import WorkerConfig, run  # isort: skip  (first: it prepares for eventlet)
+from shared.background.worker import WorkerConfig  # isort: skip  (first: it prepares for eventlet)
+from shared.background.worker import run  # isort: skip  (first: it prepares for eventlet)
 
 from services.volunteers import settings
 from services.volunteers.consumers import handlers
@@ -13,8 +14,8 @@ from services.volunteers.reorganisation.operations import follow_moves
 from services.volunteers.site.operations import issue_setup_link
 from services.volunteers.store import OUTBOXES, Store
 from services.volunteers.store.format import build_format
-from shared.jobs import Job
-from shared.logs import logger
+from shared.background.jobs import Job
+from shared.observability.logs import logger
 from shared.settings import Settings
 from shared.storage.mongo import connect
 

@@ -14,13 +14,12 @@ from gridfs.errors import GridFSError
 from pymongo.errors import PyMongoError
 
 from shared.archives.bag import TAG_MANIFEST, tag_files
+from shared.archives.catalogue import CatalogueRow, catalogue_files, to_json, transfer_form
 from shared.archives.items import RETENTION_CLASSES, Content, Enclosure, Entry, Scope, Source, facts
 from shared.archives.numbers import assign_numbers, format_number
-from shared.archives.papers import CatalogueRow, catalogue_files, to_json, transfer_form
 from shared.archives.pdf import ArchivePdf
-from shared.auth import Grant, Identity
-from shared.clock import Clock
-from shared.logs import logger
+from shared.observability.logs import logger
+from shared.security.auth import Grant, Identity
 from shared.storage.archives import (
     KEEP_FOR,
     ArchiveStore,
@@ -30,6 +29,7 @@ from shared.storage.archives import (
     Package,
     Part,
 )
+from shared.time.clock import Clock
 
 MAX_ATTEMPTS = 5
 _NOTICES_SHOWN = 50

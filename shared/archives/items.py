@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from shared.auth import Identity
+from shared.security.auth import Identity
 from shared.storage.archives import Notice
 
 RETENTION_CLASSES = {

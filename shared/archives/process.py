@@ -10,13 +10,14 @@ import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from shared import logs, settings
-from shared.clock import Clock
+from shared import settings
+from shared.background.jobs import Job
 from shared.ids import new_id
-from shared.jobs import Job
+from shared.observability import logs
 from shared.storage import leases
 from shared.storage.archives import ArchiveStore
 from shared.storage.mongo import Db, connect
+from shared.time.clock import Clock
 
 _LEASE_SECONDS = 15
 

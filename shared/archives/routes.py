@@ -13,9 +13,9 @@ from shared.archives.bag import bag_name
 from shared.archives.items import RETENTION_CLASSES, SERIES
 from shared.archives.service import ArchiveRequest, Archives
 from shared.json_types import JsonDict
-from shared.paging import CursorPage
 from shared.refusal import Invalid
 from shared.storage.archives import Package, State
+from shared.storage.paging import CursorPage
 from shared.web import allow, current, sends
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Text, WholeNumber, YesNo
 

@@ -10,13 +10,13 @@ from typing import Any, Literal, TypedDict
 
 from shared.archives.bag import stream_zip
 from shared.archives.items import SERIES
-from shared.auth import Identity
 from shared.context import Context
-from shared.copies import Replicas
 from shared.ids import command_id
-from shared.paging import CursorPage
 from shared.refusal import Conflict, Invalid, NotFound
+from shared.replicas.volunteers import Replicas
+from shared.security.auth import Identity
 from shared.storage.archives import ArchiveStore, Package
+from shared.storage.paging import CursorPage
 
 
 class NoSuchArchive(NotFound):

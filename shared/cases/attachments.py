@@ -18,8 +18,8 @@ from pymongo.client_session import ClientSession
 from shared.cases.context import CaseContext, Record
 from shared.cases.indexes import FILES
 from shared.cases.refusals import FileNotAccepted
-from shared.keyring import KeyRing, generate_key
 from shared.refusal import Refusal
+from shared.security.keyring import KeyRing, generate_key
 from shared.storage.attachments import Attachments
 
 MAX_MEGABYTES, MAX_FILES = 10, 100

@@ -5,7 +5,6 @@ from datetime import datetime
 from functools import cached_property
 from typing import NamedTuple
 
-from shared.auth import Identity, RoleMissing
 from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext, Filter, Record, value_at
 from shared.cases.indexes import ACCESS_REQUESTS
@@ -14,6 +13,7 @@ from shared.cases.principals import Principal, System, actor_id
 from shared.cases.refusals import ActionNotAllowed, CaseLocked
 from shared.cases.storage import SORTS, CaseStorage, Order
 from shared.cases.transitions import Transition
+from shared.security.auth import Identity, RoleMissing
 from shared.storage.mongo import Document
 
 

@@ -7,7 +7,6 @@ from typing import Any
 
 from pymongo.client_session import ClientSession
 
-from shared.auth import Identity
 from shared.cases.context import Record
 from shared.cases.deadlines import Deadline, DeadlineState
 from shared.cases.facts import FACTS, Fact
@@ -15,6 +14,7 @@ from shared.cases.policy import OrganisationFields
 from shared.cases.principals import Principal
 from shared.cases.refusals import ActionNotAllowed, DeadlineNotRunning, ExtensionTooLong
 from shared.contracts.envelope import Contract
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry, outbox_entry
 

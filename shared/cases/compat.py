@@ -12,7 +12,6 @@ from typing import Any
 
 from pymongo.client_session import ClientSession
 
-from shared.auth import Identity
 from shared.cases.case_type import CaseType
 from shared.cases.changes import CaseChange
 from shared.cases.context import Record
@@ -24,6 +23,7 @@ from shared.cases.transitions import NOT_THE_CREATOR, Transition
 from shared.contracts.envelope import Contract
 from shared.fields import Words
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.rows import Rows

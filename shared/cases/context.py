@@ -7,9 +7,9 @@ from zoneinfo import ZoneInfo
 
 from pymongo.client_session import ClientSession
 
-from shared.clock import Clock
-from shared.copies import Replicas
+from shared.replicas.volunteers import Replicas
 from shared.storage.mongo import Db
+from shared.time.clock import Clock
 
 Record = Mapping[str, Any]
 """A case's values by stored name. Its case type declares the keys."""

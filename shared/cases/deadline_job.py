@@ -12,10 +12,10 @@ from shared.cases.context import CaseContext, Filter, Record
 from shared.cases.deadlines import Deadline, update_deadlines
 from shared.cases.principals import SYSTEM
 from shared.cases.repository import CaseRepository
-from shared.clock import TOLERANCE
-from shared.clock_guard import is_trusted
-from shared.logs import logger
-from shared.office_calendar import Calendar
+from shared.observability.logs import logger
+from shared.replicas.office_calendar import Calendar
+from shared.storage.clock_guard import is_trusted
+from shared.time.clock import TOLERANCE
 
 _BATCH_SIZE = 200
 

@@ -14,7 +14,7 @@ from shared.cases.transitions import merged_inputs
 from shared.cases.views import CaseView, HistoryEntry
 from shared.fields import Words
 from shared.pages import t, words
-from shared.phones import national_digits
+from shared.parsing.phones import national_digits
 from shared.web import current
 
 _SUMMARY_FIELDS, _SUMMARY_LENGTH = 5, 80

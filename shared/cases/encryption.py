@@ -14,9 +14,9 @@ import bson
 import orjson
 from pymongo.client_session import ClientSession
 
-from shared import keyring
 from shared.cases.context import CaseContext, Record
 from shared.cases.refusals import CaseLocked, EncryptionNotConfigured
+from shared.security import keyring
 from shared.storage.data_keys import DataKeys
 from shared.storage.mongo import Document
 

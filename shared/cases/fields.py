@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from enum import IntEnum
 from typing import Any, NamedTuple
 
-from shared.auth import Identity
 from shared.cases.context import Record, is_empty
 from shared.cases.refusals import FieldMissing
 from shared.fields import Field
 from shared.refusal import Invalid
+from shared.security.auth import Identity
 
 Options = Sequence[tuple[str, str]]
 """The (value, label) pairs of a drop-down list."""

@@ -8,7 +8,6 @@ from flask import request
 from marshmallow import Schema
 from werkzeug.datastructures import MultiDict
 
-from shared.auth import Identity
 from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext, Record
 from shared.cases.display import Names, list_row
@@ -19,6 +18,7 @@ from shared.cases.repository import CaseRepository
 from shared.pages import Form, t
 from shared.pages.form_data import form_to_json
 from shared.people.directory import Directory
+from shared.security.auth import Identity
 
 _ID = re.compile("[0-9a-f]{24}")
 _MAX_LINK_OPTIONS = 200

@@ -9,11 +9,11 @@ from dataclasses import dataclass, field
 from enum import IntEnum
 from typing import Any, ClassVar
 
-from shared.auth import Identity
 from shared.cases.context import CaseContext, Filter, Record
 from shared.cases.principals import Principal
 from shared.cases.refusals import ActionNotAllowed
-from shared.copies import Replicas
+from shared.replicas.volunteers import Replicas
+from shared.security.auth import Identity
 
 _MAX_IDS_PER_FILTER = 200
 

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from shared.auth import Identity
+from shared.security.auth import Identity
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,8 +7,6 @@ from typing import Any, Self
 
 from pymongo.client_session import ClientSession
 
-from shared import paging
-from shared.auth import OutOfScope, RoleMissing
 from shared.cases import retention
 from shared.cases.attachments import CaseFiles, File
 from shared.cases.authoriser import Authoriser, Match
@@ -36,8 +34,10 @@ from shared.cases.views import (
 )
 from shared.cases.writer import CaseWriter
 from shared.ids import command_id
-from shared.phones import parse_phone
+from shared.parsing.phones import parse_phone
 from shared.refusal import NotFound, Refusal
+from shared.security.auth import OutOfScope, RoleMissing
+from shared.storage import paging
 from shared.storage.mongo import Document
 
 PAGE_SIZE, _BATCH_SIZE = 50, 500

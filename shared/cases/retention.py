@@ -15,8 +15,8 @@ from shared.cases.fields import CaseField
 from shared.cases.principals import actor_id
 from shared.cases.refusals import CaseLocked, OwnCase, StepTaken
 from shared.fields import Words
-from shared.paging import CursorPage
 from shared.refusal import Conflict, Invalid, Refusal
+from shared.storage.paging import CursorPage
 
 RETENTION = "_retention"
 DEFAULT_YEARS, ADVICE_YEARS, CHILD_AGE = 10, 3, 21

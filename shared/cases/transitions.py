@@ -5,13 +5,13 @@ from dataclasses import KW_ONLY, dataclass, replace
 from dataclasses import field as dataclass_field
 from typing import Any
 
-from shared.auth import Identity
 from shared.cases.changes import Hook
 from shared.cases.context import Record
 from shared.cases.fields import CaseField
 from shared.cases.policy import Access
 from shared.cases.refusals import OwnCase
 from shared.refusal import Forbidden
+from shared.security.auth import Identity
 
 NOT_THE_CREATOR: Mapping[str, type[Forbidden]] = {"by": OwnCase}
 """A value for ``barred``, for decisions that need a second person."""

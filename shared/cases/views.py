@@ -11,7 +11,7 @@ from shared.cases.context import Record, is_empty
 from shared.cases.custom_fields import CUSTOM_VALUES
 from shared.cases.fields import CaseField, Sensitivity
 from shared.cases.policy import Access
-from shared.phones import mask_phone
+from shared.parsing.phones import mask_phone
 
 Action = Literal[
     "transition", "edit", "correction", "access_request", "retention", "lock", "unlock", "destroy"

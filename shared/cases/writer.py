@@ -32,7 +32,7 @@ from shared.cases.transitions import Transition
 from shared.cases.views import Action, HistoryEntry, mask_values
 from shared.context import command_key
 from shared.ids import id_from
-from shared.phones import parse_phone
+from shared.parsing.phones import parse_phone
 from shared.refusal import Forbidden, NotFound
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry

@@ -8,14 +8,14 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from shared.auth import Identity
-from shared.clock import Clock
-from shared.copies import subtree_conditions
 from shared.exports.archive import ExportTable, write_archive
-from shared.identity_numbers import redact
+from shared.parsing.identity_numbers import redact
 from shared.refusal import Invalid, NotFound
+from shared.replicas.volunteers import subtree_conditions
+from shared.security.auth import Identity
 from shared.storage.audit import AuditLog
 from shared.storage.mongo import Db, Document
+from shared.time.clock import Clock
 
 MOVE_OUTS = "move_outs"
 _MIN_REASON_LENGTH = 4

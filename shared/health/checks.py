@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Literal
 
-from shared.metrics import HEALTH, HEALTH_WARNING
+from shared.observability.metrics import HEALTH, HEALTH_WARNING
 from shared.pages import Both
 
 TIMEOUT_SECONDS = 5

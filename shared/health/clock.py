@@ -5,10 +5,10 @@ from collections.abc import Iterable
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from shared.clock_guard import Hold
 from shared.health.checks import Check
 from shared.pages import Both
 from shared.settings import DEFAULT_TIMEZONE
+from shared.storage.clock_guard import Hold
 
 NAME, TITLE = "clock", Both("服务器时间", "Server clock")
 _ADVICE = Both(

@@ -3,13 +3,13 @@
 from collections.abc import Callable, Sequence
 from typing import TypeVar
 
-from shared.auth import Grant, Identity
-from shared.clock import Clock
 from shared.imports import jobs
 from shared.imports.importer import Importer, ParsedRow
 from shared.imports.processing import run_next
-from shared.keyring import KeyRing
+from shared.security.auth import Grant, Identity
+from shared.security.keyring import KeyRing
 from shared.storage.mongo import Db, Document
+from shared.time.clock import Clock
 
 ContextT = TypeVar("ContextT")
 _VERSION_BYTES = 4

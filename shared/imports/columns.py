@@ -6,11 +6,11 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from shared.cells import split_list
 from shared.imports.surveys import option_text
-from shared.numbers import HOURS, number_in
+from shared.parsing.cells import split_list
+from shared.parsing.numbers import HOURS, number_in
+from shared.parsing.text import clean_text
 from shared.refusal import Invalid
-from shared.text import clean_text
 
 Parse = Callable[[str, Sequence[str]], Any]
 OWN_SOURCE = "Kindhours"  # the source of rows that another installation exported

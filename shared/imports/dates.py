@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from datetime import date, datetime, timedelta
 
-from shared.numbers import number_in
+from shared.parsing.numbers import number_in
 from shared.refusal import Invalid
 
 Numbers = tuple[int, int, int]

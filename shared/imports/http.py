@@ -10,11 +10,11 @@ from marshmallow import Schema, ValidationError, fields, validate
 from webargs.flaskparser import FlaskParser
 from werkzeug.datastructures import CombinedMultiDict, FileStorage
 
-from shared.clock import Clock
 from shared.imports import jobs, sheets
 from shared.imports.importer import Importer
 from shared.storage.mongo import Db, Document
 from shared.tables.sheets import MAX_UPLOAD_BYTES
+from shared.time.clock import Clock
 from shared.web import allow, current, sends
 from shared.web.problems import language
 from shared.web.schemas import Id, Input, Instant

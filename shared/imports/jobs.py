@@ -33,7 +33,6 @@ from typing import Any, NamedTuple
 from pymongo import ASCENDING, DESCENDING, IndexModel, ReturnDocument
 from pymongo.client_session import ClientSession
 
-from shared.auth import Identity
 from shared.context import request_id
 from shared.ids import command_id
 from shared.imports.extraction import ExtractedTable, extract_table
@@ -41,6 +40,7 @@ from shared.imports.importer import Importer, is_confidential, row_limit
 from shared.imports.mapping import ColumnsMissing
 from shared.memory import release_free_memory
 from shared.refusal import Conflict, Forbidden, NotFound
+from shared.security.auth import Identity
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document

@@ -6,7 +6,6 @@ from typing import Any
 
 from flask import Response, make_response, redirect, request
 
-from shared.clock import Clock
 from shared.imports import column_choices, jobs, sheets
 from shared.imports.extraction import list_file_columns
 from shared.imports.http import file_response, raise_upload_limit
@@ -17,6 +16,7 @@ from shared.pages.rendering import done, show
 from shared.pages.routes import Pages
 from shared.pages.words import Both, t
 from shared.storage.mongo import Db, Document
+from shared.time.clock import Clock
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Id, Input

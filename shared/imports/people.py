@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from shared.identity_numbers import redact
 from shared.imports.columns import CellMissing, CellUnreadable, Column, parse_code
+from shared.parsing.identity_numbers import redact
 from shared.people.details import PersonDetails, parse_person
 from shared.people.directory import Directory
 from shared.people.matching import PersonNotFound, PersonUnclear

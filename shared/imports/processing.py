@@ -16,7 +16,6 @@ from pymongo import ASCENDING, ReturnDocument
 from pymongo.client_session import ClientSession
 from pymongo.errors import PyMongoError
 
-from shared.clock import Clock
 from shared.context import request_id
 from shared.ids import new_id
 from shared.imports.extraction import extract_table
@@ -26,6 +25,7 @@ from shared.imports.validation import ImportValidation
 from shared.memory import release_free_memory
 from shared.storage.faults import is_data_error
 from shared.storage.mongo import Busy, Db, Document, transaction
+from shared.time.clock import Clock
 
 MAX_ATTEMPTS = 5
 BATCH_SIZE = 500

@@ -6,11 +6,11 @@ from typing import Any
 from flask_smorest import Blueprint
 
 from shared.context import Context
-from shared.copies import Replicas
 from shared.imports import http
 from shared.imports.importer import Importer
 from shared.imports.pages import MOVE_IN, ImportPageConfig, pages
 from shared.pages import Both, Pages
+from shared.replicas.volunteers import Replicas
 from shared.web import current
 
 

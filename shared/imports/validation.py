@@ -11,7 +11,7 @@ import bson
 from shared.imports.columns import Column
 from shared.imports.importer import Entry, Importer, ParsedRow, SummarisingImporter, is_confidential
 from shared.imports.rows import Row, mask_long_numbers
-from shared.logs import logger
+from shared.observability.logs import logger
 from shared.refusal import Conflict, Invalid, Refusal
 from shared.storage.mongo import Document
 

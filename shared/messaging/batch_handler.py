@@ -1,6 +1,6 @@
 """nameko entrypoints that consume a queue in batches and run background loops.
 
-Only this module and shared/worker.py depend on nameko and eventlet.
+Only this module and shared/background/worker.py depend on nameko and eventlet.
 """
 
 import time
@@ -11,13 +11,13 @@ from typing import Any, Protocol
 from kombu import Connection
 from nameko.extensions import Entrypoint
 
-from shared import watchdog
 from shared.contracts.envelope import Event
-from shared.logs import logger
 from shared.messaging.batch import Handler, ReceivedEvent, process_received, validate_event
 from shared.messaging.consumer import BatchConsumer, Launch
 from shared.messaging.outcomes import Hold, Outcome, Poison
-from shared.metrics import BATCH, BATCH_RETRIES, EVENTS_PROCESSED, STOPPED
+from shared.observability import watchdog
+from shared.observability.logs import logger
+from shared.observability.metrics import BATCH, BATCH_RETRIES, EVENTS_PROCESSED, STOPPED
 
 _MAX_REQUEST_IDS_LOGGED = 20
 _STALLED_AFTER_RETRIES = 9

@@ -16,13 +16,13 @@ from kombu import Connection, Consumer
 from kombu.message import Message
 from kombu.mixins import ConsumerMixin
 
-from shared import watchdog
 from shared.contracts.envelope import Event, parse_body
-from shared.logs import logger
 from shared.messaging import dead_letters
 from shared.messaging.batch import ReceivedEvent
 from shared.messaging.outcomes import Outcome, Poison
 from shared.messaging.topology import queue_of
+from shared.observability import watchdog
+from shared.observability.logs import logger
 
 Validate = Callable[[Event], ReceivedEvent]
 Launch = Callable[[list[ReceivedEvent]], object]

@@ -7,12 +7,12 @@ from typing import Any, cast
 
 from kombu import Connection
 
-from shared.clock import system_clock
 from shared.contracts.catalogue import SUBSCRIPTIONS, dead_letter_queue_name
 from shared.contracts.envelope import Event, decode_body, format_instant
 from shared.contracts.envelope import parse_body as read_body
 from shared.messaging.publisher import Publisher, encode
 from shared.messaging.topology import dead_exchange
+from shared.time.clock import system_clock
 
 MAX_READ = 10_000
 # Reading a dead letter requeues it, and RabbitMQ 4 drops a message after 20 redeliveries. A message

@@ -7,7 +7,7 @@ from pathlib import Path
 import flask_bootstrap
 from flask import Blueprint, Response, abort, current_app
 
-from shared.site import load_logo
+from shared.replicas.site import load_logo
 
 _SHARED_FOLDER = Path(__file__).parent
 _BOOTSTRAP = Path(flask_bootstrap.__file__).parent / "static/bootstrap5/css/bootstrap.min.css"
@@ -30,7 +30,7 @@ def blueprint(service: str, service_folder: Path) -> Blueprint:
 
     @routes.get("/assets/<string:_>/logo.png")
     def logo(_: str) -> Response:
-        """Serve the office's logo. Its URL changes with each version (shared/site.py)."""
+        """Serve the office's logo. Its URL changes with each version (shared/replicas/site.py)."""
         image = load_logo(current_app.extensions["kindhours"].database)
         return _cache_for_a_year(Response(image, mimetype="image/png")) if image else abort(404)
 

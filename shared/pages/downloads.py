@@ -8,11 +8,11 @@ from urllib.parse import quote
 
 from flask import Response, current_app, g, make_response, redirect, request
 
-from shared.auth import Identity
 from shared.pages import cookies
 from shared.pages.rendering import show
 from shared.pages.words import t
 from shared.refusal import NotFound
+from shared.security.auth import Identity
 from shared.storage import downloads
 
 _TOKEN = "download_key"  # noqa: S105 - the name of a query parameter

@@ -7,13 +7,13 @@ from pymongo.errors import PyMongoError
 from werkzeug.exceptions import HTTPException
 
 from shared.context import request_id
-from shared.logs import logger
+from shared.observability.logs import logger
 from shared.pages.rendering import empty_fragment, show
 from shared.pages.return_urls import quote_local_url
 from shared.pages.words import t
 from shared.refusal import NotYet, Refusal, TooMany
+from shared.security.tokens import NotSignedIn
 from shared.storage.faults import is_data_error
-from shared.tokens import NotSignedIn
 from shared.web import problems
 from shared.web.messages import TITLES
 from shared.web.problems import STATUS, language

@@ -9,9 +9,9 @@ from flask import request
 from marshmallow import Schema, ValidationError, fields
 from werkzeug.datastructures import MultiDict
 
-from shared.cells import split_list
-from shared.numbers import COUNT, number_in
 from shared.pages.words import zone
+from shared.parsing.cells import split_list
+from shared.parsing.numbers import COUNT, number_in
 from shared.web.schemas import Instant, Text
 
 FormData = MultiDict[str, str]

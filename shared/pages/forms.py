@@ -11,7 +11,7 @@ from shared.pages.error_pages import retry_after, status_of
 from shared.pages.form_data import flatten_record, form_to_json
 from shared.pages.words import t
 from shared.refusal import Refusal
-from shared.tokens import NotSignedIn
+from shared.security.tokens import NotSignedIn
 from shared.web.messages import translate
 from shared.web.problems import flat_messages, language
 

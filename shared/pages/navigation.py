@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from shared.auth import Identity
+from shared.security.auth import Identity
 
 OFFICE_PREFIXES = ("/office", "/organise", "/desk")
 """URL prefixes of the pages that show the office menu."""

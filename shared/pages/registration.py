@@ -7,10 +7,10 @@ from flask import Blueprint, Flask
 from jinja2 import ChoiceLoader, FileSystemLoader, PrefixLoader
 from werkzeug.exceptions import HTTPException
 
-from shared.figure_definitions import DEFINITIONS
+from shared.language.stored_texts import TRANSLATIONS, localise
 from shared.pages import assets, rendering
+from shared.pages.figure_definitions import DEFINITIONS
 from shared.pages.routes import Pages, on_unrouted_error
-from shared.stored_texts import TRANSLATIONS, localise
 from shared.web.access import policy_of
 from shared.web.problems import language
 

@@ -9,14 +9,14 @@ from urllib.parse import urlencode
 from flask import Response, current_app, g, make_response, redirect, render_template, request
 from markupsafe import Markup
 
-from shared.english import agree
 from shared.ids import new_id
+from shared.language.english import agree
 from shared.pages import cookies, navigation, words
 from shared.pages.assets import asset
 from shared.pages.return_urls import safe_local_url
 from shared.pages.tour import current_tour
 from shared.pages.words import Both
-from shared.site import Site, load_site
+from shared.replicas.site import Site, load_site
 from shared.web.problems import language
 
 _FRAGMENT_PATH_CHARACTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/_-?=&.%"

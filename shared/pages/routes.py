@@ -15,7 +15,7 @@ from shared.ids import id_from
 from shared.pages import cookies, downloads, error_pages
 from shared.pages.return_urls import quote_local_url
 from shared.refusal import Forbidden, Refusal
-from shared.tokens import NotSignedIn
+from shared.security.tokens import NotSignedIn
 from shared.web import problems
 from shared.web.access import authenticate_token
 from shared.web.middleware import MAX_UPLOAD_BODY_BYTES

@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 from flask import abort, current_app, g, request
 
 from shared.pages import cookies
-from shared.tour import TourAccount, read_accounts
+from shared.pages.tour_accounts import TourAccount, read_accounts
 
 STARTED_COOKIE = "tour"
 """Holds the Unix time, in milliseconds, at which this browser started the tour."""

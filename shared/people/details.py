@@ -8,11 +8,11 @@ from typing import Any
 
 import phonenumbers
 
-from shared.cells import strip_list_marker
-from shared.identity_numbers import IDENTITY_NUMBER, check_character, redact
+from shared.parsing.cells import strip_list_marker
+from shared.parsing.identity_numbers import IDENTITY_NUMBER, check_character, redact
+from shared.parsing.text import clean_text
 from shared.people.emoji import TEXT_EMOJI
 from shared.refusal import Invalid
-from shared.text import clean_text
 
 MAX_LINE_LENGTH = 200
 HAN = "〇\u3400-\u4dbf\u4e00-\u9fff\U00020000-\U0003ffff"

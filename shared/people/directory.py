@@ -7,8 +7,7 @@ from datetime import date
 
 from pymongo.collection import Collection
 
-from shared.copies import number_variants, subtree_conditions
-from shared.identity_numbers import redact
+from shared.parsing.identity_numbers import redact
 from shared.people.details import HAN, PersonDetails, parse_person
 from shared.people.matching import (
     MAX_CANDIDATES,
@@ -19,6 +18,7 @@ from shared.people.matching import (
     match_person,
 )
 from shared.refusal import Invalid
+from shared.replicas.volunteers import number_variants, subtree_conditions
 from shared.storage.mongo import Document
 from shared.storage.names import contains_condition, normalise_name
 

@@ -3,7 +3,7 @@
 import re
 from dataclasses import dataclass, field
 
-from shared.cells import read_pasted
+from shared.parsing.cells import read_pasted
 from shared.people.details import HAN, LABELS, strip_line_number
 from shared.refusal import Invalid
 

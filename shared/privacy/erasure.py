@@ -12,6 +12,7 @@ from pymongo.client_session import ClientSession
 
 from shared.contracts.catalogue import handlers_of
 from shared.contracts.envelope import compress_batch, decode_body, parse_body, serialise_batch
+from shared.health.bus_store import ASIDE
 from shared.imports import jobs
 from shared.messaging import dead_letters
 from shared.messaging.connection import connection_to
@@ -21,7 +22,6 @@ from shared.storage import downloads, kernel, outbox
 from shared.storage.archives import ArchiveStore
 from shared.storage.inventory import Inventory, Personal
 from shared.storage.mongo import Db, Document, transaction
-from shared.watch.store import ASIDE
 
 _RAW = CodecOptions(document_class=RawBSONDocument)
 

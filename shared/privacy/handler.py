@@ -1,6 +1,5 @@
 """The event handler with which a service carries out data requests and replies to them."""
 
-from shared.clock import Clock
 from shared.contracts.envelope import Event
 from shared.contracts.privacy import REPLIES
 from shared.contracts.volunteers_privacy import DownloadRequested
@@ -12,6 +11,7 @@ from shared.privacy.redaction import Redactor
 from shared.refusal import NotYet
 from shared.storage.kernel import DATA_REPLIES
 from shared.storage.outbox import outbox_entry
+from shared.time.clock import Clock
 
 
 def data_request_handler(data: ServiceData, clock: Clock) -> Handler:

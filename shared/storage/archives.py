@@ -16,9 +16,8 @@ from pymongo import IndexModel
 from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
-from shared import paging
-from shared.clock_guard import is_trusted
-from shared.storage import attachments
+from shared.storage import attachments, paging
+from shared.storage.clock_guard import is_trusted
 from shared.storage.mongo import Db, Document, transaction
 
 PACKAGES, PARTS, NUMBERS, FILES = "archives", "archive_parts", "archive_numbers", "archive_files"

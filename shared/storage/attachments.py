@@ -12,8 +12,8 @@ from gridfs import GridFSBucket
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
-from shared.clock_guard import is_trusted
-from shared.keyring import KeyRing, decrypt, encrypt, generate_key
+from shared.security.keyring import KeyRing, decrypt, encrypt, generate_key
+from shared.storage.clock_guard import is_trusted
 from shared.storage.mongo import Db, Document
 
 _CHUNK_BYTES = 255 * 1024

@@ -10,8 +10,8 @@ from datetime import datetime
 from pymongo import DESCENDING
 from pymongo.client_session import ClientSession
 
-from shared import paging
 from shared.ids import new_id
+from shared.storage import paging
 from shared.storage.mongo import Db, Document
 
 RETENTION_SECONDS = 1100 * 24 * 3600  # just over three years: 个人信息保护法, article 56

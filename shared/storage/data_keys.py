@@ -10,7 +10,7 @@ from typing import cast
 from pymongo import ASCENDING, IndexModel, ReturnDocument
 from pymongo.client_session import ClientSession
 
-from shared.keyring import KeyRing, WrappedKey, generate_key
+from shared.security.keyring import KeyRing, WrappedKey, generate_key
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "data_keys"

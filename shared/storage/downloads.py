@@ -19,9 +19,9 @@ from hashlib import sha256
 from nacl.secret import SecretBox
 from pymongo import DESCENDING, IndexModel
 
-from shared.clock import system_clock
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db
+from shared.time.clock import system_clock
 
 COLLECTION = "downloads"
 INDEXES = [

@@ -7,12 +7,12 @@ from typing import Any
 from pymongo import WriteConcern
 from pymongo.errors import PyMongoError
 
-from shared.clock import system_clock
 from shared.storage import downloads, revocations
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import outbox_index
+from shared.time.clock import system_clock
 
 RESPONSES = "idempotency"
 HEARTBEATS = "worker_beats"

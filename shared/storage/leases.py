@@ -8,8 +8,8 @@ from datetime import timedelta
 
 from pymongo.errors import DuplicateKeyError, PyMongoError
 
-from shared.clock import system_clock
 from shared.storage.mongo import Db
+from shared.time.clock import system_clock
 
 COLLECTION = "leases"
 _MAX_SKEW = timedelta(minutes=1)

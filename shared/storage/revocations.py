@@ -13,11 +13,11 @@ from datetime import datetime
 from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
-from shared.clock import TOLERANCE, system_clock
 from shared.context import command_key
 from shared.json_types import JsonDict
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db
+from shared.time.clock import TOLERANCE, system_clock
 
 COLLECTION = "endings"
 INDEXES = [

@@ -13,8 +13,8 @@ from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 from pymongo.errors import DuplicateKeyError
 
-from shared import paging
 from shared.refusal import NotFound
+from shared.storage import paging
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, outbox_index
 

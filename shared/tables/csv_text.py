@@ -7,7 +7,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator
 
-from shared.cells import UnmatchedQuotes, split_rows
+from shared.parsing.cells import UnmatchedQuotes, split_rows
 from shared.tables.sheets import ErrorFactory, Line, Sheet, check_length, check_width
 
 _SEPARATORS = ",;\t|"

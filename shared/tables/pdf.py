@@ -9,9 +9,9 @@ import segno
 from fpdf import FPDF
 from fpdf.enums import XPos, YPos
 
-from shared.site import Letterhead
+from shared.parsing.text import clean_text
+from shared.replicas.site import Letterhead
 from shared.tables.typeface import FONT, Output, clear_font_caches, typeface
-from shared.text import clean_text
 
 MARGIN, WIDTH = 16.0, 178.0  # millimetres
 INK, GREY, LINE = (31, 41, 55), (107, 114, 128), (209, 213, 219)

@@ -7,7 +7,7 @@ from datetime import datetime, time, timedelta
 
 from python_calamine import CalamineSheet, SheetVisibleEnum, load_workbook
 
-from shared.cells import clean_cell
+from shared.parsing.cells import clean_cell
 from shared.tables.sheets import (
     MAX_UNCOMPRESSED,
     ErrorFactory,

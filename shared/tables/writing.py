@@ -9,8 +9,8 @@ from datetime import datetime
 from xlsxwriter import Workbook
 from xlsxwriter.worksheet import Worksheet
 
-from shared.cells import FORMULA_STARTS
-from shared.text import clean_text
+from shared.parsing.cells import FORMULA_STARTS
+from shared.parsing.text import clean_text
 
 _AS_NUMBER = re.compile(r"0\d+|\d{12,}", re.ASCII)
 _MAX_CELL_LENGTH = 32_767  # Excel's limit

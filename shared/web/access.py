@@ -6,8 +6,8 @@ from typing import Any, TypeVar, cast
 
 from flask import Flask, current_app, g, request
 
-from shared.auth import ROLES, Identity, NotVouched, RoleMissing
-from shared.tokens import NotSignedIn, verify
+from shared.security.auth import ROLES, Identity, NotVouched, RoleMissing
+from shared.security.tokens import NotSignedIn, verify
 from shared.web import idempotency
 
 View = TypeVar("View", bound=Callable[..., Any])

@@ -9,11 +9,11 @@ from flask_smorest import Blueprint
 from werkzeug.middleware.proxy_fix import ProxyFix
 from werkzeug.routing import Rule
 
-from shared import logs
-from shared.clock import Clock
+from shared.observability import logs
 from shared.settings import Settings
 from shared.storage.format import Format
 from shared.storage.mongo import Db
+from shared.time.clock import Clock
 from shared.web import access, docs, health, problems, revisions
 from shared.web.format_guard import FormatGuard
 from shared.web.middleware import MAX_BODY_BYTES, RequestMiddleware

@@ -5,7 +5,7 @@ import time
 from flask import request
 from pymongo.errors import PyMongoError
 
-from shared.logs import logger
+from shared.observability.logs import logger
 from shared.refusal import NotYet
 from shared.storage.format import Format, find_incompatibility
 from shared.storage.mongo import Db

@@ -7,9 +7,9 @@ from prometheus_client import CONTENT_TYPE_LATEST, REGISTRY, CollectorRegistry, 
 from prometheus_client.multiprocess import MultiProcessCollector
 from pymongo.errors import PyMongoError
 
-from shared.clock import system_clock
 from shared.storage import kernel
 from shared.storage.mongo import Db
+from shared.time.clock import system_clock
 
 
 def blueprint(service: str) -> Blueprint:

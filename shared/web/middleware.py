@@ -7,10 +7,10 @@ from typing import Any
 
 from flask import Flask
 
-from shared import logs
 from shared.context import request_id
 from shared.ids import new_id
-from shared.metrics import REQUESTS
+from shared.observability import logs
+from shared.observability.metrics import REQUESTS
 
 Environ = dict[str, Any]
 MAX_BODY_BYTES = 1024 * 1024

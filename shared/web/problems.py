@@ -12,9 +12,9 @@ from werkzeug.exceptions import HTTPException
 
 from shared import refusal
 from shared.context import request_id
-from shared.logs import logger
+from shared.observability.logs import logger
+from shared.security.tokens import NotSignedIn
 from shared.storage.faults import is_data_error
-from shared.tokens import NotSignedIn
 from shared.web.messages import TITLES, translate
 from shared.web.middleware import MAX_BODY_BYTES
 

@@ -4,10 +4,10 @@ import time
 
 from pymongo.errors import PyMongoError
 
-from shared.auth import Identity
-from shared.clock import Clock
+from shared.security.auth import Identity
 from shared.storage import revocations
 from shared.storage.mongo import Db
+from shared.time.clock import Clock
 
 RELOAD_SECONDS = 2.0
 

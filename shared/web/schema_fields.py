@@ -7,7 +7,7 @@ from typing import Any
 from marshmallow import fields, validate
 
 from shared.fields import Field
-from shared.numbers import COUNT, MINUTES
+from shared.parsing.numbers import COUNT, MINUTES
 from shared.web.schemas import Id, Instant, Prose, Text, WholeNumber, YesNo
 
 SchemaField = fields.Field[Any]

@@ -7,8 +7,8 @@ from typing import Any, Literal
 
 from marshmallow import RAISE, Schema, ValidationError, fields, pre_load, validate
 
-from shared.numbers import COUNT
-from shared.text import clean_text, has_control_characters
+from shared.parsing.numbers import COUNT
+from shared.parsing.text import clean_text, has_control_characters
 
 _MAX_INTEGER = 2**53 - 1
 

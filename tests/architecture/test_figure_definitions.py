@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from shared.figure_definitions import DEFINITIONS
+from shared.pages.figure_definitions import DEFINITIONS
 
 
 @pytest.mark.parametrize(("language", "page"), [(0, "figures.zh.md"), (1, "figures.md")])

@@ -18,18 +18,18 @@ from tests.architecture.sources import (
 
 # What a record says is plain data: rules and messages read it, in words that go with its numbers.
 DESCRIBED = (
-    "shared.dates",
-    "shared.english",
+    "shared.time.dates",
+    "shared.language.english",
     "shared.fields",
     "shared.json_types",
-    "shared.stored_texts",
-    "shared.working_days",
-    "shared.identity_numbers",
+    "shared.language.stored_texts",
+    "shared.time.working_days",
+    "shared.parsing.identity_numbers",
     "shared.contracts.activity_fields",
     "shared.contracts.event",
     "shared.contracts.volunteer_fields",
 )
-PARSERS = ("shared.cells", "shared.numbers", "shared.text")
+PARSERS = ("shared.parsing.cells", "shared.parsing.numbers", "shared.parsing.text")
 BUS = ("nameko", "kombu", "eventlet", "amqp")
 
 

@@ -15,7 +15,7 @@ ROAD = (
     "services/activities/attendance/operations/check_out.py",
     "services/activities/sign_ups/domain/",
     "shared/contracts/activities.py",
-    "shared/relay.py",
+    "shared/messaging/relay.py",
     "shared/contracts/catalogue.py",
     "services/hours/consumers.py",
     "services/hours/crediting/operations.py",

@@ -23,11 +23,11 @@ from deploy.verify.messages import NOTIFIED_TYPES
 from deploy.verify.readers import open_databases
 from services.notifications.inbox.operations import notify_volunteers
 from services.notifications.store import Store
-from shared.clock import system_clock
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.contracts.envelope import parse_body
+from shared.health import bus_store
 from shared.storage import outbox
-from shared.watch import store
+from shared.time.clock import system_clock
 from tests.benchmarks.bank import Bank
 from tests.benchmarks.job import attendance, growing
 from tests.benchmarks.parts import ROOT
@@ -60,7 +60,9 @@ def fill(uri: str, journals: int) -> None:
     for service in SERVICES:
         mine = [one for one in SUBSCRIPTIONS if one.startswith(f"{service}.")]
         queues = [{"handler": one, "waiting": 0, "dead": 0, "letters": []} for one in mine]
-        store.save_snapshot(found.of(service), {"trouble": None, "queues": queues}, system_clock())
+        bus_store.save_snapshot(
+            found.of(service), {"trouble": None, "queues": queues}, system_clock()
+        )
 
 
 def _attended(data: dict[str, Any]) -> dict[str, Any]:

@@ -3,10 +3,10 @@
 from services.hours.consumers import handlers
 from services.hours.settings import HoursSettings
 from services.hours.store import Store
-from shared.clock import system_clock
 from shared.contracts.envelope import Event
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
+from shared.time.clock import system_clock
 from tests.benchmarks.job import Db
 from tests.contexts import context_of
 

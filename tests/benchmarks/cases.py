@@ -19,14 +19,14 @@ from services.registers.office.cases.jobs import enforce_retention
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS, URL
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
-from shared import keyring
 from shared.cases import CaseRepository
 from shared.cases.storage import CaseStorage
 from shared.ids import new_id
 from shared.pages import cookies
+from shared.security import keyring
+from shared.security.tokens import sign
 from shared.settings import Settings
 from shared.storage.mongo import connect
-from shared.tokens import sign
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
 from tests.contexts import context_of

@@ -36,9 +36,9 @@ from services.volunteers.site.operations import (
     bootstrap_installation,
 )
 from services.volunteers.store import Store
-from shared.auth import Grant, Identity
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.ids import id_from
+from shared.security.auth import Grant, Identity
 from shared.settings import Settings
 from shared.storage.mongo import Document, connect
 from tests.benchmarks.features import is_missed, row

@@ -16,13 +16,13 @@ from services.registers.families.cases.families import FAMILIES, families_to_vis
 from services.registers.families.cases.fields import update_last_seen
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
-from shared.auth import Grant, Identity
 from shared.cases import CaseRepository
 from shared.cases.storage import CaseStorage
 from shared.ids import id_from, new_id
+from shared.security.auth import Grant, Identity
+from shared.security.tokens import sign
 from shared.settings import Settings
 from shared.storage.mongo import connect
-from shared.tokens import sign
 from tests.benchmarks.cases import measure
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature

@@ -24,8 +24,8 @@ from services.registers.reports.views.exports import FILE_FORMATS
 from services.registers.reports.views.report import Report
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
-from shared.auth import Grant, Identity
 from shared.ids import id_from
+from shared.security.auth import Grant, Identity
 from shared.settings import Settings
 from shared.storage.mongo import connect
 from tests.benchmarks.features import is_missed, row

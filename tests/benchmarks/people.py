@@ -8,9 +8,9 @@ from cryptography.hazmat.primitives.serialization import (
     PublicFormat,
 )
 
-from shared.auth import Grant, Identity
-from shared.clock import system_clock
-from shared.tokens import sign
+from shared.security.auth import Grant, Identity
+from shared.security.tokens import sign
+from shared.time.clock import system_clock
 
 
 class Keys:

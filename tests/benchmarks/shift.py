@@ -6,9 +6,9 @@ from typing import Any
 
 from services.activities.attendance.domain.codes import Codes
 from services.activities.store import Store
-from shared.clock import system_clock
 from shared.ids import id_from, new_id
 from shared.storage.mongo import Db
+from shared.time.clock import system_clock
 from tests.benchmarks.load import request
 from tests.benchmarks.people import Keys
 

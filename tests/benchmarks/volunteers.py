@@ -9,12 +9,12 @@ from datetime import date, timedelta
 from pymongo import MongoClient
 
 from deploy.demo.waiting import wait_for
-from shared.auth import Identity
-from shared.identity_numbers import check_character
 from shared.ids import new_id
 from shared.json_types import JsonDict
+from shared.parsing.identity_numbers import check_character
+from shared.security.auth import Identity
+from shared.security.tokens import sign
 from shared.tables import write_xlsx
-from shared.tokens import sign
 from tests.benchmarks.installation import Installation
 
 _COORDINATOR_PHONE = "13805750002"

@@ -6,9 +6,9 @@ from zoneinfo import ZoneInfo
 from services.hours import settings as own_settings
 from services.hours.anomalies.operations import detect, request_scan
 from services.hours.store import Store
-from shared.clock import create_clock
 from shared.settings import read
 from shared.storage.mongo import connect
+from shared.time.clock import create_clock
 from tests.contexts import context_of
 
 general, own = read("hours"), own_settings.read()

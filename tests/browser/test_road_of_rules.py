@@ -8,8 +8,8 @@ from kombu import Connection
 from playwright.sync_api import Page, expect
 
 from deploy.demo.waiting import wait_for
+from shared.health import bus_store
 from shared.messaging.dead_letters import publish_dead_letters
-from shared.watch import store
 from tests.browser import looking
 from tests.browser.office import enter, said, send, start
 from tests.browser.scene import Scene
@@ -115,7 +115,7 @@ def letters(scene: Scene, request: pytest.FixtureRequest) -> dict[Way, str]:
     publish_dead_letters(Connection(scene.theatre.stack.run.amqp_uri), HANDLER, dead)
 
     def seen() -> bool:
-        found = store.load_snapshot(scene.theatre.stage.databases.hours)
+        found = bus_store.load_snapshot(scene.theatre.stage.databases.hours)
         return any(one["dead"] for one in (found or {"queues": []})["queues"])
 
     wait_for(seen, "the watch")

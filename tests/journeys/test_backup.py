@@ -24,7 +24,7 @@ from deploy.verify.verifier import Evidence
 from services.notifications.channels.domain.channels import GROUP
 from services.notifications.channels.store.configuration import ChangeStamp, ChannelSettings
 from services.notifications.settings import NotificationSettings
-from shared.clock import system_clock
+from shared.time.clock import system_clock
 from tests.integration.notifications.vendors import ROBOT_KEY, vendors
 from tests.journeys.road import MINUTES, Road
 

@@ -11,10 +11,10 @@ from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.contracts.envelope import decode_body
+from shared.health.bus_store import set_aside
 from shared.messaging import dead_letters
 from shared.messaging.connection import connection_to
 from shared.storage import outbox
-from shared.watch.store import set_aside
 from tests.faults.strikes import kill
 
 DEAD_HANDLER = "hours.keep_volunteer"

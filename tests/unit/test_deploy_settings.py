@@ -11,9 +11,9 @@ from deploy.commands.deploy import command
 from deploy.keys.rotation import NEXT, RotationBlocked, next_step
 from deploy.local import keys
 from deploy.local.service_environment import ROOT
-from shared.auth import Identity
 from shared.contracts.catalogue import SERVICES
-from shared.tokens import NotSignedIn, sign, verify
+from shared.security.auth import Identity
+from shared.security.tokens import NotSignedIn, sign, verify
 
 
 @pytest.fixture(scope="module")

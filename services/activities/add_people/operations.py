@@ -30,7 +30,6 @@ from services.activities.sign_ups.domain.intervals import (
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.rules import AlreadySignedUp
 from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up_in_transaction
-from shared.auth import Identity
 from shared.context import command_key
 from shared.contracts.activities import PersonEntered
 from shared.ids import id_from, new_id
@@ -38,6 +37,7 @@ from shared.people.details import PersonDetails, parse_person
 from shared.people.directory import Directory
 from shared.people.matching import Match, PersonNotFound, match_person
 from shared.refusal import Refusal
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry

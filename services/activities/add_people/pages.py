@@ -19,13 +19,13 @@ from services.activities.attendance.pages.dashboard import check_in_phase
 from services.activities.context import Context
 from services.activities.programme.operations.shift_overview import get_shift_overview
 from services.activities.sign_ups.domain.roster_rows import format_phone
-from shared.dates import ADULT_AGE, age_on
 from shared.pages import Both, Form, Pages, show, t
 from shared.people.details import PersonDetails, count_companions
 from shared.people.lists import EmptyList, TooManyPeople, split_people
 from shared.people.matching import differences
 from shared.refusal import Refusal
 from shared.storage.mongo import Document
+from shared.time.dates import ADULT_AGE, age_on
 from shared.web import allow, current
 from shared.web.problems import language
 

@@ -18,9 +18,9 @@ from services.activities.sign_ups.domain.roster_rows import (
     valid_intervals,
 )
 from services.activities.store import Store
-from shared.auth import Identity
 from shared.ids import id_from
 from shared.refusal import Refusal
+from shared.security.auth import Identity
 
 _MAX_RECENT = 100
 

@@ -28,9 +28,9 @@ from services.activities.sign_ups.operations.form import list_children
 from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
 from services.activities.sign_ups.pages.labels import CONFIRMATIONS, can_check_in_or_out, state
 from services.activities.store import Store
-from shared.auth import Identity
 from shared.json_types import JsonDict
 from shared.pages import Both, Form, Pages, done, show, t
+from shared.security.auth import Identity
 from shared.web import allow, current, current_or_none
 
 _MAX_CARDS, _MAX_SATURDAY_CARDS, _MAX_NEWS, _MAX_KINDS = 9, 6, 3, 8

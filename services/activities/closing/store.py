@@ -19,10 +19,10 @@ from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
-from shared.clock import system_clock
 from shared.storage.attachments import Attachments
 from shared.storage.format import Progress
 from shared.storage.mongo import Db, Document, transaction
+from shared.time.clock import system_clock
 
 COLLECTION, FILES = "photos", "photo_files"
 INDEXES = [

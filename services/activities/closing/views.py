@@ -9,7 +9,7 @@ from services.activities.programme.views import get_managed_activity
 from services.activities.sign_ups.domain.records import Interval, SignUp
 from services.activities.sign_ups.domain.roster_rows import format_phone
 from services.activities.store import Store
-from shared.auth import Identity
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 MAX_REVIEW_ROWS = 200

@@ -13,7 +13,7 @@ from services.activities.programme.domain.records import Activity, Shift
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.sign_ups.domain.enrolment import required_lesson_count
 from services.activities.sign_ups.domain.records import SignUp
-from shared.dates import add_months
+from shared.time.dates import add_months
 
 
 def minutes_attended(lesson: Shift, row: SignUp) -> int:

@@ -12,7 +12,7 @@ from services.activities.courses.operations.lessons import excuse_absence, mark_
 from services.activities.programme.views import get_managed_activity
 from services.activities.rosters.api import download_response
 from services.activities.sign_ups.operations.withdrawal import leave_course
-from shared.english import agree
+from shared.language.english import agree
 from shared.pages import Both, Form, Pages, done, show, t
 from shared.pages.words import day
 from shared.tables import write_xlsx

@@ -7,7 +7,7 @@ from typing import cast
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store import activities
 from services.activities.sign_ups.store import sign_ups
-from shared.copies import subtree_conditions
+from shared.replicas.volunteers import subtree_conditions
 from shared.storage.mongo import Db
 
 

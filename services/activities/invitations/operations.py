@@ -30,9 +30,9 @@ from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import eligibility
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES, AlreadySignedUp
 from services.activities.sign_ups.operations.eligibility import load_requirements
-from shared.auth import Identity
 from shared.contracts.activities_invitations import InvitationSent
 from shared.ids import command_id, id_from
+from shared.security.auth import Identity
 from shared.storage.outbox import OutboxEntry, outbox_entry
 
 MAX_SUGGESTIONS = 30

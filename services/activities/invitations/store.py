@@ -14,7 +14,7 @@ from pymongo.client_session import ClientSession
 from services.activities.invitations.domain import INVITATIONS_PER_WEEK, Invitation
 from services.activities.programme.domain.records import Activity
 from services.activities.replicas.domain import VolunteerReplica
-from shared.copies import subtree_conditions
+from shared.replicas.volunteers import subtree_conditions
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry
 

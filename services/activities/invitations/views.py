@@ -7,8 +7,8 @@ from typing import TypedDict
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity, counter_id
 from services.activities.sign_ups.domain.eligibility import check_window
-from shared.auth import Identity
 from shared.refusal import Refusal
+from shared.security.auth import Identity
 
 MAX_OPEN_ROLES = 200
 

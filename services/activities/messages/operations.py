@@ -10,13 +10,13 @@ from services.activities.programme.domain.not_found import NoSuchActivity
 from services.activities.programme.operations.permissions import require_activity_manager
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.store import Store
-from shared.auth import Identity
 from shared.context import request_id
 from shared.contracts.activities import MessageSent
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import Event, new_event
 from shared.ids import command_id, new_id
 from shared.refusal import Changed
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.outbox import pack_events
 

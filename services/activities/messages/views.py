@@ -2,7 +2,7 @@
 
 from services.activities.programme.views import get_managed_activity
 from services.activities.store import Store
-from shared.auth import Identity
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 _MAX_MESSAGES = 200

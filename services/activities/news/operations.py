@@ -6,9 +6,9 @@ from datetime import datetime
 from services.activities.context import Context
 from services.activities.news.domain import NoSuchNews
 from services.activities.news.store import FRONT
-from shared.auth import Identity
 from shared.ids import command_id
 from shared.pictures import resize_photo
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 LONGEST_SIDE = 960

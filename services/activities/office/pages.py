@@ -14,8 +14,8 @@ from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain.enrolment import valid_passes
 from services.activities.sign_ups.pages.labels import state
 from services.activities.store import Store
-from shared.auth import OutOfScope
 from shared.pages import Pages, fragment
+from shared.security.auth import OutOfScope
 from shared.storage.mongo import Document
 from shared.web import allow, current
 

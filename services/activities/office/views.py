@@ -8,8 +8,8 @@ from services.activities.context import Context
 from services.activities.sign_ups.domain import enrolment
 from services.activities.sign_ups.store.propagation import FlaggedActivity
 from services.activities.store import Store
-from shared.auth import Identity
 from shared.imports import jobs
+from shared.security.auth import Identity
 
 _MAX_FLAGGED = 20
 

@@ -15,9 +15,9 @@ from services.activities.publishing.operations.drafts import (
     build_draft,
     with_draft_defaults,
 )
-from shared.auth import Identity
 from shared.contracts.activities import ActivityChanged, ActivityClosed
 from shared.refusal import Invalid
+from shared.security.auth import Identity
 from shared.storage.outbox import outbox_entry
 
 _ROLES = [{"name": "志愿者", "places": 0}]

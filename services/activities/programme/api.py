@@ -13,8 +13,8 @@ from services.activities.programme.domain import courses
 from services.activities.programme.domain.records import Activity
 from services.activities.store import Store
 from shared.contracts.activity_fields import CREDIT_TYPES, FIELDS
-from shared.coordinates import MAP_DESCRIPTION, MAPS, to_wgs84
-from shared.numbers import METRES, MONTHS, PERCENT
+from shared.parsing.coordinates import MAP_DESCRIPTION, MAPS, to_wgs84
+from shared.parsing.numbers import METRES, MONTHS, PERCENT
 from shared.refusal import Invalid
 from shared.web.revisions import etag
 from shared.web.schema_fields import input_field, patch_field, response_field

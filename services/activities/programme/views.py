@@ -26,9 +26,9 @@ from services.activities.programme.domain.records import (
 )
 from services.activities.programme.store.search import ActivityQuery
 from services.activities.store import Store
-from shared import paging
-from shared.auth import Identity, OutOfScope
 from shared.refusal import Invalid
+from shared.security.auth import Identity, OutOfScope
+from shared.storage import paging
 from shared.storage.mongo import Document
 
 _MAX_PER_GROUP = 60

@@ -58,7 +58,7 @@ from services.activities.publishing.operations.series import (
 )
 from services.activities.store import Store
 from shared.json_types import JsonDict
-from shared.paging import CursorPage
+from shared.storage.paging import CursorPage
 from shared.web import allow, current, current_or_none
 from shared.web.openapi import documents_if_match
 from shared.web.problems import language

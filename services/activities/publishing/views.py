@@ -5,7 +5,7 @@ from typing import Any
 
 from services.activities.context import Context
 from services.activities.programme.domain.case_links import TASK
-from shared.auth import Identity
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 MAX_UNASSIGNED = 50

@@ -17,9 +17,9 @@ from services.activities.sign_ups.operations.roster_access import (
     authorise_roster,
     log_roster_access,
 )
-from shared import paging
-from shared.auth import Identity
 from shared.refusal import Conflict
+from shared.security.auth import Identity
+from shared.storage import paging
 from shared.tables import write_csv, write_xlsx
 
 

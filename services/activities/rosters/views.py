@@ -7,7 +7,7 @@ from typing import Any
 
 from services.activities.programme.domain.records import Activity, Shift
 from services.activities.store import Store
-from shared.auth import Identity
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 LOOK_BACK, LOOK_AHEAD = timedelta(days=60), timedelta(days=90)

@@ -16,8 +16,8 @@ from services.activities.sign_ups.operations.roster_access import (
     authorise_roster,
     log_roster_access,
 )
-from shared.auth import Identity
 from shared.refusal import Conflict
+from shared.security.auth import Identity
 from shared.tables import write_csv, write_xlsx
 
 MAX_ROTA_WEEKS = 27

@@ -35,9 +35,9 @@ from services.activities.sign_ups.operations.roster_access import (
     log_roster_access,
 )
 from services.activities.sign_ups.operations.sign_up import SignUpRequest
-from shared.auth import Identity
 from shared.ids import id_from
 from shared.refusal import Conflict, Refusal
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 PAPER = "paper"

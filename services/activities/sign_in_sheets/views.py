@@ -10,7 +10,7 @@ from typing import Any
 
 from services.activities.context import Context
 from services.activities.programme.domain.records import ActivityView
-from shared.site import letterhead
+from shared.replicas.site import letterhead
 
 BLANK_LINES = 8
 """Number of blank rows for people who are not on the list."""

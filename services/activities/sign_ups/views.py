@@ -20,9 +20,9 @@ from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain import enrolment, rules
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.store import Store
-from shared import paging
-from shared.auth import Identity
 from shared.refusal import Refusal
+from shared.security.auth import Identity
+from shared.storage import paging
 from shared.storage.batching import Call
 from shared.storage.mongo import Document
 

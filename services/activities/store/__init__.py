@@ -36,13 +36,13 @@ from services.activities.sign_ups.store.sign_ups import OwnSignUps, SignUps
 from services.activities.store.format import FORMAT
 from services.activities.store.inventory import INVENTORY
 from services.activities.voiding.store import Voiding
-from shared.clock import Clock, system_clock
-from shared.merges import Merges
+from shared.replicas.merges import Merges
 from shared.storage.batching import Batcher
 from shared.storage.format import migrate
 from shared.storage.kernel import DATA_REPLIES
 from shared.storage.mongo import RETRY_TIMEOUT_SECONDS, Busy, Db, transaction
 from shared.storage.saved_views import SavedViews
+from shared.time.clock import Clock, system_clock
 
 Result = TypeVar("Result")
 

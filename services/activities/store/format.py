@@ -18,16 +18,16 @@ from services.activities.programme.store import activities, places, series
 from services.activities.replicas.store import organisations, people
 from services.activities.rosters.store import access_log, rosters
 from services.activities.sign_ups.store import organiser_queries, reminders, sign_ups
-from shared import copies
-from shared.clock import system_clock
 from shared.contracts.activities import ActivityClosed
+from shared.health import bus_store
 from shared.imports import jobs
+from shared.replicas import volunteers
 from shared.storage import archives, attachments, kernel, saved_views
 from shared.storage.format import Format, Migration, Progress, rewrite
 from shared.storage.indexes import merge_indexes
 from shared.storage.mongo import Db
 from shared.storage.outbox import outbox_entry
-from shared.watch import store
+from shared.time.clock import system_clock
 
 
 def _add_plan_item_years(database: Db, progress: Progress) -> None:
@@ -60,9 +60,9 @@ FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,
         archives.INDEXES,
-        store.INDEXES,
+        bus_store.INDEXES,
         jobs.INDEXES,
-        copies.INDEXES,
+        volunteers.INDEXES,
         organisations.INDEXES,
         {module.COLLECTION: module.INDEXES for module in _COLLECTIONS},
         {sign_ups.COLLECTION: attendance.INDEXES + rosters.INDEXES},

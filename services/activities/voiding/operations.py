@@ -18,10 +18,10 @@ from services.activities.programme.operations.retries import retry_on_conflict
 from services.activities.sign_ups.domain.intervals import attendance_data
 from services.activities.sign_ups.operations.rescheduling import BATCH_SIZE, recount
 from services.activities.voiding import domain as voiding_domain
-from shared.auth import Identity
 from shared.contracts.activities import ActivityCancelled, ActivityChanged, AttendanceRecorded
 from shared.contracts.envelope import Event
 from shared.refusal import Changed
+from shared.security.auth import Identity
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 

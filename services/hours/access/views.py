@@ -6,7 +6,7 @@ from typing import Any
 from services.hours.context import Context
 from services.hours.replicas.domain import NoSuchVolunteer
 from services.hours.store import Store
-from shared.auth import Identity
+from shared.security.auth import Identity
 
 COORDINATOR = "coordinator"
 

@@ -12,11 +12,11 @@ from services.hours.anomalies.operations import request_scan
 from services.hours.anomalies.store import FindingFilter
 from services.hours.anomalies.views import findings_in_scope, read_finding
 from services.hours.page_helpers.pages.office import STATES, OfficeContext, redirect_to_next
-from shared.auth import Identity
 from shared.cases import CaseRepository
 from shared.cases.schemas import transition_schema
 from shared.pages import Both, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
+from shared.security.auth import Identity
 from shared.web import allow, current
 from shared.web.problems import language
 

@@ -9,8 +9,8 @@ from services.hours.anomalies.store import FindingFilter
 from services.hours.context import Context
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.store import Store
-from shared import paging
-from shared.auth import Identity
+from shared.security.auth import Identity
+from shared.storage import paging
 from shared.storage.mongo import Document
 
 

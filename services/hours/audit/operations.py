@@ -16,7 +16,7 @@ from services.hours.ledger.domain.blocks import Head
 from services.hours.ledger.store.chains import HEAD_PREFIX, LEDGERS, RECORD, Ledger
 from services.hours.store import Store
 from services.hours.time_credits.domain.refusals import RebuildRuns
-from shared.logs import logger
+from shared.observability.logs import logger
 from shared.storage import leases
 
 _BATCH_SIZE = 500

@@ -37,10 +37,10 @@ from services.hours.certificates.views.rendering import render_certificate
 from services.hours.context import Context
 from services.hours.page_helpers.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.page_helpers.pages.office import OfficeContext
-from shared.english import agree
+from shared.language.english import agree
+from shared.language.stored_texts import localise
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.words import minutes
-from shared.stored_texts import localise
 from shared.web import allow, current
 from shared.web.caller import client_network
 from shared.web.problems import language

@@ -26,7 +26,7 @@ from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
 from services.hours.corrections.domain.refusals import NoSuchBackEntry, NoSuchCorrection
-from shared.keyring import KeyRing
+from shared.security.keyring import KeyRing
 from shared.settings import Keys
 from shared.storage import attachments
 from shared.storage.mongo import Db, Document

@@ -13,8 +13,8 @@ from services.hours.ledger.domain.refusals import NoSuchJournal
 from services.hours.ledger.views.entries import StatementEntry, serialise_entry
 from services.hours.replicas.views import with_organisations, with_people
 from services.hours.store import Store
-from shared import paging
-from shared.auth import Identity
+from shared.security.auth import Identity
+from shared.storage import paging
 from shared.storage.mongo import Document
 
 READER = "organiser"

@@ -12,11 +12,11 @@ from services.hours.notices.cases import OBJECTIONS
 from services.hours.recognition.cases.stars import STARS
 from services.hours.rules.views import rules_to_confirm
 from services.hours.transfers.cases import TRANSFERS
-from shared.auth import Identity
 from shared.cases import (
     CaseRepository,
     CaseType,
 )
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 MAX_COUNT = 99

@@ -11,7 +11,7 @@ from datetime import date, datetime, tzinfo
 from typing import Any, Self
 
 from services.hours.rules.domain.book import Source
-from shared.working_days import WorkingDays
+from shared.time.working_days import WorkingDays
 
 CLOSE, APPROVE, CHECK, DECIDE, LONG_DAY, OBJECTION = (
     "close_activity",

@@ -6,10 +6,10 @@ One reminder is sent three working days before the deadline and one when it has 
 from services.hours.context import Context
 from services.hours.deadlines import domain as deadlines_domain
 from services.hours.deadlines.domain import DeadlineCalendar, Duty, build_duty
-from shared.clock import Clock
 from shared.contracts.hours_people import RecordDue
 from shared.storage.mongo import Document
 from shared.storage.outbox import FIELD, outbox_entry
+from shared.time.clock import Clock
 
 _MAX_ACTIVITIES = 1_000
 

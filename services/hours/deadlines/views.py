@@ -10,7 +10,7 @@ from services.hours.deadlines import domain as deadlines_domain
 from services.hours.deadlines.domain import DeadlineCalendar, Duty, build_duty
 from services.hours.store import Store
 from services.hours.working_days.views import missing_schedule_warning
-from shared.auth import Identity
+from shared.security.auth import Identity
 
 MAX_PER_KIND = 200
 

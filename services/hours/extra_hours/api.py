@@ -10,7 +10,7 @@ from services.hours.context import Context
 from services.hours.extra_hours.domain import NoSuchLongDay
 from services.hours.extra_hours.operations import Decision, decide_long_day
 from services.hours.extra_hours.views import list_pending_approvals, list_volunteer_long_days
-from shared.numbers import MINUTES
+from shared.parsing.numbers import MINUTES
 from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Input, Instant, Prose, WholeNumber

@@ -22,8 +22,8 @@ from services.hours.ledger.operations.posting import Entry, allocate_all, post_j
 from services.hours.rules.domain.approval_levels import approver_path, common_ancestor_path
 from services.hours.rules.domain.refusals import SamePersonTwice
 from services.hours.store import Store
-from shared.auth import Identity
 from shared.context import request_id
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
 

@@ -10,8 +10,8 @@ from services.hours.extra_hours.domain import NoSuchLongDay
 from services.hours.extra_hours.store import day_key
 from services.hours.replicas.views import with_organisations, with_people
 from services.hours.store import Store
-from shared import paging
-from shared.auth import Identity
+from shared.security.auth import Identity
+from shared.storage import paging
 from shared.storage.mongo import Document
 
 

@@ -3,12 +3,12 @@
 from datetime import datetime
 
 from services.hours.health.store import ClockConfirmations
-from shared.clock import TOLERANCE, system_clock
-from shared.clock_guard import Hold
 from shared.health import clock, store
 from shared.ids import command_id
 from shared.refusal import Conflict
+from shared.storage.clock_guard import Hold
 from shared.storage.mongo import Db
+from shared.time.clock import TOLERANCE, system_clock
 
 
 class ClockDiffers(Conflict):

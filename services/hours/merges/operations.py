@@ -26,8 +26,8 @@ from services.hours.time_credits.domain.journals import (
 from services.hours.time_credits.operations import post_time_credits
 from shared.context import request_id
 from shared.ids import new_id
-from shared.merges import Merge
-from shared.stored_texts import MERGED, UNMERGED
+from shared.language.stored_texts import MERGED, UNMERGED
+from shared.replicas.merges import Merge
 
 BATCH_SIZE = 200
 

@@ -17,8 +17,8 @@ from shared.imports.columns import Column
 from shared.imports.importer import Entry, ParsedRow
 from shared.imports.jobs import submitters
 from shared.imports.people import PERSON_COLUMNS, find_person
-from shared.keyring import KeyRing
 from shared.people.directory import Directory
+from shared.security.keyring import KeyRing
 from shared.storage.mongo import Document
 
 _KEY_FIELDS = ("volunteer_id", "title", "date", "unit")

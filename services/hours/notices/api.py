@@ -9,7 +9,7 @@ from services.hours.context import Context
 from services.hours.notices.cases import OBJECTIONS
 from services.hours.notices.views import NoticeEntry, public_notice
 from shared.cases.routes import routes as routes_of
-from shared.paging import CursorPage
+from shared.storage.paging import CursorPage
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Id, Instant
 

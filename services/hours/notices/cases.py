@@ -19,7 +19,6 @@ from services.hours.notices.domain import (
     ObjectionDecided,
     OwnLine,
 )
-from shared.auth import Identity
 from shared.cases import (
     SYSTEM,
     CaseChange,
@@ -35,6 +34,7 @@ from shared.contracts.hours_people import CreditHeld, HeldCreditDecided
 from shared.contracts.hours_people import ObjectionDecided as ObjectionDecidedEvent
 from shared.ids import id_from
 from shared.pages import t, words
+from shared.security.auth import Identity
 from shared.web.problems import language
 
 

@@ -13,7 +13,7 @@ from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.visits import is_visit
 from services.hours.rules.domain.book import Source
 from shared.refusal import Conflict, Forbidden, NotFound
-from shared.working_days import WorkingDays
+from shared.time.working_days import WorkingDays
 
 Batch = dict[str, Any]
 """{_id, organisation_id, organisation_path, at, lines: [{journal_id, volunteer_id, held}]} and the

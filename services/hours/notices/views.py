@@ -12,8 +12,8 @@ from services.hours.ledger.views.entries import FINAL, HELD, NOTICE, NoticeState
 from services.hours.notices.domain import NotInNotice, NotOfTheOrganisation, weighted_minutes
 from services.hours.replicas.domain import NoSuchOrganisation
 from services.hours.store import Store
-from shared import paging
-from shared.auth import Identity
+from shared.security.auth import Identity
+from shared.storage import paging
 
 
 class NoticeEntry(TypedDict):

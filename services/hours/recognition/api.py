@@ -14,7 +14,7 @@ from shared.cases import (
     schemas,
 )
 from shared.cases.routes import CaseRoutes
-from shared.numbers import MINUTES
+from shared.parsing.numbers import MINUTES
 from shared.web import allow, current
 from shared.web.schema_fields import Day
 from shared.web.schemas import CursorArgs, Id, Input, Prose, WholeNumber

@@ -19,9 +19,9 @@ from services.hours.recognition.cases.records import record_training
 from services.hours.recognition.cases.stars import STARS
 from shared.cases import CaseRepository
 from shared.cases.pages import pages as pages_of
-from shared.identity_numbers import redact
 from shared.ids import id_from
 from shared.pages import Form, Pages, done, show, t
+from shared.parsing.identity_numbers import redact
 from shared.people.lists import EmptyList, split_people
 from shared.refusal import Invalid
 from shared.storage.mongo import Document

@@ -20,8 +20,8 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.hours.replicas.domain import NoSuchOrganisation, NotActive
-from shared import copies
-from shared.copies import Replica, subtree_conditions
+from shared.replicas import volunteers
+from shared.replicas.volunteers import Replica, subtree_conditions
 from shared.storage.mongo import Db, Document
 
 _PERSON = (
@@ -74,7 +74,7 @@ _REVOKED = {"$cond": [_KEEP_REVOCATION, "$revoked", "$lapsed"]}
 _TRAINING_STATE = {"revoked": _REVOKED, "status": {"$cond": [_REVOKED, "revoked", "stands"]}}
 TRAININGS = "trainings"
 INDEXES = {
-    **copies.INDEXES,
+    **volunteers.INDEXES,
     "people": [
         IndexModel([("number", ASCENDING)], name="number"),
         IndexModel([("name", ASCENDING)], name="name"),
@@ -87,7 +87,7 @@ INDEXES = {
 }
 
 
-class Replicas(copies.Replicas):
+class Replicas(volunteers.Replicas):
     """The standard replicas, plus activities and course training records."""
 
     missing = NoSuchOrganisation

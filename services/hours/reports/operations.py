@@ -5,8 +5,8 @@ from datetime import date
 from services.hours.context import Context
 from services.hours.reports.domain import validate_export_period
 from services.hours.store import Store
-from shared.auth import Identity
 from shared.ids import new_id
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 PROGRESS_INTERVAL = 1_000

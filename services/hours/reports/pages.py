@@ -13,11 +13,11 @@ from services.hours.reports.views import Export, as_csv, as_xlsx
 from services.hours.statistics.domain import Period
 from services.hours.statistics.views import annual_statistics, totals_by_organisation
 from services.hours.time_credits.views import organisation_wallets
-from shared.auth import Identity
-from shared.dates import year_in_review
 from shared.ids import new_id
 from shared.pages import Form, Pages, answer, show, t
 from shared.pages.form_data import load_query
+from shared.security.auth import Identity
+from shared.time.dates import year_in_review
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Id, Input, QueryNumber

@@ -20,7 +20,7 @@ from services.hours.rewards.views import (
     list_organisation_reservations,
     list_own_reservations,
 )
-from shared.numbers import DAYS, MINUTES
+from shared.parsing.numbers import DAYS, MINUTES
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, WholeNumber

@@ -40,10 +40,10 @@ from services.hours.time_credits.domain.journals import (
     volunteer_wallet,
 )
 from services.hours.time_credits.operations import post_time_credits
-from shared.auth import Identity
 from shared.contracts.hours_rewards import OfferFetched, OfferReserved, OfferReturned
 from shared.ids import command_id
 from shared.refusal import NotYet
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.outbox import FIELD, outbox_entry
 from shared.storage.repeats import is_retry

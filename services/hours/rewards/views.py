@@ -6,7 +6,7 @@ from services.hours.access.views import get_authorised_organisation
 from services.hours.context import Context
 from services.hours.replicas.views import with_organisations, with_people
 from services.hours.store import Store
-from shared.auth import Identity
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 _MAX_MATCHES = 20

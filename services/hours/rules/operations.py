@@ -17,8 +17,8 @@ from services.hours.rules.domain.refusals import (
     SamePersonTwice,
 )
 from services.hours.rules.domain.validation import validate_rules
-from shared.auth import Identity
 from shared.ids import command_id
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 _MAX_DAYS_AHEAD = 3 * 366

@@ -8,8 +8,8 @@ from services.hours.replicas.views import with_organisations, with_people
 from services.hours.rules.domain.book import NO_END_DATE, RULE_NAMES, Row
 from services.hours.rules.domain.refusals import NoSuchRule
 from services.hours.store import Store
-from shared import paging
-from shared.auth import Identity
+from shared.security.auth import Identity
+from shared.storage import paging
 from shared.storage.mongo import Document
 
 

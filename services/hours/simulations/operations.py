@@ -32,11 +32,11 @@ from services.hours.simulations.domain import (
 )
 from services.hours.simulations.store import APPLIED, APPLYING, COUNTED, COUNTING
 from services.hours.store import Store
-from shared.auth import Identity
-from shared.clock import system_clock
 from shared.context import request_id
 from shared.ids import command_id
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
+from shared.time.clock import system_clock
 
 RETENTION = timedelta(days=90)
 

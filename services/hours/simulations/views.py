@@ -5,8 +5,8 @@ from typing import Any
 
 from services.hours.simulations.domain import NoSuchTrial
 from services.hours.store import Store
-from shared import paging
-from shared.auth import Identity
+from shared.security.auth import Identity
+from shared.storage import paging
 from shared.storage.mongo import Document
 from shared.tables import write_csv, write_xlsx
 

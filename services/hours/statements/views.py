@@ -18,8 +18,8 @@ from services.hours.ledger.domain.refusals import NoSuchJournal
 from services.hours.ledger.views.entries import StatementEntry, serialise_entry
 from services.hours.notices.views import get_notice_states
 from services.hours.store import Store
-from shared import paging
-from shared.auth import Identity
+from shared.security.auth import Identity
+from shared.storage import paging
 from shared.storage.mongo import Document
 
 _YEARS = range(1990, 2200)

@@ -10,7 +10,7 @@ from services.hours.context import Context
 from services.hours.page_helpers.pages.cache import TtlCache
 from services.hours.page_helpers.pages.display import format_month, trim_leading_zeros
 from services.hours.statistics.views import public_figures
-from shared.english import agree
+from shared.language.english import agree
 from shared.pages import Pages, fragment, show, t
 from shared.pages.words import minutes
 from shared.web import allow

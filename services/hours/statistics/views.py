@@ -16,7 +16,7 @@ from services.hours.ledger.domain.visits import VISIT_ACTIVITY_ID
 from services.hours.ledger.views.balance import Month
 from services.hours.statistics.domain import Period
 from services.hours.store import Store
-from shared.auth import Identity
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 READER = "organiser"

@@ -43,8 +43,8 @@ from services.hours.time_credits.store import TimeCreditJournals, Wallets
 from services.hours.transfers import store as transfers_store
 from services.hours.transfers.store import CustodyChanges
 from services.hours.working_days.store import Calendar
-from shared.merges import Merges
-from shared.office_calendar import PUBLISHED
+from shared.replicas.merges import Merges
+from shared.replicas.office_calendar import PUBLISHED
 from shared.settings import Keys as MasterKeys
 from shared.storage.format import migrate
 from shared.storage.kernel import DATA_REPLIES

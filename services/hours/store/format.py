@@ -24,13 +24,13 @@ from services.hours.simulations import store as simulations_store
 from services.hours.statistics.store.memberships import record_initial_memberships
 from services.hours.time_credits import store as time_credits_store
 from services.hours.transfers import store as transfers_store
+from shared.health import bus_store
 from shared.imports import jobs
-from shared.office_calendar import PUBLISHED
+from shared.replicas.office_calendar import PUBLISHED
 from shared.storage import kernel
 from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
 from shared.storage.outbox import outbox_index
-from shared.watch import store
 
 STEPS = (
     Migration(2, "revoked trainings withdraw their qualification", publish_revocations),
@@ -40,7 +40,7 @@ FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,
         jobs.INDEXES,
-        store.INDEXES,
+        bus_store.INDEXES,
         replicas_store.INDEXES,
         simulations_store.INDEXES,
         corrections_store.SUBMISSION_INDEXES,

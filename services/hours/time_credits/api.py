@@ -27,7 +27,7 @@ from services.hours.time_credits.views import (
 )
 from shared.cases import CaseRepository
 from shared.cases.schemas import transition_schema
-from shared.numbers import MINUTES
+from shared.parsing.numbers import MINUTES
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, WholeNumber

@@ -13,7 +13,6 @@ from services.hours.time_credits.domain.refusals import (
     OwnWallet,
     UnfreezeNeedsSecondPerson,
 )
-from shared.auth import Identity
 from shared.cases import (
     SYSTEM,
     CaseChange,
@@ -25,6 +24,7 @@ from shared.cases import (
     Transition,
 )
 from shared.contracts.hours_people import PurseFrozen, PurseUnfrozen
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
 

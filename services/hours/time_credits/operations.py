@@ -39,12 +39,12 @@ from services.hours.time_credits.domain.refusals import (
     ToOneself,
     WalletFull,
 )
-from shared.auth import Identity
 from shared.context import request_id as current_request
 from shared.contracts.envelope import Event
 from shared.contracts.hours_people import MinutesReceived
 from shared.ids import command_id, new_id
 from shared.refusal import NotYet
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 MAX_BATCH_SIZE = 5_000

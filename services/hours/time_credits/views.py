@@ -28,9 +28,9 @@ from services.hours.time_credits.domain.refusals import (
     NotAMember,
     ToOneself,
 )
-from shared import paging
-from shared.auth import Identity
 from shared.refusal import NotYet
+from shared.security.auth import Identity
+from shared.storage import paging
 from shared.storage.mongo import Document
 
 _SUMS = ("minutes", "earned", "received", "spent")

@@ -19,7 +19,6 @@ from services.hours.transfers.domain import (
     TransferDecided,
     final_successor,
 )
-from shared.auth import Identity
 from shared.cases import (
     SYSTEM,
     CaseChange,
@@ -34,6 +33,7 @@ from shared.cases import (
 from shared.contracts.hours_mergers import SuccessorChanged
 from shared.contracts.hours_people import TransferDecided as TransferDecidedEvent
 from shared.contracts.volunteers import LEVELS
+from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 
 

@@ -9,7 +9,7 @@ from marshmallow import Schema, fields, validate
 from services.hours.context import Context
 from services.hours.store import Store
 from services.hours.working_days.views import calendar_for_year
-from shared.auth import Identity
+from shared.security.auth import Identity
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Input, Prose

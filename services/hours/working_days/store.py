@@ -10,9 +10,9 @@ from datetime import date, datetime
 
 from pymongo.client_session import ClientSession
 
-from shared import office_calendar
 from shared.contracts.hours_people import CalendarChanged
-from shared.office_calendar import PUBLISHED
+from shared.replicas import office_calendar
+from shared.replicas.office_calendar import PUBLISHED
 from shared.storage.mongo import Db, Document, transaction
 from shared.storage.outbox import FIELD, outbox_entry
 

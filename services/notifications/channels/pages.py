@@ -20,9 +20,9 @@ from services.notifications.channels.operations.configure import (
     send_test,
 )
 from services.notifications.context import Context
-from shared.auth import OutOfScope
+from shared.health.pages import is_root_administrator
 from shared.pages import EditForm, Form, Pages, done, show, t
-from shared.watch.pages import is_root_administrator
+from shared.security.auth import OutOfScope
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.revisions import lock_for_edit

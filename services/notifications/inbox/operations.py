@@ -18,7 +18,7 @@ from services.notifications.context import Context
 from services.notifications.messages.domain.builders import Message, build_message
 from services.notifications.store import Store
 from shared.contracts.envelope import Event
-from shared.logs import logger
+from shared.observability.logs import logger
 from shared.storage.mongo import Document
 
 

@@ -11,8 +11,8 @@ from services.notifications.channels.domain.channels import (
 )
 from services.notifications.messages.domain.catalogue import KINDS
 from services.notifications.store import Store
-from shared import paging
 from shared.json_types import JsonDict
+from shared.storage import paging
 from shared.storage.mongo import Document
 
 

@@ -13,11 +13,11 @@ from services.notifications.inbox.store import Inbox
 from services.notifications.settings import NotificationSettings
 from services.notifications.store.format import FORMAT
 from services.notifications.store.inventory import INVENTORY
-from shared.clock import TOLERANCE
-from shared.merges import Merges
+from shared.replicas.merges import Merges
 from shared.storage.format import migrate
 from shared.storage.kernel import DATA_REPLIES
 from shared.storage.mongo import Db
+from shared.time.clock import TOLERANCE
 
 OUTBOXES = (alerts.COLLECTION, configuration.COLLECTION, DATA_REPLIES)
 

@@ -6,16 +6,16 @@ See CONTRIBUTING.md for how to add a migration.
 from services.notifications.channels.domain.channels import CHANNELS, SMS
 from services.notifications.channels.store import alerts, configuration, deliveries, recipients
 from services.notifications.inbox import store as inbox_store
+from shared.health import bus_store
 from shared.storage import kernel
 from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
-from shared.watch import store
 
 STEPS: tuple[Migration, ...] = ()
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,
-        store.INDEXES,
+        bus_store.INDEXES,
         {
             inbox_store.COLLECTION: inbox_store.INDEXES,
             configuration.COLLECTION: configuration.INDEXES,

@@ -20,12 +20,12 @@ from services.registers.projects.cases.projects import EXPENSES, PROJECTS
 from services.registers.projects.views import project_results
 from services.registers.venues.cases.venues import PLACES
 from shared.archives.items import Content, Enclosure, Entry, Scope, Section, facts
-from shared.auth import Identity
 from shared.cases import CaseField, CaseRepository, CaseType, Record
 from shared.cases.display import Names, entry_fields, entry_label, format_state
 from shared.cases.retention import RETENTION
 from shared.cases.transitions import merged_inputs
 from shared.pages.words import amount
+from shared.security.auth import Identity
 
 _ARCHIVED = (
     (PROJECTS, "projects", ("done",)),

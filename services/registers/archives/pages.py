@@ -10,12 +10,12 @@ from flask import Response, make_response, redirect, request
 
 from services.registers.context import Context
 from services.registers.replicas.views import resolve_organisation
-from shared import paging
 from shared.archives.items import RETENTION_CLASSES, SERIES
 from shared.archives.pages import URL, package_pages
 from shared.archives.routes import NewArchive
 from shared.archives.service import ArchiveRequest, Archives
 from shared.pages import Form, Pages, show, t
+from shared.storage import paging
 from shared.web import allow, current
 
 _LAST_FILING_MONTH = 6  # a year is filed in the first half of the next

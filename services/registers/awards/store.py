@@ -21,7 +21,7 @@ from services.registers.awards.domain import FAMILY_SUFFIX, PENDING, HeldHonour,
 from shared.cases.indexes import COUNTERS, FILES, HISTORY, case_indexes
 from shared.cases.refusals import NoSuchCase
 from shared.contracts.volunteer_fields import ERASED_NAME
-from shared.copies import subtree_conditions
+from shared.replicas.volunteers import subtree_conditions
 from shared.storage.archives import ArchiveStore
 from shared.storage.attachments import Attachments
 from shared.storage.indexes import Indexes

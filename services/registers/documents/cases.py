@@ -5,12 +5,12 @@ from datetime import datetime
 from typing import Any
 
 from services.registers.context import Context
-from shared.auth import Identity
 from shared.cases import CaseField, CaseRepository, CaseType, CaseView, Record
 from shared.cases.display import Names, format_value
 from shared.cases.refusals import ActionNotAllowed
 from shared.cases.views import HistoryEntry
 from shared.pages import t
+from shared.security.auth import Identity
 
 
 def check_can_export(cases: CaseRepository, case_id: str, user: Identity) -> None:

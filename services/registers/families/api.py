@@ -19,7 +19,7 @@ from shared.cases import CaseField, CasePage, CaseRepository, CaseView, schemas
 from shared.cases.repository import PAGE_SIZE
 from shared.cases.routes import CaseRoutes, routes
 from shared.json_types import JsonDict
-from shared.paging import CursorPage
+from shared.storage.paging import CursorPage
 from shared.web import allow, current
 from shared.web.schemas import Instant
 

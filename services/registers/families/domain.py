@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from datetime import date, datetime, timedelta
 from typing import Any, TypedDict, cast
 
-from shared.identity_numbers import check_character
+from shared.parsing.identity_numbers import check_character
 from shared.refusal import Conflict, Invalid
 
 FAMILY_TYPES = {

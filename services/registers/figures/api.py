@@ -30,9 +30,9 @@ from services.registers.figures.views.case_statistics import (
 from services.registers.figures.views.confidential_types import counted_types
 from services.registers.figures.views.figures import FigureScope
 from services.registers.replicas.views import resolve_organisation
-from shared.auth import Identity
 from shared.cases import CaseRepository
 from shared.json_types import JsonDict
+from shared.security.auth import Identity
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Id, Input, QueryNumber, Text
 

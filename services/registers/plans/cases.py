@@ -24,7 +24,6 @@ from services.registers.plans.domain import (
 )
 from services.registers.plans.store import copy_id, position_of
 from services.registers.plans.views import progress_below, progress_of
-from shared.auth import Identity
 from shared.cases import (
     CaseChange,
     CaseField,
@@ -37,6 +36,7 @@ from shared.cases import (
 )
 from shared.ids import id_from
 from shared.pages import t
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
 from shared.web import current

@@ -19,7 +19,7 @@ from shared.cases import (
     CaseRepository,
 )
 from shared.cases.display import Names
-from shared.english import agree
+from shared.language.english import agree
 from shared.pages import Form, Pages, done, show, t
 from shared.storage.mongo import Document
 from shared.web import allow, current

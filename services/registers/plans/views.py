@@ -15,7 +15,7 @@ from services.registers.figures.views.figures import FigureScope, figure_api_url
 from services.registers.plans.domain import TARGETS, Progress, pro_rata_goal
 from services.registers.plans.store import copy_id
 from services.registers.replicas.views import counting_organisation
-from shared.auth import Identity
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 

@@ -23,7 +23,7 @@ from shared.cases import (
     Record,
 )
 from shared.cases.display import Names
-from shared.english import agree
+from shared.language.english import agree
 from shared.pages import Pages, t
 from shared.web import allow, current
 from shared.web.problems import language

@@ -13,9 +13,9 @@ from datetime import datetime
 from pymongo import ASCENDING, IndexModel, UpdateOne
 
 from services.registers.replicas.domain import NoOrganisation
-from shared import copies
 from shared.contracts.envelope import Event
 from shared.contracts.volunteer_fields import PAST_FIELDS
+from shared.replicas import volunteers
 from shared.storage.mongo import Db, Document
 
 _PERSON_FIELDS = (
@@ -24,7 +24,7 @@ _PERSON_FIELDS = (
 )
 INDEXES = {
     "organisations": [
-        *copies.INDEXES["organisations"],
+        *volunteers.INDEXES["organisations"],
         IndexModel("successor_id", name="merged"),
         IndexModel("successor_ids", name="once_merged"),
     ],
@@ -36,7 +36,7 @@ INDEXES = {
 }
 
 
-class Replicas(copies.Replicas):
+class Replicas(volunteers.Replicas):
     """The shared replicas, with the volunteer fields that this service needs."""
 
     missing = NoOrganisation

@@ -2,7 +2,7 @@
 
 from services.registers.context import Context
 from services.registers.replicas.domain import NoOrganisation
-from shared.auth import Identity
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 

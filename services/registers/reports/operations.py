@@ -31,10 +31,10 @@ from services.registers.reports.domain.sentences import (
     mark_approximate,
     parse_template,
 )
-from shared.auth import Identity, OutOfScope
 from shared.cases.attachments import CaseFiles, File
 from shared.ids import command_id, id_from
 from shared.pictures import resize_photo
+from shared.security.auth import Identity, OutOfScope
 from shared.storage.mongo import Document
 from shared.storage.repeats import command_id_field, is_retry
 

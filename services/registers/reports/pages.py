@@ -46,12 +46,12 @@ from services.registers.reports.views.document import (
 )
 from services.registers.reports.views.exports import imported_note
 from services.registers.reports.views.report import Report
-from shared.dates import year_in_review
-from shared.english import agree
 from shared.json_types import JsonDict
+from shared.language.english import agree
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.pages.words import amount
+from shared.time.dates import year_in_review
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.revisions import lock_for_edit

@@ -23,8 +23,8 @@ from pymongo.client_session import ClientSession
 
 from services.registers.figures.domain.figures import Period
 from services.registers.figures.store.rows import COLLECTION
-from shared.copies import subtree_conditions
 from shared.ids import id_from
+from shared.replicas.volunteers import subtree_conditions
 from shared.storage.mongo import Db, Document
 
 REPORTS = "reports"

@@ -28,7 +28,7 @@ from shared.cases.repository import PAGE_SIZE
 from shared.cases.routes import routes
 from shared.cases.schemas import input_schema, page_schema, paging_schema
 from shared.json_types import JsonDict
-from shared.paging import CursorPage
+from shared.storage.paging import CursorPage
 from shared.web import allow, current, sends
 from shared.web.schemas import Instant
 

@@ -27,9 +27,9 @@ from services.registers.rights_desk.store.throttles import Throttles
 from services.registers.store.format import FORMAT
 from services.registers.store.inventory import INVENTORY
 from services.registers.tables.store import Layouts
-from shared.keyring import KeyRing
-from shared.merges import Merges
-from shared.office_calendar import Calendar
+from shared.replicas.merges import Merges
+from shared.replicas.office_calendar import Calendar
+from shared.security.keyring import KeyRing
 from shared.settings import Keys
 from shared.storage.data_keys import DataKeys
 from shared.storage.format import migrate

@@ -14,11 +14,11 @@ from services.registers.rights_desk.store import alert_deliveries, throttles
 from services.registers.store.migrations import add_lasting_access
 from services.registers.tables import store as tables_store
 from shared.cases.indexes import SHARED_INDEXES
+from shared.health import bus_store
 from shared.imports import jobs
 from shared.storage import archives, data_keys, kernel
 from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
-from shared.watch import store
 
 STEPS: tuple[Migration, ...] = (
     Migration(2, "figures agree with the ledger", recount_rows),
@@ -30,7 +30,7 @@ FORMAT = Format(
         archives.INDEXES,
         jobs.INDEXES,
         data_keys.INDEXES,
-        store.INDEXES,
+        bus_store.INDEXES,
         replicas_store.INDEXES,
         subjects.INDEXES,
         alert_deliveries.INDEXES,

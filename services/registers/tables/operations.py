@@ -1,7 +1,7 @@
 """Delete a register's saved column layout."""
 
 from services.registers.context import Context
-from shared.auth import Identity
+from shared.security.auth import Identity
 
 
 def delete_layout(key: str, *, by: Identity, context: Context) -> None:

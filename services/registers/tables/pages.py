@@ -24,11 +24,11 @@ from services.registers.tables.api.catalogue import (
 from services.registers.tables.api.definition import MAX_ROWS, NUMBER, Register
 from services.registers.tables.domain import Column, NoHeadings, match_headings
 from services.registers.tables.operations import delete_layout
-from shared.dates import year_in_review
 from shared.imports.headings import find_header, normalise_heading
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.storage.mongo import Document
+from shared.time.dates import year_in_review
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Input, QueryNumber, Text

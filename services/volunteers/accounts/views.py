@@ -5,7 +5,7 @@ from typing import Any
 
 from services.volunteers.accounts.domain import device_name
 from services.volunteers.store import Store
-from shared.auth import Identity
+from shared.security.auth import Identity
 
 
 def list_sessions(user: Identity, store: Store, at: datetime) -> list[dict[str, Any]]:

@@ -17,11 +17,11 @@ from services.volunteers.directory.views import build_search
 from services.volunteers.people.domain import search
 from services.volunteers.teams.api import VolunteersArgs
 from shared.contracts.volunteer_fields import WEEKDAYS, WEEKLY_SLOTS
-from shared.identity_numbers import redact
 from shared.imports.http import file_response
 from shared.imports.sheets import XLSX
 from shared.json_types import JsonDict
-from shared.numbers import HOURS, MONTHS, number_in
+from shared.parsing.identity_numbers import redact
+from shared.parsing.numbers import HOURS, MONTHS, number_in
 from shared.storage.saved_views import SavedView
 from shared.web import allow, current, sends
 from shared.web.problems import language

@@ -21,7 +21,6 @@ from services.volunteers.people.domain.volunteers import STATUS_LABELS
 from services.volunteers.people.operations import log_list_access
 from services.volunteers.people.store.search import Search
 from services.volunteers.records.domain.types import Volunteer
-from shared.auth import Identity
 from shared.context import request_id
 from shared.contracts.activities_courses import CoursePassed
 from shared.contracts.catalogue import CONTRACTS
@@ -30,12 +29,13 @@ from shared.contracts.hours_imports import EarlierHoursCredited, EarlierHoursRev
 from shared.contracts.hours_rewards import TrainingReinstated, TrainingRevoked
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.contracts.volunteers import OfficeMessageSent, ProfilesMerged, ProfilesSeparated
-from shared.dates import age_on
 from shared.ids import command_id, new_id
-from shared.paging import CountedPage
-from shared.phones import mask_phone
+from shared.parsing.phones import mask_phone
+from shared.security.auth import Identity
 from shared.storage.outbox import OutboxEntry, pack_events
+from shared.storage.paging import CountedPage
 from shared.tables import write_csv, write_xlsx
+from shared.time.dates import age_on
 
 _CREDITS_PER_TRANSACTION = 200
 

@@ -30,12 +30,12 @@ from services.volunteers.records.pages.queries import AddressUnreadable
 from services.volunteers.store import Store
 from shared.contracts.activities_invitations import MAX_INVITEES
 from shared.contracts.volunteer_fields import DAY_PARTS, WEEKDAYS
-from shared.english import agree
-from shared.identity_numbers import redact
 from shared.imports.http import file_response
 from shared.json_types import JsonDict
+from shared.language.english import agree
 from shared.pages import Both, Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json
+from shared.parsing.identity_numbers import redact
 from shared.web import allow, current
 from shared.web.problems import language
 

@@ -7,9 +7,9 @@ from typing import Any
 from services.volunteers.context import Context
 from services.volunteers.people.domain.search import RangeReversed, resolve_period
 from services.volunteers.people.store.search import QualificationFilter, Search
-from shared.auth import Identity
-from shared.cells import split_list
-from shared.dates import add_months
+from shared.parsing.cells import split_list
+from shared.security.auth import Identity
+from shared.time.dates import add_months
 
 _VERBATIM_FILTERS = (
     "q",

@@ -19,7 +19,7 @@ from services.volunteers.records.api import text_field, texts_field
 from services.volunteers.roles.api import RoleAnswer
 from shared.contracts.volunteer_fields import FIELDS
 from shared.json_types import JsonDict
-from shared.paging import CountedPage
+from shared.storage.paging import CountedPage
 from shared.web import allow, current
 from shared.web.schema_fields import response_field
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, YesNo

@@ -1,7 +1,7 @@
 """Merge two volunteer records, undo a merge, or record that they are different people.
 
 Each is one transaction that writes both records, so concurrent merges conflict and the later one is
-checked again. The other services follow the published states (shared/merges.py).
+checked again. The other services follow the published states (shared/replicas/merges.py).
 """
 
 from pymongo.client_session import ClientSession
@@ -11,9 +11,9 @@ from services.volunteers.duplicates import domain as duplicates_domain
 from services.volunteers.people.domain import roles
 from services.volunteers.records.domain.types import MergeStep, Volunteer, VolunteerChanges
 from services.volunteers.store import Store
-from shared.auth import Identity
 from shared.contracts.envelope import Contract
 from shared.contracts.volunteers import ProfilesMerged, ProfilesSeparated
+from shared.security.auth import Identity
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 

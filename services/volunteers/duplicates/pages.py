@@ -20,8 +20,8 @@ from services.volunteers.people.pages.lookup import SeveralFound, find_volunteer
 from services.volunteers.people.pages.profile import profile_context
 from services.volunteers.people.views import VolunteerSummary, serialise_profile
 from services.volunteers.records.domain.types import Volunteer
-from shared.identity_numbers import redact
 from shared.pages import Form, Pages, done, show, t
+from shared.parsing.identity_numbers import redact
 from shared.web import allow, current
 
 _PAGE_SIZE = 20

@@ -9,7 +9,7 @@ from services.volunteers.duplicates.store import iter_namesakes
 from services.volunteers.people.views import VolunteerSummary, serialise_summary
 from services.volunteers.records.domain.types import MergeStep, Volunteer
 from services.volunteers.store import Store
-from shared import paging
+from shared.storage import paging
 
 
 class DuplicatePair(TypedDict):

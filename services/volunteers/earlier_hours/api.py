@@ -12,8 +12,8 @@ from services.volunteers.earlier_hours.operations import decisions
 from services.volunteers.earlier_hours.operations.columns import MAX_SOURCE_LENGTH
 from services.volunteers.earlier_hours.operations.importer import HoursImporter
 from services.volunteers.earlier_hours.views import list_imports, rows_as_csv
-from shared.identity_numbers import redact
 from shared.imports import http, sheets
+from shared.parsing.identity_numbers import redact
 from shared.web import allow, current, sends
 from shared.web.problems import language
 from shared.web.schemas import Input, Instant, Prose, YesNo

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from services.volunteers.context import Context
 from services.volunteers.earlier_hours.domain import HoursImport, Status, VolunteerRows
 from services.volunteers.store import Store
-from shared.auth import Identity
+from shared.security.auth import Identity
 from shared.tables import write_csv
 
 _BATCH_SIZE = 500

@@ -16,7 +16,7 @@ from services.volunteers.organisations.views import OrganisationView
 from services.volunteers.records.api import PageFields, text_field
 from services.volunteers.records.domain.types import Organisation
 from shared.json_types import JsonDict
-from shared.paging import CursorPage
+from shared.storage.paging import CursorPage
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schemas import CursorArgs, Id, Input, Text

@@ -31,9 +31,9 @@ from services.volunteers.organisations.store.queries import changed_fields
 from services.volunteers.organisations.store.tree import is_district
 from services.volunteers.records.domain.types import Organisation, OrganisationChanges
 from services.volunteers.store import Store
-from shared.auth import Identity
 from shared.ids import command_id, id_from, new_id
 from shared.refusal import Refusal
+from shared.security.auth import Identity
 
 BATCH_SIZE = 500
 _MAX_BATCHES = 40  # then the job releases its lease and the next run continues

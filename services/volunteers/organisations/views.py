@@ -7,7 +7,7 @@ from services.volunteers.organisations.domain.tree import split_path
 from services.volunteers.organisations.store.tree import OrganisationFilter
 from services.volunteers.records.domain.types import Organisation
 from services.volunteers.store import Store
-from shared.paging import CursorPage
+from shared.storage.paging import CursorPage
 
 
 class OrganisationView(TypedDict):

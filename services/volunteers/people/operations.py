@@ -19,8 +19,8 @@ from services.volunteers.people.domain import roles, volunteers
 from services.volunteers.people.store.past_states import PastStates
 from services.volunteers.records.domain.types import Volunteer, VolunteerChanges
 from services.volunteers.store import Store
-from shared.auth import Identity
 from shared.contracts.envelope import Event
+from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 
 BATCH_SIZE = 20

@@ -23,9 +23,9 @@ from services.volunteers.records.domain.types import (
 )
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
-from shared.paging import CountedPage
-from shared.phones import mask_phone
+from shared.parsing.phones import mask_phone
 from shared.storage.mongo import Document
+from shared.storage.paging import CountedPage
 
 
 class VolunteerSummary(TypedDict):

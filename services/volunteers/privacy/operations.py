@@ -22,15 +22,15 @@ from services.volunteers.people.store.former_identities import link_accounts
 from services.volunteers.privacy import store as privacy_store
 from services.volunteers.privacy.store import DataRequest, with_duplicates
 from services.volunteers.records.domain.types import StatusChange, Volunteer, VolunteerChanges
-from shared.auth import Identity
-from shared.clock import system_clock
 from shared.contracts.volunteers_privacy import DownloadRequested, ErasureRequested
-from shared.copies import number_variants
 from shared.ids import command_id
 from shared.privacy import download
 from shared.refusal import Invalid
+from shared.replicas.volunteers import number_variants
+from shared.security.auth import Identity
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
+from shared.time.clock import system_clock
 
 RETENTION = timedelta(days=7)
 

@@ -18,9 +18,9 @@ from services.volunteers.privacy.operations import (
     undo_death,
 )
 from shared.contracts.catalogue import SERVICES
-from shared.copies import number_variants
 from shared.imports.sheets import XLSX
 from shared.pages import Form, Pages, done, show, t
+from shared.replicas.volunteers import number_variants
 from shared.web import allow, current
 
 

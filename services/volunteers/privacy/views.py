@@ -11,12 +11,12 @@ from services.volunteers.people.domain import erasure
 from services.volunteers.privacy.store import DataRequest
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.store import Store
-from shared.auth import Identity, NotVouched
 from shared.contracts.catalogue import SERVICES
 from shared.contracts.volunteer_fields import FIELDS
 from shared.fields import Words
 from shared.privacy import download
 from shared.privacy.download import Section
+from shared.security.auth import Identity, NotVouched
 from shared.tables.writing import fill_sheet, workbook
 
 OTHER_DATA: Words = ("其他系统数据", "Other stored data")

@@ -29,7 +29,7 @@ from services.volunteers.records.api import MAX_LIST_LENGTH, PageFields, text_fi
 from services.volunteers.registration.api import DocumentInput, GuardianInput
 from shared.contracts.volunteer_fields import FIELDS, WEEKLY_SLOTS
 from shared.json_types import JsonDict
-from shared.paging import CountedPage
+from shared.storage.paging import CountedPage
 from shared.web import allow, current
 from shared.web.caller import client_network
 from shared.web.revisions import Tagged, etag, if_match

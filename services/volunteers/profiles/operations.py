@@ -26,9 +26,9 @@ from services.volunteers.records.domain.types import (
 )
 from services.volunteers.registration.operations import check_phone, parse_guardian
 from services.volunteers.store import Store
-from shared.auth import Identity
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
-from shared.phones import parse_phone
+from shared.parsing.phones import parse_phone
+from shared.security.auth import Identity
 from shared.storage.outbox import OutboxEntry
 from shared.storage.repeats import is_retry
 

@@ -36,13 +36,13 @@ from services.volunteers.records.domain.formats import parse_date
 from services.volunteers.records.domain.types import AccountState, Guardian, Organisation, Volunteer
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
-from shared.auth import Identity
 from shared.contracts.volunteer_fields import FIELDS
-from shared.identity_numbers import redact
 from shared.ids import command_id
 from shared.json_types import JsonDict
-from shared.phones import parse_phone
+from shared.parsing.identity_numbers import redact
+from shared.parsing.phones import parse_phone
 from shared.refusal import Invalid
+from shared.security.auth import Identity
 
 _SOURCE = "on site"
 

@@ -12,7 +12,7 @@ from services.volunteers.roles import views as roles_views
 from services.volunteers.roles.operations import RoleAssignment, grant_role, revoke_role
 from services.volunteers.roles.views import RoleHolder
 from shared.json_types import JsonDict
-from shared.paging import CursorPage
+from shared.storage.paging import CursorPage
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Id, Input, Instant
 

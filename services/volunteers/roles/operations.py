@@ -10,7 +10,7 @@ from services.volunteers.people.domain import roles
 from services.volunteers.people.operations import check_not_last_administrator
 from services.volunteers.records.domain.types import RoleGrant, Volunteer, VolunteerChanges
 from services.volunteers.teams.domain import NotActive
-from shared.auth import Identity
+from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 
 

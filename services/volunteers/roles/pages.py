@@ -20,8 +20,8 @@ from services.volunteers.records.pages.queries import parse_query
 from services.volunteers.roles import views as roles_views
 from services.volunteers.roles.api import GrantInput, GrantsArgs
 from services.volunteers.roles.operations import RoleAssignment, grant_role, revoke_role
-from shared.auth import Identity
 from shared.pages import Form, Pages, done, show, t
+from shared.security.auth import Identity
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Id, Input, Text
 

@@ -6,8 +6,8 @@ from typing import TypedDict
 from services.volunteers.people.views import serialise_grant
 from services.volunteers.records.domain.types import Role, Volunteer
 from services.volunteers.store import Store
-from shared.auth import Identity
-from shared.paging import CursorPage
+from shared.security.auth import Identity
+from shared.storage.paging import CursorPage
 
 
 class RoleHolder(TypedDict):

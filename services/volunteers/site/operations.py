@@ -35,10 +35,10 @@ from services.volunteers.site.domain import (
     SetupLinkInvalid,
 )
 from services.volunteers.store import Store
-from shared.auth import Identity
 from shared.ids import command_id, id_from, new_id
-from shared.phones import parse_phone
+from shared.parsing.phones import parse_phone
 from shared.pictures import resize_logo
+from shared.security.auth import Identity
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,7 +1,7 @@
 """The ``site`` collection with the name and branding, and ``setup`` with the set-up links.
 
 _id           "site"
-name …        the published text fields defined in shared.site
+name …        the published text fields defined in shared.replicas.site
 privacy       str, the organisation's own privacy text; may be empty
 logo          str, PNG in base64, or None; logo_version: str, a hash of the logo
 revision, outbox
@@ -21,7 +21,7 @@ from pymongo.errors import DuplicateKeyError
 from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX, save
 from shared.contracts.volunteers import SiteChanged
 from shared.refusal import Changed
-from shared.site import COLLECTION, ID, TEXT_FIELDS
+from shared.replicas.site import COLLECTION, ID, TEXT_FIELDS
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
 

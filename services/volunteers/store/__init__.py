@@ -28,9 +28,9 @@ from services.volunteers.store.format import FORMAT
 from services.volunteers.store.inventory import INVENTORY
 from services.volunteers.teams import store as teams_store
 from services.volunteers.teams.store import Teams
-from shared import site
-from shared.keyring import KeyRing
-from shared.merges import Merges
+from shared.replicas import site
+from shared.replicas.merges import Merges
+from shared.security.keyring import KeyRing
 from shared.storage.data_keys import DataKeys
 from shared.storage.format import migrate
 from shared.storage.mongo import Db, transaction

@@ -12,11 +12,11 @@ from services.volunteers.privacy import store as privacy_store
 from services.volunteers.site import store as site_store
 from services.volunteers.store.migrations import publish_past_ties, publish_roles
 from services.volunteers.teams import store as teams_store
+from shared.health import bus_store
 from shared.imports import jobs
 from shared.storage import kernel, saved_views
 from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
-from shared.watch import store
 
 STEPS: tuple[Migration, ...] = (
     Migration(2, "publish staff roles", publish_roles),
@@ -33,7 +33,7 @@ def build_format(accesses_days: int) -> Format:
     indexes |= service_records.INDEXES | earlier_hours_store.INDEXES
     indexes[directory_store.COLLECTION] = directory_store.INDEXES
     indexes["saved_searches"] = saved_views.INDEXES
-    return Format(merge_indexes(kernel.INDEXES, store.INDEXES, jobs.INDEXES, indexes), STEPS)
+    return Format(merge_indexes(kernel.INDEXES, bus_store.INDEXES, jobs.INDEXES, indexes), STEPS)
 
 
 FORMAT = build_format(1095)

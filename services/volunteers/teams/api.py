@@ -17,7 +17,7 @@ from services.volunteers.teams.operations import (
 )
 from services.volunteers.teams.views import TeamView
 from shared.json_types import JsonDict
-from shared.paging import CursorPage
+from shared.storage.paging import CursorPage
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schemas import CursorArgs, Id, Input, Text

@@ -12,9 +12,9 @@ from services.volunteers.people.store.people import UnknownVolunteer
 from services.volunteers.records.domain.types import Team, TeamChanges, Volunteer, VolunteerChanges
 from services.volunteers.store import Store
 from services.volunteers.teams import domain as teams_domain
-from shared.auth import Identity
 from shared.ids import command_id
 from shared.refusal import Invalid
+from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 
 

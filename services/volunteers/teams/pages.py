@@ -29,7 +29,7 @@ from services.volunteers.teams.operations import (
     leave_team,
 )
 from shared.pages import EditForm, Form, Pages, done, show, t
-from shared.paging import CountedPage
+from shared.storage.paging import CountedPage
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Id, Input, Text

@@ -20,9 +20,9 @@ from services.volunteers.organisations.store.queries import (
 )
 from services.volunteers.records.domain.types import Organisation, Team, TeamChanges
 from services.volunteers.teams.domain import TeamExists, event_payload
-from shared import paging
 from shared.contracts.volunteers import TeamChanged
 from shared.refusal import NotFound
+from shared.storage import paging
 from shared.storage.mongo import Db
 from shared.storage.outbox import outbox_entry, outbox_index
 

@@ -5,7 +5,7 @@ from typing import TypedDict
 
 from services.volunteers.records.domain.types import Team
 from services.volunteers.store import Store
-from shared.paging import CursorPage
+from shared.storage.paging import CursorPage
 
 
 class TeamView(TypedDict):

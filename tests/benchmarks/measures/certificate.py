@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.hours.certificates.views.pdf_layout import build_pdf
-from shared.site import Letterhead
+from shared.replicas.site import Letterhead
 from tests.benchmarks.plan import Plan
 from tests.benchmarks.result import Result, middle
 from tests.unit.hours.certificates.samples import certificate, signed

@@ -10,7 +10,7 @@ from pymongo import MongoClient
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.ids import new_id
 from shared.messaging import topology
-from shared.relay import Relay
+from shared.messaging.relay import Relay
 from shared.storage import kernel, outbox
 from shared.storage.indexes import sync_indexes
 from tests.benchmarks.job import attendance

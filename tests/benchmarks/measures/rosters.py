@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 from pymongo import MongoClient
 
 from shared.ids import new_id
-from shared.paging import encode
+from shared.storage.paging import encode
 from tests.benchmarks.load import closed_loop, request
 from tests.benchmarks.measures.web import serve
 from tests.benchmarks.people import Keys

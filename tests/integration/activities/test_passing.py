@@ -11,8 +11,8 @@ from services.activities.programme.domain.courses import DEFAULT_TERMS
 from services.activities.sign_ups.domain.enrolment import required_lesson_count
 from services.notifications.messages.domain.builders import build_message
 from shared.contracts.envelope import Event
-from shared.dates import add_months
 from shared.ids import id_from
+from shared.time.dates import add_months
 from tests.integration.activities.office import Office, ids, shift_fields
 from tests.integration.activities.pages.organising import browser
 from tests.integration.activities.pages.reading import words

@@ -6,7 +6,7 @@ from unittest.mock import patch
 import pytest
 
 from services.activities.closing import store as closing_store
-from shared.clock import system_clock
+from shared.time.clock import system_clock
 
 
 def photo(place):

@@ -15,9 +15,9 @@ from deploy.backup.contents import Document
 from deploy.backup.nightly import NightlyBackup
 from deploy.backup.writer import DATABASES
 from deploy.local.keys import new_key
-from shared.clock_guard import ClockGuard
 from shared.health.checks import Status
 from shared.pages import Both
+from shared.storage.clock_guard import ClockGuard
 
 Client = MongoClient[Document]
 

@@ -18,8 +18,8 @@ from deploy.backup.encryption import Unreadable, decrypt_blocks
 from deploy.backup.loader import NotEmpty, load, require_empty
 from deploy.backup.snapshot import SnapshotExpired, open_snapshot
 from deploy.backup.writer import DATABASES, open_atomic, write
-from shared.clock import system_clock
 from shared.storage import kernel
+from shared.time.clock import system_clock
 from tests.integration.backup.conftest import clear
 
 Client = MongoClient[Document]

@@ -8,8 +8,8 @@ from pymongo import MongoClient
 from deploy.admin.refill import lagging_handlers
 from deploy.verify.readers import open_databases
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
+from shared.health import bus_store
 from shared.storage import kernel
-from shared.watch import store
 
 Client = MongoClient[dict[str, Any]]
 AT = datetime(2026, 11, 21, 3, tzinfo=UTC)
@@ -23,7 +23,9 @@ def look(client: Client, service: str, seconds_ago: int = 5, **seen: Any) -> Non
     )
     rows = [{"handler": handler, **counts} for handler, counts in queues.items()]
     found = {"trouble": seen.get("trouble"), "queues": rows}
-    store.save_snapshot(client[f"kindhours_{service}"], found, AT - timedelta(seconds=seconds_ago))
+    bus_store.save_snapshot(
+        client[f"kindhours_{service}"], found, AT - timedelta(seconds=seconds_ago)
+    )
 
 
 def late(client: Client, mongo_uri: str) -> set[str]:

@@ -37,7 +37,7 @@ def test_every_metric_they_ask_for_is_counted() -> None:
     """Its name is declared, and something counts in it: what nobody counts never fires."""
     declared = re.findall(
         r'^(\w+) = \w+\(\s*"(kindhours_\w+)"',
-        (ROOT / "shared/metrics.py").read_text(),
+        (ROOT / "shared/observability/metrics.py").read_text(),
         re.MULTILINE,
     )
     code = "".join(

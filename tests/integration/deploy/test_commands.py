@@ -12,12 +12,12 @@ from pymongo import MongoClient
 
 from deploy.cli import main
 from deploy.commands import migrate
-from shared.clock import system_clock
 from shared.contracts.catalogue import SERVICES
 from shared.contracts.volunteers import OrganisationChanged
+from shared.health import bus_store
 from shared.messaging import dead_letters
 from shared.storage.outbox import archive_messages, build_messages, outbox_entry
-from shared.watch import store
+from shared.time.clock import system_clock
 
 HANDLER = "hours.keep_organisation"
 Run = Callable[..., Result]
@@ -81,7 +81,7 @@ def test_what_a_broker_lost_is_sent_again_though_the_first_try_is_cut_off(
     with MongoClient[Any](mongo_uri) as client:
         archive_messages(client.kindhours_volunteers, build_messages([{"outbox": [told]}]))
         queues = [{"handler": HANDLER, "waiting": 1, "dead": 0}]
-        store.save_snapshot(
+        bus_store.save_snapshot(
             client.kindhours_hours, {"trouble": None, "queues": queues}, system_clock()
         )
     with kombu.Connection(amqp_uri) as connection:

@@ -15,7 +15,7 @@ from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journals import unreversed_claims
 from services.hours.ledger.operations.reversal import reverse_journal
 from services.hours.ledger.store import accounts, journals
-from shared.auth import Grant, Identity
+from shared.security.auth import Grant, Identity
 from tests.integration.hours.conftest import Bank
 from tests.suites import examples
 from tests.unit.hours.attendances import ZONE, attendance

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta, timezone
 import pytest
 from flask.testing import FlaskClient
 
-from shared import paging
+from shared.storage import paging
 from tests.integration.hours.conftest import Bank
 from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, attendance
 

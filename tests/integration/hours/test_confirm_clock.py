@@ -5,8 +5,8 @@ from functools import partial
 
 from services.hours.consumers import handlers
 from services.hours.health.operations import report_hold
-from shared.clock_guard import ClockGuard
 from shared.messaging.batch import process_events
+from shared.storage.clock_guard import ClockGuard
 from shared.storage.outbox import unpack_events
 from tests.contexts import context_of
 from tests.integration.hours.matrix import OTHER

@@ -1,6 +1,6 @@
 """Made-up lists of made-up people, and what a job says of them."""
 
-from shared.identity_numbers import check_character
+from shared.parsing.identity_numbers import check_character
 from shared.storage.mongo import Document
 
 TOWN, VILLAGE, OTHER = "aa" * 12, "ab" * 12, "bb" * 12

@@ -18,8 +18,8 @@ from services.volunteers.registration.operations import (
 )
 from services.volunteers.store import Store
 from services.volunteers.teams.operations import NewTeam, create_team
-from shared.auth import Grant, Identity
 from shared.imports.extraction import extract_table
+from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document
 from shared.tables import NotATable, write_csv, write_xlsx
 from tests.contexts import context_of

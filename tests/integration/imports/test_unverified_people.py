@@ -4,7 +4,7 @@ from typing import Any
 
 from services.volunteers.people.views import serialise_profile
 from services.volunteers.profiles.operations import change_details
-from shared.auth import Grant, Identity
+from shared.security.auth import Grant, Identity
 from tests.contexts import context_of
 from tests.integration.imports.conftest import Office
 from tests.integration.imports.lists import TOWN, card, counts

@@ -22,9 +22,9 @@ from services.notifications.settings import Mail, NotificationSettings
 from services.registers.store import Store as RegistersStore
 from services.volunteers.people.domain.documents import IdentityDocument
 from services.volunteers.people.store.encryption import Vault
-from shared.auth import Identity
+from shared.security.auth import Identity
+from shared.security.tokens import NotSignedIn, sign, verify
 from shared.settings import parse_keys
-from shared.tokens import NotSignedIn, sign, verify
 
 Run = Callable[..., Result]
 PEOPLE = [f"{number:024x}" for number in range(5)]

@@ -8,11 +8,11 @@ from services.registers.awards.cases.rounds import ROUNDS
 from services.registers.awards.domain import AlreadyNominated
 from services.registers.store import OUTBOXES
 from services.registers.store.inventory import INVENTORY
-from shared.auth import Grant, Identity
 from shared.cases import SYSTEM, CaseRepository, File, schemas
 from shared.privacy.download import collect
 from shared.privacy.erasure import ServiceData, erase
 from shared.privacy.redaction import Redactor
+from shared.security.auth import Grant, Identity
 from tests.standing import find_everywhere
 
 DEEDS, EVIDENCE = "照顾独居老人十二年", "派出所复函"

@@ -25,7 +25,7 @@ from shared.contracts.activities_sign_ups import SignUpCancelled
 from shared.contracts.registers import AlertEnded, DangerReported, DeskChanged
 from shared.contracts.volunteers import PasswordCodeRequested
 from shared.ids import new_id
-from shared.keyring import KeyMissing
+from shared.security.keyring import KeyMissing
 from tests.contexts import context_of
 from tests.integration.notifications.conftest import OWN
 from tests.integration.notifications.vendors import vendors

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from shared import paging
+from shared.storage import paging
 
 Bearer = Callable[..., dict[str, str]]
 

@@ -7,8 +7,8 @@ import pytest
 
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
-from shared.identity_numbers import check_character
 from shared.ids import id_from
+from shared.parsing.identity_numbers import check_character
 from tests.contexts import context_of
 from tests.integration.registers import desks
 from tests.integration.registers.desks import COUNTY, KEYS, OTHER_TOWN, PATHS, VILLAGE

@@ -2,8 +2,8 @@
 
 from datetime import UTC, datetime, timedelta
 
-from shared.auth import Grant, Identity
 from shared.ids import id_from
+from shared.security.auth import Grant, Identity
 
 KEYS = {1: b"1" * 32}
 CITY, COUNTY, TOWN, VILLAGE, OTHER_TOWN = map(

@@ -6,11 +6,11 @@ import pytest
 
 from services.registers.consumers import handlers
 from services.volunteers.reorganisation.operations import follow_moves, merge_organisation
-from shared.auth import Grant, Identity
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.ids import new_id
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
+from shared.security.auth import Grant, Identity
 from shared.storage.outbox import unpack_events
 from tests.integration.registers.test_help_requests import REASON
 from tests.integration.volunteers.conftest import open_house

@@ -15,8 +15,6 @@ from webtest import Upload
 import shared.cases
 from services.registers.figures.cases import replace_fact_rows
 from services.registers.store import Store
-from shared import logs
-from shared.auth import Grant, Identity, OutOfScope
 from shared.cases import (
     ANONYMOUS,
     NOTE,
@@ -49,7 +47,9 @@ from shared.cases.routes import routes
 from shared.context import command_key
 from shared.contracts.registers import TasksDue
 from shared.ids import id_from
+from shared.observability import logs
 from shared.pages import register_pages
+from shared.security.auth import Grant, Identity, OutOfScope
 from shared.web import create_app
 from tests.contexts import context_of
 from tests.integration.registers.consultations import CONSULTATIONS, ERRANDS, TEAMS

@@ -17,7 +17,7 @@ from services.registers.store import Store
 from shared.cases import SYSTEM, CaseRepository, CaseType, schemas
 from shared.ids import id_from, new_id
 from shared.pages import cookies
-from shared.tokens import sign
+from shared.security.tokens import sign
 from shared.web import revocation_cache
 from tests.case_inputs import PHONE, TEXT, api_body, form_values
 from tests.contexts import context_of

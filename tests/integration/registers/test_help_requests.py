@@ -15,8 +15,8 @@ from services.registers.rights_desk.cases.upkeep import maintain_desks, report_a
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from shared.ids import id_from
+from shared.security.tokens import sign
 from shared.storage.outbox import unpack_events
-from shared.tokens import sign
 from tests.contexts import context_of
 from tests.integration.registers.desks import (
     CITY,

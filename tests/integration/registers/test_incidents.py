@@ -209,7 +209,7 @@ def test_request_recorded_by_a_member_alerts_colleagues_but_does_not_climb(city)
 
 
 def test_job_recomputes_after_a_calendar_change(city, monkeypatch):
-    monkeypatch.setattr("shared.office_calendar._CACHE_SECONDS", 0)
+    monkeypatch.setattr("shared.replicas.office_calendar._CACHE_SECONDS", 0)
     cases, job = city.requests, city.job()
     key = cases.create({"channel": "phone", "category": "labour"}, by=city.county)["_id"]
     cases.apply(key, "accept", by=city.county)

@@ -14,8 +14,8 @@ from services.registers.plans.store import copy_id
 from services.registers.plans.views import plan_of
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
-from shared.auth import Grant, Identity
 from shared.ids import id_from
+from shared.security.auth import Grant, Identity
 from shared.settings import Settings
 from shared.tables import read_sheets
 from tests.commands import counted

@@ -1,16 +1,17 @@
 """A worker for the tests of the bus: notes each event it hears, once."""
 
-from shared.worker import WorkerConfig, run  # isort: skip
+from shared.background.worker import WorkerConfig  # isort: skip
+from shared.background.worker import run  # isort: skip
 
 import os
 import threading
 
 from pymongo import UpdateOne
 
-from shared import watchdog
-from shared.jobs import Job
+from shared.background.jobs import Job
 from shared.messaging.batch import Batch, Handler
 from shared.messaging.outcomes import Hold
+from shared.observability import watchdog
 from shared.settings import Settings
 from shared.storage.format import Format
 from shared.storage.mongo import Db, connect

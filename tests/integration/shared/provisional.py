@@ -3,8 +3,8 @@
 from flask import Flask
 from werkzeug.routing import AnyConverter, IntegerConverter, Rule
 
-from shared.auth import Grant, Identity, NotVouched
-from shared.tokens import sign
+from shared.security.auth import Grant, Identity, NotVouched
+from shared.security.tokens import sign
 from shared.web.access import policy_of
 from tests.conftest import SettableClock
 

@@ -19,20 +19,20 @@ import pytest
 from kombu import Connection
 
 from deploy.admin.refill import refill
-from shared.auth import Identity
 from shared.contracts import hours
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Event, parse_body
+from shared.health import bus_store
 from shared.ids import new_id
 from shared.messaging import dead_letters, topology
 from shared.messaging.batch import validate_event
 from shared.messaging.consumer import BatchConsumer
 from shared.messaging.outcomes import Done
 from shared.messaging.publisher import Publisher, Unroutable, encode
-from shared.relay import Relay
+from shared.messaging.relay import Relay
+from shared.security.auth import Identity
 from shared.storage import outbox
 from shared.storage.mongo import Db
-from shared.watch import store
 
 HERE = Path(__file__).parent
 HANDLER = "notifications.tell_volunteer"
@@ -277,15 +277,15 @@ def test_a_worker_writes_down_what_it_sees_and_does_what_is_wished(
     put(database, [bad, star(2)])
     worker()
     found = until(
-        lambda: (seen := store.load_snapshot(database)) and seen["queues"][0]["dead"] and seen
+        lambda: (seen := bus_store.load_snapshot(database)) and seen["queues"][0]["dead"] and seen
     )
     assert found["queues"][0]["letters"][0]["key"] == bad["id"]
     assert database["worker_beats"].find_one({})["relayed_at"]
     by = Identity("a" * 24, "KH0001")
-    store.add_request(database, "aside", HANDLER, bad["id"], by, datetime.now(UTC))
-    until(lambda: store.list_set_aside(database))
-    until(lambda: store.recent_requests(database)[0]["state"] == "done")
-    until(lambda: (seen := store.load_snapshot(database)) and seen["queues"][0]["dead"] == 0)
+    bus_store.add_request(database, "aside", HANDLER, bad["id"], by, datetime.now(UTC))
+    until(lambda: bus_store.list_set_aside(database))
+    until(lambda: bus_store.recent_requests(database)[0]["state"] == "done")
+    until(lambda: (seen := bus_store.load_snapshot(database)) and seen["queues"][0]["dead"] == 0)
 
 
 def test_what_a_lost_bell_leaves_unsent_is_found(
@@ -296,7 +296,7 @@ def test_what_a_lost_bell_leaves_unsent_is_found(
         yield lambda: time.sleep(0.02) is not None
 
     monkeypatch.setattr("shared.storage.change_stream.watch_writes", mute)
-    monkeypatch.setattr("shared.relay._ASLEEP_SECONDS", 0.5)
+    monkeypatch.setattr("shared.messaging.relay._ASLEEP_SECONDS", 0.5)
     relay = Relay(database, ["records"], lambda: Connection(broker), idle_seconds=0.01)
     running = threading.Thread(target=relay.run)
     running.start()

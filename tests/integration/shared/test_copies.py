@@ -4,13 +4,13 @@ from collections.abc import Callable
 
 import pytest
 
-from shared import copies
 from shared.contracts.catalogue import CONTRACTS, SUBSCRIPTIONS
 from shared.contracts.envelope import new_event
 from shared.contracts.volunteers import OrganisationChanged, TeamChanged, VolunteerChanged
-from shared.copies import Replicas, replication_handler
 from shared.ids import new_id
 from shared.messaging.batch import process_events
+from shared.replicas import volunteers
+from shared.replicas.volunteers import Replicas, replication_handler
 from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db
 from tests.contracts.examples import EXAMPLES
@@ -27,7 +27,7 @@ def test_a_new_service_has_them_by_a_line_each(
     # its store, and the format of that
     database = make_database("loans")
     store = Replicas(database, people=("name", "phone"))
-    sync_indexes(database, copies.INDEXES)
+    sync_indexes(database, volunteers.INDEXES)
     # its consumers
     handlers = {
         "loans.keep_volunteer": replication_handler(store.kept["people"].keep),

@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from cryptography.exceptions import InvalidTag
 
-from shared.keyring import KeyMissing, KeyRing
+from shared.security.keyring import KeyMissing, KeyRing
 from shared.storage.data_keys import COLLECTION, DataKeys
 
 

@@ -13,13 +13,13 @@ from services.activities import routes as activities
 from services.hours.health.pages import status as hours
 from services.notifications import routes as notifications
 from services.notifications.wsgi import create
-from shared.clock import system_clock
 from shared.contracts.catalogue import handlers_of
+from shared.health import bus_store
+from shared.health.monitor import QueueMonitor
 from shared.health.store import load
 from shared.storage import kernel
 from shared.storage.mongo import Db
-from shared.watch import store
-from shared.watch.monitor import QueueMonitor
+from shared.time.clock import system_clock
 from tests.integration.notifications.conftest import OWN
 
 HANDLER = "notifications.tell_volunteer"
@@ -64,7 +64,7 @@ def see(database: Db, **more: Any) -> None:
         database, "w", {"broker": True, "stopped": [], "relayed_at": None} | more
     )
     found = {"trouble": None, "unsent": 0, "queues": [queue]}
-    store.save_snapshot(database, found, system_clock())
+    bus_store.save_snapshot(database, found, system_clock())
 
 
 @pytest.mark.parametrize("told", [activities, hours, notifications], ids=lambda one: one.__name__)
@@ -118,7 +118,7 @@ def test_what_cannot_be_read_is_only_set_aside(administrator: Any, database: Db)
     assert "无法解析，不能重试" in page.text
     [only] = page.forms.values()
     only.submit()
-    assert [one["wish"] for one in store.pending_requests(database)] == ["aside"]
+    assert [one["wish"] for one in bus_store.pending_requests(database)] == ["aside"]
 
 
 def test_a_coordinator_reads_how_many_are_dead_and_whose_they_are(
@@ -126,7 +126,7 @@ def test_a_coordinator_reads_how_many_are_dead_and_whose_they_are(
 ) -> None:
     """Why a letter died may name people of any organisation: that is not hers to read."""
     see(database, queue={"dead": 1, "letters": [LETTER]})
-    store.set_aside(database, LETTER | {"handler": HANDLER, "body": "{}"}, system_clock())
+    bus_store.set_aside(database, LETTER | {"handler": HANDLER, "body": "{}"}, system_clock())
     page = coordinator.get(HERE)
     assert "发送志愿者通知：1 条处理失败" in page.text
     assert "由最上级组织的系统管理员查看并处理" in page.text
@@ -142,14 +142,16 @@ def test_an_administrator_sends_again_or_sets_aside(administrator: Any, database
     assert again.submit().location.endswith("/office/health")
     aside.submit()
     everything.submit()
-    found = [(one["wish"], one["key"], one["number"]) for one in store.pending_requests(database)]
+    found = [
+        (one["wish"], one["key"], one["number"]) for one in bus_store.pending_requests(database)
+    ]
     assert sorted(found, key=str) == [
         ("again", LETTER["key"], "Vdddddd"),
         ("again", None, "Vdddddd"),
         ("aside", LETTER["key"], "Vdddddd"),
     ]
     again.submit()
-    assert len(store.pending_requests(database)) == 3
+    assert len(bus_store.pending_requests(database)) == 3
     assert "正在处理" in administrator.get(HERE).text
 
 
@@ -165,7 +167,7 @@ def test_others_may_not_wish(
     assert not part_of_it.get(HERE).forms, "the messages of everybody are not hers to set aside"
     mine = {**wish, "csrf": part_of_it.cookies["csrf"]}
     part_of_it.post("/notifications/dead-letters", mine, status=403)
-    assert not store.pending_requests(database)
+    assert not bus_store.pending_requests(database)
     wish["csrf"] = administrator.cookies["csrf"]
     for wrong in ({"handler": "hours.keep_team"}, {"wish": "burn"}, {"handler": "<script>"}):
         page = administrator.post("/notifications/dead-letters", wish | wrong, status=422)
@@ -176,12 +178,12 @@ def test_others_may_not_wish(
 
 def test_what_was_set_aside_and_who_did_it_is_listed(administrator: Any, database: Db) -> None:
     see(database)
-    store.set_aside(database, LETTER | {"handler": HANDLER, "body": "{}"}, system_clock())
+    bus_store.set_aside(database, LETTER | {"handler": HANDLER, "body": "{}"}, system_clock())
     page = administrator.get(f"{HERE}?lang=en")
     assert "Set aside (1)" in page.text
     page.forms[0].submit()
-    [one] = store.pending_requests(database)
-    store.finish_request(database, one, "done", 1, system_clock())
+    [one] = bus_store.pending_requests(database)
+    bus_store.finish_request(database, one, "done", 1, system_clock())
     assert "retried: Notifying volunteers" in administrator.get(f"{HERE}?lang=en").text.replace(
         "\n", ""
     )

@@ -5,9 +5,9 @@ from datetime import timedelta
 
 from pymongo import network_layer
 
-from shared.clock import system_clock
 from shared.storage import kernel
 from shared.storage.mongo import Db
+from shared.time.clock import system_clock
 
 
 def beat(database: Db, owner: str, *, came: float, beat: float = 0) -> None:

@@ -10,15 +10,15 @@ from kombu import Connection
 from deploy.admin.refill import refill
 from deploy.verify.readers import open_databases
 from services.notifications.store import Store as Notifications
-from shared.clock import system_clock
 from shared.contracts import hours
 from shared.ids import new_id
 from shared.messaging import topology
-from shared.relay import Relay
+from shared.messaging.relay import Relay
 from shared.settings import Settings
 from shared.storage import kernel, mongo, outbox
 from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db, Document
+from shared.time.clock import system_clock
 from tests.architecture.sources import files, name_of
 from tests.integration.shared.members import Members, three_members
 

@@ -9,13 +9,13 @@ from flask import Flask, Response
 from jinja2 import DictLoader
 from marshmallow import fields
 
-from shared.auth import Identity
 from shared.pages import Both, Form, Pages, done, fragment, register_pages, show, t
 from shared.pages.words import dial
 from shared.refusal import Invalid, NotFound
+from shared.security.auth import Identity
+from shared.security.tokens import sign
 from shared.settings import Settings
 from shared.storage.mongo import connect
-from shared.tokens import sign
 from shared.web import allow, create_app, current
 from shared.web.schemas import Input, Instant, Text, WholeNumber
 from tests.conftest import SettableClock

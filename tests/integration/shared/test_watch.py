@@ -12,17 +12,17 @@ from kombu import Connection
 
 from deploy.demo.waiting import wait_for
 from deploy.local.users import service
-from shared.auth import Identity
-from shared.clock import system_clock
 from shared.context import command_key
 from shared.contracts import hours
 from shared.contracts.envelope import Event, decode_body
+from shared.health import bus_store
+from shared.health.monitor import QueueMonitor, key_of, redact_reason
 from shared.messaging import dead_letters, topology
+from shared.security.auth import Identity
 from shared.storage import outbox
 from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db
-from shared.watch import store
-from shared.watch.monitor import QueueMonitor, key_of, redact_reason
+from shared.time.clock import system_clock
 
 HANDLER = "notifications.tell_volunteer"
 ADMINISTRATOR = Identity("a" * 24, "KH0001")
@@ -42,7 +42,7 @@ def broker(amqp_uri: str) -> str:
 def database(make_database: Callable[[str], Db]) -> Db:
     found = make_database("notifications")
     found["records"].create_indexes([outbox.outbox_index()])
-    sync_indexes(found, store.INDEXES)
+    sync_indexes(found, bus_store.INDEXES)
     return found
 
 
@@ -74,11 +74,11 @@ def waiting(broker: str) -> int:
 
 
 def ask(database: Db, wish: str, key: str | None = None) -> None:
-    store.add_request(database, wish, HANDLER, key, ADMINISTRATOR, system_clock())
+    bus_store.add_request(database, wish, HANDLER, key, ADMINISTRATOR, system_clock())
 
 
 def queue(database: Db) -> Any:
-    found = store.load_snapshot(database)
+    found = bus_store.load_snapshot(database)
     assert found
     assert found["trouble"] is None
     return found["queues"][0]
@@ -115,7 +115,7 @@ def test_letters_are_seen_without_what_is_in_them(
         "not JSON",
     ]
     assert found["letters"][0]["key"] == event["id"]
-    seen = store.load_snapshot(database)
+    seen = bus_store.load_snapshot(database)
     assert seen
     assert seen["unsent"] == 1
     for secret in ("Chunmei", "李春梅", "13800138000", "example.org"):
@@ -137,7 +137,7 @@ def test_one_letter_is_sent_again(watch: Callable[[], None], broker: str, databa
     assert dies_down(watch, database, 1)
     assert queue(database)["letters"][0]["key"] == one["id"]
     assert waiting(broker) == 1
-    [wish] = store.recent_requests(database)
+    [wish] = bus_store.recent_requests(database)
     assert (wish["state"], wish["count"], wish["number"]) == ("done", 1, "KH0001")
     watch()
     assert waiting(broker) == 1
@@ -181,17 +181,17 @@ def test_what_is_set_aside_is_kept_whole_and_may_come_back(
     ask(database, "aside", event["id"])
     ask(database, "aside", key_of(broken))
     assert dies_down(watch, database, 0)
-    assert {letter["key"] for letter in store.list_set_aside(database)} == {
+    assert {letter["key"] for letter in bus_store.list_set_aside(database)} == {
         event["id"],
         key_of(broken),
     }
-    assert "body" not in store.list_set_aside(database)[0]
-    [whole] = store.find_set_aside(database, HANDLER, event["id"])
+    assert "body" not in bus_store.list_set_aside(database)[0]
+    [whole] = bus_store.find_set_aside(database, HANDLER, event["id"])
     assert json.loads(whole["body"]) == event
     ask(database, "again", event["id"])
     watch()
     assert waiting(broker) == 1
-    assert [letter["key"] for letter in store.list_set_aside(database)] == [key_of(broken)]
+    assert [letter["key"] for letter in bus_store.list_set_aside(database)] == [key_of(broken)]
 
 
 @pytest.fixture
@@ -230,21 +230,21 @@ def test_a_wish_sent_twice_is_one_wish(database: Db) -> None:
         ask(database, "again")
     finally:
         command_key.reset(token)
-    assert len(store.pending_requests(database)) == 1
+    assert len(bus_store.pending_requests(database)) == 1
 
 
 def test_without_the_broker_wishes_wait_and_then_fail(database: Db) -> None:
     watch = QueueMonitor(database, (HANDLER,), (), lambda: Connection("amqp://127.0.0.1:1//"))
     ask(database, "again")
     watch()
-    found = store.load_snapshot(database)
+    found = bus_store.load_snapshot(database)
     assert found
     assert found["trouble"] == "ConnectionRefusedError"
-    assert len(store.pending_requests(database)) == 1
+    assert len(bus_store.pending_requests(database)) == 1
     long_ago = system_clock() - timedelta(minutes=11)
-    database[store.REQUESTS].update_many({}, {"$set": {"at": long_ago}})
+    database[bus_store.REQUESTS].update_many({}, {"$set": {"at": long_ago}})
     watch()
-    assert [wish["state"] for wish in store.recent_requests(database)] == ["failed"]
+    assert [wish["state"] for wish in bus_store.recent_requests(database)] == ["failed"]
 
 
 def test_a_service_may_send_to_its_own_queues_only() -> None:

@@ -10,16 +10,15 @@ from pymongo import IndexModel
 
 from services.registers.rights_desk.store.throttles import Throttles as DeskThrottles
 from services.volunteers.accounts.store.throttles import Throttles, TooManyTries
-from shared import clock_guard
-from shared.clock import create_clock, is_simulated, read_time, system_clock
-from shared.clock_guard import ClockGuard, is_trusted, save_confirmations
+from shared.background.jobs import Job, JobRunner
 from shared.contracts.catalogue import SERVICES
-from shared.jobs import Job, JobRunner
 from shared.settings import Settings
-from shared.storage import leases, revocations
+from shared.storage import clock_guard, leases, revocations
 from shared.storage.archives import ArchiveStore
+from shared.storage.clock_guard import ClockGuard, is_trusted, save_confirmations
 from shared.storage.expiry import ExpiryIndex, delete_expired
 from shared.storage.indexes import sync_indexes
+from shared.time.clock import create_clock, is_simulated, read_time, system_clock
 from tests.clock_holds import jump
 
 JUMP = timedelta(days=400)

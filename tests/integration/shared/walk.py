@@ -10,10 +10,10 @@ from datetime import timedelta
 from flask import Flask
 from werkzeug.routing import Rule
 
-from shared.auth import ROLES, Grant, Identity
 from shared.contracts.envelope import format_instant
+from shared.security.auth import ROLES, Grant, Identity
+from shared.security.tokens import sign
 from shared.storage import revocations
-from shared.tokens import sign
 from shared.web.access import policy_of
 from tests.conftest import SettableClock
 from tests.integration.shared.provisional import filling

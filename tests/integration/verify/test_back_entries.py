@@ -11,8 +11,8 @@ from services.activities.credits.domain import Credit, back_entry_interval
 from services.hours.corrections.operations.back_entries import approve_back_entry
 from services.hours.settings import HoursSettings
 from services.hours.store import Store
-from shared.auth import Grant, Identity
 from shared.ids import id_from
+from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document
 from tests.contexts import context_of
 from tests.integration.verify.world import ORGANISATION, PEOPLE, START, World

@@ -27,7 +27,6 @@ from services.registers.settings import RegistersSettings
 from services.registers.store import Store as RegistersStore
 from services.registers.tables.api.catalogue import REGISTERS
 from services.volunteers.organisations.domain.tree import record_move
-from shared.auth import Grant, Identity
 from shared.contracts import volunteers
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.contracts.envelope import format_instant
@@ -35,6 +34,7 @@ from shared.contracts.hours_imports import EarlierHoursCredited
 from shared.ids import id_from, new_id
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
+from shared.security.auth import Grant, Identity
 from shared.storage import outbox
 from tests.contexts import context_of
 from tests.standing import emptied

@@ -8,7 +8,7 @@ import pytest
 from services.volunteers.people.domain.roles import LastAdministrator
 from services.volunteers.roles.operations import RoleAssignment, revoke_role
 from services.volunteers.store.format import STEPS
-from shared.auth import Grant, Identity
+from shared.security.auth import Grant, Identity
 from shared.storage.outbox import unpack_events
 from tests.integration.volunteers.conftest import House
 from tests.steps import carried

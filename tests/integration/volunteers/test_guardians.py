@@ -1,6 +1,6 @@
 """Only a coordinator's link puts a child in a guardian's access token."""
 
-from shared.tokens import verify
+from shared.security.tokens import verify
 
 GUARDIAN = {"name": "王芳", "relation": "mother", "phone": "13712345678", "accompanies": True}
 

@@ -15,7 +15,7 @@ from services.volunteers.store import OUTBOXES, Store
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import ZLIB_PREFIX, decode_body
 from shared.messaging import topology
-from shared.relay import Relay
+from shared.messaging.relay import Relay
 from tests.integration.volunteers.conftest import House
 from tests.unit.volunteers.samples import PASSWORD, card, typed
 

@@ -6,8 +6,8 @@ from services.volunteers.organisations import operations as organisations_operat
 from services.volunteers.organisations.operations import BATCH_SIZE, change_organisation
 from services.volunteers.reorganisation.operations import follow_moves
 from services.volunteers.store import Store
-from shared.auth import Grant, Identity
 from shared.ids import new_id
+from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document
 from tests.commands import counted
 from tests.contexts import context_of

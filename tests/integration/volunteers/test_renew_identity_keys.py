@@ -9,7 +9,7 @@ from services.volunteers.people.domain.documents import parse_document
 from services.volunteers.people.operations import renew_identity_keys
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
-from shared.keyring import KeyMissing
+from shared.security.keyring import KeyMissing
 from tests.integration.volunteers.conftest import House
 from tests.unit.volunteers.samples import card
 

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from services.volunteers.accounts.store.passwords import Passwords
-from shared.tokens import verify
+from shared.security.tokens import verify
 from tests.integration.volunteers.conftest import House
 from tests.unit.volunteers.samples import PASSWORD
 

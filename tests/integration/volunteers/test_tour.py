@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from shared.tour import TourAccount, write_accounts
+from shared.pages.tour_accounts import TourAccount, write_accounts
 from tests.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD
 

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from shared.tokens import verify
+from shared.security.tokens import verify
 from tests.integration.volunteers.conftest import House
 from tests.integration.volunteers.pages.walking import browser_of, form_to
 from tests.pages import open_browser

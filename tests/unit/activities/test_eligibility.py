@@ -6,8 +6,8 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from services.activities.sign_ups.domain import eligibility
-from shared.dates import age_on
 from shared.refusal import Refusal
+from shared.time.dates import age_on
 from tests.unit.activities.activity_records import NOW, activity, at, shift
 
 ZONE = ZoneInfo("Asia/Shanghai")

@@ -6,7 +6,7 @@ from random import Random
 from deploy.demo.people import PopulationOptions, identity_number, make_people, phone_of
 from services.volunteers.people.domain.documents import check_matches_holder, parse_document
 from services.volunteers.records.domain.formats import parse_name
-from shared.phones import parse_phone
+from shared.parsing.phones import parse_phone
 
 TODAY = date(2026, 3, 1)
 WHERE = PopulationOptions(("330726", "330702"), "1", TODAY)

@@ -4,8 +4,8 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from deploy.demo.rehearsal_clock import RehearsalClock
-from shared.clock import create_clock
 from shared.settings import Settings
+from shared.time.clock import create_clock
 
 
 def test_the_services_read_the_moment_it_was_put_to(tmp_path: Path) -> None:

@@ -6,7 +6,7 @@ from services.hours.ledger.domain.claims import Count, build_claim
 from services.hours.ledger.domain.journals import build_credit
 from services.hours.notices.domain import build_batches
 from services.hours.rules.domain.values import Rules
-from shared.working_days import WorkingDays
+from shared.time.working_days import WorkingDays
 from tests.unit.hours.attendances import ORGANISATION, ZONE, attendance
 
 

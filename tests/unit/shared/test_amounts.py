@@ -10,8 +10,8 @@ from werkzeug.datastructures import MultiDict
 from services.hours.rules.pages.form import parse_rule_form
 from services.hours.rules.pages.labels import RULES, WEIGHTS
 from shared.fields import Field
-from shared.numbers import MINUTES, YUAN, number_in
 from shared.pages.form_data import form_to_json
+from shared.parsing.numbers import MINUTES, YUAN, number_in
 from shared.web.schema_fields import input_field
 from shared.web.schemas import Input
 

@@ -4,8 +4,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from shared.clock_guard import assess
 from shared.health.clock import check_clock
+from shared.storage.clock_guard import assess
 
 START = datetime(2027, 2, 1, 2, tzinfo=UTC)
 MINUTE, HOUR, DAY = timedelta(minutes=1), timedelta(hours=1), timedelta(days=1)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from shared.coordinates import to_wgs84
+from shared.parsing.coordinates import to_wgs84
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ from services.registers.reports.domain.sentences import (
     compose_sentence,
     render_text,
 )
-from shared.english import agree
+from shared.language.english import agree
 
 TEXT = "[woman|women] on {} day[s], [it is|they are] counted"
 

@@ -6,8 +6,6 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from shared import paging
-from shared.auth import Grant, Identity, OutOfScope
 from shared.context import command_key
 from shared.contracts.catalogue import (
     CONTRACTS,
@@ -18,6 +16,8 @@ from shared.contracts.catalogue import (
 )
 from shared.contracts.envelope import Contract, ContractError, new_event
 from shared.ids import command_id, id_from, new_id
+from shared.security.auth import Grant, Identity, OutOfScope
+from shared.storage import paging
 from shared.web.messages import TITLES, translate
 
 NOW = datetime(2026, 11, 21, 1, tzinfo=UTC)

@@ -1,7 +1,7 @@
 """The ways of the office."""
 
-from shared.auth import Grant, Identity
 from shared.pages.navigation import MENU, build_menu
+from shared.security.auth import Grant, Identity
 
 COORDINATOR = Identity("v", "1", (Grant("coordinator", "/a/"),))
 ORGANISER = Identity("v", "1", (Grant("organiser", "/a/"),))

@@ -4,7 +4,7 @@ from decimal import Decimal
 
 import pytest
 
-from shared.numbers import number_in
+from shared.parsing.numbers import number_in
 
 
 @pytest.mark.parametrize(

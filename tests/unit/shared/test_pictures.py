@@ -136,7 +136,7 @@ def test_a_decoder_that_misbehaves_leads_to_a_refusal(monkeypatch, tmp_path, sou
 
 @pytest.mark.parametrize("action", ["open(sys.executable)", "socket.socketpair()"])
 def test_the_confined_decoder_opens_no_file_or_socket(action):
-    source = f"import socket, sys; from shared.picture_decoder import confine; confine(); {action}"
+    source = f"import socket, sys; from shared.pictures.decoder import confine; confine(); {action}"
     result = subprocess.run([sys.executable, "-c", source], capture_output=True, text=True)
     assert "Too many open files" in result.stderr
 

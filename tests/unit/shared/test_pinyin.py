@@ -5,7 +5,7 @@ from random import Random
 from pypinyin import Style, pinyin
 from pypinyin.constants import PINYIN_DICT
 
-from shared.pinyin import character_readings
+from shared.language.pinyin import character_readings
 
 
 def test_readings_match_the_library():

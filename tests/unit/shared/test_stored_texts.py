@@ -4,8 +4,8 @@ import pytest
 from flask import Flask
 
 from shared.contracts.volunteer_fields import ERASED_NAME
+from shared.language.stored_texts import MERGED
 from shared.pages import register_pages
-from shared.stored_texts import MERGED
 
 
 @pytest.mark.parametrize(

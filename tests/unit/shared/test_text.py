@@ -10,10 +10,10 @@ from hypothesis import strategies as st
 
 from services.registers.documents.views.downloads import sheet_as_docx, sheet_as_xlsx
 from services.registers.documents.views.tables import Table
-from shared.cells import read_pasted, split_list, strip_list_marker
+from shared.parsing.cells import read_pasted, split_list, strip_list_marker
+from shared.parsing.text import clean_text, has_control_characters
 from shared.tables import read_sheets
 from shared.tables.pdf import PdfDocument
-from shared.text import clean_text, has_control_characters
 from shared.web.schemas import Prose
 
 DIRTY = "活动\v名称\x01\ufffe\u200b"

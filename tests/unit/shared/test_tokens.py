@@ -9,8 +9,8 @@ import jwt
 import pytest
 
 from deploy.local.keys import token_pair
-from shared.auth import Grant, Identity
-from shared.tokens import NotSignedIn, compress_token, sign, verify
+from shared.security.auth import Grant, Identity
+from shared.security.tokens import NotSignedIn, compress_token, sign, verify
 
 NOW = datetime(2026, 11, 21, 1, tzinfo=UTC)
 HER = Identity("v" * 24, "1", (Grant("organiser", "/a/"),), "en")

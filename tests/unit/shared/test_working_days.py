@@ -4,8 +4,8 @@ from datetime import date
 
 import pytest
 
-from shared.office_calendar import _official_schedule
-from shared.working_days import WorkingDays
+from shared.replicas.office_calendar import _official_schedule
+from shared.time.working_days import WorkingDays
 
 CHINA = WorkingDays(*_official_schedule())
 

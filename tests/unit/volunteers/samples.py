@@ -3,7 +3,7 @@
 import itertools
 from typing import Any
 
-from shared.identity_numbers import check_character
+from shared.parsing.identity_numbers import check_character
 
 _SEQUENCE = itertools.count(1)
 PASSWORD = "一把好伞 for rain"

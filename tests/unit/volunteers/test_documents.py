@@ -16,7 +16,7 @@ from services.volunteers.people.domain.documents import (
     check_matches_holder,
     parse_document,
 )
-from shared.identity_numbers import check_character
+from shared.parsing.identity_numbers import check_character
 from tests.unit.volunteers.samples import card
 
 GOOD = "11010519491231002X"  # the example of GB 11643-1999

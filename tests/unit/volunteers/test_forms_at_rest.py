@@ -14,8 +14,8 @@ from services.volunteers.accounts.store.passwords import Passwords, personal_dat
 from services.volunteers.people.domain.documents import parse_document
 from services.volunteers.people.store.encryption import Vault
 from services.volunteers.records.store.spelling import readings
-from shared.keyring import KeyMissing
-from shared.phones import PhoneUnreadable, mask_phone, national_digits, parse_phone
+from shared.parsing.phones import PhoneUnreadable, mask_phone, national_digits, parse_phone
+from shared.security.keyring import KeyMissing
 from shared.settings import parse_keys
 from shared.storage.names import normalise_name
 from tests.unit.volunteers.samples import card

@@ -7,9 +7,9 @@ import pytest
 
 from services.volunteers.people.domain.attributes import MAX_CHILDREN
 from services.volunteers.people.domain.roles import TooManyRoles, with_role
-from shared.auth import Grant, Identity
 from shared.ids import id_from
-from shared.tokens import compress_token, sign
+from shared.security.auth import Grant, Identity
+from shared.security.tokens import compress_token, sign
 
 HEADER = 8_190  # bytes that nginx and gunicorn take
 COOKIE = 4_096  # bytes that a browser keeps (RFC 6265, 6.1)

@@ -34,7 +34,7 @@ from services.volunteers.records.domain.formats import (
     parse_date,
     parse_name,
 )
-from shared.dates import age_on
+from shared.time.dates import age_on
 
 TODAY = date(2026, 11, 21)
 GUARDIAN = {"accompanies": False}

@@ -14,9 +14,9 @@ from services.activities.attendance.operations.proofs import get_check_in_codes,
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import check_status, find_shift
 from services.activities.programme.operations.permissions import get_managed_activity_by_shift
-from shared.auth import Identity
 from shared.ids import id_from
 from shared.refusal import Conflict
+from shared.security.auth import Identity
 
 
 class DisplayedCode(TypedDict):

@@ -19,11 +19,11 @@ from services.activities.attendance.operations.check_out import serialise_interv
 from services.activities.context import Context
 from services.activities.programme.operations.permissions import require_activity_manager
 from services.activities.sign_ups.domain.intervals import attendance_data
-from shared.auth import Identity
 from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.envelope import Event
 from shared.messaging.outcomes import Done, Hold, Outcome, Poison
 from shared.refusal import Changed, Refusal
+from shared.security.auth import Identity
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 

@@ -17,8 +17,8 @@ from services.activities.programme.domain.records import required
 from services.activities.programme.operations.permissions import can_manage_activity
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain.intervals import OwnAttendance
-from shared.auth import Identity
 from shared.ids import id_from
+from shared.security.auth import Identity
 
 
 @dataclass(frozen=True, slots=True)

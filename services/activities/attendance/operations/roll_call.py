@@ -59,11 +59,11 @@ from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.roster_rows import format_phone
 from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
 from services.activities.store import Store
-from shared.auth import Identity
 from shared.contracts.activities import AttendanceRecorded
-from shared.identity_numbers import redact
 from shared.ids import id_from, new_id
+from shared.parsing.identity_numbers import redact
 from shared.refusal import Changed, Invalid, Refusal
+from shared.security.auth import Identity
 from shared.storage.mongo import Busy, Document
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry

@@ -31,7 +31,7 @@ from services.activities.sign_ups.domain.rules import ShiftFull
 from services.activities.sign_ups.operations.roster_access import Criteria
 from shared.json_types import JsonDict
 from shared.pages import Form, Pages, done, fragment, show, t
-from shared.paging import CursorPage
+from shared.storage.paging import CursorPage
 from shared.web import allow, current
 from shared.web.schemas import Id, Input
 

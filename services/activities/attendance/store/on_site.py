@@ -10,11 +10,11 @@ from services.activities.programme.domain.records import required
 from services.activities.sign_ups.domain.records import Interval, OpenCheckIn, SignUp
 from services.activities.sign_ups.store.count_cache import LIVE_COUNTS_TTL, CountCache
 from services.activities.sign_ups.store.roster_query import name_search_filter
-from shared.clock import Clock, system_clock
-from shared.copies import number_variants
+from shared.replicas.volunteers import number_variants
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry
 from shared.storage.repeats import push_command_id
+from shared.time.clock import Clock, system_clock
 
 _SHIFT_INDEX = "roster_shift_id_status"
 _TIMEOUT_MS = 3000

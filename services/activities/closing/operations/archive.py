@@ -16,11 +16,11 @@ from services.activities.programme.domain.records import Activity, ActivityChang
 from services.activities.programme.operations.permissions import require_managed_activity
 from services.activities.programme.operations.retries import retry_on_conflict
 from services.activities.store import Store
-from shared.auth import Identity
 from shared.contracts.activities import ActivityClosed
 from shared.ids import command_id, id_from
 from shared.pictures import resize_photo
 from shared.refusal import Changed
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry

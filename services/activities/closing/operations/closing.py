@@ -17,9 +17,9 @@ from services.activities.programme.domain.records import Activity, ActivityChang
 from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.programme.operations.retries import retry_on_conflict
 from services.activities.store import Store
-from shared.auth import Identity
 from shared.contracts.activities import ActivityChanged, ActivityClosed
 from shared.refusal import Changed
+from shared.security.auth import Identity
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 

@@ -8,8 +8,8 @@ from marshmallow import ValidationError, fields, validate
 from services.activities.closing.api import ResultsInput
 from services.activities.closing.domain import MAX_GOODS
 from shared.json_types import JsonDict
-from shared.numbers import COUNT, YUAN, number_in
 from shared.pages import Both, Form
+from shared.parsing.numbers import COUNT, YUAN, number_in
 from shared.web.schemas import Input, Text
 
 _INVALID_COUNT = Both("请填写整数，例如 800。", "Enter a whole number, like 800.")

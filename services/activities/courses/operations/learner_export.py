@@ -10,9 +10,9 @@ from services.activities.sign_ups.operations.roster_access import (
     authorise_roster,
     log_roster_access,
 )
-from shared.auth import Identity
-from shared.dates import age_on
+from shared.security.auth import Identity
 from shared.tables import write_xlsx
+from shared.time.dates import age_on
 
 _COLUMNS = (
     ("序号", "No."),

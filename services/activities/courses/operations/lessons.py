@@ -34,10 +34,10 @@ from services.activities.sign_ups.operations.sign_up import EVENTS
 from services.activities.sign_ups.operations.waitlist import placement_event_data
 from services.activities.sign_ups.store.bookings import Bookings
 from services.activities.sign_ups.store.sign_ups import Change
-from shared.auth import Identity
 from shared.contracts.activities import AttendanceRecorded
 from shared.ids import command_id, id_from
 from shared.refusal import Changed, Conflict
+from shared.security.auth import Identity
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from datetime import time
 from typing import NamedTuple
 
-from shared.numbers import MINUTES, number_in
+from shared.parsing.numbers import MINUTES, number_in
 from shared.refusal import Invalid
 
 _HALF_DAY, _DAY = 12 * 60, 24 * 60

@@ -22,13 +22,13 @@ from services.activities.programme.store.search import title_search_keys
 from services.activities.publishing.operations.drafts import as_point
 from shared.contracts.activities import ActivityClosed
 from shared.contracts.activity_fields import with_defaults
-from shared.coordinates import to_wgs84
 from shared.ids import id_from, new_id
 from shared.imports.columns import OWN_SOURCE, CellUnreadable
 from shared.imports.importer import Entry, ParsedRow
 from shared.imports.organisations import OrganisationNames
 from shared.imports.processing import run_next
-from shared.numbers import COUNT, YUAN, number_in
+from shared.parsing.coordinates import to_wgs84
+from shared.parsing.numbers import COUNT, YUAN, number_in
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry, outbox_entry

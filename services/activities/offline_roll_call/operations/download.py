@@ -20,7 +20,7 @@ from services.activities.sign_ups.operations.roster_access import (
     authorise_roster,
     log_roster_access,
 )
-from shared.auth import Identity
+from shared.security.auth import Identity
 
 MAX_ROSTER_SIZE = 5000
 _STATUSES = ("accepted", "waitlisted", "applied", "no_show")

@@ -36,10 +36,10 @@ from services.activities.offline_roll_call.operations.visits import (
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.operations.permissions import get_managed_activity_by_shift
 from services.activities.settings import ActivitySettings
-from shared.auth import Identity
 from shared.context import command_key
 from shared.ids import id_from
 from shared.refusal import Refusal
+from shared.security.auth import Identity
 from shared.storage.mongo import Busy
 
 MAX_TAPS = 200

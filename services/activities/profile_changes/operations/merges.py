@@ -25,10 +25,10 @@ from services.activities.sign_ups.operations.withdrawal import auto_check_out_ev
 from services.activities.sign_ups.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import SignUpWaitlisted
 from shared.ids import id_from
-from shared.merges import Merge
+from shared.language.stored_texts import MERGED
 from shared.refusal import Changed
+from shared.replicas.merges import Merge
 from shared.storage.outbox import OutboxEntry, outbox_entry
-from shared.stored_texts import MERGED
 
 
 def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> set[str]:

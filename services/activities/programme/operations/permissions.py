@@ -5,7 +5,7 @@ from pymongo.client_session import ClientSession
 from services.activities.programme.domain.not_found import NoSuchActivity, NoSuchShift
 from services.activities.programme.domain.records import Activity
 from services.activities.store import Store
-from shared.auth import Identity, OutOfScope
+from shared.security.auth import Identity, OutOfScope
 
 
 def can_manage_activity(identity: Identity, activity: Activity) -> bool:

@@ -6,7 +6,7 @@ from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Shift
 from services.activities.programme.operations.permissions import get_managed_activity_by_shift
-from shared.auth import Identity
+from shared.security.auth import Identity
 
 
 class ShiftOverview(Shift):

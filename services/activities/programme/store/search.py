@@ -8,7 +8,7 @@ from datetime import datetime
 from itertools import groupby, islice, product
 
 from services.activities.programme.domain.location import EARTH_RADIUS_METRES, Point
-from shared.pinyin import character_readings
+from shared.language.pinyin import character_readings
 from shared.storage.mongo import Document
 from shared.storage.names import contains_condition, normalise_name
 

@@ -10,9 +10,9 @@ from services.activities.programme.domain.not_found import NoSuchShift
 from services.activities.programme.domain.records import Activity, ActivityChanges
 from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.voiding.operations import VoidActivity, void_activity
-from shared.auth import Identity
 from shared.contracts.activities import ActivityCancelled, ActivityChanged
 from shared.refusal import Changed
+from shared.security.auth import Identity
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 

@@ -16,11 +16,11 @@ from services.activities.programme.domain.records import Activity, GeoPoint
 from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.programme.store.search import title_search_keys
 from services.activities.store import Store
-from shared.auth import Identity
 from shared.context import command_key
 from shared.contracts.activity_fields import with_defaults
 from shared.ids import command_id, new_id
 from shared.refusal import Changed, Invalid, NotYet
+from shared.security.auth import Identity
 
 
 class OrganisationNotYet(NotYet):

@@ -25,11 +25,11 @@ from services.activities.publishing.operations.drafts import (
 from services.activities.publishing.operations.organisation_closure import check_organisation_open
 from services.activities.sign_ups.domain import rules
 from services.activities.store import Store
-from shared.auth import Identity
 from shared.contracts.activities import ActivityChanged
 from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.ids import new_id
 from shared.refusal import Changed
+from shared.security.auth import Identity
 from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import is_retry
 

@@ -18,12 +18,12 @@ from services.activities.publishing.domain import edit_rules
 from services.activities.publishing.operations.drafts import DraftActivity, draft_activity
 from services.activities.publishing.operations.editing import ChangeActivity, change_activity
 from services.activities.publishing.operations.organisation_closure import check_organisation_open
-from shared.auth import Identity
 from shared.context import command_key
 from shared.contracts.activities import ActivityPublished
 from shared.contracts.activity_fields import with_defaults
 from shared.ids import id_from, new_id
 from shared.refusal import Changed
+from shared.security.auth import Identity
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 

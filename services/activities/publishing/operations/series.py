@@ -26,10 +26,10 @@ from services.activities.publishing.operations.editing import (
 from services.activities.publishing.operations.plan_links import links_for_date
 from services.activities.publishing.operations.publication import PublishActivity, publish_activity
 from services.activities.settings import ActivitySettings
-from shared.auth import Identity
 from shared.context import command_key
 from shared.ids import id_from
 from shared.refusal import Conflict, Refusal
+from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 
 

@@ -26,9 +26,9 @@ from services.activities.publishing.operations.editing import (
 )
 from services.activities.publishing.operations.publication import PublishActivity, publish_activity
 from services.activities.settings import ActivitySettings
-from shared.auth import Identity, RoleMissing
 from shared.json_types import JsonDict
 from shared.pages import Form, Pages, done, show, t
+from shared.security.auth import Identity, RoleMissing
 from shared.web import allow, current
 
 

@@ -19,10 +19,10 @@ from services.activities.programme.domain.role_credits import get_credit_type
 from services.activities.programme.views import list_recent
 from services.activities.publishing.operations.edit_preview import Effects
 from services.activities.store import Store
-from shared.auth import Identity
 from shared.contracts.activity_fields import FIELDS
 from shared.pages import Both, EditForm, Form, now, t, zone
 from shared.refusal import Refusal
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 Values = dict[str, Any]  # strings, or lists of strings for multiple-choice fields

@@ -29,10 +29,10 @@ from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain.roster_rows import UNMET_LABELS
 from services.activities.tour.pages import proposed_activity
 from shared.contracts.activity_fields import CREDIT_TYPES, FIELDS_BY_NAME
-from shared.coordinates import MAPS, MapMissing
 from shared.json_types import JsonDict
 from shared.pages import Pages, done, show, t
 from shared.pages.form_data import form_to_json
+from shared.parsing.coordinates import MAPS, MapMissing
 from shared.people.directory import Directory
 from shared.web import allow, current
 from shared.web.problems import language

@@ -14,8 +14,8 @@ from collections.abc import Iterable
 from pymongo import ASCENDING, IndexModel
 
 from services.activities.programme.domain.case_links import TASK, with_year
-from shared import copies
-from shared.copies import ORGANISATION_FIELDS, Replica, State, subtree_conditions
+from shared.replicas import volunteers
+from shared.replicas.volunteers import ORGANISATION_FIELDS, Replica, State, subtree_conditions
 from shared.storage.mongo import Db, Document
 
 INDEXES = {"cases": [IndexModel([("kind", ASCENDING), ("organisation_path", ASCENDING)])]}
@@ -31,7 +31,7 @@ _CASE_FIELDS = (
 )
 
 
-class Replicas(copies.Replicas):
+class Replicas(volunteers.Replicas):
     """Repository of the records replicated from other services."""
 
     def __init__(self, database: Db) -> None:

@@ -13,7 +13,7 @@ from pymongo.client_session import ClientSession
 from services.activities.programme.domain.records import Activity
 from services.activities.replicas.domain import BusyTime, VolunteerReplica
 from shared.contracts.volunteer_fields import MERGE_FIELDS, ON_ROSTER
-from shared.copies import TypedReplica
+from shared.replicas.volunteers import TypedReplica
 from shared.storage.mongo import Db
 
 COLLECTION = "people"

@@ -12,8 +12,8 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.count_cache import LIVE_COUNTS_TTL, CountCache
 from services.activities.sign_ups.store.roster_query import RosterQuery
-from shared.clock import Clock, system_clock
 from shared.storage.mongo import Db, Document
+from shared.time.clock import Clock, system_clock
 
 SORTS: dict[str, tuple[str, ...]] = {
     "name": ("name_key", "_id"),

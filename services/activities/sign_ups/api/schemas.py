@@ -14,7 +14,7 @@ from services.activities.sign_ups.operations.series import MAX_DATES
 from services.activities.sign_ups.operations.sign_up import SignUpRequest
 from shared.contracts.activity_fields import CREDIT_TYPES
 from shared.json_types import JsonDict
-from shared.phones import parse_phone
+from shared.parsing.phones import parse_phone
 from shared.web import current
 from shared.web.schema_fields import response_field
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, YesNo

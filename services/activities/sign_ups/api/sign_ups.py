@@ -29,7 +29,7 @@ from services.activities.sign_ups.operations.sign_up import sign_up
 from services.activities.sign_ups.operations.withdrawal import Withdraw, withdraw
 from services.activities.sign_ups.views import get_own_sign_up
 from shared.json_types import JsonDict
-from shared.paging import CursorPage
+from shared.storage.paging import CursorPage
 from shared.web import allow, current, current_or_none
 from shared.web.revisions import Tagged, etag, if_match
 

@@ -12,8 +12,8 @@ from services.activities.programme.domain.records import Activity, Role, Shift
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain.enrolment import qualifications_on
 from services.activities.sign_ups.domain.records import SignUp
-from shared.dates import age_on
 from shared.refusal import Conflict, Forbidden, Invalid, Refusal
+from shared.time.dates import age_on
 
 
 class NotOpen(Conflict):

@@ -27,10 +27,10 @@ from services.activities.sign_ups.operations.waitlist import placement_event_dat
 from services.activities.sign_ups.operations.withdrawal import Withdraw, release, withdraw
 from services.activities.sign_ups.store.sign_ups import Change
 from services.activities.store import Store
-from shared.auth import Identity
 from shared.contracts.activities_sign_ups import SignUpAccepted
 from shared.ids import id_from
 from shared.refusal import Changed, Refusal
+from shared.security.auth import Identity
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 

@@ -9,8 +9,8 @@ from services.activities.sign_ups.operations.roster_access import (
     authorise_roster,
     log_roster_access,
 )
-from shared.auth import Identity
 from shared.refusal import Forbidden
+from shared.security.auth import Identity
 
 
 class NotInCharge(Forbidden):

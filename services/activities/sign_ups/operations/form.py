@@ -18,11 +18,11 @@ from services.activities.sign_ups.domain import questions, rules
 from services.activities.sign_ups.domain.families import NotYourChild, is_guardian
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.sign_ups import Change
-from shared.auth import Identity
-from shared.dates import ADULT_AGE, age_on
 from shared.ids import id_from
 from shared.refusal import Changed
+from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
+from shared.time.dates import ADULT_AGE, age_on
 
 _EDITABLE = ("draft", "published")
 

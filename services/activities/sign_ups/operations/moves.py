@@ -34,11 +34,11 @@ from services.activities.sign_ups.operations.transaction import TransactionConte
 from services.activities.sign_ups.operations.waitlist import placement_event_data, promote_next
 from services.activities.sign_ups.store.bookings import Bookings
 from services.activities.sign_ups.store.sign_ups import Change
-from shared.auth import Identity
 from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.activities_sign_ups import SignUpRescheduled
 from shared.ids import id_from, new_id
 from shared.refusal import Changed, Conflict
+from shared.security.auth import Identity
 from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import is_retry
 

@@ -14,8 +14,8 @@ from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.roster_rows import VISIBLE_PHONE_DIGITS
 from services.activities.sign_ups.store.roster_query import RosterQuery
 from services.activities.store import Store
-from shared.auth import Identity, OutOfScope
 from shared.refusal import Invalid, NotFound
+from shared.security.auth import Identity, OutOfScope
 
 
 class NoSuchRoster(NotFound):

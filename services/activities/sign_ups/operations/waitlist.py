@@ -23,7 +23,7 @@ from services.activities.sign_ups.operations.eligibility import load_requirement
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import SignUpMovedUp
-from shared.logs import logger
+from shared.observability.logs import logger
 from shared.refusal import Changed
 from shared.storage.mongo import Busy, Document
 from shared.storage.outbox import outbox_entry

@@ -33,7 +33,6 @@ from services.activities.sign_ups.domain.terminations import (
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.waitlist import promote_next
 from services.activities.sign_ups.store.sign_ups import Change
-from shared.auth import Identity
 from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.activities_sign_ups import (
     SignUpCancelled,
@@ -43,6 +42,7 @@ from shared.contracts.activities_sign_ups import (
 )
 from shared.ids import id_from
 from shared.refusal import Changed, Conflict
+from shared.security.auth import Identity
 from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import is_retry
 

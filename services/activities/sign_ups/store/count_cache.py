@@ -7,7 +7,7 @@ With 1,000 people or more, a slightly stale count goes unnoticed.
 from collections.abc import Callable, Hashable
 from datetime import datetime, timedelta
 
-from shared.clock import Clock
+from shared.time.clock import Clock
 
 LIVE_COUNTS_TTL, TOTALS_TTL = timedelta(seconds=2), timedelta(seconds=10)
 _MIN_PEOPLE, _MAX_ENTRIES = 1000, 200

@@ -10,8 +10,8 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 from services.activities.programme.domain.records import Activity
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.count_cache import TOTALS_TTL, CountCache, is_large
-from shared.clock import Clock, system_clock
 from shared.storage.mongo import Db, Document
+from shared.time.clock import Clock, system_clock
 
 FORGOTTEN = "forgotten_check_out"
 EXPECTED_STATUSES = ("accepted", "no_show")

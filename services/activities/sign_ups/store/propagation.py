@@ -15,7 +15,7 @@ from services.activities.sign_ups.domain.edit_effects import active_shift_ids
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import ACTIVITY
 from services.activities.sign_ups.store import sign_ups
-from shared.copies import subtree_conditions
+from shared.replicas.volunteers import subtree_conditions
 from shared.storage.mongo import Db, Document
 
 

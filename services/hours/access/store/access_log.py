@@ -10,13 +10,13 @@ outbox    the hours_viewed event
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
-from shared.clock import system_clock
 from shared.contracts.hours_people import HoursViewed
 from shared.ids import id_from
 from shared.storage.audit import AuditLog
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db
 from shared.storage.outbox import FIELD, outbox_entry, outbox_index
+from shared.time.clock import system_clock
 
 COLLECTION = "reads"
 INDEXES = [outbox_index(), ExpiryIndex("gone_at", name="gone")]

@@ -25,7 +25,7 @@ from datetime import date, datetime
 from typing import Any, NamedTuple
 
 from services.hours.certificates.domain.lines import ImportedLine, ServiceLine
-from shared.stored_texts import localise
+from shared.language.stored_texts import localise
 
 Certificate = dict[str, Any]
 

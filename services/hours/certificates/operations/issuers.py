@@ -8,7 +8,7 @@ from services.hours.certificates.domain.refusals import IssuerNotReplicated, Iss
 from services.hours.context import Context
 from services.hours.replicas.domain import NoSuchOrganisation
 from services.hours.store import Store
-from shared.auth import Identity
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import command_id_field, is_retry
 

@@ -48,8 +48,8 @@ from services.hours.ledger.domain.imported import ImportedJournal
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.merges import noticed_id
 from services.hours.store import Store
-from shared.auth import Identity
 from shared.ids import command_id
+from shared.security.auth import Identity
 
 MAX_SERVICES = 2_000
 

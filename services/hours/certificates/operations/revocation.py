@@ -15,10 +15,10 @@ from services.hours.context import Context
 from services.hours.ledger.domain.merges import origin_of
 from services.hours.ledger.domain.refusals import OwnHours
 from services.hours.store import Store
-from shared.auth import Identity
 from shared.context import request_id
 from shared.contracts.envelope import Contract, Event
 from shared.contracts.hours import CertificateRevoked, CertificateSuperseded
+from shared.security.auth import Identity
 from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import is_retry
 

@@ -22,7 +22,7 @@ from services.hours.certificates.store.keys import Signer
 from services.hours.context import Context
 from services.hours.ledger.domain.merges import origin_of
 from services.hours.store import Store
-from shared.auth import Identity
+from shared.security.auth import Identity
 
 _UNKNOWN: dict[str, Any] = {"state": "unknown", "since": None, "certificate": None}
 _PRINTED_LINE_FIELDS = (

@@ -15,7 +15,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey,
 from pymongo import ASCENDING, IndexModel
 from pymongo.errors import DuplicateKeyError
 
-from shared.keyring import KeyRing
+from shared.security.keyring import KeyRing
 from shared.settings import Keys as MasterKeys
 from shared.storage.mongo import Db, Document
 

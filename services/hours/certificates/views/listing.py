@@ -14,7 +14,7 @@ from services.hours.context import Context
 from services.hours.ledger.domain.imported import imported_minutes
 from services.hours.ledger.domain.journals import imported_part, minutes_of
 from services.hours.ledger.domain.times import to_local_time
-from shared import paging
+from shared.storage import paging
 
 _COPIED_FIELDS = (
     "language",

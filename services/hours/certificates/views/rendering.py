@@ -5,7 +5,7 @@ from threading import Lock
 from services.hours.certificates.domain.certificate import Certificate
 from services.hours.certificates.store.keys import Signer
 from services.hours.context import Context
-from shared.site import letterhead
+from shared.replicas.site import letterhead
 
 _RENDER_LOCK = Lock()
 

@@ -31,11 +31,11 @@ from services.hours.ledger.operations.posting import Changes, Entry, allocate_al
 from services.hours.replicas.domain import NoSuchVolunteer
 from services.hours.rules.domain.values import Rules
 from services.hours.store import Store
-from shared.auth import Identity
 from shared.context import request_id
 from shared.contracts.hours_people import BackEntryDeclined
 from shared.ids import command_id
 from shared.refusal import Changed
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import command_id_field, is_retry

@@ -53,7 +53,6 @@ from services.hours.ledger.domain.refusals import NoSuchJournal
 from services.hours.ledger.domain.visits import CorrectTheVisit, is_visit
 from services.hours.ledger.operations.reversal import reverse_in_transaction
 from services.hours.store import Store
-from shared.auth import Identity
 from shared.contracts.hours_people import (
     CorrectionAccepted,
     CorrectionChecked,
@@ -62,6 +61,7 @@ from shared.contracts.hours_people import (
     CorrectionRequested,
 )
 from shared.ids import command_id, id_from
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_entry
 from shared.storage.repeats import command_id_field, is_retry

@@ -21,7 +21,7 @@ from services.hours.corrections.domain.submissions import (
 from services.hours.corrections.store import Submissions
 from services.hours.store import Store
 from shared import pictures
-from shared.auth import Identity
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 _MAX_SIDE_PIXELS = 3000  # an A4 sheet at about 250 dpi

@@ -8,8 +8,8 @@ from marshmallow import Schema, fields
 from services.hours.context import Context
 from services.hours.health.operations import confirm_clock
 from services.hours.working_days.api import require_root_administrator
-from shared.clock import system_clock
 from shared.health import clock, store
+from shared.time.clock import system_clock
 from shared.web import allow
 from shared.web.schemas import Input, Instant
 

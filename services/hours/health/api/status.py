@@ -5,11 +5,11 @@ from marshmallow import Schema, fields, validate
 
 from services.hours.context import Context
 from services.hours.working_days.api import require_root_administrator
-from shared.clock import system_clock
 from shared.health import stored_secrets
 from shared.health.checks import BADGES
 from shared.health.store import Report, load_report
 from shared.health.stored_secrets import Confirmation
+from shared.time.clock import system_clock
 from shared.web import allow
 from shared.web.schemas import Instant
 

@@ -8,9 +8,9 @@ from services.hours.health.api.clock import ClockConfirmation
 from services.hours.health.operations import ClockDiffers, confirm_clock
 from services.hours.working_days.api import require_root_administrator
 from shared.health.clock import format_time
+from shared.health.pages import HEALTH, is_root_administrator
 from shared.pages import Pages, done, fragment
 from shared.pages.rendering import empty_fragment
-from shared.watch.pages import HEALTH, is_root_administrator
 from shared.web import allow, current
 
 

@@ -6,14 +6,14 @@ from functools import lru_cache
 from flask import Response, request
 
 from services.hours.store import Store
-from shared.clock import system_clock
 from shared.health.checks import BADGES, CONTACT, WATCH
+from shared.health.pages import is_root_administrator
+from shared.health.pages import pages as health_pages
 from shared.health.store import Report, load_report
 from shared.pages import Both, Pages, show, t
 from shared.pages.rendering import fragment
+from shared.time.clock import system_clock
 from shared.version import VERSION
-from shared.watch.pages import is_root_administrator
-from shared.watch.pages import pages as health_pages
 from shared.web import allow, current
 
 _BANNER_CACHE_SECONDS = 15

@@ -11,7 +11,7 @@ from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import minutes_of
 from services.hours.ledger.domain.times import to_epoch_minute, to_local_time
 from services.hours.ledger.domain.visits import is_visit
-from shared.stored_texts import localise
+from shared.language.stored_texts import localise
 
 LANGUAGES = ("zh", "en")
 _LATE_CHECK_OUT_MINUTES = 30  # minutes; a slightly late check-out needs no explanation

@@ -13,7 +13,7 @@ from typing import Any, Final, Literal, NotRequired, TypedDict
 from services.hours.ledger.domain.journal_types import JournalLine
 from services.hours.ledger.domain.journals import journal_id, volunteer_account
 from services.hours.ledger.domain.merges import origin_of
-from shared.stored_texts import MERGED, UNMERGED
+from shared.language.stored_texts import MERGED, UNMERGED
 
 IMPORT: Final = "import"
 IMPORT_REVERSAL: Final = "import_reversal"

@@ -18,7 +18,7 @@ from services.hours.ledger.domain.journal_types import (
 )
 from services.hours.ledger.domain.times import to_epoch_minute
 from services.hours.rules.domain.values import Terms
-from shared.stored_texts import CORRECTED_REASON, OVERLAP_REASON
+from shared.language.stored_texts import CORRECTED_REASON, OVERLAP_REASON
 
 _JOURNAL_ONLY_FIELDS = Journal.__annotations__.keys() - AttendanceSnapshot.__annotations__.keys()
 _OPTIONAL_FIELDS: Final = ("rest", "travel", "held", "limit")

@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from services.hours.ledger.domain.journal_types import Journal
+from shared.language.stored_texts import VISIT_TITLE, VISIT_WITHDRAWN
 from shared.refusal import Conflict
-from shared.stored_texts import VISIT_TITLE, VISIT_WITHDRAWN
 
 VISIT = "visit"
 """The check-in method of a visit."""

@@ -21,8 +21,8 @@ from services.hours.ledger.domain.refusals import (
 )
 from services.hours.ledger.operations.posting import Changes, Entry, allocate_all, post_journals
 from services.hours.store import Store
-from shared.auth import Identity
 from shared.context import request_id
+from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 
 

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from threading import Lock
 from typing import Any, NamedTuple
 
-from shared.clock import Clock
+from shared.time.clock import Clock
 
 _MAX_ENTRIES = 200
 

@@ -9,10 +9,10 @@ from flask import Response
 from marshmallow import fields
 
 from services.hours.context import Context
-from shared.auth import Identity
 from shared.pages import Both, done
 from shared.people.directory import Directory
 from shared.refusal import Refusal
+from shared.security.auth import Identity
 from shared.web.problems import language
 from shared.web.schemas import CursorArgs, Id
 

@@ -12,8 +12,8 @@ from shared.cases import SYSTEM, CaseRepository
 from shared.contracts.envelope import Event
 from shared.contracts.hours_rewards import ServiceSummarised
 from shared.contracts.registers_awards import HonourDecided
-from shared.merges import Merge
 from shared.messaging.outcomes import Hold
+from shared.replicas.merges import Merge
 from shared.storage.mongo import Document
 from shared.storage.outbox import outbox_entry
 

@@ -23,7 +23,6 @@ from services.hours.recognition.domain import (
     SpeakerMissing,
     WasNotThere,
 )
-from shared.auth import Identity
 from shared.cases import (
     SYSTEM,
     CaseChange,
@@ -33,6 +32,7 @@ from shared.cases import (
     Record,
 )
 from shared.pages.words import day
+from shared.security.auth import Identity
 
 _LOOK_BACK = timedelta(days=92)
 _MAX_ACTIVITIES = 200

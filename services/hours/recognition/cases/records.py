@@ -20,7 +20,6 @@ from services.hours.recognition.domain import (
     validate_record_date,
 )
 from services.hours.replicas.domain import NoSuchVolunteer
-from shared.auth import Identity
 from shared.cases import (
     SYSTEM,
     CaseChange,
@@ -40,6 +39,7 @@ from shared.contracts.hours_rewards import (
     TrainingRevoked,
 )
 from shared.ids import command_id, id_from
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
 

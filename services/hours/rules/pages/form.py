@@ -16,8 +16,8 @@ from services.hours.rules.pages.labels import (
     WEIGHTS,
     YES,
 )
-from shared import numbers
-from shared.cells import read_pasted
+from shared.parsing import numbers
+from shared.parsing.cells import read_pasted
 
 _PAIR = re.compile(r"([^=:：＝]+?) ?[=:：＝ ] ?(\d{1,6}) ?[%％]?")
 _SECOND_WEIGHT = re.compile(r"\d[ %％,，;；、]| \d+$")

@@ -2,7 +2,7 @@
 
 from typing import Any, NamedTuple
 
-from shared.english import agree
+from shared.language.english import agree
 from shared.pages import Both, t
 from shared.pages.words import minutes as format_minutes
 

@@ -22,9 +22,9 @@ from services.hours.rules.views import (
     rules_in_force,
     rules_to_confirm,
 )
-from shared.auth import Identity
 from shared.pages import Both, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
+from shared.security.auth import Identity
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Id, Input

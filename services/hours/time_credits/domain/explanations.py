@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from services.hours.time_credits.domain.journals import TimeCreditJournal
-from shared.stored_texts import localise
+from shared.language.stored_texts import localise
 
 _TEXTS = {
     ("earn", True): {

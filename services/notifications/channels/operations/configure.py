@@ -30,7 +30,7 @@ from services.notifications.context import Context
 from services.notifications.settings import ChannelConfig, Sms
 from services.notifications.store import Store
 from shared.ids import command_id
-from shared.keyring import KeyMissing
+from shared.security.keyring import KeyMissing
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
 

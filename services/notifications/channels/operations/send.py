@@ -60,9 +60,9 @@ from services.notifications.channels.store.alerts import AlertsChange
 from services.notifications.channels.store.deliveries import Deliveries
 from services.notifications.context import Context
 from services.notifications.settings import ChannelConfig, Group, Sms
-from shared.clock_guard import is_trusted
-from shared.keyring import KeyMissing
-from shared.logs import logger
+from shared.observability.logs import logger
+from shared.security.keyring import KeyMissing
+from shared.storage.clock_guard import is_trusted
 
 # Long enough to send a batch to a slow server. A crash delays claimed deliveries by this much.
 LEASE = timedelta(minutes=5)

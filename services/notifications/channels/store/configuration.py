@@ -18,8 +18,8 @@ from services.notifications.channels.domain.channels import CHANNELS, EMAIL, GRO
 from services.notifications.channels.domain.configuration import Secrets
 from services.notifications.settings import ChannelConfig, Group, Mail, NotificationSettings, Sms
 from shared.contracts.notifications import SendingChanged
-from shared.keyring import KeyMissing, KeyRing
 from shared.refusal import Changed
+from shared.security.keyring import KeyMissing, KeyRing
 from shared.settings import Keys
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import outbox_entry, outbox_index

@@ -27,10 +27,10 @@ from services.notifications.channels.domain.channels import (
 )
 from services.notifications.channels.domain.deliveries import LONGEST_WAIT, Delivery
 from services.notifications.messages.domain.builders import CodeMessage, Message, Text
-from shared.clock import TOLERANCE
 from shared.ids import id_from, new_id
 from shared.storage.mongo import Db, Document
 from shared.storage.writes import delete_in_batches, insert_new
+from shared.time.clock import TOLERANCE
 
 COLLECTION = "deliveries"
 _ALERTS = {"kind": {"$in": sorted(ALERT_KINDS)}}

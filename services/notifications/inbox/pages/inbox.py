@@ -9,7 +9,7 @@ from services.notifications.inbox import views as inbox_views
 from services.notifications.inbox.api import MessagesArgs
 from services.notifications.inbox.operations import mark_all_read, mark_read
 from services.notifications.inbox.pages.kinds import related_link
-from shared.english import agree
+from shared.language.english import agree
 from shared.pages import Pages, done, fragment, show, t
 from shared.web import allow, current
 from shared.web.problems import language

@@ -23,7 +23,7 @@ from services.notifications.messages.domain.formatting import (
 )
 from services.notifications.messages.domain.sign_ups import sign_up_placeholders, template_variant
 from shared.contracts.event import Event
-from shared.stored_texts import localise
+from shared.language.stored_texts import localise
 
 _TITLES = {
     "activity_published": ("新活动：{title}", "New: {title}"),

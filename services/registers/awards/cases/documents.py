@@ -17,11 +17,11 @@ from services.registers.documents.views.tables import Cell, Table
 from services.registers.documents.views.word import OfficialDocument
 from services.registers.replicas.views import resolve_organisation
 from services.registers.rights_desk.domain.desks import ids_on_path
-from shared.auth import Identity
 from shared.cases import CaseRepository, Record
 from shared.cases.display import Names, format_state, format_value
 from shared.cases.refusals import ActionNotAllowed, NoSuchCase
 from shared.pages import t
+from shared.security.auth import Identity
 from shared.web.problems import language
 
 _FIELDS = {field.name: field for field in NOMINATIONS.fields}

@@ -4,9 +4,9 @@ from functools import partial
 
 from services.registers.awards.domain import LEVELS, NOMINEE_TYPES
 from services.registers.context import Context
-from shared.auth import Identity
 from shared.cases import CaseField, Sensitivity
 from shared.cases.fields import Options
+from shared.security.auth import Identity
 
 PERSON_ONLY = ("volunteer_id", "sex", "birth_date", "is_official")
 GROUP_ONLY = ("nominee_members",)

@@ -22,7 +22,6 @@ from services.registers.awards.domain import (
     TooManyAwardObjections,
 )
 from services.registers.context import Context
-from shared.auth import Identity
 from shared.cases import (
     ANONYMOUS,
     ATTACH,
@@ -38,7 +37,8 @@ from shared.cases import (
     Sensitivity,
     Transition,
 )
-from shared.identity_numbers import redact
+from shared.parsing.identity_numbers import redact
+from shared.security.auth import Identity
 
 _FINDING = CaseField(name="finding", zh="核查结论", en="finding", least=2, most=2000)
 

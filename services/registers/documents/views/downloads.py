@@ -6,7 +6,7 @@ from flask import Response
 
 from services.registers.documents.views.tables import Table
 from services.registers.documents.views.word import OfficialDocument
-from shared.text import clean_text
+from shared.parsing.text import clean_text
 
 _A4 = 9
 _MAX_PRINTED_TITLE = 120  # Excel allows 255 characters in a page header, and "&" takes two

@@ -9,7 +9,7 @@ from datetime import date
 from typing import Any
 
 from services.registers.documents.views.tables import Cell, Table, format_full_date, format_number
-from shared.text import clean_text
+from shared.parsing.text import clean_text
 
 _MARGINS_MM = (37, 35, 28, 26)  # top, bottom, left, right
 _BODY_SIZE, _LINE = 16, 28.9  # in points: 22 lines to a page

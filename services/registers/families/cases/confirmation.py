@@ -24,10 +24,10 @@ from services.registers.families.cases.visit_hours import (
 )
 from services.registers.families.cases.visits import VISITS
 from services.registers.families.domain import is_never_ended
-from shared.auth import Identity
 from shared.cases import SYSTEM, CaseRepository, Record
 from shared.cases.context import Filter
-from shared.paging import CursorPage
+from shared.security.auth import Identity
+from shared.storage.paging import CursorPage
 
 BATCH_SIZE = 50
 

@@ -15,10 +15,10 @@ from services.registers.families.cases.policy import (
     local_organisations,
 )
 from services.registers.families.domain import is_duplicate, people_of
-from shared.auth import Identity
 from shared.cases import SYSTEM, CaseChange, CaseRepository, CaseView, Record
 from shared.contracts.registers_care import FamilyDuplicated
 from shared.refusal import Conflict
+from shared.security.auth import Identity
 
 FIRST_VALUES = "_first_values"
 """A keyed hash of a record's author and the values that they entered."""

@@ -34,7 +34,6 @@ from services.registers.families.cases.safeguards import (
 )
 from services.registers.families.domain import CHILD_TYPES, check_past, children_of, complete_people
 from services.registers.forms.cases.options import ORGANISATION_FIELD, reopen_transition
-from shared.auth import Identity
 from shared.cases import (
     SYSTEM,
     AccessRules,
@@ -55,6 +54,7 @@ from shared.cases.refusals import UnknownPerson
 from shared.cases.repository import PAGE_SIZE
 from shared.cases.schemas import REASON
 from shared.refusal import Conflict, Invalid
+from shared.security.auth import Identity
 
 VISITOR_FIELDS = ("phone", "address")
 """The masked fields that a paired volunteer may reveal."""

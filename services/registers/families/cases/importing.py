@@ -30,7 +30,6 @@ from services.registers.families.domain import (
     parse_identity_number,
     people_of,
 )
-from shared import keyring
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.refusals import EncryptionNotConfigured
 from shared.ids import id_from
@@ -49,8 +48,9 @@ from shared.imports.importer import Entry, ParsedRow
 from shared.imports.jobs import record_outdated
 from shared.imports.organisations import ORGANISATION, OrganisationNames, name_key
 from shared.imports.validation import SameAgain
-from shared.phones import parse_phone
+from shared.parsing.phones import parse_phone
 from shared.refusal import Invalid
+from shared.security import keyring
 from shared.storage.mongo import Document
 
 _KEY_NAME = "imports/families"

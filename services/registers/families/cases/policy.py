@@ -10,7 +10,6 @@ from dataclasses import replace
 from services.registers.context import Context
 from services.registers.figures.domain.rows import organisation_id_of
 from services.registers.forms.cases.options import ORGANISATION_FIELD
-from shared.auth import Identity
 from shared.cases import (
     AccessRules,
     Caller,
@@ -30,6 +29,7 @@ from shared.cases.policy import id_filters
 from shared.cases.refusals import ActionNotAllowed, UnknownLinkedCase
 from shared.cases.schemas import REASON
 from shared.refusal import Conflict
+from shared.security.auth import Identity
 
 CHILD_RETENTION = Retention(
     involves_child=lambda record: any(map(record.get, ("has_children", "_may_involve_child")))

@@ -28,7 +28,6 @@ from services.registers.rights_desk.cases.routing import (
 )
 from services.registers.rights_desk.domain.desks import Desk, DeskTree, NoDesk, deactivated_at
 from services.registers.rights_desk.store.desks import Accounts
-from shared.auth import Identity
 from shared.cases import (
     SYSTEM,
     AccessRules,
@@ -50,6 +49,7 @@ from shared.cases.schemas import REASON
 from shared.contracts.registers import CaseAlert
 from shared.contracts.registers_pauses import PausedVolunteerReturned, PauseMovedUp
 from shared.refusal import Conflict, Invalid
+from shared.security.auth import Identity
 
 _VALID_YEARS = 1
 VOLUNTEER = CaseField(name="volunteer_id", zh="志愿者", en="volunteer", kind="person")

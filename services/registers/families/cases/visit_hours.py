@@ -25,12 +25,12 @@ from services.registers.families.domain import (
     is_never_ended,
     whole_minute,
 )
-from shared.auth import Identity
 from shared.cases import Access, CaseChange, CaseField, Record, Transition
 from shared.cases.schemas import REASON
 from shared.contracts.envelope import format_instant
 from shared.contracts.registers_visits import VisitHoursDecided, VisitHoursRejected
 from shared.refusal import Conflict, Forbidden
+from shared.security.auth import Identity
 
 OUTCOME = CaseField(
     name="outcome",

@@ -43,7 +43,6 @@ from services.registers.families.cases.visit_hours import (
 from services.registers.families.domain import MAX_LENGTH, check_past, whole_minute
 from services.registers.figures.cases import replace_fact_rows
 from services.registers.figures.domain.office_rows import visit_rows
-from shared.auth import Identity
 from shared.cases import (
     SYSTEM,
     AccessRules,
@@ -58,6 +57,7 @@ from shared.cases import (
 )
 from shared.cases.refusals import FieldMissing, UnknownLinkedCase
 from shared.refusal import Conflict, Forbidden
+from shared.security.auth import Identity
 
 _SAME_MEETING = ("family_id", "pairing_id", "volunteer_id", "day")
 

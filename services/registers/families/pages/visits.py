@@ -24,7 +24,7 @@ from services.registers.families.pages.records import (
 )
 from services.registers.rights_desk.cases import incidents
 from shared.cases import CaseField, CaseRepository, CaseView, Transition
-from shared.english import agree
+from shared.language.english import agree
 from shared.pages import Form, Pages, done, show, t
 from shared.refusal import Invalid
 from shared.web import allow, current

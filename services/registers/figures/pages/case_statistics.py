@@ -9,9 +9,9 @@ from services.registers.figures.api import CaseStatisticsArgs, parse_statistics_
 from services.registers.figures.domain.privacy import StatisticsWithheld
 from services.registers.figures.views.case_statistics import SCOPES, CaseTable, build_table
 from services.registers.figures.views.confidential_types import counted_types
-from shared.dates import year_in_review
 from shared.pages import Form, Pages, t
 from shared.pages.form_data import load_query
+from shared.time.dates import year_in_review
 from shared.web import allow, current
 from shared.web.problems import language
 

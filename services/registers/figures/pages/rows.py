@@ -14,8 +14,8 @@ from services.registers.figures.domain.indicators import (
     recorded_part,
     session_aggregate,
 )
-from shared.figure_definitions import DEFINITIONS
 from shared.pages import Both, Pages, show, t
+from shared.pages.figure_definitions import DEFINITIONS
 from shared.pages.form_data import form_to_json
 from shared.web import allow, current
 

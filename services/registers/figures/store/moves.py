@@ -6,7 +6,7 @@ from pymongo.client_session import ClientSession
 
 from services.registers.figures.domain.figures import Period
 from services.registers.figures.domain.rows import Line, organisation_id_of
-from shared.copies import Replicas, subtree_conditions
+from shared.replicas.volunteers import Replicas, subtree_conditions
 from shared.storage.mongo import Db, Document
 
 FIELDS = {"lines": "path"}

@@ -1,7 +1,7 @@
 """The filter for the manually reported figures that a user may read."""
 
 from services.registers.figures.domain.indicators import CONFIDENTIAL
-from shared.auth import Identity
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 

@@ -25,11 +25,11 @@ from services.registers.figures.domain.privacy import (
     merge_small_categories,
 )
 from services.registers.figures.views.confidential_types import ConfidentialType, counted_types
-from shared.auth import Identity
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.facts import FactTotal
 from shared.fields import Words
 from shared.pages import t
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 SCOPES: dict[str, Words] = {

@@ -40,10 +40,10 @@ from services.registers.figures.domain.rows import organisation_id_of
 from services.registers.figures.store.rows import build_filter, only_readable
 from services.registers.figures.views.case_statistics import CaseStatistics
 from services.registers.figures.views.confidential_types import counted_types
-from shared import paging
-from shared.auth import Identity
 from shared.contracts.envelope import format_instant
 from shared.json_types import JsonDict
+from shared.security.auth import Identity
+from shared.storage import paging
 from shared.storage.mongo import Document
 
 Name = TypeVar("Name")

@@ -12,12 +12,12 @@ from services.registers.forms.domain import (
     TooManyFields,
     validate_new_field,
 )
-from shared.auth import Identity
 from shared.cases import (
     CaseField,
     CaseType,
 )
 from shared.cases.custom_fields import FormSettings
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 

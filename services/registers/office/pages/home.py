@@ -21,11 +21,11 @@ from services.registers.projects.domain.rules import FIGURES
 from services.registers.replicas.views import resolve_organisation
 from services.registers.reports.domain.outline import due_on
 from services.registers.reports.pages import report_url
-from shared.auth import Identity, OutOfScope
 from shared.cases import CaseRepository
 from shared.cases.display import format_title
 from shared.pages import Pages, fragment, show, t
 from shared.pages.rendering import empty_fragment
+from shared.security.auth import Identity, OutOfScope
 from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.problems import language

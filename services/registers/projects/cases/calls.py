@@ -26,7 +26,6 @@ from services.registers.projects.domain.rules import (
     validate_project_dates,
 )
 from services.registers.projects.store import MAX_LISTED, awaiting_review, valid_calls
-from shared.auth import Identity
 from shared.cases import (
     NOT_THE_CREATOR,
     SYSTEM,
@@ -43,6 +42,7 @@ from shared.cases.display import format_state
 from shared.ids import id_from
 from shared.pages import t
 from shared.pages.words import on_day
+from shared.security.auth import Identity
 from shared.web import current
 
 _PROJECT_FIELD_NAMES = (

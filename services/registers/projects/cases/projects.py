@@ -24,7 +24,6 @@ from services.registers.projects.domain.budgets import (
 from services.registers.projects.domain.rules import validate_expense_date, validate_project_dates
 from services.registers.projects.store import ACTIVE_PROJECTS, MAX_LISTED
 from services.registers.projects.views import budget_usage, project_results
-from shared.auth import Identity
 from shared.cases import (
     CaseChange,
     CaseField,
@@ -36,6 +35,7 @@ from shared.cases import (
 )
 from shared.pages import t
 from shared.pages.words import amount
+from shared.security.auth import Identity
 from shared.web import current
 from shared.web.problems import language
 

@@ -10,8 +10,8 @@ from decimal import Decimal
 from math import prod
 from typing import Any
 
-from shared.cells import read_pasted, strip_list_marker
-from shared.numbers import COUNTERS, YUAN, number_in
+from shared.parsing.cells import read_pasted, strip_list_marker
+from shared.parsing.numbers import COUNTERS, YUAN, number_in
 from shared.refusal import Invalid
 
 MAX_YUAN = 1_000_000_000

@@ -27,7 +27,7 @@ from services.registers.reports.domain.outline import (
     topic_of,
 )
 from services.registers.reports.domain.sentences import Number, Piece, Sentence, generate_sentence
-from shared.english import agree
+from shared.language.english import agree
 
 Text = list[Piece]
 _DESCRIBED = 3

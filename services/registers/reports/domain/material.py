@@ -14,7 +14,7 @@ from typing import Literal, NamedTuple, TypedDict
 
 from services.registers.plans.domain import TARGETS, Progress
 from services.registers.reports.domain.sentences import CHANGE, Clause, Number, Words
-from shared.english import agree
+from shared.language.english import agree
 
 HEADLINES = (
     "held.sessions",

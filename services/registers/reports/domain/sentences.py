@@ -14,8 +14,8 @@ from typing import Any, NamedTuple
 from services.registers.documents.domain import format_approximate, format_exact
 from services.registers.figures.domain.figures import Figure
 from services.registers.figures.domain.service_rows import IMPORTED
-from shared.english import agree
 from shared.json_types import JsonDict
+from shared.language.english import agree
 
 Piece = str | Mapping[str, Any]
 """Text, or {figure: its name, about: whether it is rounded, explicit: True}.

@@ -39,8 +39,8 @@ from services.registers.reports.domain.sentences import (
     unit_of,
 )
 from services.registers.reports.views.material import MaterialLoader
-from shared.auth import Identity
 from shared.json_types import JsonDict
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 LANGUAGES = ("zh", "en")

@@ -30,7 +30,6 @@ from services.registers.rights_desk.domain.desks import (
     waiting_desk_ids,
 )
 from services.registers.rights_desk.views import AlertStatus, alert_statuses
-from shared.auth import Identity
 from shared.cases import (
     SYSTEM,
     Access,
@@ -51,6 +50,7 @@ from shared.cases.refusals import ActionNotAllowed
 from shared.cases.views import CasePage
 from shared.contracts.registers import AlertEnded, AlertUnanswered, DangerReported, UrgentAlert
 from shared.pages import t, words
+from shared.security.auth import Identity
 
 _MAX_LISTED = 30
 UNDELIVERED = "escalate_undelivered"

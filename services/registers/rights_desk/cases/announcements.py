@@ -18,7 +18,6 @@ from services.registers.rights_desk.domain.desks import (
     waiting_desk_ids,
 )
 from services.registers.rights_desk.domain.help_requests import has_unread_addition, last_arrival
-from shared.auth import Identity
 from shared.cases import CaseChange
 from shared.cases.principals import actor_id
 from shared.contracts.registers import (
@@ -28,6 +27,7 @@ from shared.contracts.registers import (
     IncidentReported,
     WorkArrived,
 )
+from shared.security.auth import Identity
 
 FLOOD_PAUSE = timedelta(minutes=10)
 WorkKind = Literal["report", "offer", "case", "addition"]

@@ -52,7 +52,6 @@ from services.registers.rights_desk.domain.help_requests import (
     needs_police_report,
 )
 from services.registers.rights_desk.views import AlertStatus, alert_statuses
-from shared.auth import Identity
 from shared.cases import (
     AccessRules,
     CaseChange,
@@ -72,8 +71,9 @@ from shared.cases.policy import Caller
 from shared.cases.repository import PAGE_SIZE
 from shared.cases.views import HistoryEntry
 from shared.pages import t
-from shared.paging import CursorPage
 from shared.refusal import Invalid
+from shared.security.auth import Identity
+from shared.storage.paging import CursorPage
 from shared.web.problems import language
 
 URL = "/desk/incidents"

@@ -21,7 +21,6 @@ from services.registers.rights_desk.cases.upkeep import desk_types
 from services.registers.rights_desk.domain import errors
 from services.registers.rights_desk.domain.desks import deactivated_at, is_named_in
 from services.registers.rights_desk.domain.errors import NotAnAdviser
-from shared.auth import Identity
 from shared.cases import (
     SYSTEM,
     CaseChange,
@@ -36,6 +35,7 @@ from shared.cases.principals import actor_id
 from shared.cases.refusals import EncryptionNotConfigured, OwnCase, StepTaken
 from shared.contracts.registers import DeskChanged
 from shared.contracts.volunteer_fields import ERASED_NAME
+from shared.security.auth import Identity
 
 URL = "/desk/members"
 

@@ -12,11 +12,11 @@ from typing import ClassVar
 
 from services.registers.context import Context
 from services.registers.rights_desk.domain.desks import Desk, DeskTree, Person
-from shared.auth import Identity
 from shared.cases import AccessRules, Policy, Record
 from shared.cases.context import Filter
 from shared.cases.policy import Caller, id_filters
 from shared.cases.refusals import ActionNotAllowed
+from shared.security.auth import Identity
 
 _LOCAL_LEVELS = ("village", "grid", "unit")
 _PEOPLE, _ORGANISATIONS = "excluded_people.person_id", "excluded_organisations.organisation_id"

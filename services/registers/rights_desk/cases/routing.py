@@ -22,7 +22,6 @@ from services.registers.rights_desk.domain.desks import (
     is_named_in,
 )
 from services.registers.rights_desk.store.desks import Accounts
-from shared.auth import Identity
 from shared.cases import (
     ATTACH,
     NOTE,
@@ -40,6 +39,7 @@ from shared.cases.fields import MAX_MEMBERS, Options
 from shared.cases.refusals import FieldMissing
 from shared.contracts.registers import AdviserInvited, CaseAlert, CaseOpened
 from shared.contracts.volunteer_fields import ERASED_NAME
+from shared.security.auth import Identity
 
 MAX_INVITATION = timedelta(days=365)
 EXCLUSION_LISTS = ("excluded_people", "excluded_organisations")

@@ -35,12 +35,12 @@ from services.registers.rights_desk.domain.desks import (
     NoDesk,
     newly_undelivered,
 )
-from shared.auth import Grant, Identity
 from shared.cases import SYSTEM, CaseRepository, CaseType
 from shared.cases.context import Filter
-from shared.clock_guard import is_trusted
 from shared.contracts.envelope import Event
 from shared.contracts.registers import DeskAccountChanged, DeskWorkDue
+from shared.security.auth import Grant, Identity
+from shared.storage.clock_guard import is_trusted
 from shared.storage.outbox import outbox_entry
 
 _TYPES = (

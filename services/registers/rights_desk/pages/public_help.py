@@ -23,7 +23,7 @@ from services.registers.rights_desk.cases.help_requests.receipts import (
 )
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from shared.cases.schemas import input_schema
-from shared.logs import logger
+from shared.observability.logs import logger
 from shared.pages import Form, Pages, cookies, fragment, t
 from shared.pages.error_pages import status_of
 from shared.pages.routes import FormNotOurs

@@ -27,7 +27,7 @@ from services.registers.rights_desk.domain.desks import (
     memberships,
     successor_links,
 )
-from shared.copies import Replicas
+from shared.replicas.volunteers import Replicas
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry
 

@@ -9,9 +9,9 @@ from typing import NamedTuple
 from pymongo import ReturnDocument
 from pymongo.client_session import ClientSession
 
-from shared.clock import TOLERANCE
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db
+from shared.time.clock import TOLERANCE
 
 _COLLECTION = "throttles"
 INDEXES = {_COLLECTION: [ExpiryIndex("expires_at", name="expiry")]}

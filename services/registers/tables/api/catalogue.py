@@ -13,10 +13,10 @@ from services.registers.tables.api.office import PLACES_REGISTER, PROJECTS_REGIS
 from services.registers.tables.api.service import ACTIVITIES, COURSES, HONOURS, TEAMS
 from services.registers.tables.domain import UnknownColumn, UnknownLayout
 from services.registers.tables.operations import delete_layout
-from shared.auth import Identity
 from shared.cases.refusals import NoSuchCase
 from shared.json_types import JsonDict
 from shared.pages import t
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.schemas import Id, Input, Prose, QueryNumber, Text

@@ -12,7 +12,6 @@ from pymongo.client_session import ClientSession
 from services.registers.context import Context
 from services.registers.venues.cases.venues import PLACES, STANDARD, position_of
 from shared.cases import SYSTEM, CaseChange, CaseRepository
-from shared.coordinates import MapMissing
 from shared.exports.archive import Cells, ExportTable
 from shared.exports.exporter import Exporter, ExportScope
 from shared.ids import id_from
@@ -22,6 +21,7 @@ from shared.imports.dates import parse_date
 from shared.imports.importer import Entry, ParsedRow
 from shared.imports.organisations import ORGANISATION, OrganisationNames
 from shared.imports.people import find_named
+from shared.parsing.coordinates import MapMissing
 from shared.people.directory import Directory
 from shared.storage.mongo import Document
 

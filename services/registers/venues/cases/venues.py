@@ -13,9 +13,9 @@ from services.registers.forms.cases.options import (
 from services.registers.venues.domain import parse_coordinates
 from services.registers.venues.views import USAGE_FIGURES, venue_usage
 from shared.cases import CaseChange, CaseField, CaseType, DetailRow, Record, Transition
-from shared.coordinates import MAP_DESCRIPTION, MAPS, MapMissing, to_wgs84
 from shared.pages import t
 from shared.pages.words import on_day
+from shared.parsing.coordinates import MAP_DESCRIPTION, MAPS, MapMissing, to_wgs84
 
 STANDARD = {
     "sign": ("有标识牌", "has an entrance sign"),

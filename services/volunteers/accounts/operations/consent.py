@@ -10,8 +10,8 @@ from services.volunteers.context import Context
 from services.volunteers.organisations.store.queries import retry_on_conflict
 from services.volunteers.people.domain import volunteers
 from services.volunteers.records.domain.types import Consent, Volunteer, VolunteerChanges
-from shared.auth import Identity
-from shared.dates import age_on
+from shared.security.auth import Identity
+from shared.time.dates import age_on
 
 
 def renew_consent(version: str, *, actor: Identity, context: Context) -> Volunteer:

@@ -22,10 +22,10 @@ from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.domain.volunteers import StandingUnfit
 from services.volunteers.records.domain.types import SignInCode, Volunteer, VolunteerChanges
 from services.volunteers.store import Store
-from shared.auth import Identity
 from shared.contracts.volunteers import SignInChanged, SignInCodeIssued
-from shared.keyring import KeyMissing
 from shared.refusal import Conflict, Forbidden, Invalid
+from shared.security.auth import Identity
+from shared.security.keyring import KeyMissing
 from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import is_retry
 

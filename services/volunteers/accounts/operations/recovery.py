@@ -23,7 +23,7 @@ from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
 from shared.contracts.envelope import format_instant
 from shared.contracts.volunteers import PasswordCodeRequested
-from shared.phones import parse_phone
+from shared.parsing.phones import parse_phone
 from shared.refusal import Conflict, Invalid
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry

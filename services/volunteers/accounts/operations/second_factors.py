@@ -14,8 +14,8 @@ from services.volunteers.context import Context
 from services.volunteers.people.domain import roles
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.store import Store
-from shared.auth import Identity
 from shared.refusal import Forbidden, Invalid
+from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 
 

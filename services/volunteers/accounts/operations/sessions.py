@@ -19,15 +19,15 @@ from services.volunteers.records.domain.formats import is_volunteer_number
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
-from shared.auth import Grant, Identity
 from shared.contracts.volunteers import RenewalReused
-from shared.logs import logger
-from shared.phones import parse_phone
+from shared.observability.logs import logger
+from shared.parsing.phones import parse_phone
 from shared.refusal import Changed, Conflict, Invalid
+from shared.security.auth import Grant, Identity
+from shared.security.tokens import NotSignedIn, sign
 from shared.storage.mongo import Document
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
-from shared.tokens import NotSignedIn, sign
 
 _GRACE = timedelta(seconds=10)
 

@@ -14,9 +14,9 @@ from services.volunteers.accounts.operations.consent import renew_consent
 from services.volunteers.context import Context
 from services.volunteers.people.domain.volunteers import has_consented
 from services.volunteers.records.domain.types import Volunteer
-from shared.dates import age_on
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.return_urls import quote_local_url, safe_local_url
+from shared.time.dates import age_on
 from shared.web import allow, current
 
 _EXEMPT_PATHS = ("/c", "/my/code", "/onsite", "/me/consent", "/me/leave", "/sign-out")

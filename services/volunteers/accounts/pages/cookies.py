@@ -5,7 +5,7 @@ from flask import Response
 from services.volunteers.accounts.operations.sessions import SessionTokens
 from services.volunteers.settings import VolunteerSettings
 from shared.pages import cookies
-from shared.tokens import compress_token
+from shared.security.tokens import compress_token
 from shared.web.problems import language
 
 RENEWAL_PATH = "/session"

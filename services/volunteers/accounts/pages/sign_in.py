@@ -31,12 +31,12 @@ from services.volunteers.accounts.operations.sessions import (
 )
 from services.volunteers.accounts.pages import consent, cookies
 from services.volunteers.context import Context
-from shared.auth import Identity
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.cookies import RENEWAL, get
 from shared.pages.return_urls import quote_local_url, safe_local_url
 from shared.refusal import Invalid
-from shared.tokens import NotSignedIn
+from shared.security.auth import Identity
+from shared.security.tokens import NotSignedIn
 from shared.web import allow, current_or_none, idempotency
 from shared.web.caller import client_network, device
 

@@ -22,8 +22,8 @@ from pymongo.client_session import ClientSession
 from services.volunteers.people.store.encryption import Vault
 from services.volunteers.people.store.people import People
 from services.volunteers.records.domain.types import EncryptedSecret, SecondFactor, Volunteer
-from shared.copies import Replica
 from shared.ids import new_id
+from shared.replicas.volunteers import Replica
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 

@@ -20,7 +20,7 @@ from services.volunteers.accounts.domain import (
 )
 from services.volunteers.records.store.spelling import spellings
 from shared.memory import release_free_memory_soon
-from shared.phones import national_digits
+from shared.parsing.phones import national_digits
 from shared.refusal import TooMany
 
 _PROFILES = {

@@ -12,10 +12,10 @@ from services.volunteers.accounts.domain import (
     MAX_DELAY_SECONDS,
     delay_after,
 )
-from shared.clock import TOLERANCE
 from shared.refusal import TooMany
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db
+from shared.time.clock import TOLERANCE
 
 COLLECTION = "throttles"
 INDEXES = [ExpiryIndex("expires_at", name="forgotten")]

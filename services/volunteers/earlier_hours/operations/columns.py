@@ -15,7 +15,7 @@ from shared.imports.columns import (
     text_up_to,
 )
 from shared.imports.dates import DayUnreadable, parse_date_prefix, resolve_date
-from shared.numbers import HOURS, MINUTES, number_in
+from shared.parsing.numbers import HOURS, MINUTES, number_in
 
 MAX_SOURCE_LENGTH = 100
 _YEAR = re.compile(r"([0-9]{4})(?:\.0)? ?(?:年度?|年?全年)?")

@@ -25,12 +25,12 @@ from services.volunteers.earlier_hours.domain import (
 )
 from services.volunteers.earlier_hours.operations.importer import HoursImporter
 from services.volunteers.earlier_hours.store import EarlierHours
-from shared.auth import Identity
 from shared.contracts.volunteers_imports import EarlierHoursDecided
-from shared.identity_numbers import redact
 from shared.imports import jobs
 from shared.imports.processing import run_next
+from shared.parsing.identity_numbers import redact
 from shared.refusal import NotFound, Refusal
+from shared.security.auth import Identity
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 

@@ -32,11 +32,11 @@ from services.volunteers.earlier_hours.domain import (
 )
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.people import NamedPerson, PersonFinder
-from shared.identity_numbers import redact
 from shared.ids import id_from
 from shared.imports.importer import Entry, ParsedRow
 from shared.imports.jobs import submitters
 from shared.imports.rows import format_ranges
+from shared.parsing.identity_numbers import redact
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name

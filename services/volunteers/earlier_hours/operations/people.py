@@ -9,10 +9,10 @@ from typing import Any, NamedTuple
 from services.volunteers.context import Context
 from services.volunteers.people.domain import documents
 from services.volunteers.people.domain.documents import UNVERIFIED
-from shared.copies import number_variants
-from shared.identity_numbers import check_character
-from shared.phones import PhoneUnreadable, parse_phone
+from shared.parsing.identity_numbers import check_character
+from shared.parsing.phones import PhoneUnreadable, parse_phone
 from shared.refusal import Invalid
+from shared.replicas.volunteers import number_variants
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
 

@@ -21,8 +21,8 @@ from shared.imports.columns import Column, parse_code, text_up_to
 from shared.imports.importer import Entry, ParsedRow
 from shared.imports.jobs import record_outdated
 from shared.imports.organisations import ORGANISATION, OrganisationNames
-from shared.keyring import KeyRing
 from shared.refusal import Conflict, Forbidden
+from shared.security.keyring import KeyRing
 from shared.storage.mongo import Document
 
 COLUMNS = (

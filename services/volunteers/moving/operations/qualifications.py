@@ -16,8 +16,8 @@ from shared.imports.dates import parse_date
 from shared.imports.importer import Entry, ParsedRow
 from shared.imports.jobs import record_outdated, submitters
 from shared.imports.people import PERSON_COLUMNS, find_person
-from shared.keyring import KeyRing
 from shared.refusal import Refusal
+from shared.security.keyring import KeyRing
 from shared.storage.mongo import Document
 
 PERMANENT = ("长期", "长期有效", "永久", "永久有效", "终身", "permanent", "never")

@@ -18,8 +18,8 @@ from shared.imports.importer import Entry, ParsedRow
 from shared.imports.jobs import record_outdated
 from shared.imports.organisations import ORGANISATION, OrganisationNames
 from shared.imports.people import find_named
-from shared.keyring import KeyRing
 from shared.refusal import Invalid, Refusal
+from shared.security.keyring import KeyRing
 from shared.storage.mongo import Document
 
 MAX_PEOPLE_IN_CELL = 200

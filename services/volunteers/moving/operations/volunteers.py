@@ -35,9 +35,9 @@ from shared.imports.columns import OWN_SOURCE, normalise_code
 from shared.imports.dates import DayUnclear, resolve_date
 from shared.imports.importer import Entry, ParsedRow
 from shared.imports.organisations import OrganisationNames
+from shared.parsing.phones import PhoneUnreadable, parse_phone
 from shared.people.details import PersonDetails
 from shared.people.matching import differences
-from shared.phones import PhoneUnreadable, parse_phone
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name

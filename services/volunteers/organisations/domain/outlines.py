@@ -14,7 +14,7 @@ from itertools import dropwhile
 from typing import NamedTuple
 
 from services.volunteers.organisations.domain.tree import LEVELS
-from shared.cells import PastedRow, read_pasted, strip_list_marker
+from shared.parsing.cells import PastedRow, read_pasted, strip_list_marker
 from shared.refusal import Invalid, Refusal
 
 MAX_LINES = 500

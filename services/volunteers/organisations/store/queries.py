@@ -11,8 +11,8 @@ from pymongo.collection import Collection
 from pymongo.cursor import Cursor
 
 from services.volunteers.organisations.domain.tree import split_path
-from shared import paging
 from shared.refusal import Changed
+from shared.storage import paging
 from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry
 from shared.storage.repeats import push_command_id

@@ -26,9 +26,9 @@ from services.volunteers.organisations.store.queries import (
     with_event,
 )
 from services.volunteers.records.domain.types import Organisation, OrganisationChanges
-from shared import paging
 from shared.contracts.volunteers import OrganisationChanged
 from shared.refusal import Invalid, NotFound
+from shared.storage import paging
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, outbox_entry, outbox_index
 

@@ -18,8 +18,8 @@ from services.volunteers.records.domain.types import (
     Volunteer,
     VolunteerChanges,
 )
-from shared.dates import ADULT_AGE, age_on
 from shared.refusal import Conflict, Forbidden, Invalid
+from shared.time.dates import ADULT_AGE, age_on
 
 MAX_CHILDREN = 8  # their ids must fit the guardian's access token
 

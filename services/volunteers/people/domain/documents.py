@@ -16,9 +16,9 @@ from datetime import date
 
 from services.volunteers.records.domain.formats import DayInFuture, NoSuchDay, parse_date
 from services.volunteers.records.domain.types import Guardian
-from shared.dates import age_on
-from shared.identity_numbers import check_character
+from shared.parsing.identity_numbers import check_character
 from shared.refusal import Invalid
+from shared.time.dates import age_on
 
 RESIDENT_CARD = "resident_card"
 PASSPORT = "passport"

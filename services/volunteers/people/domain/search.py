@@ -4,8 +4,8 @@ from datetime import date, timedelta
 from typing import Literal, NamedTuple
 
 from services.volunteers.records.domain.types import Volunteer
-from shared.dates import add_months
 from shared.refusal import Conflict, Invalid
+from shared.time.dates import add_months
 
 PERIODS = ("this_month", "last_month", "this_year", "last_year")
 VALIDITIES = ("valid", "expiring", "expired")

@@ -3,7 +3,7 @@
 from services.volunteers.context import Context
 from services.volunteers.people import views as people_views
 from services.volunteers.people.views import VolunteerSummary
-from shared.identity_numbers import redact
+from shared.parsing.identity_numbers import redact
 from shared.people.matching import PersonNotFound
 from shared.refusal import Invalid
 from shared.web import current

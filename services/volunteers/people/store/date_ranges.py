@@ -16,7 +16,7 @@ from services.volunteers.people.domain.attributes import lower_bound, period_key
 from services.volunteers.people.domain.search import Period
 from services.volunteers.people.store import search
 from services.volunteers.people.store.search import Search
-from shared import paging
+from shared.storage import paging
 from shared.storage.mongo import Document
 
 _MAX_IDS_IN_QUERY = 2_000  # more matches are found sooner by walking the sort index

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 
 from services.volunteers.people.domain.documents import IdentityDocument
 from services.volunteers.records.domain.types import EncryptedIdentity
-from shared.keyring import KeyRing
+from shared.security.keyring import KeyRing
 
 
 class Vault:

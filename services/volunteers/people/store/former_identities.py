@@ -16,7 +16,7 @@ from services.volunteers.people.domain.documents import IdentityDocument
 from services.volunteers.people.store.encryption import Vault
 from services.volunteers.people.store.people import COLLECTION
 from services.volunteers.records.domain.types import Volunteer
-from shared.keyring import keyed_hash
+from shared.security.keyring import keyed_hash
 from shared.storage.data_keys import DataKeys
 from shared.storage.mongo import Db
 from shared.storage.names import normalise_name

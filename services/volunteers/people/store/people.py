@@ -37,11 +37,11 @@ from services.volunteers.records.domain.types import (
     VolunteerChanges,
 )
 from services.volunteers.records.store.spelling import name_search_fields
-from shared import paging
 from shared.contracts.volunteers import VolunteerChanged, VolunteerRegistered
+from shared.parsing.phones import national_digits
 from shared.people.directory import Directory
-from shared.phones import national_digits
 from shared.refusal import NotFound
+from shared.storage import paging
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
 from shared.storage.repeats import push_command_id

@@ -14,8 +14,8 @@ from services.volunteers.people.domain.attributes import lower_bound, period_key
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.domain.search import EXPIRING_DAYS, Period
 from services.volunteers.records.domain.formats import is_han, normalise_query
-from shared import paging
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
+from shared.storage import paging
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
 

@@ -2,7 +2,7 @@
 
 import phonenumbers
 
-from shared.phones import PhoneUnreadable, mask_phone, national_digits, parse_phone
+from shared.parsing.phones import PhoneUnreadable, mask_phone, national_digits, parse_phone
 
 __all__ = ["PhoneUnreadable", "can_receive_sms", "mask_phone", "national_digits", "parse_phone"]
 

@@ -5,7 +5,7 @@ from itertools import islice, product
 
 from services.volunteers.records.domain.formats import name_suffixes
 from services.volunteers.records.domain.types import SearchFields
-from shared.pinyin import character_readings
+from shared.language.pinyin import character_readings
 from shared.storage.names import normalise_name
 
 _MAX_READINGS = 24

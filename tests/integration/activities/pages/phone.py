@@ -7,7 +7,7 @@ from services.activities.attendance.domain.roll_call import Outcome
 from services.activities.offline_roll_call.domain.taps import Tap
 from services.activities.offline_roll_call.operations.download import prepare_roster
 from services.activities.offline_roll_call.operations.sync import Batch, SyncResult, sync_taps
-from shared.auth import Grant, Identity
+from shared.security.auth import Grant, Identity
 from tests.integration.activities.samples import COUNTY, PATHS
 from tests.integration.activities.site import CHIEF, Site
 

@@ -5,8 +5,8 @@ from datetime import timedelta
 import pytest
 
 from services.activities.offline_roll_call.operations.download import personal_codes, prepare_roster
-from shared.auth import Grant, Identity
 from shared.refusal import Refusal
+from shared.security.auth import Grant, Identity
 from tests.integration.activities.office import Office
 from tests.integration.activities.pages.phone import BOSS, Phone, words
 from tests.integration.activities.samples import COUNTY, OTHER, PATHS, shift_fields

@@ -5,8 +5,8 @@ from datetime import date
 from services.hours.certificates.domain.certificate import CertificateRequest
 from services.hours.certificates.operations.issuers import set_signatories
 from services.hours.certificates.operations.issuing import issue_certificates
-from shared.auth import Grant, Identity
 from shared.contracts.volunteers import VolunteerRegistered
+from shared.security.auth import Grant, Identity
 from tests.integration.hours.conftest import Bank, person
 from tests.integration.hours.matrix import COUNTY, HER, OTHER, PATH, TOWN, Route
 from tests.unit.hours.attendances import ZONE

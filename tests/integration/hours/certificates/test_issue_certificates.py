@@ -8,10 +8,10 @@ import pytest
 
 from services.hours.certificates.domain.certificate import CertificateRequest
 from services.hours.certificates.operations.issuing import issue_certificates
-from shared.auth import Identity
 from shared.context import command_key
 from shared.contracts.volunteers import OrganisationChanged
 from shared.ids import id_from
+from shared.security.auth import Identity
 from shared.storage.kernel import RESPONSES
 from tests.contexts import context_of
 from tests.integration.hours.certificates.conftest import (

@@ -8,7 +8,7 @@ from cryptography.exceptions import InvalidSignature, InvalidTag
 from services.hours.certificates.operations.issuers import renew_signing_keys
 from services.hours.store import Store
 from shared.ids import new_id
-from shared.keyring import KeyMissing
+from shared.security.keyring import KeyMissing
 from tests.integration.hours.conftest import Bank
 
 OLD, NEW = b"o" * 32, b"n" * 32

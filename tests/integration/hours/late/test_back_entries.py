@@ -8,9 +8,9 @@ import pytest
 from services.hours.corrections.domain.back_entries import Presence
 from services.hours.corrections.domain.refusals import BackEntryOff
 from services.hours.corrections.operations.back_entries import approve_back_entry, file_back_entry
-from shared.auth import Grant, Identity
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import format_instant
+from shared.security.auth import Grant, Identity
 from shared.storage.outbox import unpack_events
 from tests.contexts import context_of
 from tests.integration.hours.late.office import (

@@ -18,10 +18,10 @@ from services.hours.time_credits.operations import (
     expire_minutes,
     transfer_minutes,
 )
-from shared.auth import Grant, Identity
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.ids import id_from, new_id
 from shared.refusal import Conflict
+from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Db, Document
 from tests.contexts import context_of
 from tests.integration.hours.conftest import Bank, organisation, person

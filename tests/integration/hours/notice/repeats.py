@@ -3,9 +3,9 @@
 from datetime import date
 
 from services.hours.transfers.cases import TRANSFERS
-from shared.auth import Identity
 from shared.cases import file
 from shared.contracts.volunteers import VolunteerRegistered
+from shared.security.auth import Identity
 from tests.integration.hours.conftest import Bank, person
 from tests.integration.hours.matrix import COUNTY, HER, PATH, TOWN
 from tests.integration.hours.notice.routes import ANOTHER, prepare

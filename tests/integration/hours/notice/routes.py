@@ -4,9 +4,9 @@ from services.hours.notices.cases import OBJECTIONS
 from services.hours.notices.operations import open_new_notices
 from services.hours.time_credits.cases import FREEZES
 from services.hours.transfers.cases import SUCCESSIONS, TRANSFERS
-from shared.auth import Grant, Identity
 from shared.cases import file
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
+from shared.security.auth import Grant, Identity
 from tests.integration.hours.conftest import Bank, organisation, person
 from tests.integration.hours.matrix import COUNTY, ELSEWHERE, HER, PATH, TOWN, Route
 from tests.unit.hours.attendances import attendance

@@ -11,7 +11,7 @@ from services.hours.rules.domain.values import Rules
 from services.hours.settings import HoursSettings
 from services.hours.store import Store
 from services.hours.time_credits.domain.journals import pool_wallet, volunteer_wallet
-from shared.office_calendar import Calendar
+from shared.replicas.office_calendar import Calendar
 from shared.storage.outbox import unpack_events
 from tests.conftest import SettableClock
 from tests.contexts import context_of

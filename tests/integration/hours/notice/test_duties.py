@@ -9,13 +9,13 @@ from flask.testing import FlaskClient
 from services.hours.deadlines.operations import remind_of_duties
 from services.hours.notices.cases import OBJECTIONS
 from services.hours.notices.operations import open_new_notices
-from shared.auth import Identity
 from shared.cases import file
 from shared.contracts import volunteers
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import format_instant, new_event
 from shared.ids import new_id
 from shared.messaging.batch import process_events
+from shared.security.auth import Identity
 from tests.contracts.examples import EXAMPLES
 from tests.integration.hours.conftest import AT, Bank, organisation, person
 from tests.integration.hours.matrix import COUNTY, HER, OTHER, PATH, TOWN

@@ -1,8 +1,8 @@
 """Stars, transfers, successors, certificates and working days on the office's pages."""
 
 from services.hours.transfers.cases import TRANSFERS
-from shared.auth import Identity
 from shared.cases import file
+from shared.security.auth import Identity
 from tests.integration.hours.late.office import FILER
 from tests.integration.hours.matrix import COUNTY, ELSEWHERE, HER, TOWN
 from tests.integration.hours.pages.counter import (

@@ -3,10 +3,10 @@
 from datetime import timedelta
 from typing import Any
 
-from shared.clock import system_clock
 from shared.health import store
 from shared.health.checks import Check, Status
 from shared.pages import Both
+from shared.time.clock import system_clock
 from shared.version import VERSION
 from tests.integration.hours.matrix import HER
 

@@ -8,7 +8,7 @@ import pytest
 from services.hours.deadlines.views import list_deadlines
 from services.hours.ledger.views.balance import Month, monthly_hours
 from services.hours.statistics.views import public_figures
-from shared.auth import Grant, Identity
+from shared.security.auth import Grant, Identity
 from tests.integration.hours.conftest import Bank
 from tests.integration.hours.test_indexes import profiled
 from tests.unit.hours.attendances import VOLUNTEER, attendance

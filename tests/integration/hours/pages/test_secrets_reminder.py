@@ -7,9 +7,9 @@ import pytest
 from deploy.health.probes import Installation
 from deploy.health.watcher import remind_of_secrets
 from deploy.local.keys import new_key
-from shared.clock import system_clock
 from shared.health import store, stored_secrets
 from shared.health.checks import Check
+from shared.time.clock import system_clock
 from tests.integration.hours.matrix import HER
 
 PART, CONFIRM = "/hours/parts/secrets", "/hours/secrets-confirmation"

@@ -6,8 +6,8 @@ from services.hours.recognition.cases import RECORDS as RECORDED
 from services.hours.recognition.cases.records import record_training
 from services.hours.recognition.cases.stars import STARS as APPLICATIONS
 from services.hours.rewards.operations import create_offer, reserve_offer
-from shared.auth import Grant, Identity
 from shared.cases import file, take
+from shared.security.auth import Grant, Identity
 from tests.integration.hours.conftest import Bank
 from tests.integration.hours.ledger.office import NUMBERS
 from tests.integration.hours.matrix import HER, OTHER, TOWN, Route

@@ -22,10 +22,10 @@ from services.hours.rewards.operations import (
     refund_reservation,
     reserve_offer,
 )
-from shared.auth import Grant, Identity
 from shared.context import command_key
 from shared.ids import new_id
 from shared.refusal import Refusal
+from shared.security.auth import Grant, Identity
 from tests.integration.hours.conftest import Bank
 from tests.integration.hours.ledger.office import NUMBERS, THIRD, wallets
 from tests.integration.hours.matrix import COUNTY, HER, OTHER, TOWN

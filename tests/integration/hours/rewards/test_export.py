@@ -9,7 +9,7 @@ import pytest
 
 from services.hours.corrections.operations.back_entries import credit_back_entry
 from services.hours.ledger.operations.reversal import reverse_journal
-from shared.auth import Grant, Identity
+from shared.security.auth import Grant, Identity
 from tests.contexts import context_of
 from tests.integration.hours.ledger.office import NUMBERS, THIRD
 from tests.integration.hours.matrix import COUNTY, ELSEWHERE, HER, OTHER, PATH, TOWN

@@ -5,8 +5,8 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from services.hours.rewards.operations import expire_reservations, reserve_offer
-from shared.auth import Identity
 from shared.refusal import Refusal
+from shared.security.auth import Identity
 from tests.contexts import context_of
 from tests.integration.hours.ledger.office import NUMBERS, THIRD
 from tests.integration.hours.matrix import ELSEWHERE, HER, OTHER, TOWN

@@ -2,7 +2,7 @@
 
 from services.hours.rules.operations import set_rules
 from services.hours.simulations.operations import recount_by_rules, simulate_rules
-from shared.auth import Grant, Identity
+from shared.security.auth import Grant, Identity
 from tests.integration.hours.conftest import Bank
 from tests.integration.hours.matrix import HER, PATH, TOWN, Route
 from tests.unit.hours.attendances import at, attendance

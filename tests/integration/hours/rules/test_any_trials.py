@@ -26,8 +26,8 @@ from services.hours.simulations.operations import (
     simulate_rules,
 )
 from services.hours.simulations.store import Trials
-from shared.auth import Grant, Identity
 from shared.contracts.volunteers import OrganisationChanged
+from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document
 from tests.integration.hours.conftest import Bank, organisation
 from tests.integration.hours.rules.test_any_rules import begin, counted_at_once, kept

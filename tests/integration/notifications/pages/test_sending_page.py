@@ -11,7 +11,7 @@ from services.notifications.channels.domain.channels import EMAIL, GROUP, SMS
 from services.notifications.channels.senders import factory
 from services.notifications.settings import Group, Mail, Sms
 from services.notifications.store import Store
-from shared.keyring import KeyMissing
+from shared.security.keyring import KeyMissing
 from shared.settings import Settings
 from shared.storage.mongo import connect
 from tests.conftest import SettableClock

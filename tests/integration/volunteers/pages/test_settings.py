@@ -6,7 +6,7 @@ from typing import Any
 from PIL import Image
 from webtest import Upload
 
-from shared.site import load_logo, load_site
+from shared.replicas.site import load_logo, load_site
 from tests.integration.volunteers.conftest import House
 from tests.integration.volunteers.pages.walking import browser_of, errors, form_with
 

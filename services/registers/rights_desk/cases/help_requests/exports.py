@@ -22,11 +22,11 @@ from services.registers.figures.domain.figures import PeriodTurned
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.rights_desk.cases.policy import own_desks
 from services.registers.rights_desk.domain.errors import OnlyDeskMembers, TooManyRequestsToExport
-from shared.auth import Identity
 from shared.cases import CaseField, CaseRepository, CaseView, Record
 from shared.cases.display import Names, entry_fields, format_state
 from shared.cases.views import HistoryEntry
 from shared.pages import t
+from shared.security.auth import Identity
 from shared.web.problems import language
 
 MAX_EXPORTED, _MAX_WORD_CELL = 1000, 100

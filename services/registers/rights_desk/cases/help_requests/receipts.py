@@ -25,8 +25,8 @@ from shared.cases.refusals import StepTaken
 from shared.cases.views import CaseView, HistoryEntry
 from shared.fields import Words
 from shared.ids import command_id, id_from
+from shared.parsing.text import clean_text
 from shared.refusal import Conflict, Invalid, NotFound, TooMany
-from shared.text import clean_text
 
 _DIGITS, _HOUR = 16, timedelta(hours=1)
 _MAX_WRONG_RECEIPTS, _LOCKOUT = 10, timedelta(minutes=10)

@@ -55,11 +55,11 @@ from services.registers.rights_desk.domain.help_requests import (
     must_report_by_law,
 )
 from services.registers.rights_desk.views import Notification, notification_of
-from shared.auth import Identity
 from shared.cases import CaseChange, CaseType, Fact, Record, Retention
 from shared.cases.principals import actor_id
 from shared.cases.repository import PAGE_SIZE
-from shared.paging import CursorPage
+from shared.security.auth import Identity
+from shared.storage.paging import CursorPage
 
 URL = "/desk/requests"
 ALERTS = Alerts(URL, recipients=lambda chain: chain[:1], is_for_all_cases=False)

@@ -23,7 +23,6 @@ from services.registers.rights_desk.domain.help_requests import (
     needs_police_report,
     needs_safety_plan,
 )
-from shared.auth import Identity
 from shared.cases import (
     CaseChange,
     CaseField,
@@ -35,6 +34,7 @@ from shared.cases import (
     working_days,
 )
 from shared.cases.refusals import FieldMissing, OwnCase
+from shared.security.auth import Identity
 
 EARLIEST_DAY = "2000-01-01"
 _MAX_REVIEWS, _TIME_TO_ASK_FOR_REVIEW = 2, timedelta(days=30)

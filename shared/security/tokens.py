@@ -18,8 +18,8 @@ import jwt
 import orjson
 from jwt.utils import base64url_decode, base64url_encode
 
-from shared.auth import Grant, Identity
 from shared.refusal import Refusal
+from shared.security.auth import Grant, Identity
 
 ISSUER = "kindhours"
 _PEM = re.compile("-----BEGIN PUBLIC KEY-----.+?-----END PUBLIC KEY-----", re.DOTALL)

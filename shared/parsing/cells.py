@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from shared.text import clean_text
+from shared.parsing.text import clean_text
 
 FORMULA_STARTS = ("=", "+", "-", "@", "\t", "\r", "\n")
 _TEXT_MARK = re.compile(r"'(?=\d+[\dXx]$)")

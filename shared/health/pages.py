@@ -8,17 +8,16 @@ from collections.abc import Callable, Iterable, Mapping
 
 from flask import Response, request
 
-from shared.auth import Identity, OutOfScope
-from shared.clock import system_clock
-from shared.health import stored_secrets
+from shared.health import bus_store, stored_secrets
+from shared.health.states import explain_reason, state_of
 from shared.health.store import SERVICE as HEALTH_SERVICE
 from shared.pages import Both, Pages, done, fragment
 from shared.pages.rendering import empty_fragment
 from shared.refusal import Invalid
+from shared.security.auth import Identity, OutOfScope
 from shared.storage import kernel
 from shared.storage.mongo import Db, Document
-from shared.watch import store
-from shared.watch.states import explain_reason, state_of
+from shared.time.clock import system_clock
 from shared.web import allow, current
 
 HEALTH = "/office/health"
@@ -54,7 +53,7 @@ def pages(
     def health() -> Response:
         """Render the service's workers, queues and dead letters, or with ``banner`` a warning."""
         snapshot, heartbeats, now = (
-            store.load_snapshot(database),
+            bus_store.load_snapshot(database),
             kernel.live_workers(database),
             system_clock(),
         )
@@ -73,12 +72,12 @@ def pages(
             state=state,
             workers=len(heartbeats),
             relayed_at=max(times, default=None),
-            requests=store.recent_requests(database),
-            aside=store.list_set_aside(database),
+            requests=bus_store.recent_requests(database),
+            aside=bus_store.list_set_aside(database),
             reason=explain_reason,
             stopped=_handlers_in_state(heartbeats, "stopped"),
             held=_handlers_in_state(heartbeats, "held"),
-            most=store.MAX_COUNTED,
+            most=bus_store.MAX_COUNTED,
             decides=is_root_administrator(current()),
         )
 
@@ -92,7 +91,7 @@ def pages(
         if action not in _CONFIRMATIONS or handler not in work:
             raise NoSuchWish
         key = request.form.get("key", "")[:64] or None
-        store.add_request(database, action, handler, key, current(), system_clock())
+        bus_store.add_request(database, action, handler, key, current(), system_clock())
         return done(HEALTH, *_CONFIRMATIONS[action])
 
     if service == HEALTH_SERVICE:

@@ -10,9 +10,9 @@ from functools import cache
 
 import holidays
 
-from shared.copies import Replica
+from shared.replicas.volunteers import Replica
 from shared.storage.mongo import Db
-from shared.working_days import WorkingDays
+from shared.time.working_days import WorkingDays
 
 PUBLISHED = "published_calendar"
 """The collection, and the id of its one document, that holds the last published overrides."""

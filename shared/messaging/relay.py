@@ -13,14 +13,14 @@ from datetime import datetime
 
 from kombu import Connection
 
-from shared import watchdog
-from shared.clock import system_clock
 from shared.contracts.catalogue import exchange_name, has_subscribers
-from shared.logs import logger
 from shared.messaging.publisher import Publisher
-from shared.metrics import PUBLISHED
+from shared.observability import watchdog
+from shared.observability.logs import logger
+from shared.observability.metrics import PUBLISHED
 from shared.storage import change_stream, outbox
 from shared.storage.mongo import Db
+from shared.time.clock import system_clock
 
 EVENTS_PER_ROUND = 2_000
 FULL_POLL_INTERVALS = 50

@@ -9,36 +9,39 @@ with warnings.catch_warnings():
     warnings.simplefilter("ignore", DeprecationWarning)  # eventlet is deprecated; nameko needs it
     import eventlet
 
-eventlet.monkey_patch()
+eventlet.monkey_patch()  # before the imports below
+# ruff: noqa: E402
 
-import gc  # noqa: E402
-import os  # noqa: E402
-import signal  # noqa: E402
-import socket  # noqa: E402
-import time  # noqa: E402
-from collections.abc import Callable  # noqa: E402
-from dataclasses import dataclass, field  # noqa: E402
-from functools import partial  # noqa: E402
-from typing import Any  # noqa: E402
+import gc
+import os
+import signal
+import socket
+import time
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from functools import partial
+from typing import Any
 
-from kombu import Connection  # noqa: E402
-from nameko.runners import ServiceRunner  # noqa: E402
-from prometheus_client import start_http_server  # noqa: E402
+from kombu import Connection
+from nameko.runners import ServiceRunner
+from prometheus_client import start_http_server
 
-from shared import clock, logs, settings, watchdog  # noqa: E402
-from shared.clock_guard import ClockGuard, Hold  # noqa: E402
-from shared.jobs import Job, JobRunner  # noqa: E402
-from shared.memory import release_free_memory  # noqa: E402
-from shared.messaging.batch import Handler  # noqa: E402
-from shared.messaging.batch_handler import BackgroundLoop, LoopEntrypoint, consumer_method, health  # noqa: E402
-from shared.messaging.connection import connection_to  # noqa: E402
-from shared.relay import Relay  # noqa: E402
-from shared.settings import Settings  # noqa: E402
-from shared.storage import kernel, leases, revocations  # noqa: E402
-from shared.storage.expiry import delete_expired  # noqa: E402
-from shared.storage.format import Format, find_incompatibility  # noqa: E402
-from shared.storage.mongo import Db, connect  # noqa: E402
-from shared.watch.monitor import QueueMonitor  # noqa: E402
+from shared import settings
+from shared.background.jobs import Job, JobRunner
+from shared.health.monitor import QueueMonitor
+from shared.memory import release_free_memory
+from shared.messaging.batch import Handler
+from shared.messaging.batch_handler import BackgroundLoop, LoopEntrypoint, consumer_method, health
+from shared.messaging.connection import connection_to
+from shared.messaging.relay import Relay
+from shared.observability import logs, watchdog
+from shared.settings import Settings
+from shared.storage import kernel, leases, revocations
+from shared.storage.clock_guard import ClockGuard, Hold
+from shared.storage.expiry import delete_expired
+from shared.storage.format import Format, find_incompatibility
+from shared.storage.mongo import Db, connect
+from shared.time import clock
 
 HEARTBEAT_SECONDS = 7.5
 FIRST_HEARTBEAT_SECONDS = 0.2

@@ -23,8 +23,8 @@ from typing import Any
 
 from pymongo import ASCENDING, DESCENDING
 
-from shared.auth import Identity
 from shared.ids import command_id
+from shared.security.auth import Identity
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.indexes import Indexes
 from shared.storage.kernel import BUS_STATUS

@@ -11,7 +11,7 @@ import sys
 from threading import Lock
 from typing import TYPE_CHECKING
 
-from shared import picture_decoder
+from shared.pictures import decoder
 from shared.refusal import Invalid, TooLarge, TooMany
 
 if TYPE_CHECKING:
@@ -107,12 +107,12 @@ def _decode_image(data: bytes, longest: int, field: str) -> "Image.Image":
     if kind is None:
         raise NotAPhoto(field=field)
     result = _run_decoder(data, kind, longest, field)
-    if result.returncode == picture_decoder.EXIT_TOO_LARGE:
+    if result.returncode == decoder.EXIT_TOO_LARGE:
         raise _too_large(kind, field)
-    if result.returncode == picture_decoder.EXIT_UNREADABLE:
+    if result.returncode == decoder.EXIT_UNREADABLE:
         raise NotAPhoto(field=field)
     # Native code aborts when it runs out of memory, and so does a container's limit.
-    if result.returncode == picture_decoder.EXIT_NO_MEMORY or result.returncode < 0:
+    if result.returncode == decoder.EXIT_NO_MEMORY or result.returncode < 0:
         raise PhotoTooComplex(field=field)
     if result.returncode:
         raise RuntimeError(f"picture decoder failed: {result.stderr.decode(errors='replace')}")
@@ -123,7 +123,7 @@ def _read_pixels(output: bytes, longest: int, field: str) -> "Image.Image":
     """Build an image from the decoder's output, which is as untrusted as its input."""
     from PIL import Image  # imported lazily: it adds 12 MB that most processes never need
 
-    header = picture_decoder.HEADER
+    header = decoder.HEADER
     width, height = header.unpack_from(output.ljust(header.size, b"\0"))
     pixels = output[header.size :]
     if not pixels or max(width, height) > longest or len(pixels) != 4 * width * height:
@@ -144,11 +144,11 @@ def _run_decoder(
         raise DecoderBusy(seconds=10)
     try:
         return subprocess.run(
-            [sys.executable, "-P", picture_decoder.__file__, *arguments],
+            [sys.executable, "-P", decoder.__file__, *arguments],
             input=data,
             env={**inherited, "VIPS_CONCURRENCY": "1", "VIPS_DISC_THRESHOLD": "10g"},
             capture_output=True,
-            timeout=picture_decoder.MAX_SECONDS,
+            timeout=decoder.MAX_SECONDS,
             check=False,
         )
     except subprocess.TimeoutExpired:

@@ -18,8 +18,8 @@ from pymongo.client_session import ClientSession
 
 from shared.contracts.volunteer_fields import MERGE_FIELDS
 from shared.messaging.batch import Batch, Handler
-from shared.organisation_history import former_parent, former_path
 from shared.refusal import NotFound
+from shared.replicas.organisation_history import former_parent, former_path
 from shared.storage.mongo import Db, Document
 
 State = Mapping[str, Any]

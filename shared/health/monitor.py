@@ -14,14 +14,14 @@ from typing import Any
 
 from kombu import Connection
 
-from shared.clock import system_clock
 from shared.contracts.catalogue import dead_letter_queue_name
-from shared.logs import logger
+from shared.health import bus_store
 from shared.messaging import dead_letters
 from shared.messaging.dead_letters import DeadLetter
+from shared.observability.logs import logger
 from shared.storage import outbox
 from shared.storage.mongo import Db, Document
-from shared.watch import store
+from shared.time.clock import system_clock
 
 POLL_SECONDS = 10.0
 MAX_RESENT = 100  # more than 200 failures at once would stop the consumer
@@ -56,7 +56,7 @@ class QueueMonitor:
         self._letters: dict[str, tuple[int, list[Document]]] = {}
 
     def __call__(self) -> None:
-        requests = store.pending_requests(self._database)
+        requests = bus_store.pending_requests(self._database)
         for request in requests:
             self._run_request(request)
         if requests or time.monotonic() >= self._next_poll:
@@ -71,19 +71,19 @@ class QueueMonitor:
         except Exception as error:
             logger().warning("request waits", request=request["_id"], reason=str(error)[:300])
             if now - request["at"] > _REQUEST_TIMEOUT:
-                store.finish_request(self._database, request, "failed", 0, now)
+                bus_store.finish_request(self._database, request, "failed", 0, now)
             return
-        store.finish_request(self._database, request, "done", count, now)
+        bus_store.finish_request(self._database, request, "done", count, now)
 
     def _resend(self, request: Document) -> int:
         handler, key = request["handler"], request["key"]
         limit = dead_letters.MAX_READ if key else MAX_RESENT
         sent = dead_letters.resend(self._connect(), handler, limit, key)
-        stored = store.find_set_aside(self._database, handler, key) if key else []
+        stored = bus_store.find_set_aside(self._database, handler, key) if key else []
         events = [json.loads(letter["body"]) for letter in stored if letter["type"]]
         if events:
             dead_letters.send(self._connect(), handler, events)
-            store.delete_set_aside(self._database, stored)
+            bus_store.delete_set_aside(self._database, stored)
         return sent + len(events)
 
     def _set_aside(self, request: Document) -> int:
@@ -95,7 +95,9 @@ class QueueMonitor:
             for letter, message in entries:
                 if request["key"] in (None, key_of(letter)):
                     details = {"handler": handler, "body": letter.body, "wish": request["_id"]}
-                    store.set_aside(self._database, _summarise(letter) | details, system_clock())
+                    bus_store.set_aside(
+                        self._database, _summarise(letter) | details, system_clock()
+                    )
                     message.ack()
                     moved += 1
         return moved
@@ -109,16 +111,18 @@ class QueueMonitor:
             logger().warning("bus not seen", reason=str(error)[:300])
         rows = ((name, {"outbox.id": {"$exists": True}}) for name in self._outboxes)
         snapshot["unsent"] = sum(
-            self._database[name].count_documents(unsent, limit=store.MAX_COUNTED, hint=outbox.FIELD)
+            self._database[name].count_documents(
+                unsent, limit=bus_store.MAX_COUNTED, hint=outbox.FIELD
+            )
             for name, unsent in rows
         )
         if snapshot["unsent"]:
             snapshot["oldest"] = self._oldest_unsent()
-        store.save_snapshot(self._database, snapshot, system_clock())
+        bus_store.save_snapshot(self._database, snapshot, system_clock())
 
     def _oldest_unsent(self) -> Document | None:
         """Follow one unsent event until it is published. Not all event ids contain a time."""
-        followed: Document | None = (store.load_snapshot(self._database) or {}).get("oldest")
+        followed: Document | None = (bus_store.load_snapshot(self._database) or {}).get("oldest")
         if followed and self._database[followed["outbox"]].find_one(
             {"outbox.id": followed["id"]}, {"_id": 1}
         ):
@@ -149,7 +153,7 @@ class QueueMonitor:
             if not dead:
                 cached = (0, [])
             elif cached is None or cached[0] != dead or refresh:
-                read = dead_letters.read(self._connect(), handler, store.MAX_LETTERS)
+                read = dead_letters.read(self._connect(), handler, bus_store.MAX_LETTERS)
                 cached = (dead, [_summarise(letter) for letter in read])
             self._letters[handler] = cached
             queues.append(

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from shared.copies import Replica
+from shared.replicas.volunteers import Replica
 from shared.storage.mongo import Db
 
 COLLECTION = ID = "site"

@@ -18,7 +18,7 @@ from dataclasses import dataclass
 
 from pymongo import monitoring
 
-from shared.logs import logger
+from shared.observability.logs import logger
 
 CHECK_SECONDS = 10.0
 STALLED_SECONDS, LONG_TASK_SECONDS = 60.0, 900.0

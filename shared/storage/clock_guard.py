@@ -16,9 +16,9 @@ from typing import TypedDict, cast
 
 from pymongo.database import Database
 
-from shared.clock import TOLERANCE, Clock, system_clock
 from shared.json_types import JsonDict
-from shared.logs import logger
+from shared.observability.logs import logger
+from shared.time.clock import TOLERANCE, Clock, system_clock
 
 Db = Database[JsonDict]  # shared.storage asks this module, which therefore must not import it
 

@@ -5,10 +5,10 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from shared import watchdog
-from shared.clock import jump_check
-from shared.clock_guard import ClockGuard
-from shared.logs import logger
+from shared.observability import watchdog
+from shared.observability.logs import logger
+from shared.storage.clock_guard import ClockGuard
+from shared.time.clock import jump_check
 
 _HELD_RETRY_SECONDS = 5.0
 

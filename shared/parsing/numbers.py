@@ -9,7 +9,7 @@ import unicodedata
 from collections.abc import Mapping
 from decimal import Decimal
 
-from shared.text import clean_text
+from shared.parsing.text import clean_text
 
 COUNT, YUAN, MINUTES, HOURS = "", "元", "分钟", "小时"
 DAYS, MONTHS, METRES, PERCENT = "天", "个月", "米", "%"

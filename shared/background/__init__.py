@@ -1,0 +1,1 @@
+"""A service's worker process and its periodic jobs."""

@@ -1,0 +1,1 @@
+"""Helpers for English and Chinese text: plurals, pinyin and stored translations."""

@@ -1,0 +1,1 @@
+"""Read text, numbers and identifiers as people type and paste them."""

@@ -1,0 +1,1 @@
+"""Each service's local copies of people, organisations, teams and site settings."""

@@ -1,0 +1,1 @@
+"""Roles and permissions, access tokens and encryption at rest."""
