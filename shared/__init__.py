@@ -1,0 +1,5 @@
+"""Code that several services use."""
+
+from shared import moved
+
+moved.install()

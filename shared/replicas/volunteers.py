@@ -257,9 +257,3 @@ def replication_handler(keep: Callable[[list[State]], None]) -> Handler:
         keep([event["data"] for event in batch.events])
 
     return Handler(work)
-
-
-# Aliases for the names of earlier releases.
-Copy = Replica
-Copies = Replicas
-keeps = replication_handler

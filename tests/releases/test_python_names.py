@@ -1,11 +1,15 @@
 """Python names that a release offered, in an ``__all__`` or in its documentation, keep working."""
 
 import json
+import subprocess
+import sys
 from contextlib import suppress
+from importlib import import_module
 from pathlib import Path
 
 import pytest
 
+from shared.moved import MOVED
 from shared.tables import NotATable, Row, read_table
 from tests.releases.python_names import accepts_old_calls, describe
 
@@ -73,3 +77,22 @@ def test_read_table_reads_as_in_the_first_release():
     ]
     with pytest.raises(NotATable):
         read_table("a.csv", b"name\n")
+
+
+def test_every_moved_module_imports_and_has_no_file_of_its_own():
+    for name in MOVED:
+        assert not hasattr(import_module(name), "__file__"), f"{name} still exists"
+
+
+@pytest.mark.parametrize(
+    "statement",
+    ["from services.hours.domain.rules import Rules", "from shared import copies; copies.Copies"],
+)
+def test_a_moved_module_can_be_a_programs_first_import(statement):
+    result = subprocess.run([sys.executable, "-c", statement], capture_output=True, text=True)
+    assert result.returncode == 0, result.stderr
+
+
+def test_an_unknown_module_in_a_former_package_is_still_missing():
+    with pytest.raises(ModuleNotFoundError):
+        import_module("services.hours.domain.unknown")

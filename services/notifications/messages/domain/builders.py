@@ -174,9 +174,6 @@ def _reason_sentence(reason: str | None, language: str) -> str:
     return f"原因：{text}。" if language == "zh" else f" Reason: {text}."
 
 
-message_of = build_message  # the name in earlier releases
-
-
 def build_group_message(event: Event, zone: tzinfo, url: str) -> Message | None:
     """Build the group message for an activity event.
 

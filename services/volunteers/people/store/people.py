@@ -46,8 +46,6 @@ from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
 from shared.storage.repeats import push_command_id
 
-__all__ = ["COLLECTION", "INDEXES", "People"]
-
 COLLECTION = "people"
 INDEXES = [
     IndexModel([("identity.indexes", ASCENDING)], name="one_document_one_person", unique=True),

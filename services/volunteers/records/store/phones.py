@@ -2,10 +2,6 @@
 
 import phonenumbers
 
-from shared.parsing.phones import PhoneUnreadable, mask_phone, national_digits, parse_phone
-
-__all__ = ["PhoneUnreadable", "can_receive_sms", "mask_phone", "national_digits", "parse_phone"]
-
 _MAINLAND = 86
 
 

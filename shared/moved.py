@@ -1,0 +1,139 @@
+"""Keep the import paths of earlier releases working.
+
+Importing a module that ``MOVED`` lists gives a stand-in with the contents of its successors.
+The product itself imports only current paths.
+"""
+
+import sys
+from collections.abc import Sequence
+from importlib import import_module
+from importlib.abc import Loader, MetaPathFinder
+from importlib.machinery import ModuleSpec
+from types import ModuleType
+
+MOVED: dict[str, tuple[str, ...]] = {
+    "services.activities.domain.attendance": (
+        "services.activities.sign_ups.domain.intervals",
+        "closed=close_interval",
+    ),
+    "services.activities.domain.placing": ("services.activities.sign_ups.domain.rules",),
+    "services.activities.domain.sign_up_rules": ("services.activities.sign_ups.domain.rules",),
+    "services.activities.http.check_ins": ("services.activities.attendance.api.check_ins",),
+    "services.activities.operations.presence.check_out": (
+        "services.activities.attendance.operations.check_out",
+        "closing=build_check_out",
+    ),
+    "services.activities.pages.organise_words": (
+        "services.activities.sign_ups.pages.organiser_labels",
+        "services.activities.sign_ups.pages.labels",
+        "services.activities.publishing.pages.series",
+        "lines_done=summarise_bulk_action",
+        "outcome=describe_week",
+    ),
+    "services.activities.store.moves": (
+        "services.activities.attendance.store.updates",
+        "Exit=CheckOutUpdate",
+    ),
+    "services.hours.domain.allocation": ("services.hours.ledger.domain.allocation",),
+    "services.hours.domain.rules": (
+        "services.hours.rules.domain.book",
+        "services.hours.rules.domain.values",
+    ),
+    "services.hours.operations.credit_attendance": ("services.hours.crediting.operations",),
+    "services.hours.operations.post_journals": ("services.hours.ledger.operations.posting",),
+    "services.hours.operations.tell": (
+        "services.hours.ledger.operations.events",
+        "tell_credit=hours_credited_event",
+    ),
+    "services.notifications.domain.channels": ("services.notifications.channels.domain.channels",),
+    "services.notifications.domain.deliveries": (
+        "services.notifications.channels.domain.deliveries",
+    ),
+    "services.notifications.domain.messages": (
+        "services.notifications.messages.domain.builders",
+        "message_of=build_message",
+    ),
+    "services.notifications.operations.send_deliveries": (
+        "services.notifications.channels.operations.send",
+    ),
+    "services.notifications.operations.tell_volunteer": (
+        "services.notifications.inbox.operations",
+        "tell_volunteer=notify_volunteers",
+    ),
+    "services.notifications.senders.sms": ("services.notifications.channels.senders.sms",),
+    "services.registers.views.confidential_types": (
+        "services.registers.figures.views.confidential_types",
+    ),
+    "services.volunteers.operations.people.register_volunteer": (
+        "services.volunteers.registration.operations",
+    ),
+    "services.volunteers.store.people": ("services.volunteers.people.store.people",),
+    "services.volunteers.store.phones": (
+        "services.volunteers.records.store.phones",
+        "shared.parsing.phones",
+    ),
+    "services.volunteers.store.sealing": ("shared.security.keyring", "KeyRetired=KeyMissing"),
+    "shared.auth": ("shared.security.auth",),
+    "shared.cells": ("shared.parsing.cells",),
+    "shared.clock": ("shared.time.clock",),
+    "shared.coordinates": ("shared.parsing.coordinates",),
+    "shared.copies": (
+        "shared.replicas.volunteers",
+        "Copies=Replicas",
+        "Copy=Replica",
+        "keeps=replication_handler",
+    ),
+    "shared.dates": ("shared.time.dates",),
+    "shared.english": ("shared.language.english",),
+    "shared.figure_definitions": ("shared.pages.figure_definitions",),
+    "shared.identity_numbers": ("shared.parsing.identity_numbers",),
+    "shared.jobs": ("shared.background.jobs",),
+    "shared.keyring": ("shared.security.keyring",),
+    "shared.logs": ("shared.observability.logs",),
+    "shared.merges": ("shared.replicas.merges",),
+    "shared.metrics": ("shared.observability.metrics",),
+    "shared.numbers": ("shared.parsing.numbers",),
+    "shared.office_calendar": ("shared.replicas.office_calendar",),
+    "shared.organisation_history": ("shared.replicas.organisation_history",),
+    "shared.paging": ("shared.storage.paging",),
+    "shared.phones": ("shared.parsing.phones",),
+    "shared.picture_decoder": ("shared.pictures.decoder",),
+    "shared.pinyin": ("shared.language.pinyin",),
+    "shared.relay": ("shared.messaging.relay",),
+    "shared.site": ("shared.replicas.site",),
+    "shared.stored_texts": ("shared.language.stored_texts",),
+    "shared.text": ("shared.parsing.text",),
+    "shared.tokens": ("shared.security.tokens",),
+    "shared.tour": ("shared.pages.tour_accounts",),
+    "shared.worker": ("shared.background.worker",),
+    "shared.working_days": ("shared.time.working_days",),
+}
+"""Each former module's successors, followed by its renamed names as "old=new"."""
+
+
+class _MovedModules(MetaPathFinder, Loader):
+    """Finds the modules in ``MOVED``, and their former parent packages."""
+
+    def find_spec(
+        self, fullname: str, path: Sequence[str] | None, target: ModuleType | None = None
+    ) -> ModuleSpec | None:
+        is_package = any(old.startswith(f"{fullname}.") for old in MOVED)
+        if is_package or fullname in MOVED:
+            return ModuleSpec(fullname, self, is_package=is_package)
+        return None
+
+    def exec_module(self, module: ModuleType) -> None:
+        contents = vars(module)
+        for entry in MOVED.get(module.__name__, ()):
+            old, is_rename, new = entry.partition("=")
+            if is_rename:
+                contents[old] = contents[new]
+                continue
+            for name, value in vars(import_module(entry)).items():
+                if not name.startswith("__"):
+                    contents.setdefault(name, value)
+
+
+def install() -> None:
+    """Add the finder after Python's own, so that it is asked only for modules that do not exist."""
+    sys.meta_path.append(_MovedModules())
