@@ -17,17 +17,12 @@ def files(*folders: str) -> list[Path]:
 
 
 def in_layer(layer: str, service: str | None = None) -> list[Path]:
-    """The files of one layer, in one service or in all."""
-    found = []
-    for path in files("services"):
-        parts = path.relative_to(ROOT / "services").parts
-        if (
-            len(parts) > 1
-            and parts[1].removesuffix(".py") == layer
-            and parts[0] == (service or parts[0])
-        ):
-            found.append(path)
-    return found
+    """Return the files of a layer, at a service's root and in its features."""
+    return [
+        path
+        for path in files(f"services/{service}" if service else "services")
+        if layer in path.relative_to(ROOT).with_suffix("").parts[2:4]
+    ]
 
 
 def name_of(path: Path) -> str:
@@ -47,7 +42,11 @@ def imports_of(path: Path) -> set[str]:
             found |= {alias.name for alias in node.names}
         elif isinstance(node, ast.ImportFrom):
             assert node.level == 0, f"{name_of(path)}: imports are absolute here"
-            found.add(node.module or "")
+            for alias in node.names:
+                name = f"{node.module}.{alias.name}"
+                target = ROOT / name.replace(".", "/")
+                is_module = target.is_dir() or target.with_suffix(".py").exists()
+                found.add(name if is_module else node.module or "")
     return found
 
 

@@ -1,11 +1,11 @@
-"""Who imports whom: the layers, the neighbours, and the few that import almost nothing."""
+"""Import rules that .importlinter cannot express."""
 
 import subprocess
 import sys
-from pathlib import Path
 
 import pytest
 
+from shared.moved import MOVED
 from tests.architecture.sources import (
     ROOT,
     SERVICES,
@@ -16,60 +16,135 @@ from tests.architecture.sources import (
     name_of,
 )
 
-# What a record says is plain data: rules and messages read it, in words that go with its numbers.
-DESCRIBED = (
-    "shared.time.dates",
-    "shared.language.english",
-    "shared.fields",
-    "shared.json_types",
-    "shared.language.stored_texts",
-    "shared.time.working_days",
-    "shared.parsing.identity_numbers",
+# Highest first. Layers in one row do not import each other.
+LAYERS = (
+    ("pages",),
+    ("api", "consumers"),
+    ("cases",),
+    ("operations", "views"),
+    ("context",),
+    ("store", "senders"),
+    ("settings",),
+    ("domain",),
+)
+RANKS = {layer: rank for rank, row in enumerate(LAYERS) for layer in row}
+ENTRY_POINTS = {"wsgi", "worker", "archiver", "routes"}
+# Plain data, text handling and errors: the shared modules without I/O.
+PURE = {
     "shared.contracts.activity_fields",
     "shared.contracts.event",
     "shared.contracts.volunteer_fields",
-)
-PARSERS = ("shared.parsing.cells", "shared.parsing.numbers", "shared.parsing.text")
+    "shared.fields",
+    "shared.json_types",
+    "shared.language.english",
+    "shared.language.stored_texts",
+    "shared.parsing.cells",
+    "shared.parsing.identity_numbers",
+    "shared.parsing.numbers",
+    "shared.parsing.text",
+    "shared.refusal",
+    "shared.time.dates",
+    "shared.time.working_days",
+}
 BUS = ("nameko", "kombu", "eventlet", "amqp")
 
 
-@pytest.mark.parametrize("path", in_layer("domain"), ids=name_of)
-def test_the_domain_imports_the_standard_library_refusals_and_fields(path: Path) -> None:
-    own = ".".join(path.relative_to(ROOT).parts[:2]) + ".domain"
-    foreign = {
-        module
+def module_of(path):
+    return name_of(path).removesuffix(".py").removesuffix("/__init__").replace("/", ".")
+
+
+def layer_of(module):
+    """Return the layer of a service's module, or None for an entry point or a feature itself."""
+    parts = module.split(".")[2:4]
+    if not parts or parts[0] in ENTRY_POINTS:
+        return None
+    return parts[0] if parts[0] in RANKS else parts[1] if parts[1:] else None
+
+
+def test_features_contain_only_the_standard_layers():
+    layers = {name_of(path): layer_of(module_of(path)) for path in files("services")}
+    assert [name for name, layer in layers.items() if layer and layer not in RANKS] == []
+
+
+def test_imports_point_down_the_layers_within_and_across_features():
+    upward = []
+    for path in files("services"):
+        own = layer_of(module_of(path))
+        for module in imports_of(path) if own else ():
+            other = layer_of(module) if module.startswith("services.") else None
+            if other and other != own and RANKS[other] <= RANKS[own]:
+                upward.append(f"{name_of(path)} imports {module}")
+    assert upward == []
+
+
+def test_domain_code_imports_nothing_that_does_input_or_output():
+    foreign = [
+        f"{name_of(path)} imports {module}"
+        for path in in_layer("domain")
         for module in imports_of(path)
         if not is_standard(module)
-        and module not in ("shared.refusal", *DESCRIBED, *PARSERS)
-        and not module.startswith(own)
-    }
-    assert foreign == set()
+        and module not in PURE
+        and not (module.startswith("services.") and layer_of(module) == "domain")
+    ]
+    assert len(in_layer("domain")) > len(SERVICES)
+    assert foreign == []
 
 
-@pytest.mark.parametrize("path", files("shared/contracts"), ids=name_of)
-def test_contracts_import_marshmallow_and_orjson_alone(path: Path) -> None:
-    foreign = {
-        module
+def test_contracts_import_only_marshmallow_orjson_and_field_definitions():
+    allowed = ("marshmallow", "orjson", "shared.fields", "shared.json_types", "shared.contracts")
+    foreign = [
+        f"{name_of(path)} imports {module}"
+        for path in files("shared/contracts")
         for module in imports_of(path)
-        if not is_standard(module)
-        and module not in ("marshmallow", "orjson", "shared.fields", "shared.json_types")
-        and not module.startswith("shared.contracts")
-    }
-    assert foreign == set()
+        if not is_standard(module) and not module.startswith(allowed)
+    ]
+    assert foreign == []
 
 
-def test_refusals_import_the_standard_library_alone() -> None:
+def test_domain_errors_import_only_the_standard_library():
     assert all(map(is_standard, imports_of(ROOT / "shared" / "refusal.py")))
 
 
+def test_static_files_of_a_service_have_distinct_names():
+    for service in SERVICES:
+        names = [path.name for path in ROOT.glob(f"services/{service}/*/static/*")]
+        assert len(names) == len(set(names)), service
+
+
+def test_our_own_code_uses_no_former_import_path():
+    former = [
+        f"{name_of(path)} imports {module}"
+        for path in files("services", "shared", "deploy", "tests")
+        for module in imports_of(path)
+        if module in MOVED
+    ]
+    assert former == []
+
+
+def run_python(program):
+    result = subprocess.run(
+        [sys.executable, "-c", program], cwd=ROOT, capture_output=True, text=True, check=True
+    )
+    return result.stdout.strip()
+
+
 @pytest.mark.parametrize("service", SERVICES)
-def test_a_web_process_never_loads_the_bus(service: str) -> None:
-    """What is really loaded, also by libraries that import others late."""
+def test_a_web_process_never_loads_the_bus(service):
+    """Unlike the linter, this also sees what libraries import."""
     program = (
         f"import sys, services.{service}.wsgi\n"
         f"print(sorted(name for name in {BUS} if name in sys.modules))"
     )
-    done = subprocess.run(
-        [sys.executable, "-c", program], cwd=ROOT, capture_output=True, text=True, check=True
+    assert run_python(program) == "[]"
+
+
+@pytest.mark.parametrize("entry_point", ["consumers", "archiver"])
+def test_background_code_knows_every_confidential_case_type(entry_point):
+    program = (
+        f"import services.registers.{entry_point}\n"
+        "from services.registers.figures.views.confidential_types import REGISTERED\n"
+        "before = set(REGISTERED)\n"
+        "import services.registers.wsgi\n"
+        "print(bool(before), before == set(REGISTERED))"
     )
-    assert done.stdout.strip() == "[]"
+    assert run_python(program) == "True True"

@@ -2,13 +2,12 @@
 
 import re
 from importlib import import_module
-from pathlib import Path
 
 import pytest
 
 from shared.contracts.catalogue import SERVICES
+from tests.architecture.sources import ROOT, in_layer
 
-ROOT = Path(__file__).parents[2]
 OPENED = re.compile(r'database(?:\[|, )(?:"([a-z_.]+)"|(_?[A-Z][A-Z_]+)\b)')
 
 
@@ -16,7 +15,7 @@ def used_collections(service):
     """Collect the collections that have an index or an outbox, or that the store opens."""
     package = f"services.{service}.store"
     names = {*import_module(f"{package}.format").FORMAT.indexes, *import_module(package).OUTBOXES}
-    for path in (ROOT / "services" / service / "store").rglob("*.py"):
+    for path in in_layer("store", service):
         dotted = ".".join(path.relative_to(ROOT).with_suffix("").parts)
         module = import_module(dotted.removesuffix(".__init__"))
         for literal, constant in OPENED.findall(path.read_text()):

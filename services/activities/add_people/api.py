@@ -11,7 +11,6 @@ from services.activities.add_people.operations import (
     PersonLine,
     enter_people,
 )
-from services.activities.attendance.api.schemas import problem_slug
 from services.activities.context import Context
 from services.activities.sign_ups.domain.roster_rows import format_phone
 from shared.json_types import JsonDict
@@ -115,7 +114,7 @@ def serialise_outcome(row: int, outcome: LineOutcome) -> JsonDict:
         "person": _serialise_person(outcome.person) if outcome.person else None,
         "new": outcome.is_new,
         "found": [_serialise_person(person) for person in outcome.candidates],
-        "problem": outcome.refusal and problem_slug(outcome.refusal),
+        "problem": outcome.refusal and outcome.refusal.problem_type,
         "reason": outcome.refusal and outcome.refusal.text(language()),
     }
 

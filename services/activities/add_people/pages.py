@@ -14,7 +14,6 @@ from services.activities.add_people.operations import (
     check_new_person,
     enter_people,
 )
-from services.activities.attendance.api.schemas import problem_slug
 from services.activities.attendance.pages.dashboard import check_in_phase
 from services.activities.context import Context
 from services.activities.programme.operations.shift_overview import get_shift_overview
@@ -130,7 +129,7 @@ def _build_row(index: int, line: PersonLine, entry: LineOutcome, context: Contex
         person=person,
         options=[*options, ("skip", t("跳过", "Skip"))],
         choice="new" if line.new and can_be_new else line.volunteer_id or "",
-        problem=problem_slug(refusal) if refusal else None,
+        problem=refusal.problem_type if refusal else None,
         reason=refusal.text(language()) if refusal else None,
         notes=_notes(line, entry, obstacle, context.today),
     )

@@ -13,7 +13,7 @@ from flask import Response, request
 from marshmallow import ValidationError, fields, post_load, validate, validates_schema
 from werkzeug.exceptions import BadRequest
 
-from services.activities.attendance.api.schemas import NobodyNamed, problem_slug
+from services.activities.attendance.api.schemas import NobodyNamed
 from services.activities.attendance.domain.roll_call import Outcome
 from services.activities.attendance.pages.dashboard import qr_response
 from services.activities.context import Context
@@ -164,7 +164,7 @@ def _serialise_tap(result: TapResult) -> JsonDict:
         "id": result.tap_id,
         "outcome": result.outcome.status,
         "at": result.at and result.at.isoformat(timespec="milliseconds"),
-        "problem": error and problem_slug(error),
+        "problem": error and error.problem_type,
         "told": _describe_outcome(result.outcome),
     }
 

@@ -11,7 +11,7 @@ from marshmallow import Schema, fields, validate, validates_schema
 
 from services.activities.attendance.domain.codes import DIGITS, TOKEN_LENGTH
 from services.activities.attendance.domain.roll_call import Outcome
-from shared.refusal import Invalid, Refusal
+from shared.refusal import Invalid
 from shared.web.schemas import Id, Input, Instant, Prose, Text, WholeNumber, YesNo
 
 MAX_ROLL_CALL_ROWS = 500
@@ -215,11 +215,6 @@ class RollAnswer(Schema):
     rows = fields.List(fields.Nested(OutcomeAnswer()), required=True)
 
 
-def problem_slug(error: Refusal) -> str:
-    """Return the last segment of an error's problem type, e.g. ``too-early``."""
-    return re.sub(r"(?<!^)(?=[A-Z])", "-", type(error).__name__).lower()
-
-
 def serialise_roll_call(outcomes: Sequence[Outcome], language: str) -> dict[str, Any]:
     """Serialise roll call outcomes with totals, giving error messages in ``language``."""
     statuses = [outcome.status for outcome in outcomes]
@@ -228,7 +223,7 @@ def serialise_roll_call(outcomes: Sequence[Outcome], language: str) -> dict[str,
             "row": index,
             "outcome": outcome.status,
             "attendance": outcome.attendance or None,
-            "problem": outcome.refusal and problem_slug(outcome.refusal),
+            "problem": outcome.refusal and outcome.refusal.problem_type,
             "reason": outcome.refusal and outcome.refusal.text(language),
         }
         for index, outcome in enumerate(outcomes)
