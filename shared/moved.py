@@ -65,7 +65,7 @@ MOVED: dict[str, tuple[str, ...]] = {
         "services.registers.figures.views.confidential_types",
     ),
     "services.volunteers.operations.people.register_volunteer": (
-        "services.volunteers.registration.operations",
+        "services.volunteers.registration.operations.register",
     ),
     "services.volunteers.store.people": ("services.volunteers.people.store.people",),
     "services.volunteers.store.phones": (

@@ -71,9 +71,9 @@ class Bucket:
             ),
         )
         if settings.is_virtual_hosted:
-            self._client.enable_virtual_style_endpoint()
+            self._client.enable_virtual_style_endpoint()  # type: ignore[no-untyped-call]
         else:
-            self._client.disable_virtual_style_endpoint()
+            self._client.disable_virtual_style_endpoint()  # type: ignore[no-untyped-call]
 
     def require_available(self, *, was_used: bool) -> None:
         """List the prefix: unlike HEAD, a refused GET states its reason."""

@@ -12,7 +12,6 @@ from typing import Protocol
 
 from pymongo import MongoClient
 
-from deploy.admin.signals import interruptible
 from deploy.backup import settings as backup_settings
 from deploy.backup import status
 from deploy.backup.catalogue import Catalogue, Entry, Place
@@ -26,6 +25,7 @@ from deploy.backup.status import BackupStatus, LastBackup
 from deploy.backup.writer import write
 from deploy.keys import secret_store
 from deploy.local.discovery import database_of, get_endpoints
+from deploy.signals import interruptible
 from shared.health.store import SERVICE
 from shared.observability import logs
 from shared.pages import Both

@@ -7,7 +7,7 @@ from pathlib import Path
 from urllib.parse import urlsplit
 from zoneinfo import ZoneInfo
 
-from deploy.install import layout
+from deploy import layout
 from deploy.local.discovery import STATE
 from shared.settings import DEFAULT_TIMEZONE
 

@@ -7,7 +7,6 @@ import click
 from pymongo import MongoClient
 from rich.console import Console
 
-from deploy.admin.signals import interruptible
 from deploy.backup import nightly
 from deploy.backup.contents import Document
 from deploy.backup.failures import BackupFailed
@@ -18,6 +17,7 @@ from deploy.backup.snapshot import SnapshotExpired
 from deploy.backup.writer import open_atomic, write
 from deploy.keys import secret_store
 from deploy.local.discovery import get_endpoints
+from deploy.signals import interruptible
 from shared.storage.format import Unfit
 
 

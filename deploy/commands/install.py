@@ -5,13 +5,14 @@ from typing import Any
 
 import click
 
-from deploy.admin.signals import interruptible
+from deploy import layout
 from deploy.bundle.release import ReleaseError
-from deploy.install import installer, layout, service
+from deploy.install import installer, service
 from deploy.install.errors import InstallError
 from deploy.install.plan import Options
 from deploy.local.processes import StartFailed
 from deploy.local.service_environment import ROOT
+from deploy.signals import interruptible
 
 _FILE = click.Path(path_type=Path)
 

@@ -4,7 +4,6 @@ import click
 from rich.console import Console
 from rich.table import Table
 
-from deploy.admin.signals import interruptible
 from deploy.backup.progress_bar import phase
 from deploy.keys import secret_store
 from deploy.keys.key_usage import KeyUsage, count_key_usage, has_pending_import, reencrypt_all
@@ -18,6 +17,7 @@ from deploy.keys.rotation import (
 )
 from deploy.keys.secrets_file import quote
 from deploy.local.discovery import database_of
+from deploy.signals import interruptible
 from shared.security.keyring import KeyMissing
 
 

@@ -8,9 +8,9 @@ import click
 from pymongo import MongoClient
 from rich.console import Console
 
+from deploy import layout
 from deploy.admin.opened_file import InputFile
 from deploy.admin.own_office import mark_own_office
-from deploy.admin.signals import interruptible
 from deploy.backup import rehearsal, status
 from deploy.backup.contents import Document, DocumentBatch, Manifest, read
 from deploy.backup.encryption import Unreadable, decrypt_blocks
@@ -27,13 +27,13 @@ from deploy.backup.progress_bar import phase
 from deploy.backup.settings import backup_folder
 from deploy.commands import migrate
 from deploy.declare import delete_queues
-from deploy.install import layout
 from deploy.keys import secret_store
 from deploy.keys.secrets_file import parse_secrets
 from deploy.local.discovery import STATE
 from deploy.local.processes import StartFailed
 from deploy.local.run_file import AlreadyRunning
 from deploy.local.stack import Stack
+from deploy.signals import interruptible
 from deploy.verify.main import print_verdict
 from deploy.verify.readers import open_databases
 from deploy.verify.verifier import Evidence

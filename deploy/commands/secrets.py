@@ -23,8 +23,9 @@ def command() -> None:
 @click.argument("file", type=click.Path(path_type=Path, allow_dash=True, dir_okay=False))
 def export(file: Path) -> None:
     """Write the secrets to a new FILE, or to standard output for -."""
-    folders = filter(None, (backup_folder(os.environ), os.environ.get("BACKUP_COPY_FOLDER")))
-    if str(file) != "-" and any(file.resolve().is_relative_to(Path(f).resolve()) for f in folders):
+    copy_folder = os.environ.get("BACKUP_COPY_FOLDER")
+    folders = [backup_folder(os.environ), *([Path(copy_folder)] if copy_folder else [])]
+    if str(file) != "-" and any(file.resolve().is_relative_to(f.resolve()) for f in folders):
         raise click.ClickException("the secrets must not be stored with the backups")
     text = format_secrets(_load())
     try:

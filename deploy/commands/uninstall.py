@@ -2,7 +2,8 @@
 
 import click
 
-from deploy.install import installer, layout
+from deploy import layout
+from deploy.install import installer
 from deploy.install.errors import InstallError
 from deploy.local.processes import StartFailed
 

@@ -2,12 +2,12 @@
 
 import click
 
-from deploy.admin.signals import interruptible
 from deploy.bundle.release import ReleaseError
 from deploy.install import upgrader
 from deploy.install.errors import InstallError
 from deploy.local.processes import StartFailed
 from deploy.local.service_environment import ROOT
+from deploy.signals import interruptible
 
 
 @click.command("upgrade")

@@ -7,7 +7,7 @@ import subprocess
 from contextlib import ExitStack
 from pathlib import Path
 
-from deploy.install import layout
+from deploy import layout
 from deploy.install.errors import InstallError
 
 

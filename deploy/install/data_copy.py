@@ -13,7 +13,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from deploy.install import layout
+from deploy import layout
 from deploy.local import run_file
 
 _UNUSABLE, _SAVED, _RESTORING = "upgrade-unusable", "upgrade-saved", "upgrade-restoring"

@@ -10,18 +10,10 @@ from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
+from deploy import layout
 from deploy.admin.settings_check import find_problems
 from deploy.bundle.release import place_release, version_of
-from deploy.install import (
-    certificates,
-    domain,
-    layout,
-    preflight,
-    service,
-    settings_file,
-    trial,
-    wrapper,
-)
+from deploy.install import certificates, domain, preflight, service, settings_file, trial, wrapper
 from deploy.install import plan as planning
 from deploy.install.changes import Changes
 from deploy.install.errors import InstallError

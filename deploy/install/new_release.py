@@ -10,9 +10,10 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple
 
+from deploy import layout
 from deploy.bundle import release as releases
 from deploy.bundle.release import Release, ReleaseError
-from deploy.install import layout, preflight, settings_file
+from deploy.install import preflight, settings_file
 from deploy.install.errors import InstallError
 
 _DOWNLOADS = layout.RELEASES / "downloads"

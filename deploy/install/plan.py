@@ -7,7 +7,8 @@ from pathlib import Path
 
 from cryptography.hazmat.primitives.serialization import Encoding
 
-from deploy.install import certificates, domain, layout
+from deploy import layout
+from deploy.install import certificates, domain
 from deploy.install.errors import InstallError
 from deploy.local.network import EVERY_ADDRESS
 

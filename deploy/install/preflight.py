@@ -4,8 +4,8 @@ import hashlib
 import shutil
 from pathlib import Path
 
+from deploy import layout
 from deploy.bundle.release import RELEASE_BYTES, require_space
-from deploy.install import layout
 from deploy.install.errors import InstallError
 
 DATA_BYTES = 2_000_000_000

@@ -10,7 +10,7 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
-from deploy.install import layout
+from deploy import layout
 from deploy.local import readiness, run_file
 from deploy.local.processes import StartFailed
 from shared.contracts.catalogue import SERVICES

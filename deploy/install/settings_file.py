@@ -3,7 +3,7 @@
 import re
 from collections.abc import Mapping
 
-from deploy.install import layout
+from deploy import layout
 from deploy.install.errors import InstallError
 
 _SETTING = re.compile(r"\s*(?:export\s+)?([A-Za-z_][A-Za-z0-9_]*)\s*=(.*)")

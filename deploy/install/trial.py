@@ -17,7 +17,8 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import IO, Literal
 
-from deploy.install import layout, service, settings_file, wrapper
+from deploy import layout
+from deploy.install import service, settings_file, wrapper
 from deploy.install.errors import InstallError
 from deploy.local.network import LOOPBACK
 

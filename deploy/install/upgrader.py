@@ -9,17 +9,9 @@ from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 
+from deploy import layout
 from deploy.bundle.release import RELEASE_BYTES, Release, read_release
-from deploy.install import (
-    data_copy,
-    installer,
-    layout,
-    new_release,
-    preflight,
-    service,
-    trial,
-    wrapper,
-)
+from deploy.install import data_copy, installer, new_release, preflight, service, trial, wrapper
 from deploy.install.changes import Changes
 from deploy.install.errors import InstallError
 from deploy.install.installer import Report

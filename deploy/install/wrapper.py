@@ -5,8 +5,9 @@ import stat
 import sys
 from pathlib import Path
 
+from deploy import layout
 from deploy.admin.opened_file import open_for_child
-from deploy.install import layout, settings_file
+from deploy.install import settings_file
 from deploy.install.errors import InstallError
 
 SCRIPT = f"""\

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 import click
 from dotenv import dotenv_values
 
-from deploy.install import layout
+from deploy import layout
 from deploy.keys import secret_store
 from deploy.local.discovery import STATE
 from shared.pages import Both

@@ -10,7 +10,7 @@ from services.volunteers.context import Context
 from services.volunteers.directory.operations import replicate_service
 from services.volunteers.people.operations import log_hours_read
 from services.volunteers.privacy.consumers import collect_replies
-from services.volunteers.registration.operations import register_entered
+from services.volunteers.registration.operations.register import register_entered
 from services.volunteers.reorganisation.operations import merge_organisation
 from shared.messaging.batch import Batch, Handler
 from shared.replicas.volunteers import replication_handler

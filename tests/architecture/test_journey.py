@@ -19,7 +19,7 @@ ROAD = (
     "shared/contracts/catalogue.py",
     "services/hours/consumers.py",
     "services/hours/crediting/operations.py",
-    "services/hours/domain/",
+    "services/hours/ledger/domain/",
     "shared/contracts/hours.py",
     "services/notifications/inbox/operations.py",
 )

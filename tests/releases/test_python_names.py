@@ -9,7 +9,6 @@ from pathlib import Path
 
 import pytest
 
-from shared.moved import MOVED
 from shared.tables import NotATable, Row, read_table
 from tests.releases.python_names import accepts_old_calls, describe
 
@@ -80,8 +79,15 @@ def test_read_table_reads_as_in_the_first_release():
 
 
 def test_every_moved_module_imports_and_has_no_file_of_its_own():
-    for name in MOVED:
-        assert not hasattr(import_module(name), "__file__"), f"{name} still exists"
+    # In a process of its own, because importing the worker patches the standard library.
+    program = (
+        "import shared.worker\n"
+        "from importlib import import_module\n"
+        "from shared.moved import MOVED\n"
+        "print([name for name in MOVED if hasattr(import_module(name), '__file__')])"
+    )
+    result = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True)
+    assert result.stdout.strip() == "[]", result.stderr
 
 
 @pytest.mark.parametrize(

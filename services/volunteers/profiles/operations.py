@@ -24,7 +24,7 @@ from services.volunteers.records.domain.types import (
     Volunteer,
     VolunteerChanges,
 )
-from services.volunteers.registration.operations import check_phone, parse_guardian
+from services.volunteers.registration.operations.register import check_phone, parse_guardian
 from services.volunteers.store import Store
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.parsing.phones import parse_phone

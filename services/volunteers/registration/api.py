@@ -11,7 +11,7 @@ from services.volunteers.people import views as people_views
 from services.volunteers.people.domain import documents, volunteers
 from services.volunteers.people.views import Profile
 from services.volunteers.records.api import text_field, texts_field
-from services.volunteers.registration.operations import (
+from services.volunteers.registration.operations.register import (
     Registration,
     enter_volunteer,
     register_volunteer,

@@ -18,7 +18,7 @@ from services.volunteers.people.pages import labels as labels_pages
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.records.pages import labels
 from services.volunteers.registration.api import Entry, RegistrationInput
-from services.volunteers.registration.operations import (
+from services.volunteers.registration.operations.register import (
     Registration,
     complete_registration,
     enter_volunteer,

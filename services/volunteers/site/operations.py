@@ -27,7 +27,7 @@ from services.volunteers.people.domain.documents import (
 )
 from services.volunteers.people.domain.roles import ROLES
 from services.volunteers.records.domain.types import Organisation, RoleGrant, Volunteer
-from services.volunteers.registration.operations import Registration, build_person
+from services.volunteers.registration.operations.register import Registration, build_person
 from services.volunteers.site.domain import (
     AdministratorTooYoung,
     AlreadySetUp,

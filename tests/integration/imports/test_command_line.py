@@ -13,7 +13,7 @@ from werkzeug.serving import make_server
 
 import services.volunteers.wsgi
 from deploy.commands.import_ import Client, command
-from services.volunteers.registration.operations import Registration, register_volunteer
+from services.volunteers.registration.operations.register import Registration, register_volunteer
 from shared.settings import Settings
 from shared.tables import write_csv
 from tests.contexts import context_of

@@ -10,8 +10,8 @@ import pytest
 from bson import json_util
 
 from services.volunteers.records.domain import formats
-from services.volunteers.registration.domain import COLUMNS
-from services.volunteers.registration.operations import (
+from services.volunteers.registration.operations.columns import COLUMNS
+from services.volunteers.registration.operations.register import (
     Registration,
     register_entered,
     register_volunteer,

@@ -29,7 +29,7 @@ OF_A_VOLUNTEER: Edits = {
         ")\nON_ROSTER",
         '    RecordField(name="dialect", zh="方言", en="dialect", on_roster=True),',
     ),
-    "services/volunteers/registration/operations.py": (
+    "services/volunteers/registration/operations/register.py": (
         "    guardian: Mapping[str, Any] | None = None",
         '    dialect: str = ""',
     ),

@@ -2,7 +2,7 @@
 
 from concurrent.futures import ThreadPoolExecutor
 
-from services.volunteers.registration.operations import register_entered
+from services.volunteers.registration.operations.register import register_entered
 from shared.ids import new_id
 from tests.integration.volunteers.matrix import Scene
 from tests.pages import open_browser

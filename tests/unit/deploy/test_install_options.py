@@ -4,7 +4,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from deploy.install import domain, layout, plan, settings_file
+from deploy import layout
+from deploy.install import domain, plan, settings_file
 from deploy.install.errors import InstallError
 from deploy.install.plan import Options
 from deploy.local import ports

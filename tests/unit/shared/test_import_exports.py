@@ -6,7 +6,7 @@ import pytest
 
 from services.activities.import_export.domain.rows import activity_from_rows
 from services.activities.import_export.operations.columns import COLUMNS as ACTIVITIES
-from services.volunteers.registration.domain import COLUMNS as VOLUNTEERS
+from services.volunteers.registration.operations.columns import COLUMNS as VOLUNTEERS
 from shared.imports.extraction import extract_table
 from shared.refusal import Refusal
 from shared.tables import write_csv

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from decimal import ROUND_HALF_UP, Decimal
 
 from services.volunteers.earlier_hours.domain import TOTAL_COLUMNS, YEAR_COLUMNS
-from services.volunteers.registration.domain import COLUMNS as PEOPLE_COLUMNS
+from services.volunteers.registration.operations.columns import COLUMNS as PEOPLE_COLUMNS
 from shared.imports.columns import (
     CellUnreadable,
     Column,

@@ -9,7 +9,7 @@ from services.volunteers.moving.store import iter_people
 from services.volunteers.people.domain.attributes import list_qualifications
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.records.domain.types import Volunteer
-from services.volunteers.registration import domain as registration_domain
+from services.volunteers.registration.operations import columns as registration_domain
 from services.volunteers.store import Store
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.exports.archive import Cells, ExportTable, without

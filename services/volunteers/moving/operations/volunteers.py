@@ -20,8 +20,8 @@ from services.volunteers.people.domain.documents import build_external_key, plac
 from services.volunteers.people.domain.volunteers import ConsentMissing, PhoneOverused
 from services.volunteers.records.domain import formats
 from services.volunteers.records.domain.types import Organisation, Volunteer
-from services.volunteers.registration.domain import COLUMNS
-from services.volunteers.registration.operations import (
+from services.volunteers.registration.operations.columns import COLUMNS
+from services.volunteers.registration.operations.register import (
     BirthDateNeeded,
     Registration,
     SexNeeded,

@@ -1,0 +1,1 @@
+"""Register volunteers, and the columns in which a spreadsheet describes one."""
