@@ -43,7 +43,7 @@ coverage: setup ## report the line and branch coverage of make test for each fea
 
 browser: setup ## run all browser scenarios: phone and desktop, both languages, JavaScript on and off
 	@sh deploy/setup.sh browser
-	@ROADS=every $(PYTHON) -m pytest tests/browser $(ARGS)
+	@BROWSER_SCENARIOS=all $(PYTHON) -m pytest tests/browser $(ARGS)
 
 faults: setup ## kill and freeze processes and cluster nodes under load, then verify the hours
 	@FAULTS=long $(PYTHON) -m pytest tests/faults $(ARGS)

@@ -121,7 +121,7 @@ def whole(request: pytest.FixtureRequest) -> Iterator[ExitStack]:
 
 
 @pytest.fixture(scope="session")
-def theatre(whole: ExitStack) -> DemoStack:
+def live_system(whole: ExitStack) -> DemoStack:
     """The whole system, running; for tests/journeys and tests/browser."""
     return whole.enter_context(
         open_demo_stack(

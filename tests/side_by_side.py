@@ -15,7 +15,7 @@ from xdist.scheduler import LoadScopeScheduling
 
 ROOT = Path(__file__).parents[1]
 WHOLE, PAGES, BROKER = "whole", "pages", "broker"
-FIXTURES = {"theatre": WHOLE, "chromium": WHOLE, "amqp_uri": BROKER}
+FIXTURES = {"live_system": WHOLE, "chromium": WHOLE, "amqp_uri": BROKER}
 # The longest first: what comes last is shared best when it is short.
 _ORDER = (
     WHOLE,

@@ -21,31 +21,31 @@ from urllib3.exceptions import HTTPError, MaxRetryError, ResponseError, SSLError
 from deploy.backup.failures import DAMAGED, BackupFailed
 from deploy.backup.folders import sha256
 from deploy.backup.settings import S3Settings
-from shared.pages import Both
+from shared.pages import Bilingual
 
 PART_BYTES = 16 * 2**20
 _MAX_PARTS = 10_000
-_REFUSED = Both(
+_REFUSED = Bilingual(
     "访问被拒绝，请检查 BACKUP_S3_ACCESS_KEY、BACKUP_S3_SECRET_KEY、BACKUP_S3_REGION 及权限。",
     "The storage refused access: check BACKUP_S3_ACCESS_KEY, BACKUP_S3_SECRET_KEY, "
     "BACKUP_S3_REGION and the key's permissions.",
 )
 _CAUSES = {
     **dict.fromkeys(("AccessDenied", "InvalidAccessKeyId", "SignatureDoesNotMatch"), _REFUSED),
-    "NoSuchBucket": Both(
+    "NoSuchBucket": Bilingual(
         "存储桶不存在，请检查 BACKUP_S3_BUCKET。",
         "The bucket does not exist: check BACKUP_S3_BUCKET.",
     ),
-    "RequestTimeTooSkewed": Both(
+    "RequestTimeTooSkewed": Bilingual(
         "服务器时间与存储服务不一致，请校准时间。",
         "The storage's clock differs: check the server's.",
     ),
 }
-_UNREACHABLE = Both(
+_UNREACHABLE = Bilingual(
     "无法连接存储服务，请检查网络和 BACKUP_S3_ENDPOINT。",
     "The storage cannot be reached: check the network and BACKUP_S3_ENDPOINT.",
 )
-_UNTRUSTED = Both(
+_UNTRUSTED = Bilingual(
     "存储服务的 HTTPS 证书无效，请检查 BACKUP_S3_ENDPOINT 和服务器时间。",
     "The storage's HTTPS certificate is not valid: check BACKUP_S3_ENDPOINT and the clock.",
 )
@@ -127,8 +127,8 @@ def _explained() -> Iterator[None]:
         raise BackupFailed(_UNTRUSTED if isinstance(reason, SSLError) else _UNREACHABLE) from None
 
 
-def _answered(code: str) -> Both:
-    return Both(
+def _answered(code: str) -> Bilingual:
+    return Bilingual(
         f"存储服务返回错误（{code}），请检查存储桶和 BACKUP_S3 各项设置。",
         f"The storage reported an error ({code}): check the bucket and the BACKUP_S3 settings.",
     )

@@ -8,40 +8,40 @@ from deploy.backup import status
 from deploy.backup.failures import INTERRUPTED
 from deploy.backup.status import BackupStatus
 from shared.health.checks import Status
-from shared.pages import Both
+from shared.pages import Bilingual
 from shared.settings import DEFAULT_TIMEZONE
 from shared.storage.mongo import Db
 
-TITLE = Both("最近一次备份", "Last backup")
+TITLE = Bilingual("最近一次备份", "Last backup")
 _MAX_AGE = timedelta(hours=36)
 _USUAL_DURATION = timedelta(hours=1)
 _CLOCK_SKEW = timedelta(minutes=5)
-_RETRY = Both(
+_RETRY = Bilingual(
     "系统会自动重试；也可在服务器上运行 kindhours backup --nightly 立即重试。",
     "Kindhours will try again; to try now, run kindhours backup --nightly on the server.",
 )
-_OVERDUE = Both(
+_OVERDUE = Bilingual(
     "已超过 36 小时没有成功备份。请在服务器上运行 kindhours backup --nightly，并重启系统。",
     "No backup has succeeded for over 36 hours. Run kindhours backup --nightly on the server, and "
     "restart Kindhours.",
 )
-_SWITCHED_OFF = Both(
+_SWITCHED_OFF = Bilingual(
     "每晚自动备份已关闭（BACKUP_NIGHTLY=no），请确保另有备份。",
     "Nightly backups are switched off (BACKUP_NIGHTLY=no). Make sure that you have others.",
 )
-_RUNNING = Both("正在备份。", "A backup is being made.")
-_FUTURE = Both("该时间晚于现在，请检查服务器时间。", "That is in the future: check the clock.")
-_SAME_DISK = Both(
+_RUNNING = Bilingual("正在备份。", "A backup is being made.")
+_FUTURE = Bilingual("该时间晚于现在，请检查服务器时间。", "That is in the future: check the clock.")
+_SAME_DISK = Bilingual(
     "副本文件夹在服务器自身的磁盘上，请确认其磁盘已挂载。",
     "The copy folder is on the server's own disk: check that its disk is mounted.",
 )
-_NO_COPY = Both(
+_NO_COPY = Bilingual(
     "备份仅存于本服务器，建议设置异地副本。",
     "It is only on this server: consider setting up a copy.",
 )
 
 
-def examine(database: Db, now: datetime) -> tuple[Status, Both] | None:
+def examine(database: Db, now: datetime) -> tuple[Status, Bilingual] | None:
     """Judge the recorded status by its age. Returns None where ``watch`` has never run."""
     state = status.load(database)
     if state is None:
@@ -50,23 +50,25 @@ def examine(database: Db, now: datetime) -> tuple[Status, Both] | None:
         return "warning", _SWITCHED_OFF
     result, advice = _judge(state, now)
     texts = [_describe_last(state, now), *advice]
-    return result, Both("".join(text.zh for text in texts), " ".join(text.en for text in texts))
+    return result, Bilingual(
+        "".join(text.zh for text in texts), " ".join(text.en for text in texts)
+    )
 
 
-def _judge(state: BackupStatus, now: datetime) -> tuple[Status, list[Both]]:
+def _judge(state: BackupStatus, now: datetime) -> tuple[Status, list[Bilingual]]:
     last, attempts = state.get("last"), state.get("attempts", 0)
     age = now - (last["at"] if last else state["since"])
     if failure := state.get("failure"):
-        cause = Both(*failure)
+        cause = Bilingual(*failure)
         is_minor = cause == INTERRUPTED and attempts <= 2 and age <= _MAX_AGE
-        failed = Both("最近一次尝试失败：", "The latest attempt failed.")
+        failed = Bilingual("最近一次尝试失败：", "The latest attempt failed.")
         return "warning" if is_minor else "failing", [failed, cause, _RETRY]
     # A restored status includes the attempt that wrote the backup.
     is_starting = attempts in (1, 2) and abs(now - state["attempted_at"]) < _USUAL_DURATION
     if age > _MAX_AGE and not is_starting:
         return "failing", [_OVERDUE]
     if failures := state.get("later_failures"):
-        return "failing", [*(Both(*cause) for cause in failures), _RETRY]
+        return "failing", [*(Bilingual(*cause) for cause in failures), _RETRY]
     if not last or age > _MAX_AGE:
         return "warning", [_RUNNING]
     if age < -_CLOCK_SKEW:
@@ -74,27 +76,29 @@ def _judge(state: BackupStatus, now: datetime) -> tuple[Status, list[Both]]:
     return _judge_copies(state)
 
 
-def _judge_copies(state: BackupStatus) -> tuple[Status, list[Both]]:
+def _judge_copies(state: BackupStatus) -> tuple[Status, list[Bilingual]]:
     if state.get("is_copy_on_same_disk"):
         return "warning", [_SAME_DISK]
     if places := state.get("copied_to"):
-        return "ok", [Both(f"已复制到 {'、'.join(places)}。", f"Copied to {' and '.join(places)}.")]
+        return "ok", [
+            Bilingual(f"已复制到 {'、'.join(places)}。", f"Copied to {' and '.join(places)}.")
+        ]
     return "ok", [_RUNNING if state.get("attempts") else _NO_COPY]
 
 
-def _describe_last(state: BackupStatus, now: datetime) -> Both:
+def _describe_last(state: BackupStatus, now: datetime) -> Bilingual:
     if not (last := state.get("last")):
-        return Both("尚无备份。", "There is no backup yet.")
+        return Bilingual("尚无备份。", "There is no backup yet.")
     zone = ZoneInfo(os.environ.get("TIMEZONE") or DEFAULT_TIMEZONE)
     at, size = f"{last['at'].astimezone(zone):%Y-%m-%d %H:%M}", f"{last['size'] / 1e6:,.1f} MB"
     hours = max(0, (now - last["at"]) // timedelta(hours=1))
     if hours >= 48:
-        age = Both(f"{hours // 24} 天前", f"{hours // 24} days ago")
+        age = Bilingual(f"{hours // 24} 天前", f"{hours // 24} days ago")
     elif hours:
-        age = Both(f"{hours} 小时前", f"{hours} h ago")
+        age = Bilingual(f"{hours} 小时前", f"{hours} h ago")
     else:
-        age = Both("1 小时内", "within the last hour")
-    return Both(
+        age = Bilingual("1 小时内", "within the last hour")
+    return Bilingual(
         f"{at}（{age.zh}）备份并通过校验，{size}。",
         f"Written and checked at {at} ({age.en}), {size}.",
     )

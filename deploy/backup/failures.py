@@ -8,11 +8,11 @@ from pymongo.errors import PyMongoError
 from deploy.backup.encryption import Unreadable
 from deploy.backup.settings import BadSettings
 from deploy.backup.snapshot import SnapshotExpired
-from shared.pages import Both
+from shared.pages import Bilingual
 from shared.storage.format import Unfit
 
-INTERRUPTED = Both("备份中途被终止。", "It was stopped before it finished.")
-DAMAGED = Both(
+INTERRUPTED = Bilingual("备份中途被终止。", "It was stopped before it finished.")
+DAMAGED = Bilingual(
     "写入后校验不一致，请检查存储设备。",
     "The file differed when it was read back: check the storage.",
 )
@@ -21,52 +21,56 @@ DAMAGED = Both(
 class BackupFailed(Exception):
     """Raised with a cause that is safe to show and to log."""
 
-    def __init__(self, cause: Both) -> None:
+    def __init__(self, cause: Bilingual) -> None:
         super().__init__(cause.en)
         self.cause = cause
 
 
-def no_space(folder: Path | str) -> Both:
-    return Both(
+def no_space(folder: Path | str) -> Bilingual:
+    return Bilingual(
         f"{folder} 所在磁盘空间不足，请清理或扩容。",
         f"The disk of {folder} is too full: free some space or enlarge it.",
     )
 
 
-def not_mounted(folder: Path | str) -> Both:
-    return Both(
+def not_mounted(folder: Path | str) -> Bilingual:
+    return Bilingual(
         f"文件夹 {folder} 不存在或其磁盘未挂载，请创建或挂载。",
         f"The folder {folder} is missing or its disk is not mounted: create or mount it.",
     )
 
 
-def explain(error: Exception, folder: Path | str) -> Both:
+def explain(error: Exception, folder: Path | str) -> Bilingual:
     """Describe an error without quoting it, as its text may contain a password."""
     match error:
         case BackupFailed():
             cause = error.cause
         case BadSettings():
-            cause = Both(f"设置有误：{error.names}。", f"{error}.")
+            cause = Bilingual(f"设置有误：{error.names}。", f"{error}.")
         case Unreadable():
             cause = DAMAGED
         case OSError(errno=errno.ENOSPC | errno.EDQUOT):
             cause = no_space(folder)
         case OSError(errno=errno.EACCES | errno.EPERM | errno.EROFS):
-            cause = Both(
+            cause = Bilingual(
                 f"无权写入 {folder}，请检查其所有者和权限。",
                 f"Kindhours may not write to {folder}: check its owner and permissions.",
             )
         case OSError(errno=int(number)):
             code = errno.errorcode.get(number, number)
-            cause = Both(
+            cause = Bilingual(
                 f"读写 {folder} 出错（{code}），请检查磁盘。",
                 f"Reading or writing {folder} failed ({code}): check the disk.",
             )
         case SnapshotExpired() | Unfit():
-            cause = Both(f"数据库无法提供完整数据（{error}）。", f"The database reports: {error}.")
+            cause = Bilingual(
+                f"数据库无法提供完整数据（{error}）。", f"The database reports: {error}."
+            )
         case PyMongoError():
-            cause = Both("数据库没有响应。", "The database did not respond.")
+            cause = Bilingual("数据库没有响应。", "The database did not respond.")
         case _:
             kind = type(error).__name__
-            cause = Both(f"发生意外错误（{kind}）。", f"An unexpected error occurred ({kind}).")
+            cause = Bilingual(
+                f"发生意外错误（{kind}）。", f"An unexpected error occurred ({kind})."
+            )
     return cause

@@ -28,7 +28,7 @@ from deploy.local.discovery import database_of, get_endpoints
 from deploy.signals import interruptible
 from shared.health.store import SERVICE
 from shared.observability import logs
-from shared.pages import Both
+from shared.pages import Bilingual
 from shared.storage import clock_guard
 from shared.storage.mongo import Db
 from shared.time.clock import Clock, system_clock
@@ -38,8 +38,8 @@ START = time(2, 0)
 REPORTED = 3
 """The exit code of a run that needs no failure recorded for it."""
 _LOCK = ".nightly.lock"
-_NO_KEY = Both("缺少 BACKUP_KEYS。", "BACKUP_KEYS is not set.")
-_NAME_TAKEN = Both(
+_NO_KEY = Bilingual("缺少 BACKUP_KEYS。", "BACKUP_KEYS is not set.")
+_NAME_TAKEN = Bilingual(
     "那里已有同名文件，每套系统须使用单独的文件夹或前缀。",
     "A file of the same name is there: each installation needs its own folder or prefix.",
 )
@@ -162,18 +162,20 @@ class NightlyBackup:
                     f"异地副本（{place.address}）出错：",
                     f"The copy at {place.address} failed.",
                 )
-                failures.append(Both(zh + cause.zh, f"{en} {cause.en}"))
+                failures.append(Bilingual(zh + cause.zh, f"{en} {cause.en}"))
         try:
             self._prune(catalogue, Folder(self.settings.folder))
         except Exception as error:
             cause = explain(error, self.settings.folder)
-            failures.append(Both(f"未能删除旧备份：{cause.zh}", f"Old backups remain. {cause.en}"))
+            failures.append(
+                Bilingual(f"未能删除旧备份：{cause.zh}", f"Old backups remain. {cause.en}")
+            )
         status.record_completion(
             self.database, copied_to, failures, is_copy_on_same_disk=is_on_same_disk
         )
         if failures:
             zh, en = "".join(text.zh for text in failures), " ".join(text.en for text in failures)
-            raise BackupFailed(Both(zh, f"{last['name']} was written. {en}"))
+            raise BackupFailed(Bilingual(zh, f"{last['name']} was written. {en}"))
 
     def _copy_places(self) -> Iterator[CopyPlace]:
         if self.settings.copy_folder:

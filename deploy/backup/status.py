@@ -4,7 +4,7 @@ from dataclasses import astuple
 from datetime import datetime
 from typing import NotRequired, TypedDict, cast
 
-from shared.pages import Both
+from shared.pages import Bilingual
 from shared.storage.kernel import BUS_STATUS
 from shared.storage.mongo import Db
 
@@ -52,7 +52,7 @@ def record_attempt(database: Db, now: datetime) -> None:
     database[BUS_STATUS].update_one(_ID, {"$inc": {"attempts": 1}, "$set": {"attempted_at": now}})
 
 
-def record_failure(database: Db, cause: Both) -> None:
+def record_failure(database: Db, cause: Bilingual) -> None:
     database[BUS_STATUS].update_one(_ID, {"$set": {"failure": astuple(cause)}})
 
 
@@ -61,7 +61,7 @@ def record_backup(database: Db, last: LastBackup) -> None:
 
 
 def record_completion(
-    database: Db, copied_to: list[str], failures: list[Both], *, is_copy_on_same_disk: bool
+    database: Db, copied_to: list[str], failures: list[Bilingual], *, is_copy_on_same_disk: bool
 ) -> None:
     values = {
         "failure": None,

@@ -28,22 +28,24 @@ from shared.health import store as health_store
 from shared.health.checks import CONTACT, TIMEOUT_SECONDS, Check, Status
 from shared.ids import id_from, new_id
 from shared.observability.logs import logger
-from shared.pages import Both
+from shared.pages import Bilingual
 from shared.storage.kernel import BUS_STATUS
 from shared.storage.mongo import Db
 
 _KEY = {"_id": "health_alerts"}
 RETRY_AFTER = timedelta(minutes=10)
 _MAX_TRIES = 6
-_REACHABLE = Both("出现故障时将通知系统管理员。", "Administrators get a message about a fault.")
-_NO_ROUTE = Both(
+_REACHABLE = Bilingual(
+    "出现故障时将通知系统管理员。", "Administrators get a message about a fault."
+)
+_NO_ROUTE = Bilingual(
     "出现故障时，目前只能发站内消息。请设置邮件发送，并在系统管理员的“我的资料”中填写邮箱，"
     "或设置企业微信群。短信仅在不占用紧急提醒的额度时发送。",
     "A fault can currently be reported only in the inbox. Set up email and add an address to an "
     "administrator's profile, or set up a WeCom group. SMS is used only while the number has "
     "enough left for danger alerts.",
 )
-_NOT_REACHED = Both(
+_NOT_REACHED = Bilingual(
     "上一条故障通知未能通过邮件、短信或企业微信发出。请在发送设置中发送测试消息，查明原因。",
     "The last message about a fault could not be sent by email, SMS or WeCom. Send a test message "
     "from the sending settings to find the cause.",
@@ -164,7 +166,9 @@ class Alerter:
         problem = _NOT_REACHED if has_failed else None
         problem = problem if self._contacts.routes else _NO_ROUTE
         status: Status = "warning" if problem else "ok"
-        return Check(CONTACT, Both("故障通知", "Fault messages"), status, problem or _REACHABLE)
+        return Check(
+            CONTACT, Bilingual("故障通知", "Fault messages"), status, problem or _REACHABLE
+        )
 
 
 def _deliver(route: Route, message: OutgoingMessage) -> bool:

@@ -25,7 +25,7 @@ from shared.health import clock, store
 from shared.health.bus_store import load_snapshot
 from shared.health.checks import TIMEOUT_SECONDS, Check, Status, worst_first
 from shared.health.states import BROKER_UNREACHABLE, UNDELIVERED, state_of
-from shared.pages import Both
+from shared.pages import Bilingual
 from shared.replicas.office_calendar import Calendar
 from shared.storage import kernel
 from shared.storage.clock_guard import find_hold
@@ -49,7 +49,7 @@ class Installation:
     alerter: Alerter | None = None
 
 
-Finding = tuple[Status, Both]
+Finding = tuple[Status, Bilingual]
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,7 +57,7 @@ class Probe:
     """A check. ``examine`` returns None if it does not apply, and may raise if it cannot run."""
 
     name: str
-    title: Both
+    title: Bilingual
     examine: Callable[[Installation], Finding | None]
     needs_database: bool = False
 
@@ -67,13 +67,13 @@ def _service(service: str, site: Installation) -> Finding:
     state = state_of(load_snapshot(database), kernel.live_workers(database), site.now)
     if status := _STATUSES.get(state.light):
         return status, state.text
-    return "ok", Both("后台程序正在运行。", "The background worker is running.")
+    return "ok", Bilingual("后台程序正在运行。", "The background worker is running.")
 
 
 def _deliveries(site: Installation) -> Finding:
     if has_failed_deliveries(site.database_of("notifications"), site.now):
         return "failing", UNDELIVERED.text
-    return "ok", Both("未发现发送失败。", "No failures found.")
+    return "ok", Bilingual("未发现发送失败。", "No failures found.")
 
 
 def _broker(site: Installation) -> Finding | None:
@@ -84,8 +84,8 @@ def _broker(site: Installation) -> Finding | None:
     except Exception:
         return "failing", BROKER_UNREACHABLE.text
     if not is_blocked:
-        return "ok", Both("可以接收消息。", "It accepts messages.")
-    return "failing", Both(
+        return "ok", Bilingual("可以接收消息。", "It accepts messages.")
+    return "failing", Bilingual(
         "服务器磁盘或内存不足，消息队列已暂停接收，通知和危险警报都会延误。请清理磁盘或释放内存，之后将自动补发。",
         "It is blocked because the server is short of disk space or memory, which delays "
         "notifications and danger alerts. Free some, and they will be sent automatically.",
@@ -106,8 +106,8 @@ def _disk(site: Installation) -> Finding:
     free = min(_free_bytes(site))
     size = f"{free / _GB:.1f} GB"
     if free >= _DISK_WARNING:
-        return "ok", Both(f"剩余 {size}。", f"{size} free.")
-    return "failing" if free < _DISK_FAILING else "warning", Both(
+        return "ok", Bilingual(f"剩余 {size}。", f"{size} free.")
+    return "failing" if free < _DISK_FAILING else "warning", Bilingual(
         f"仅剩 {size}。请将旧备份移到别处或扩容磁盘，否则通知将无法发出。",
         f"Only {size} free. Move old backups elsewhere or enlarge the disk, or messages will stop.",
     )
@@ -137,15 +137,15 @@ def _certificate(site: Installation) -> Finding | None:
     except OSError:
         if is_own:
             raise
-        return "warning", Both(
+        return "warning", Bilingual(
             "服务器无法访问 PUBLIC_URL，未能检查证书。请在浏览器中打开网站，查看证书有效期。",
             "The server cannot reach PUBLIC_URL to check it. Open the site in a browser and look "
             "at the certificate's expiry date.",
         )
     zh, en = f"有效期至 {end:%Y-%m-%d}。", f"The expiry date is {end:%Y-%m-%d}."
     if end - site.now > _CERTIFICATE_WARNING:
-        return "ok", Both(zh, en)
-    return "failing" if end - site.now < _CERTIFICATE_FAILING else "warning", Both(
+        return "ok", Bilingual(zh, en)
+    return "failing" if end - site.now < _CERTIFICATE_FAILING else "warning", Bilingual(
         f"{zh}请更换证书；如为自动续期，请检查域名解析及 80、443 端口。",
         f"{en} Replace the certificate or, if it renews automatically, check the domain and "
         "ports 80 and 443.",
@@ -161,8 +161,8 @@ def _holidays(site: Installation) -> Finding:
     days = Calendar(site.database_of("hours")).days()
     years = days.unscheduled_years(site.now.date(), (site.now + _HOLIDAYS_NOTICE).date())
     if not years:
-        return "ok", Both("已有放假安排。", "The holiday schedule is installed.")
-    return "warning", Both(
+        return "ok", Bilingual("已有放假安排。", "The holiday schedule is installed.")
+    return "warning", Bilingual(
         f"缺少 {years[0]} 年的放假安排，办理期限可能算错。请升级系统，或在“工作日历”中录入。",
         f"The holiday schedule for {years[0]} is not installed, so deadlines may be wrong. "
         "Upgrade, or enter the holidays under Working days.",
@@ -170,32 +170,32 @@ def _holidays(site: Installation) -> Finding:
 
 
 _SERVICES = {
-    "volunteers": Both("志愿者", "Volunteers"),
-    "activities": Both("活动", "Activities"),
-    "hours": Both("服务时长", "Hours"),
-    "notifications": Both("消息", "Messages"),
-    "registers": Both("台账", "Registers"),
+    "volunteers": Bilingual("志愿者", "Volunteers"),
+    "activities": Bilingual("活动", "Activities"),
+    "hours": Bilingual("服务时长", "Hours"),
+    "notifications": Bilingual("消息", "Messages"),
+    "registers": Bilingual("台账", "Registers"),
 }
 PROBES = [
     *(
         Probe(name, title, partial(_service, name), needs_database=True)
         for name, title in _SERVICES.items()
     ),
-    Probe("broker", Both("消息队列", "Message broker"), _broker),
-    Probe("deliveries", Both("短信和邮件", "SMS and email"), _deliveries, needs_database=True),
-    Probe("disk", Both("磁盘空间", "Disk space"), _disk),
+    Probe("broker", Bilingual("消息队列", "Message broker"), _broker),
+    Probe("deliveries", Bilingual("短信和邮件", "SMS and email"), _deliveries, needs_database=True),
+    Probe("disk", Bilingual("磁盘空间", "Disk space"), _disk),
     Probe(
         "backup",
         backup_check.TITLE,
         lambda site: backup_check.examine(site.database_of(store.SERVICE), site.now),
         needs_database=True,
     ),
-    Probe("certificate", Both("HTTPS 证书", "HTTPS certificate"), _certificate),
+    Probe("certificate", Bilingual("HTTPS 证书", "HTTPS certificate"), _certificate),
     Probe(clock.NAME, clock.TITLE, _clock, needs_database=True),
-    Probe("holidays", Both("节假日", "Holidays"), _holidays, needs_database=True),
+    Probe("holidays", Bilingual("节假日", "Holidays"), _holidays, needs_database=True),
     Probe(
         "servers",
-        Both("服务器软件", "Server versions"),
+        Bilingual("服务器软件", "Server versions"),
         lambda site: support.examine(support.installed_versions(site.folder), site.now.date()),
     ),
 ]
@@ -218,12 +218,12 @@ def run_checks(site: Installation) -> list[Check]:
 def database_fault(error: Exception) -> Check:
     """Report an unusable database, naming only the error's type."""
     cause = type(error).__name__
-    text = Both(
+    text = Bilingual(
         f"数据库无法使用（{cause}），网站不能正常工作。请检查磁盘空间，然后启动或重启爱心计时。",
         f"It cannot be used ({cause}), so the site does not work. Check the disk space, then start "
         "or restart Kindhours.",
     )
-    return Check("database", Both("数据库", "Database"), "failing", text)
+    return Check("database", Bilingual("数据库", "Database"), "failing", text)
 
 
 def _run(probe: Probe, site: Installation) -> Check | None:
@@ -235,10 +235,10 @@ def _run(probe: Probe, site: Installation) -> Check | None:
     return Check(probe.name, probe.title, *finding) if finding else None
 
 
-def _not_run(error: Exception) -> Both:
+def _not_run(error: Exception) -> Bilingual:
     """Name only the error's type, as its text may contain an address with a password."""
     cause = type(error).__name__
-    return Both(
+    return Bilingual(
         f"未能检查（{cause}）。请启动或重启系统；如仍未恢复，请查看日志。",
         f"Could not be checked ({cause}). Start or restart Kindhours; then read its logs.",
     )

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from deploy.local import programs
 from shared.health.checks import Status
-from shared.pages import Both
+from shared.pages import Bilingual
 
 Version = tuple[int, ...]
 
@@ -37,7 +37,7 @@ def installed_versions(folder: Path) -> dict[str, Version]:
     return versions
 
 
-def examine(versions: Mapping[str, Version], today: date) -> tuple[Status, Both] | None:
+def examine(versions: Mapping[str, Version], today: date) -> tuple[Status, Bilingual] | None:
     """Name the servers that are out of support or lack a fix. Returns None if none is known to."""
     zh, en = "", ""
     for name, version in versions.items():
@@ -50,7 +50,7 @@ def examine(versions: Mapping[str, Version], today: date) -> tuple[Status, Both]
             en += f"{server} lacks published security fixes. "
     if not en:
         return None
-    return "warning", Both(
+    return "warning", Bilingual(
         f"{zh}有新版本时，请在服务器上运行 kindhours upgrade。",
         f"{en}Run kindhours upgrade on the server when a newer version is available.",
     )

@@ -15,12 +15,14 @@ from deploy.keys.secrets_file import how_to_export
 from shared.health import store, stored_secrets
 from shared.health.checks import CONTACT, TIMEOUT_SECONDS, WATCH, Check, export_metrics
 from shared.observability.logs import logger
-from shared.pages import Both
+from shared.pages import Bilingual
 
 ROUND_SECONDS = 60
 _VALID_FOR = timedelta(minutes=5)
 _BACKUPS = Schedule()
-_RUNNING = Check(WATCH, store.WATCH_TITLE, "ok", Both("每分钟一次。", "They run every minute."))
+_RUNNING = Check(
+    WATCH, store.WATCH_TITLE, "ok", Bilingual("每分钟一次。", "They run every minute.")
+)
 
 
 def check_health(site: Installation) -> None:

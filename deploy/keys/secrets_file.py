@@ -11,7 +11,7 @@ from dotenv import dotenv_values
 from deploy import layout
 from deploy.keys import secret_store
 from deploy.local.discovery import STATE
-from shared.pages import Both
+from shared.pages import Bilingual
 
 _HEADER = """\
 # Kindhours secrets. Keep this file away from the server and the backups, and show it to nobody.
@@ -20,14 +20,14 @@ _HEADER = """\
 """
 
 
-def how_to_export() -> Both:
+def how_to_export() -> Bilingual:
     """Return the instruction that suits this installation."""
     if os.environ.get("BACKUP_KEYS") or not (STATE / "secrets.json").exists():
-        return Both("请复制部署所用的 .env 文件。", "Copy the .env file of this deployment.")
+        return Bilingual("请复制部署所用的 .env 文件。", "Copy the .env file of this deployment.")
     command = "kindhours secrets export kindhours-secrets.env"
     if STATE == layout.DATA:  # the command runs as a user who cannot write to her folder
         command = "sudo kindhours secrets export - > kindhours-secrets.env"
-    return Both(f"请在服务器上运行“{command}”。", f"On the server, run “{command}”.")
+    return Bilingual(f"请在服务器上运行“{command}”。", f"On the server, run “{command}”.")
 
 
 def format_secrets(secrets: Mapping[str, str]) -> str:

@@ -6,7 +6,7 @@ from services.notifications.context import Context
 from services.notifications.inbox.pages import inbox, preferences
 from services.notifications.store import Store
 from shared.health.pages import pages as health_pages
-from shared.pages import Both, Pages
+from shared.pages import Bilingual, Pages
 from shared.time.clock import system_clock
 
 
@@ -21,16 +21,16 @@ def blueprints(context: Context) -> list[Pages]:
 
 
 _HANDLER_LABELS = {
-    "notifications.confirm_clock": Both("接收服务器时间确认", "Receiving clock confirmations"),
-    "notifications.end_access": Both("撤销已失效的登录", "Revoking access"),
-    "notifications.keep_phone": Both("更新手机号码", "Updating phone numbers"),
-    "notifications.keep_site": Both("更新网站名称和标志", "Updating the site name and logo"),
-    "notifications.keep_volunteer": Both("更新志愿者联系方式", "Updating contact details"),
-    "notifications.queue_alerts": Both("发送紧急提醒", "Sending danger alerts"),
-    "notifications.send_code": Both("发送重设密码的验证码", "Sending password reset codes"),
-    "notifications.tell_group": Both("发送企业微信群通知", "Notifying the WeCom group"),
-    "notifications.tell_volunteer": Both("发送志愿者通知", "Notifying volunteers"),
-    "notifications.handle_data_request": Both(
+    "notifications.confirm_clock": Bilingual("接收服务器时间确认", "Receiving clock confirmations"),
+    "notifications.end_access": Bilingual("撤销已失效的登录", "Revoking access"),
+    "notifications.keep_phone": Bilingual("更新手机号码", "Updating phone numbers"),
+    "notifications.keep_site": Bilingual("更新网站名称和标志", "Updating the site name and logo"),
+    "notifications.keep_volunteer": Bilingual("更新志愿者联系方式", "Updating contact details"),
+    "notifications.queue_alerts": Bilingual("发送紧急提醒", "Sending danger alerts"),
+    "notifications.send_code": Bilingual("发送重设密码的验证码", "Sending password reset codes"),
+    "notifications.tell_group": Bilingual("发送企业微信群通知", "Notifying the WeCom group"),
+    "notifications.tell_volunteer": Bilingual("发送志愿者通知", "Notifying volunteers"),
+    "notifications.handle_data_request": Bilingual(
         "导出或删除个人信息", "Exporting or erasing personal data"
     ),
 }
@@ -40,7 +40,7 @@ def pages(store: Store) -> Pages:
     """Build the system status routes."""
     return health_pages(
         "notifications",
-        Both("消息", "Messages"),
+        Bilingual("消息", "Messages"),
         _HANDLER_LABELS,
         store.database,
         lambda: has_failed_deliveries(store.database, system_clock()),

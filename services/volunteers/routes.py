@@ -29,18 +29,22 @@ from services.volunteers.store import Store
 from services.volunteers.teams import api as teams_api
 from services.volunteers.teams import pages as teams_pages
 from shared.health.pages import pages as health_pages
-from shared.pages import Both, Pages
+from shared.pages import Bilingual, Pages
 
 _HANDLER_LABELS = {
-    "volunteers.register_entered": Both("登记现场录入人员", "Registering people entered by name"),
-    "volunteers.confirm_clock": Both("接收服务器时间确认", "Receiving clock confirmations"),
-    "volunteers.log_hours_read": Both("记录时长查阅日志", "Logging who viewed hours"),
-    "volunteers.keep_sending": Both("更新邮件与短信设置", "Updating email and SMS settings"),
-    "volunteers.collect_data_replies": Both(
+    "volunteers.register_entered": Bilingual(
+        "登记现场录入人员", "Registering people entered by name"
+    ),
+    "volunteers.confirm_clock": Bilingual("接收服务器时间确认", "Receiving clock confirmations"),
+    "volunteers.log_hours_read": Bilingual("记录时长查阅日志", "Logging who viewed hours"),
+    "volunteers.keep_sending": Bilingual("更新邮件与短信设置", "Updating email and SMS settings"),
+    "volunteers.collect_data_replies": Bilingual(
         "办结个人信息请求", "Completing personal data requests"
     ),
-    "volunteers.merge_organisation": Both("合并组织", "Merging organisations"),
-    "volunteers.replicate_service": Both("更新名录中的时长", "Updating the directory's totals"),
+    "volunteers.merge_organisation": Bilingual("合并组织", "Merging organisations"),
+    "volunteers.replicate_service": Bilingual(
+        "更新名录中的时长", "Updating the directory's totals"
+    ),
 }
 
 
@@ -101,4 +105,6 @@ def page_blueprints(context: Context) -> list[Pages]:
 
 def _status_pages(store: Store) -> Pages:
     """Build the status blueprint. See shared.health.pages."""
-    return health_pages("volunteers", Both("志愿者", "Volunteers"), _HANDLER_LABELS, store.database)
+    return health_pages(
+        "volunteers", Bilingual("志愿者", "Volunteers"), _HANDLER_LABELS, store.database
+    )

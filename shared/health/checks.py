@@ -5,18 +5,18 @@ from dataclasses import dataclass
 from typing import Literal
 
 from shared.observability.metrics import HEALTH, HEALTH_WARNING
-from shared.pages import Both
+from shared.pages import Bilingual
 
 TIMEOUT_SECONDS = 5
 WATCH, CONTACT = "watch", "contact"
 """The checks that ``kindhours watch`` runs, and that it can reach the administrators."""
 
 Status = Literal["failing", "unknown", "warning", "ok"]
-BADGES: dict[Status, tuple[Both, str]] = {
-    "failing": (Both("故障", "Error"), "danger"),
-    "unknown": (Both("未能检查", "Not checked"), "warning"),
-    "warning": (Both("注意", "Warning"), "warning"),
-    "ok": (Both("正常", "OK"), "success"),
+BADGES: dict[Status, tuple[Bilingual, str]] = {
+    "failing": (Bilingual("故障", "Error"), "danger"),
+    "unknown": (Bilingual("未能检查", "Not checked"), "warning"),
+    "warning": (Bilingual("注意", "Warning"), "warning"),
+    "ok": (Bilingual("正常", "OK"), "success"),
 }
 """The label and style of each status, most severe first."""
 
@@ -26,9 +26,9 @@ class Check:
     """A result. ``text`` says what was found and what to do, and holds no personal data."""
 
     name: str
-    title: Both
+    title: Bilingual
     status: Status
-    text: Both
+    text: Bilingual
 
     @property
     def is_fault(self) -> bool:

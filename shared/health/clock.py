@@ -6,12 +6,12 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from shared.health.checks import Check
-from shared.pages import Both
+from shared.pages import Bilingual
 from shared.settings import DEFAULT_TIMEZONE
 from shared.storage.clock_guard import Hold
 
-NAME, TITLE = "clock", Both("服务器时间", "Server clock")
-_ADVICE = Both(
+NAME, TITLE = "clock", Bilingual("服务器时间", "Server clock")
+_ADVICE = Bilingual(
     "结束活动、记缺勤、删除过期数据等定时任务已暂停；紧急提醒、消息和计时照常。"
     "如时间有误，请校正服务器时间，任务会自动恢复；如时间无误，请管理员在“系统状态”页确认，"
     "或运行 kindhours clock confirm。",
@@ -35,7 +35,7 @@ def check_clock(holds: Iterable[Hold | None]) -> Check:
     """Describe the first of the services' holds, if there is one."""
     hold = next(filter(None, holds), None)
     if hold is None:
-        return Check(NAME, TITLE, "ok", Both("未发现异常。", "No jump has been detected."))
+        return Check(NAME, TITLE, "ok", Bilingual("未发现异常。", "No jump has been detected."))
     before, after = format_time(hold["expected"]), format_time(hold["seen"]["time"])
     if hold["after_restart"]:
         zh = f"重启或恢复备份前最后的可信时间是 {before}，之后服务器时间为 {after}。"
@@ -43,4 +43,4 @@ def check_clock(holds: Iterable[Hold | None]) -> Check:
     else:
         zh = f"服务器时间从 {before} 跳到了 {after}。"
         en = f"The clock jumped from {before} to {after}."
-    return Check(NAME, TITLE, "failing", Both(zh + _ADVICE.zh, f"{en} {_ADVICE.en}"))
+    return Check(NAME, TITLE, "failing", Bilingual(zh + _ADVICE.zh, f"{en} {_ADVICE.en}"))

@@ -11,7 +11,7 @@ from flask import Response, request
 from shared.health import bus_store, stored_secrets
 from shared.health.states import explain_reason, state_of
 from shared.health.store import SERVICE as HEALTH_SERVICE
-from shared.pages import Both, Pages, done, fragment
+from shared.pages import Bilingual, Pages, done, fragment
 from shared.pages.rendering import empty_fragment
 from shared.refusal import Invalid
 from shared.security.auth import Identity, OutOfScope
@@ -36,8 +36,8 @@ class NoSuchWish(Invalid):
 
 def pages(
     service: str,
-    title: Both,
-    work: Mapping[str, Both],
+    title: Bilingual,
+    work: Mapping[str, Bilingual],
     database: Db,
     undelivered: Callable[[], bool] = lambda: False,
 ) -> Pages:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
-from shared.pages import Both
+from shared.pages import Bilingual
 from shared.storage.kernel import is_publishing_stalled
 from shared.storage.mongo import Document
 
@@ -18,21 +18,25 @@ class State:
     """A health status: badge style (a Bootstrap colour), badge label and explanation."""
 
     light: str
-    light_name: Both
-    text: Both
+    light_name: Bilingual
+    text: Bilingual
 
 
-_GREEN = Both("正常", "Healthy")
-_YELLOW = Both("注意", "Warning")
-_RED = Both("故障", "Error")
-HEALTHY = State("success", _GREEN, Both("运行正常，没有等待的消息。", "No messages are waiting."))
+_GREEN = Bilingual("正常", "Healthy")
+_YELLOW = Bilingual("注意", "Warning")
+_RED = Bilingual("故障", "Error")
+HEALTHY = State(
+    "success", _GREEN, Bilingual("运行正常，没有等待的消息。", "No messages are waiting.")
+)
 WORKING = State(
-    "secondary", Both("处理中", "In progress"), Both("有消息等待处理。", "Messages are waiting.")
+    "secondary",
+    Bilingual("处理中", "In progress"),
+    Bilingual("有消息等待处理。", "Messages are waiting."),
 )
 UNRESPONSIVE = State(
     "danger",
     _RED,
-    Both(
+    Bilingual(
         "后台程序无响应。网页可继续使用，消息已排队，不会丢失。如几分钟后仍未恢复，请重启爱心计时。",
         "The background worker is not responding. Pages still work, and messages are "
         "queued so none are lost. If this lasts more than a few minutes, restart Kindhours.",
@@ -41,7 +45,7 @@ UNRESPONSIVE = State(
 BROKER_UNREACHABLE = State(
     "danger",
     _RED,
-    Both(
+    Bilingual(
         "消息队列暂时无法连接。消息不会丢失，恢复后将自动补发。如持续出现，请重启爱心计时。",
         "The message broker cannot be reached. Messages are kept and will be sent "
         "automatically when it is back. If this continues, restart Kindhours.",
@@ -50,7 +54,7 @@ BROKER_UNREACHABLE = State(
 STALLED = State(
     "danger",
     _RED,
-    Both(
+    Bilingual(
         "消息已超过一分钟未能发出，危险警报也会延误。通常是服务器磁盘或内存不足，消息队列暂停接收。"
         "请清理磁盘或释放内存，之后将自动补发。",
         "Messages have not been sent for over a minute, which also delays danger alerts. Usually "
@@ -61,7 +65,7 @@ STALLED = State(
 UNDELIVERED = State(
     "danger",
     _RED,
-    Both(
+    Bilingual(
         "有短信、邮件或群消息未能发出，可能包括危险警报。请检查短信余额和发送设置，并电话通知值班人员。",
         "Some SMS, email or group messages could not be sent, possibly including danger alerts. "
         "Check the SMS balance and the sending settings, and phone the staff on duty.",
@@ -70,7 +74,7 @@ UNDELIVERED = State(
 STOPPED = State(
     "danger",
     _RED,
-    Both(
+    Bilingual(
         "有一项任务因一分钟内出错过多已自动停止。请在“系统状态”中查看失败原因，排除后重启爱心计时。",
         "A task stopped after too many failures in one minute. Find the cause under System "
         "status, fix it and restart Kindhours.",
@@ -79,7 +83,7 @@ STOPPED = State(
 STUCK = State(
     "danger",
     _RED,
-    Both(
+    Bilingual(
         "后台程序仍在运行，但有一项任务没有进展，相关消息正在排队。如几分钟后仍未恢复，请重启爱心计时。",
         "The background worker is running, but a task is making no progress and its messages are "
         "queued. If this lasts more than a few minutes, restart Kindhours.",
@@ -88,7 +92,7 @@ STUCK = State(
 RETRYING = State(
     "danger",
     _RED,
-    Both(
+    Bilingual(
         "有一项任务正在重试，可能是数据库暂时无法写入。恢复后将自动继续，消息不会丢失。"
         "如持续出现，请检查磁盘空间并查看日志。",
         "A task is retrying, possibly because the database is unavailable. It will "
@@ -99,23 +103,25 @@ RETRYING = State(
 HAS_DEAD_LETTERS = State(
     "danger",
     _RED,
-    Both(
+    Bilingual(
         "部分消息处理失败，需人工处理：请系统管理员在“系统状态”中重试或搁置。其他消息不受影响。",
         "Some messages failed. An administrator needs to retry them or set them aside under "
         "System status. Other messages are not affected.",
     ),
 )
 BACKLOGGED = State(
-    "warning", _YELLOW, Both("消息有积压，正在处理。", "A backlog of messages is being processed.")
+    "warning",
+    _YELLOW,
+    Bilingual("消息有积压，正在处理。", "A backlog of messages is being processed."),
 )
-_REASONS: Sequence[tuple[str, Both]] = (
-    ("not JSON", Both("无法解析", "cannot be read")),
-    ("version", Both("来自更新的版本，请先更新本服务", "from a newer release; upgrade first")),
-    ("rejected by", Both("多次投递均未处理成功", "failed after repeated deliveries")),
-    ("breaks its contract", Both("消息格式不符", "invalid message format")),
-    ("not an event", Both("消息格式不符", "invalid message format")),
+_REASONS: Sequence[tuple[str, Bilingual]] = (
+    ("not JSON", Bilingual("无法解析", "cannot be read")),
+    ("version", Bilingual("来自更新的版本，请先更新本服务", "from a newer release; upgrade first")),
+    ("rejected by", Bilingual("多次投递均未处理成功", "failed after repeated deliveries")),
+    ("breaks its contract", Bilingual("消息格式不符", "invalid message format")),
+    ("not an event", Bilingual("消息格式不符", "invalid message format")),
 )
-_FAILED = Both("处理时出错", "processing failed")
+_FAILED = Bilingual("处理时出错", "processing failed")
 
 
 def state_of(
@@ -144,6 +150,6 @@ def state_of(
     return next((state for state, applies in conditions if applies), HEALTHY)
 
 
-def explain_reason(reason: str) -> Both:
+def explain_reason(reason: str) -> Bilingual:
     """Return a non-technical explanation of a dead letter's reason."""
     return next((text for prefix, text in _REASONS if reason.startswith(prefix)), _FAILED)

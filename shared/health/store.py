@@ -8,18 +8,18 @@ from dataclasses import astuple, dataclass, replace
 from datetime import datetime, timedelta
 
 from shared.health.checks import WATCH, Check, worst_first
-from shared.pages import Both
+from shared.pages import Bilingual
 from shared.storage.kernel import BUS_STATUS
 from shared.storage.mongo import Db
 
 SERVICE = "hours"
-_OUT_OF_DATE = Both(
+_OUT_OF_DATE = Bilingual(
     "此项未按时更新。请在服务器上运行 kindhours doctor，并确认 kindhours watch 正在运行。",
     "This result is out of date. Run kindhours doctor on the server, and make sure that "
     "kindhours watch is running.",
 )
-WATCH_TITLE = Both("自动检查", "Automatic checks")
-_NOT_COVERED = Both(
+WATCH_TITLE = Bilingual("自动检查", "Automatic checks")
+_NOT_COVERED = Bilingual(
     "因此不会自动备份，不会检查磁盘和证书，出现故障也不会通知管理员。"
     "请在服务器上启动 kindhours watch。",
     "No backups are made, the disk and certificate are not checked, and nobody gets a message "
@@ -29,13 +29,13 @@ _NEVER_RAN = Check(
     WATCH,
     WATCH_TITLE,
     "warning",
-    Both(f"从未运行，{_NOT_COVERED.zh}", f"They have never run. {_NOT_COVERED.en}"),
+    Bilingual(f"从未运行，{_NOT_COVERED.zh}", f"They have never run. {_NOT_COVERED.en}"),
 )
 _STOPPED = Check(
     WATCH,
     WATCH_TITLE,
     "failing",
-    Both(f"已停止，{_NOT_COVERED.zh}", f"They have stopped. {_NOT_COVERED.en}"),
+    Bilingual(f"已停止，{_NOT_COVERED.zh}", f"They have stopped. {_NOT_COVERED.en}"),
 )
 
 
@@ -73,7 +73,7 @@ def load(database: Db, now: datetime) -> list[Check]:
     """Return the recorded results, worst first."""
     checks = []
     for row in database[BUS_STATUS].find({"_id": {"$regex": "^check:"}}):
-        check = Check(row["name"], Both(*row["title"]), row["status"], Both(*row["text"]))
+        check = Check(row["name"], Bilingual(*row["title"]), row["status"], Bilingual(*row["text"]))
         if row["until"] and now > row["until"] and check.status != "failing":
             check = replace(check, status="unknown", text=_OUT_OF_DATE)
         checks.append(check)

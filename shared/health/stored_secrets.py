@@ -9,7 +9,7 @@ from typing import TypedDict
 
 from shared.health import store
 from shared.health.checks import Check
-from shared.pages import Both
+from shared.pages import Bilingual
 from shared.refusal import Conflict
 from shared.storage.audit import AuditLog
 from shared.storage.kernel import BUS_STATUS
@@ -17,20 +17,20 @@ from shared.storage.mongo import Db
 
 COLLECTION = "secrets_confirmations"
 OPERATOR = "operator"
-_NAME, _TITLE = "secrets", Both("密钥保管", "Stored secrets")
-_CONFIRMED = Both(
+_NAME, _TITLE = "secrets", Bilingual("密钥保管", "Stored secrets")
+_CONFIRMED = Bilingual(
     "管理员已确认密钥另有保存。",
     "An administrator has confirmed that they are stored safely.",
 )
-_NEVER_STORED = Both(
+_NEVER_STORED = Bilingual(
     "备份不含密钥，没有密钥就无法恢复。",
     "Backups do not contain the secrets and cannot be restored without them.",
 )
-_CHANGED = Both(
+_CHANGED = Bilingual(
     "密钥已更换，请重新保存；旧的密钥文件再保留 30 天。",
     "The keys have changed: store them again, and keep the old file for 30 more days.",
 )
-_WHERE = Both(
+_WHERE = Bilingual(
     "将该文件存入 U 盘并锁好，与服务器和备份分开存放，然后在“系统状态”页确认，"
     "或运行 kindhours secrets confirm。",
     "Keep that file on a USB stick in a safe, away from the server and the backups. Then confirm "
@@ -53,14 +53,14 @@ class Confirmation(TypedDict):
     at: datetime | None
 
 
-def remind(database: Db, digest: str, how_to_export: Both, now: datetime) -> None:
+def remind(database: Db, digest: str, how_to_export: Bilingual, now: datetime) -> None:
     """Record the secrets in use, and the check that asks for them to be stored."""
     database[BUS_STATUS].replace_one({"_id": _NAME}, {"digest": digest}, upsert=True)
     check = Check(_NAME, _TITLE, "ok", _CONFIRMED)
     if not load(database)["confirmed"]:
         reason = _CHANGED if database[COLLECTION].find_one() else _NEVER_STORED
         texts = (reason, how_to_export, _WHERE)
-        text = Both("".join(part.zh for part in texts), " ".join(part.en for part in texts))
+        text = Bilingual("".join(part.zh for part in texts), " ".join(part.en for part in texts))
         check = Check(_NAME, _TITLE, "warning", text)
     store.record(database, check, now, None)
 

@@ -14,7 +14,7 @@ from shared.imports.mapping import ColumnChoices, missing_columns, read_choices
 from shared.pages.forms import Form
 from shared.pages.rendering import done, show
 from shared.pages.routes import Pages
-from shared.pages.words import Both, t
+from shared.pages.words import Bilingual, t
 from shared.storage.mongo import Db, Document
 from shared.time.clock import Clock
 from shared.web import allow, current
@@ -22,13 +22,13 @@ from shared.web.problems import language
 from shared.web.schemas import Id, Input
 
 _FORMATS = ("xlsx", "csv")
-MOVE_IN = ("/office/move-in", Both("数据迁入", "Move in"))
+MOVE_IN = ("/office/move-in", Bilingual("数据迁入", "Move in"))
 STATES = {
-    "waiting": Both("正在检查", "Checking"),
-    "writing": Both("正在导入", "Importing"),
-    "done": Both("已完成", "Completed"),
-    "refused": Both("有错误，未导入", "Errors found, nothing imported"),
-    "failed": Both("未能完成", "Failed"),
+    "waiting": Bilingual("正在检查", "Checking"),
+    "writing": Bilingual("正在导入", "Importing"),
+    "done": Bilingual("已完成", "Completed"),
+    "refused": Bilingual("有错误，未导入", "Errors found, nothing imported"),
+    "failed": Bilingual("未能完成", "Failed"),
 }
 
 
@@ -48,13 +48,13 @@ class ImportPageConfig:
 
     importer: Importer
     href: str
-    title: Both
-    back: tuple[str, Both]
+    title: Bilingual
+    back: tuple[str, Bilingual]
     scope_of: Callable[[str], str]
     organisations: Callable[[], list[tuple[str, str]]]
     database: Db
     clock: Clock
-    about: Both | None = None
+    about: Bilingual | None = None
     form_schema: type[Begin] = Begin
     templates: str = "imports"
     """The folder of begin.html and job.html, which may extend the shared ones."""
@@ -197,5 +197,5 @@ def _match_columns(config: ImportPageConfig, job: Document) -> Response:
     )
 
 
-def _back_link(link: tuple[str, Both]) -> tuple[str, str]:
+def _back_link(link: tuple[str, Bilingual]) -> tuple[str, str]:
     return link[0], str(link[1])

@@ -9,7 +9,7 @@ from shared.context import Context
 from shared.imports import http
 from shared.imports.importer import Importer
 from shared.imports.pages import MOVE_IN, ImportPageConfig, pages
-from shared.pages import Both, Pages
+from shared.pages import Bilingual, Pages
 from shared.replicas.volunteers import Replicas
 from shared.web import current
 
@@ -33,7 +33,9 @@ def import_routes(importer: Importer, context: Context[Any, Any]) -> Blueprint:
     )
 
 
-def import_pages(importer: Importer, href: str, title: Both, context: Context[Any, Any]) -> Pages:
+def import_pages(
+    importer: Importer, href: str, title: Bilingual, context: Context[Any, Any]
+) -> Pages:
     config = ImportPageConfig(
         importer=importer,
         href=href,

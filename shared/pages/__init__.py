@@ -5,9 +5,12 @@ from shared.pages.forms import Form
 from shared.pages.registration import put_up, register_pages
 from shared.pages.rendering import answer, done, fragment, show
 from shared.pages.routes import Pages
-from shared.pages.words import Both, now, t, zone
+from shared.pages.words import Bilingual, now, t, zone
+
+Both = Bilingual  # the name in earlier releases
 
 __all__ = [
+    "Bilingual",
     "Both",
     "EditForm",
     "Form",

@@ -15,7 +15,7 @@ from shared.pages import cookies, navigation, words
 from shared.pages.assets import asset
 from shared.pages.return_urls import safe_local_url
 from shared.pages.tour import current_tour
-from shared.pages.words import Both
+from shared.pages.words import Bilingual
 from shared.replicas.site import Site, load_site
 from shared.web.problems import language
 
@@ -28,7 +28,7 @@ def show(
     title: str,
     status: int = 200,
     heading: bool = True,
-    back: tuple[str, str | Both] | None = None,
+    back: tuple[str, str | Bilingual] | None = None,
     **context: Any,
 ) -> Response:
     """Render a full page.

@@ -22,7 +22,7 @@ _WEEKDAYS = (
 
 
 @dataclass(frozen=True, slots=True)
-class Both:
+class Bilingual:
     """A bilingual text constant that renders in the user's language."""
 
     zh: str

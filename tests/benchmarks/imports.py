@@ -53,7 +53,7 @@ class Move:
     """One run on a started stack."""
 
     def __init__(self, scene: Scene, *, kill: bool) -> None:
-        self.scene, self._kill, self._stack = scene, kill, scene.theatre.stack
+        self.scene, self._kill, self._stack = scene, kill, scene.live_system.stack
         self.finished = threading.Event()
         self.idle_memory = self.peak_memory = service_memory(self._stack)
         self._started = time.monotonic()
@@ -61,7 +61,7 @@ class Move:
     def run(self, people: bytes, hours: bytes, size: int) -> float:
         """Return the seconds until every service has the imported hours."""
         scene, rows = self.scene, size * _ROWS_EACH
-        databases = scene.theatre.stage.databases
+        databases = scene.live_system.stage.databases
         path = self._upload("volunteers", people)
         self._wait("people written", lambda: self._get(path)["written"], size)
         path = self._upload("hours", hours, source="志愿汇")

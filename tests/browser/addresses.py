@@ -139,7 +139,7 @@ class Address:
 
 def rules(scene: Scene, service: str) -> list[dict[str, str]]:
     """What the service itself says it answers."""
-    stack = scene.theatre.stack
+    stack = scene.live_system.stack
     told = stack.run_module(service, "tests.browser.routes", SERVICE=service)
     found: list[dict[str, str]] = json.loads(told)
     return sorted(found, key=lambda one: one["rule"])

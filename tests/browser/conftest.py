@@ -15,15 +15,15 @@ from tests.browser.ways import ways
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     """A test that asks for a ``way`` is a road: walked once in each browser."""
     if "way" in metafunc.fixturenames:
-        every = os.environ.get("ROADS") == "every"
+        every = os.environ.get("BROWSER_SCENARIOS") == "all" or os.environ.get("ROADS") == "every"
         scripted = metafunc.definition.get_closest_marker("needs_script") is not None
         found = ways(metafunc.function.__name__, every=every, needs_script=scripted)
         metafunc.parametrize("way", found, ids=str)
 
 
 @pytest.fixture(scope="session")
-def scene(theatre: DemoStack) -> Scene:
-    found = Scene(theatre)
+def scene(live_system: DemoStack) -> Scene:
+    found = Scene(live_system)
     play(found)
     return found
 

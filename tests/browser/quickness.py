@@ -57,25 +57,27 @@ class Took(NamedTuple):
 def main(volunteers: int, seconds: int) -> None:
     """Measure, and print a table."""
     console = Console(highlight=False)
-    with open_demo_stack(volunteers, console, begins=START) as theatre:
-        simulate_season(theatre.stage, theatre.first("administrator"), theatre.stack.run.amqp_uri)
-        today = create_live_day(theatre.stage)
+    with open_demo_stack(volunteers, console, begins=START) as live_system:
+        simulate_season(
+            live_system.stage, live_system.first("administrator"), live_system.stack.run.amqp_uri
+        )
+        today = create_live_day(live_system.stage)
         wanted = [*PAGES, *_MORE]
-        usual = {page: _measure(theatre, today, page, seconds) for page in wanted}
-        _show(console, f"{_data(theatre)}; {RATE} requests a second for {seconds} s", usual)
-        crowd(theatre, today)
+        usual = {page: _measure(live_system, today, page, seconds) for page in wanted}
+        _show(console, f"{_data(live_system)}; {RATE} requests a second for {seconds} s", usual)
+        crowd(live_system, today)
         under = [page for page in wanted if any(part in page.path for part in _CROWDED)]
-        full = {page: _measure(theatre, today, page, seconds) for page in under}
-        title = f"{_data(theatre)}, of these {CROWD:,} more on the activity that is on"
+        full = {page: _measure(live_system, today, page, seconds) for page in under}
+        title = f"{_data(live_system)}, of these {CROWD:,} more on the activity that is on"
         _show(console, title, full)
         _judge(
             console, {**usual, **{page._replace(name=f"{page.name}*"): full[page] for page in full}}
         )
 
 
-def crowd(theatre: DemoStack, today: Today) -> None:
+def crowd(live_system: DemoStack, today: Today) -> None:
     """Write as many sign-ups of people nobody knows into the shift that is on now."""
-    rows = theatre.stage.databases.activities["sign_ups"]
+    rows = live_system.stage.databases.activities["sign_ups"]
     one = rows.find_one({"_id": today.ids["sign_up"]})
     if one is None:
         raise click.ClickException("the sign-up is gone")
@@ -88,11 +90,11 @@ def crowd(theatre: DemoStack, today: Today) -> None:
     rows.insert_many(made, ordered=False)
 
 
-def _measure(theatre: DemoStack, today: Today, page: PageSpec, seconds: int) -> Took:
+def _measure(live_system: DemoStack, today: Today, page: PageSpec, seconds: int) -> Took:
     """Requests at their times, whether those before them are answered or not."""
     cookie = f"session={today.tokens[page.who]}" if page.who else ""
     headers = {"Cookie": cookie, "Accept": "text/html", "Accept-Encoding": "gzip"}
-    url = theatre.stack.url + page.path.format(**today.ids)
+    url = live_system.stack.url + page.path.format(**today.ids)
     pool = urllib3.PoolManager(maxsize=RATE, retries=False)
 
     def ask(_: int) -> tuple[float, int]:
@@ -113,9 +115,9 @@ def _measure(theatre: DemoStack, today: Today, page: PageSpec, seconds: int) -> 
     return Took(hundredths[49], hundredths[98], taken[-1], {status for _, status in found})
 
 
-def _data(theatre: DemoStack) -> str:
+def _data(live_system: DemoStack) -> str:
     """How much there is to look through."""
-    databases = theatre.stage.databases
+    databases = live_system.stage.databases
     counted = (
         (databases.volunteers["people"], "volunteers"),
         (databases.activities["activities"], "activities"),

@@ -35,13 +35,13 @@ class Person:
 class Scene:
     """The office as the API knows it; ``known`` holds the ids pages are about, by name."""
 
-    def __init__(self, theatre: DemoStack) -> None:
-        self.theatre = theatre
-        self.client: Client = theatre.stage.client
-        self.clock = theatre.stage.clock
-        self.url = theatre.stack.url
+    def __init__(self, live_system: DemoStack) -> None:
+        self.live_system = live_system
+        self.client: Client = live_system.stage.client
+        self.clock = live_system.stage.clock
+        self.url = live_system.stack.url
         self.known: dict[str, str] = {}
-        self.people = {one.role: self._known(one.phone, one.password) for one in theatre.people}
+        self.people = {one.role: self._known(one.phone, one.password) for one in live_system.people}
         self._born = 0
 
     @property
@@ -82,7 +82,7 @@ class Scene:
 
     def settle(self) -> None:
         """Wait until every service knows the people and places as they are now."""
-        wait_for(lambda: are_replicas_current(self.theatre.stage.databases), "the copies")
+        wait_for(lambda: are_replicas_current(self.live_system.stage.databases), "the copies")
 
     def publish(self, title: str, *, begins: timedelta, lasts: timedelta, **more: Any) -> Plain:
         """An activity with one shift, known to the hour bank too; the organiser of the first
@@ -90,7 +90,7 @@ class Scene:
         start = self.clock.now() + begins
         activity_id = self.draft(title, start, start + lasts, **more)
         made = self.post(f"activities/{activity_id}/publish", None, self.organiser)
-        copies = self.theatre.stage.databases.hours["activities"]
+        copies = self.live_system.stage.databases.hours["activities"]
         wait_for(lambda: copies.count_documents({"_id": activity_id}) == 1, "the bank's copy")
         return made
 

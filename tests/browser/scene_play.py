@@ -127,7 +127,7 @@ def _requests(scene: Scene, over: Plain) -> None:
 
 def _finding(scene: Scene) -> None:
     """What the detectors say of the nine hours by this run's strict limits; a frozen wallet."""
-    scene.theatre.stack.run_module("hours", "tests.browser.look_now")
+    scene.live_system.stack.run_module("hours", "tests.browser.look_now")
     found = scene.get("findings", scene.coordinator)["items"]
     scene.known["finding_id"] = found[0]["finding_id"]
     path = f"hours/volunteers/{scene.people['late'].volunteer_id}/freeze"
@@ -216,7 +216,7 @@ def _plan(scene: Scene) -> None:
 
 
 def _news(scene: Scene) -> None:
-    told = scene.theatre.stack.run_module("activities", "deploy.example.front_page")
+    told = scene.live_system.stack.run_module("activities", "deploy.example.front_page")
     scene.known["news_id"] = told
 
 

@@ -190,8 +190,8 @@ def files(folder):
 
 
 def test_confidential_text_is_found_nowhere(scene):
-    stack, typist = scene.theatre.stack, Typist(scene)
-    registers = scene.theatre.stage.databases.registers
+    stack, typist = scene.live_system.stack, Typist(scene)
+    registers = scene.live_system.stage.databases.registers
     with event_tap(stack.run.amqp_uri) as (broker, tap):
         earlier, receipt = open_desk_cases(typist), ask_online(typist)
         bodies = {name: create_case(typist, entry) for name, entry in REGISTERED.items()}

@@ -16,7 +16,7 @@ from tests.browser.organising import held, seen_well
 @contextmanager
 def overloaded(scene):
     """Pause the activities service and fill its allowance at nginx."""
-    stack = scene.theatre.stack
+    stack = scene.live_system.stack
     group = stack.process("activities.web").pid
     os.killpg(group, signal.SIGSTOP)
     try:

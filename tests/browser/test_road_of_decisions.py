@@ -39,7 +39,7 @@ def matters(scene: Scene, request: pytest.FixtureRequest) -> dict[Way, Matters]:
         scene.call(activity, "out", rows)
     lines = {way: _line(scene, her) for way, (_, _, her) in held.items()}
     entries = {way: _late_record(scene, her) for way, (_, _, her) in held.items()}
-    scene.theatre.stack.run_module("hours", "tests.browser.look_now")
+    scene.live_system.stack.run_module("hours", "tests.browser.look_now")
     found = scene.get("findings?limit=200", scene.coordinator)["items"]
     return {
         way: Matters(

@@ -82,14 +82,14 @@ def sign_out(page: Page, way: Way) -> None:
 
 
 def one_with(scene: Scene, name: str) -> Plain:
-    found = scene.theatre.stage.databases.volunteers["people"].find_one({"name": name})
+    found = scene.live_system.stage.databases.volunteers["people"].find_one({"name": name})
     assert found is not None
     return found
 
 
 def agreed_before(scene: Scene, her: Plain) -> None:
     """As if she had agreed to an earlier statement."""
-    people = scene.theatre.stage.databases.volunteers["people"]
+    people = scene.live_system.stage.databases.volunteers["people"]
     people.update_one({"_id": her["_id"]}, {"$set": {"consents.0.version": "0"}})
 
 

@@ -112,10 +112,10 @@ def letters(scene: Scene, request: pytest.FixtureRequest) -> dict[Way, str]:
         (json.dumps({"id": key, "type": "volunteers.team_changed"}), "breaks its contract: no name")
         for key in keys.values()
     ]
-    publish_dead_letters(Connection(scene.theatre.stack.run.amqp_uri), HANDLER, dead)
+    publish_dead_letters(Connection(scene.live_system.stack.run.amqp_uri), HANDLER, dead)
 
     def seen() -> bool:
-        found = bus_store.load_snapshot(scene.theatre.stage.databases.hours)
+        found = bus_store.load_snapshot(scene.live_system.stage.databases.hours)
         return any(one["dead"] for one in (found or {"queues": []})["queues"])
 
     wait_for(seen, "the watch")

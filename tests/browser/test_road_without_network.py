@@ -86,7 +86,7 @@ def _look_at_conflicts(page: Page, way: Way, here: Person) -> None:
 def _each_counted_once(scene: Scene, shift_id: str, who: set[str]) -> None:
     roster = scene.get(f"rosters?shift_id={shift_id}", scene.organiser)["items"]
     assert {row["volunteer_id"] for row in roster if row["present"]} == who
-    found = scene.theatre.stage.databases.activities["sign_ups"].find({"shift_id": shift_id})
+    found = scene.live_system.stage.databases.activities["sign_ups"].find({"shift_id": shift_id})
     inside: list[Plain] = list(found)
     assert len(inside) == len(who)
     assert all(not row["intervals"] for row in inside)
@@ -103,7 +103,7 @@ def _type(page: Page, text: str) -> None:
 
 def code_of(scene: Scene, person: Person) -> str:
     """What her page shows as a QR today."""
-    secret = load_or_generate(scene.theatre.stack.folder)["CODE_SECRET"].encode()
+    secret = load_or_generate(scene.live_system.stack.folder)["CODE_SECRET"].encode()
     now: datetime = scene.clock.now()
     return PersonalCodes(secret, _ZONE).generate(person.volunteer_id, now.astimezone(_ZONE).date())
 

@@ -16,8 +16,8 @@ REQUEST = {"channel": "visit", "category": "property", "story": STORY}
 class Desks(Scene):
     """The county's and the city's desk, each with one member. ``units`` has the ids by level."""
 
-    def __init__(self, theatre: DemoStack) -> None:
-        super().__init__(theatre)
+    def __init__(self, live_system: DemoStack) -> None:
+        super().__init__(live_system)
         set_up_desk(self)
         self.head, self.administrator = self.coordinator, self.people["administrator"]
         self.colleague, self.city_member = self.people["colleague"], self.organiser
@@ -88,7 +88,7 @@ class Desks(Scene):
         self.sign_in(*people)
 
     def run_job(self, name: str) -> None:
-        self.theatre.stack.run_module("registers", "tests.journeys.run_job", JOB=name)
+        self.live_system.stack.run_module("registers", "tests.journeys.run_job", JOB=name)
 
     def _at(self, level: str, person: Person) -> JsonDict:
         return {"organisation_id": self.units[level], "volunteer_id": person.volunteer_id}

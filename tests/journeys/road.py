@@ -15,11 +15,11 @@ MINUTES = 120
 class Road:
     """One volunteer and one organiser of the first people; each step is one request."""
 
-    def __init__(self, theatre: DemoStack, number: int) -> None:
-        self.client: Client = theatre.stage.client
-        self.clock = theatre.stage.clock
+    def __init__(self, live_system: DemoStack, number: int) -> None:
+        self.client: Client = live_system.stage.client
+        self.clock = live_system.stage.clock
         self.number = number
-        first = theatre.first("organiser")
+        first = live_system.first("organiser")
         _, self.organiser = self._sign_in(first.phone, first.password)
         self.organisation_id = self.client.get("/api/v1/volunteers/me", self.organiser)[
             "organisation_id"

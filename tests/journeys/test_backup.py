@@ -47,17 +47,17 @@ def typed(*words: str, **env: str) -> str:
     return ended.output
 
 
-def all_there(theatre: DemoStack) -> tuple[list[Road], str]:
+def all_there(live_system: DemoStack) -> tuple[list[Road], str]:
     """People who checked in to a shift that is over by now, and its id."""
-    roads = [Road(theatre, FIRST + number) for number in range(PEOPLE)]
+    roads = [Road(live_system, FIRST + number) for number in range(PEOPLE)]
     shift_id = roads[0].publish()["shifts"][0]["shift_id"]
     for road in roads:
         road.register()
         road.sign_up(shift_id)
-    theatre.stage.clock.move_to(theatre.stage.clock.now() + timedelta(hours=1))
+    live_system.stage.clock.move_to(live_system.stage.clock.now() + timedelta(hours=1))
     for road in roads:
         road.check_in(shift_id)
-    theatre.stage.clock.move_to(theatre.stage.clock.now() + timedelta(minutes=MINUTES))
+    live_system.stage.clock.move_to(live_system.stage.clock.now() + timedelta(minutes=MINUTES))
     return roads, shift_id
 
 
@@ -72,12 +72,12 @@ def standing_still(process: Process) -> Iterator[None]:
 
 
 @contextmanager
-def group_bot_configured(theatre: DemoStack) -> Iterator[None]:
+def group_bot_configured(live_system: DemoStack) -> Iterator[None]:
     """Store a WeCom bot as the settings page does. The notifications worker must be paused."""
-    database = theatre.stage.databases.notifications
+    database = live_system.stage.databases.notifications
     keys = secret_store.get_keys("SENDING_KEYS", secret_store.load_secrets())
     channels = ChannelSettings(database, NotificationSettings(keys=keys))
-    before, stamp = channels.get_record(GROUP), ChangeStamp("a" * 24, theatre.stage.clock.now())
+    before, stamp = channels.get_record(GROUP), ChangeStamp("a" * 24, live_system.stage.clock.now())
     channels.save(before, {"language": "zh"}, {"key": ROBOT_KEY}, stamp)
     try:
         yield
@@ -87,10 +87,10 @@ def group_bot_configured(theatre: DemoStack) -> Iterator[None]:
             database["sending"].insert_one(before)
 
 
-def back_up_as_watch_does(theatre: DemoStack, monkeypatch: pytest.MonkeyPatch) -> None:
-    database, schedule = theatre.stage.databases.hours, Schedule()
+def back_up_as_watch_does(live_system: DemoStack, monkeypatch: pytest.MonkeyPatch) -> None:
+    database, schedule = live_system.stage.databases.hours, Schedule()
     with monkeypatch.context() as patch:
-        patch.setenv("KINDHOURS_DATA", str(theatre.stack.folder))
+        patch.setenv("KINDHOURS_DATA", str(live_system.stack.folder))
         schedule.advance(database, system_clock())
     assert schedule.child
     assert schedule.child.wait() == 0
@@ -98,32 +98,32 @@ def back_up_as_watch_does(theatre: DemoStack, monkeypatch: pytest.MonkeyPatch) -
 
 
 def test_a_nightly_backup_is_rehearsed_silently_and_restored_on_a_new_machine(
-    theatre: DemoStack, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    live_system: DemoStack, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     backups, secrets, new = tmp_path / "backups", tmp_path / "secrets.env", tmp_path / "new"
     backups.mkdir()
     monkeypatch.setenv("BACKUP_FOLDER", str(backups))
-    roads, shift_id = all_there(theatre)
-    move_to(theatre.stack.folder, monkeypatch)
+    roads, shift_id = all_there(live_system)
+    move_to(live_system.stack.folder, monkeypatch)
     typed("secrets", "export", str(secrets))
     with (
-        standing_still(theatre.stack.process("hours.worker")),
-        standing_still(theatre.stack.process("notifications.worker")),
-        group_bot_configured(theatre),
+        standing_still(live_system.stack.process("hours.worker")),
+        standing_still(live_system.stack.process("notifications.worker")),
+        group_bot_configured(live_system),
         ThreadPoolExecutor(2) as hands,
     ):
         roads[0].publish()  # the group has yet to be notified
         leaving = [hands.submit(road.check_out, shift_id) for road in roads]
         leaving[PEOPLE // 4].result()
         answered = {one.result()["attendance_id"] for one in leaving if one.done()}
-        back_up_as_watch_does(theatre, monkeypatch)
+        back_up_as_watch_does(live_system, monkeypatch)
     monkeypatch.setattr(restore, "Evidence", partial(Evidence, answered))
-    monkeypatch.setenv("KINDHOURS_CLOCK_FILE", str(theatre.stage.clock.path))
+    monkeypatch.setenv("KINDHOURS_CLOCK_FILE", str(live_system.stage.clock.path))
     with vendors() as wecom:
         monkeypatch.setenv("GROUP_ADDRESS", f"{wecom.address}/cgi-bin/webhook/send")
         output = typed("restore", "--rehearse", GROUP_KEY=ROBOT_KEY)
         assert output.count("✓") == 8, output
-        assert not (theatre.stack.folder / "rehearsal").exists()
+        assert not (live_system.stack.folder / "rehearsal").exists()
         assert wecom.asked == 0
 
         passwords = load_or_generate(new)  # as a new installation does

@@ -90,7 +90,7 @@ def receipt_in(response):
 
 
 def wait_until_idle(desks):
-    databases, amqp_uri = desks.theatre.stage.databases, desks.theatre.stack.run.amqp_uri
+    databases, amqp_uri = desks.live_system.stage.databases, desks.live_system.stack.run.amqp_uri
     wait_for(lambda: is_idle(databases, amqp_uri), "all messages")
 
 
@@ -136,7 +136,7 @@ def test_danger_on_a_holiday_night_escalates_across_a_restart(desks, vendor):
     assert not texts_to(city)
     wait_for(lambda: sms_statuses() == ["sent"], "the reporter's confirmation")
     vendor.answers.clear()
-    desks.theatre.stack.process("registers.worker").kill_group()
+    desks.live_system.stack.process("registers.worker").kill_group()
     desks.pass_by(minutes=30)
     wait_for(lambda: sms_statuses() == ["sent", "sent"], "the second round", seconds=120)
     wait_for(lambda: texts_to(reporter) and len(texts_to(county)) > 2, "the repeats")
@@ -179,7 +179,7 @@ def test_a_receipt_shows_no_story_name_category_or_note(desks):
 
 
 def test_an_outage_shows_the_hotlines_and_claims_no_delivery(desks):
-    web = desks.theatre.stack.process("registers.web")
+    web = desks.live_system.stack.process("registers.web")
 
     def refused():
         web.kill_group()  # the supervisor restarts it
@@ -327,13 +327,15 @@ def test_a_dated_record_is_issued_and_logged_four_years_later(desks):
 
 
 def test_no_log_or_sms_has_a_story_or_a_visit_to_the_public_page(desks, vendor):
-    logs = {path.stem: path.read_text() for path in desks.theatre.stack.folder.glob("logs/*.log")}
+    logs = {
+        path.stem: path.read_text() for path in desks.live_system.stack.folder.glob("logs/*.log")
+    }
     assert not re.search(r"/help(?!-requests)", logs["nginx"])
     assert STORY not in str([logs, vendor.texts])
 
 
 def test_a_restored_backup_does_not_revive_a_destroyed_case(desks, deputy, tmp_path, monkeypatch):
-    head, year, old = desks.head, desks.today().year, desks.theatre.stack
+    head, year, old = desks.head, desks.today().year, desks.live_system.stack
     desks.sign_in(head)
     case, other = desks.accepted(head, **CONTACT), desks.record(head)
     desks.post(f"{case}/answer", ANSWER, head)

@@ -17,8 +17,8 @@ LONGEST_SECONDS = 10  # a busy machine; the aim is one second, and the time is r
 
 
 @pytest.fixture
-def road(theatre: DemoStack, request: pytest.FixtureRequest) -> Road:
-    road = Road(theatre, number=sum(map(ord, request.node.name)))
+def road(live_system: DemoStack, request: pytest.FixtureRequest) -> Road:
+    road = Road(live_system, number=sum(map(ord, request.node.name)))
     road.register()
     return road
 
@@ -35,7 +35,7 @@ def present(road: Road) -> tuple[str, str]:
 
 
 def test_hours_a_roster_line_and_a_message_follow_a_check_out(
-    road: Road, theatre: DemoStack, record_property: Callable[[str, object], None]
+    road: Road, live_system: DemoStack, record_property: Callable[[str, object], None]
 ) -> None:
     shift_id, sign_up_id = present(road)
     went = road.check_out(shift_id)
@@ -63,19 +63,19 @@ def test_hours_a_roster_line_and_a_message_follow_a_check_out(
     assert (row["sign_up_id"], row["present"]) == (sign_up_id, False)
     assert row["attendances"][0]["attendance_id"] == went["attendance_id"]
     evidence = Evidence([went["attendance_id"]])
-    amqp_uri = theatre.stack.run.amqp_uri
-    verdict, _ = verify_when_idle(theatre.stage.databases, amqp_uri, evidence)
+    amqp_uri = live_system.stack.run.amqp_uri
+    verdict, _ = verify_when_idle(live_system.stage.databases, amqp_uri, evidence)
     assert verdict.findings == []
 
 
 def test_the_request_id_of_a_check_out_follows_to_the_last_consumer(
-    road: Road, theatre: DemoStack
+    road: Road, live_system: DemoStack
 ) -> None:
     shift_id, _ = present(road)
     request_id = f"journey-{road.number}"
     road.check_out(shift_id, request_id)
     for name in ("activities.web", "hours.worker", "notifications.worker"):
-        wait_for(partial(_mentions, theatre, name, request_id), f"{request_id} in {name}")
+        wait_for(partial(_mentions, live_system, name, request_id), f"{request_id} in {name}")
 
 
 def test_who_signs_out_everywhere_is_out_of_every_service_within_seconds(road: Road) -> None:
@@ -94,5 +94,5 @@ def test_who_signs_out_everywhere_is_out_of_every_service_within_seconds(road: R
     wait_for(out, "the end of her access", seconds=LONGEST_SECONDS)
 
 
-def _mentions(theatre: DemoStack, name: str, word: str) -> bool:
-    return word in theatre.stack.process(name).log.read_text()
+def _mentions(live_system: DemoStack, name: str, word: str) -> bool:
+    return word in live_system.stack.process(name).log.read_text()

@@ -10,11 +10,11 @@ from tests.journeys.road import MINUTES, Road
 Plain = dict[str, Any]
 
 
-def test_it_follows_a_check_out_and_what_was_counted(theatre: DemoStack) -> None:
-    road = Road(theatre, number=7_300)
+def test_it_follows_a_check_out_and_what_was_counted(live_system: DemoStack) -> None:
+    road = Road(live_system, number=7_300)
     road.register()
     client, year = road.client, road.clock.now().year
-    who = theatre.first("coordinator")
+    who = live_system.first("coordinator")
     signed = client.send_ok(
         "POST", "/api/v1/sessions", {"phone": who.phone, "password": who.password}
     )
@@ -22,7 +22,7 @@ def test_it_follows_a_check_out_and_what_was_counted(theatre: DemoStack) -> None
     task = {"title": "环湖守护", "year": year, "first_month": 1, "last_month": 12}
     where = {"organisation_id": road.organisation_id}
     item = client.send_ok("POST", "/api/v1/tasks", task | where, token=token)["task_id"]
-    heard = theatre.stage.databases.activities["cases"]
+    heard = live_system.stage.databases.activities["cases"]
     wait_for(lambda: heard.find_one({"_id": item}), "the item where activities are published")
 
     def lines(what: str, take: str = "rows") -> Plain:

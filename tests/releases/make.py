@@ -34,27 +34,29 @@ def make(release: Path, console: Console) -> None:
     release.mkdir()
     promised = json.dumps(today(), ensure_ascii=False, sort_keys=True).encode()
     (release / "promises.json.gz").write_bytes(gzip.compress(promised, mtime=0))
-    with open_demo_stack(_VOLUNTEERS, console, settings={"HOURS_FINDINGS": _WATCHFUL}) as theatre:
-        amqp_uri = theatre.stack.run.amqp_uri
-        play_season(theatre.stage, theatre.first("administrator"), amqp_uri)
-        scene = Scene(theatre)
+    with open_demo_stack(
+        _VOLUNTEERS, console, settings={"HOURS_FINDINGS": _WATCHFUL}
+    ) as live_system:
+        amqp_uri = live_system.stack.run.amqp_uri
+        play_season(live_system.stage, live_system.first("administrator"), amqp_uri)
+        scene = Scene(live_system)
         play_scene(scene)
         add_casework(scene)
-        verdict, _ = verify_when_idle(theatre.stage.databases, amqp_uri, Evidence())
+        verdict, _ = verify_when_idle(live_system.stage.databases, amqp_uri, Evidence())
         if not verdict.exact:
             raise SystemExit(f"not exact: {verdict.findings}")
-        _keep(release, theatre)
+        _keep(release, live_system)
 
 
-def _keep(release: Path, theatre: DemoStack) -> None:
-    known = keys.load_or_generate(theatre.stack.folder)
+def _keep(release: Path, live_system: DemoStack) -> None:
+    known = keys.load_or_generate(live_system.stack.folder)
     of_data = {mark.partition(" ")[0] for mark in secret_store.fingerprints(known)}
     needed = [*sorted(of_data), "BACKUP_KEYS", *(f"FIRST_{one}" for one in keys.FIRST_ROLES)]
     secrets = {name: known[name] for name in needed}
-    about = {"now": theatre.stage.clock.now().isoformat(), "secrets": secrets}
+    about = {"now": live_system.stage.clock.now().isoformat(), "secrets": secrets}
     (release / "set.json").write_text(json.dumps(about, indent=1) + "\n")
     with (
-        MongoClient(theatre.stack.run.mongo_uri) as client,
+        MongoClient(live_system.stack.run.mongo_uri) as client,
         (release / "data.kindhours").open("wb") as out,
     ):
         sealed_with = parse_keys(secrets["BACKUP_KEYS"])

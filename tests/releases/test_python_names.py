@@ -8,6 +8,7 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
+from jinja2 import Environment, PackageLoader
 
 from shared.tables import NotATable, Row, read_table
 from tests.releases.python_names import accepts_old_calls, describe
@@ -102,3 +103,9 @@ def test_a_moved_module_can_be_a_programs_first_import(statement):
 def test_an_unknown_module_in_a_former_package_is_still_missing():
     with pytest.raises(ModuleNotFoundError):
         import_module("services.hours.domain.unknown")
+
+
+def test_released_macro_names_are_aliases():
+    environment = Environment(loader=PackageLoader("shared.pages"), autoescape=True)
+    macros = environment.get_template("parts.html").module
+    assert (macros.said, macros.trouble) == (macros.record_field, macros.errors)

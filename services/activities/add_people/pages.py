@@ -18,7 +18,7 @@ from services.activities.attendance.pages.dashboard import check_in_phase
 from services.activities.context import Context
 from services.activities.programme.operations.shift_overview import get_shift_overview
 from services.activities.sign_ups.domain.roster_rows import format_phone
-from shared.pages import Both, Form, Pages, show, t
+from shared.pages import Bilingual, Form, Pages, show, t
 from shared.people.details import PersonDetails, count_companions
 from shared.people.lists import EmptyList, TooManyPeople, split_people
 from shared.people.matching import differences
@@ -29,19 +29,19 @@ from shared.web import allow, current
 from shared.web.problems import language
 
 _LABELS = {
-    "name": Both("姓名", "name"),
-    "number": Both("编号", "number"),
-    "phone": Both("手机号", "phone"),
-    "sex": Both("性别", "sex"),
-    "birth_date": Both("年龄", "age"),
-    "female": Both("女", "female"),
-    "male": Both("男", "male"),
+    "name": Bilingual("姓名", "name"),
+    "number": Bilingual("编号", "number"),
+    "phone": Bilingual("手机号", "phone"),
+    "sex": Bilingual("性别", "sex"),
+    "birth_date": Bilingual("年龄", "age"),
+    "female": Bilingual("女", "female"),
+    "male": Bilingual("男", "male"),
 }
 
 _CONSENT_LABELS = {
-    "phone": Both("电话中同意", "Agreed by phone"),
-    "here": Both("当面同意", "Agreed in person"),
-    "list": Both("本人在报名表上签字", "Signed on a list"),
+    "phone": Bilingual("电话中同意", "Agreed by phone"),
+    "here": Bilingual("当面同意", "Agreed in person"),
+    "list": Bilingual("本人在报名表上签字", "Signed on a list"),
 }
 
 

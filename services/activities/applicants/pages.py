@@ -27,7 +27,7 @@ from services.activities.sign_ups.operations.decisions import (
 from services.activities.sign_ups.operations.roster_access import Criteria
 from services.activities.sign_ups.pages import organiser_labels as labels
 from shared.json_types import JsonDict
-from shared.pages import Both, Form, Pages, done, show, t
+from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json
 from shared.web import allow, current
 from shared.web.problems import language
@@ -71,9 +71,9 @@ def pages(context: Context) -> Pages:
             return render_page(activity_id, form, context)
         verdict, (count, refused) = form.result
         verb = {
-            "accept": Both("已录取", "accepted"),
-            "decline": Both("未录取或已移出名单", "declined or removed"),
-            "withdraw": Both("已代为取消报名", "cancelled on their behalf"),
+            "accept": Bilingual("已录取", "accepted"),
+            "decline": Bilingual("未录取或已移出名单", "declined or removed"),
+            "withdraw": Bilingual("已代为取消报名", "cancelled on their behalf"),
         }[verdict]
         errors = [f"{name}：{error.text(language())}" for name, error in refused]
         zh, en = labels.summarise_bulk_action(verb, count, errors)

@@ -29,21 +29,21 @@ from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_
 from services.activities.sign_ups.pages.labels import CONFIRMATIONS, can_check_in_or_out, state
 from services.activities.store import Store
 from shared.json_types import JsonDict
-from shared.pages import Both, Form, Pages, done, show, t
+from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.security.auth import Identity
 from shared.web import allow, current, current_or_none
 
 _MAX_CARDS, _MAX_SATURDAY_CARDS, _MAX_NEWS, _MAX_KINDS = 9, 6, 3, 8
 
 _PAGE_SIZE = 20
-_PERIOD_LABELS: Mapping[str, Both] = {
-    "": Both("任何时间", "Any time"),
-    "today": Both("今天", "Today"),
-    "saturday": Both("本周六", "This Saturday"),
-    "weekend": Both("周末", "This weekend"),
-    "week": Both("本周", "This week"),
-    "next": Both("下周", "Next week"),
-    "month": Both("30天内", "Within 30 days"),
+_PERIOD_LABELS: Mapping[str, Bilingual] = {
+    "": Bilingual("任何时间", "Any time"),
+    "today": Bilingual("今天", "Today"),
+    "saturday": Bilingual("本周六", "This Saturday"),
+    "weekend": Bilingual("周末", "This weekend"),
+    "week": Bilingual("本周", "This week"),
+    "next": Bilingual("下周", "Next week"),
+    "month": Bilingual("30天内", "Within 30 days"),
 }
 _FILTER_NAMES = ("q", "when", "kind", "district", "near", "free", "place")
 

@@ -13,18 +13,18 @@ from services.activities.programme.views import get_managed_activity
 from services.activities.rosters.api import download_response
 from services.activities.sign_ups.operations.withdrawal import leave_course
 from shared.language.english import agree
-from shared.pages import Both, Form, Pages, done, show, t
+from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.words import day
 from shared.tables import write_xlsx
 from shared.web import allow, current
 from shared.web.problems import language
 
 ATTENDANCE_BADGES = {
-    "present": (Both("到", "Present"), "success"),
-    "late": (Both("迟到", "Late"), "warning"),
-    "early": (Both("早退", "Left early"), "warning"),
-    "excused": (Both("告假", "Excused"), "secondary"),
-    "absent": (Both("缺席", "Absent"), "danger"),
+    "present": (Bilingual("到", "Present"), "success"),
+    "late": (Bilingual("迟到", "Late"), "warning"),
+    "early": (Bilingual("早退", "Left early"), "warning"),
+    "excused": (Bilingual("告假", "Excused"), "secondary"),
+    "absent": (Bilingual("缺席", "Absent"), "danger"),
 }
 
 

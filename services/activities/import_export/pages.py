@@ -5,7 +5,7 @@ from services.activities.import_export.operations.importer import ImportActiviti
 from services.activities.publishing.operations.drafts import UnknownOrganisation
 from shared.imports.pages import ImportPageConfig
 from shared.imports.pages import pages as import_pages
-from shared.pages import Both, Pages
+from shared.pages import Bilingual, Pages
 from shared.web import current
 
 _MAX_ORGANISATIONS = 500
@@ -28,8 +28,8 @@ def pages(context: Context) -> Pages:
     config = ImportPageConfig(
         importer=ImportActivities(context),
         href="/office/activities/import",
-        title=Both("导入活动", "Import activities"),
-        back=("/office", Both("待办", "To do")),
+        title=Bilingual("导入活动", "Import activities"),
+        back=("/office", Bilingual("待办", "To do")),
         scope_of=scope_of,
         organisations=organisations,
         database=context.store.database,

@@ -17,44 +17,44 @@ from services.activities.invitations.operations import (
 )
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.operations.permissions import get_managed_activity_by_shift
-from shared.pages import Both, Form, Pages, done, fragment, show, t
+from shared.pages import Bilingual, Form, Pages, done, fragment, show, t
 from shared.web import allow, current
 
 _REASONS = {
-    "qualified": Both("具备所需资格", "Has the required qualifications"),
-    "team_member": Both("指定服务队队员", "In a selected team"),
-    "available": Both("该时段通常有空", "Usually available at this time"),
-    "similar_activity": Both(
+    "qualified": Bilingual("具备所需资格", "Has the required qualifications"),
+    "team_member": Bilingual("指定服务队队员", "In a selected team"),
+    "available": Bilingual("该时段通常有空", "Usually available at this time"),
+    "similar_activity": Bilingual(
         "近一年参加过同类活动", "Attended a similar activity in the past year"
     ),
-    "recently_active": Both("近一年参加过活动", "Active in the past year"),
-    "same_organisation": Both("属于主办单位", "Belongs to the host organisation"),
-    "no_clash": Both("无时间冲突", "No other shift at this time"),
+    "recently_active": Bilingual("近一年参加过活动", "Active in the past year"),
+    "same_organisation": Bilingual("属于主办单位", "Belongs to the host organisation"),
+    "no_clash": Bilingual("无时间冲突", "No other shift at this time"),
 }
 _OBSTACLES = {
-    "unknown": Both(
+    "unknown": Bilingual(
         "不在您的管理范围内，或资料尚未同步", "Outside your organisations, or not synchronised yet"
     ),
-    "signed_up": Both("已报名", "Signed up"),
-    "sign_up_ended": Both("报名已取消、未录取或缺席", "Sign-up cancelled, declined or missed"),
-    "not_active": Both("已停用或退出", "Suspended or left"),
-    "no_account": Both("仅登记了姓名", "Entered by name only"),
-    "already_invited": Both("已邀请过", "Already invited"),
-    "opted_out": Both("本人不接收邀请", "Opted out of invitations"),
-    "unavailable": Both("该时段没有空", "Not available at this time"),
-    "limit_reached": Both(
+    "signed_up": Bilingual("已报名", "Signed up"),
+    "sign_up_ended": Bilingual("报名已取消、未录取或缺席", "Sign-up cancelled, declined or missed"),
+    "not_active": Bilingual("已停用或退出", "Suspended or left"),
+    "no_account": Bilingual("仅登记了姓名", "Entered by name only"),
+    "already_invited": Bilingual("已邀请过", "Already invited"),
+    "opted_out": Bilingual("本人不接收邀请", "Opted out of invitations"),
+    "unavailable": Bilingual("该时段没有空", "Not available at this time"),
+    "limit_reached": Bilingual(
         f"7天内已收到{INVITATIONS_PER_WEEK}次邀请",
         f"Invited {INVITATIONS_PER_WEEK} times in the past 7 days",
     ),
-    "not_in_team": Both("不是指定服务队队员", "Not in a selected team"),
-    "too_young": Both("未达到年龄要求", "Below the minimum age"),
-    "too_old": Both("超过年龄上限", "Above the maximum age"),
-    "qualification_missing": Both("活动当天不具备所需资格", "Not qualified on the day"),
-    "busy": Both("同一时间已有其他场次", "Has another shift at this time"),
+    "not_in_team": Bilingual("不是指定服务队队员", "Not in a selected team"),
+    "too_young": Bilingual("未达到年龄要求", "Below the minimum age"),
+    "too_old": Bilingual("超过年龄上限", "Above the maximum age"),
+    "qualification_missing": Bilingual("活动当天不具备所需资格", "Not qualified on the day"),
+    "busy": Bilingual("同一时间已有其他场次", "Has another shift at this time"),
 }
 _REPLIES = {
-    "pending": Both("未答复", "No reply yet"),
-    "declined": Both("已谢绝", "Declined"),
+    "pending": Bilingual("未答复", "No reply yet"),
+    "declined": Bilingual("已谢绝", "Declined"),
     **{status: _OBSTACLES[status] for status in ("signed_up", "sign_up_ended")},
 }
 

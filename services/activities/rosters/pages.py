@@ -22,7 +22,7 @@ from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain.roster_rows import EXTRA_FIELDS, FLAG_LABELS, STATUS_LABELS
 from services.activities.sign_ups.operations.roster_access import Criteria
 from services.activities.store import Store
-from shared.pages import Both, Form, Pages, done, show, t
+from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.words import day, when
 from shared.refusal import Invalid
 from shared.web import allow, current
@@ -36,17 +36,17 @@ FILTER_NAMES = (
 )  # fmt: skip
 Options = list[tuple[str, str]]
 PRESENCES = {
-    "in": Both("正在现场", "On site now"),
-    "came": Both("已到场", "Attended"),
-    "absent": Both("未签到", "Not checked in"),
+    "in": Bilingual("正在现场", "On site now"),
+    "came": Bilingual("已到场", "Attended"),
+    "absent": Bilingual("未签到", "Not checked in"),
 }
 SORTS = {
-    "name": Both("按姓名", "By name"),
-    "start": Both("按场次时间，先早后晚", "By shift, earliest first"),
-    "-start": Both("按场次时间，先晚后早", "By shift, latest first"),
-    "status": Both("按状态", "By status"),
-    "check_in": Both("按签到时间，先早后晚", "By check-in, earliest first"),
-    "-check_in": Both("按签到时间，先晚后早", "By check-in, latest first"),
+    "name": Bilingual("按姓名", "By name"),
+    "start": Bilingual("按场次时间，先早后晚", "By shift, earliest first"),
+    "-start": Bilingual("按场次时间，先晚后早", "By shift, latest first"),
+    "status": Bilingual("按状态", "By status"),
+    "check_in": Bilingual("按签到时间，先早后晚", "By check-in, earliest first"),
+    "-check_in": Bilingual("按签到时间，先晚后早", "By check-in, latest first"),
 }
 
 

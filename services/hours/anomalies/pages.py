@@ -14,21 +14,21 @@ from services.hours.anomalies.views import findings_in_scope, read_finding
 from services.hours.page_helpers.pages.office import STATES, OfficeContext, redirect_to_next
 from shared.cases import CaseRepository
 from shared.cases.schemas import transition_schema
-from shared.pages import Both, Form, Pages, done, show, t
+from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.security.auth import Identity
 from shared.web import allow, current
 from shared.web.problems import language
 
 ANOMALY_LABELS = {
-    "many_back_entries": Both("一次补录多人", "Many back-entries at once"),
-    "nobody_came": Both("无人签到，全部补录", "Nobody checked in"),
-    "at_night": Both("夜间服务", "Hours at night"),
-    "friends": Both("时长集中于少数人", "Hours concentrated on a few people"),
-    "shared_device": Both("一部手机多人签到", "One phone for many people"),
-    "too_far_apart": Both("两地相距过远", "Locations too far apart"),
-    "outside_place": Both("签到在活动范围之外", "Off-site check-ins"),
-    "often_outside": Both("同一人多次在范围之外", "Repeated off-site check-ins"),
+    "many_back_entries": Bilingual("一次补录多人", "Many back-entries at once"),
+    "nobody_came": Bilingual("无人签到，全部补录", "Nobody checked in"),
+    "at_night": Bilingual("夜间服务", "Hours at night"),
+    "friends": Bilingual("时长集中于少数人", "Hours concentrated on a few people"),
+    "shared_device": Bilingual("一部手机多人签到", "One phone for many people"),
+    "too_far_apart": Bilingual("两地相距过远", "Locations too far apart"),
+    "outside_place": Bilingual("签到在活动范围之外", "Off-site check-ins"),
+    "often_outside": Bilingual("同一人多次在范围之外", "Repeated off-site check-ins"),
 }
 
 HREF = "/office/findings"
@@ -77,7 +77,7 @@ def pages(context: OfficeContext) -> Pages:
         if _submit_decision(forms, key, context):
             query = FindingFilter((), None, "open")
             remaining = findings_in_scope(None, query, None, 2, by=by, store=context.store)["items"]
-            return redirect_to_next(remaining, href, HREF, Both("已处理。", "Decision saved."))
+            return redirect_to_next(remaining, href, HREF, Bilingual("已处理。", "Decision saved."))
         return show(
             "anomalies/finding.html",
             title=str(ANOMALY_LABELS[finding["kind"]]),

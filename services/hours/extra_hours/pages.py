@@ -25,7 +25,7 @@ from services.hours.page_helpers.pages.office import (
     redirect_to_next,
 )
 from services.hours.store import Store
-from shared.pages import Both, Form, Pages, show, t
+from shared.pages import Bilingual, Form, Pages, show, t
 from shared.pages.form_data import load_query
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs
@@ -77,7 +77,7 @@ def office_pages(context: OfficeContext) -> Pages:
         if form.sent and form.attempt(lambda: _decide(form, volunteer_id, service_day, context)):
             remaining = list_pending_approvals(by, None, 2, store=context.store)["items"]
             return redirect_to_next(
-                remaining, href, OFFICE_HREF, Both("已处理。", "Decision saved.")
+                remaining, href, OFFICE_HREF, Bilingual("已处理。", "Decision saved.")
             )
         return show(
             "extra_hours/approval.html",

@@ -5,7 +5,7 @@ from services.hours.moving.cases import HonourImporter, TrainingImporter
 from services.hours.moving.operations import build_exporter
 from shared.exports import routes as exports
 from shared.imports.replicated import import_pages
-from shared.pages import Both, Pages
+from shared.pages import Bilingual, Pages
 
 
 def blueprints(context: Context) -> list[Pages]:
@@ -13,13 +13,13 @@ def blueprints(context: Context) -> list[Pages]:
         import_pages(
             HonourImporter(context),
             "/office/records/import-honours",
-            Both("导入荣誉", "Import honours"),
+            Bilingual("导入荣誉", "Import honours"),
             context,
         ),
         import_pages(
             TrainingImporter(context),
             "/office/records/import-trainings",
-            Both("导入培训记录", "Import training records"),
+            Bilingual("导入培训记录", "Import training records"),
             context,
         ),
         exports.pages(build_exporter(context)),

@@ -33,17 +33,17 @@ from services.hours.simulations.views import (
     list_simulations,
     read_simulation,
 )
-from shared.pages import Both, Form, Pages, done, show, t
+from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import CursorArgs
 
 SIMULATION_STATES = {
-    "counting": Both("正在试算", "Running"),
-    "counted": Both("试算完成", "Complete"),
-    "applying": Both("正在应用", "Applying"),
-    "applied": Both("已应用", "Applied"),
+    "counting": Bilingual("正在试算", "Running"),
+    "counted": Bilingual("试算完成", "Complete"),
+    "applying": Bilingual("正在应用", "Applying"),
+    "applied": Bilingual("已应用", "Applied"),
 }
 
 HREF = f"{ALL_RULES}/trials"

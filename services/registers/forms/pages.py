@@ -13,12 +13,12 @@ from services.registers.replicas.pages import selected_organisation
 from shared.cases import (
     CaseType,
 )
-from shared.pages import Both, EditForm, Form, Pages, done, show, t
+from shared.pages import Bilingual, EditForm, Form, Pages, done, show, t
 from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
-TITLE = Both("表单设置", "Form fields")
+TITLE = Bilingual("表单设置", "Form fields")
 _REMOVED = (
     "字段已移除，已填内容保留。如需恢复，请添加同名字段。",
     "Field removed. Existing values are kept. To restore it, add a field with the same name.",

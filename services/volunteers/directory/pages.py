@@ -33,7 +33,7 @@ from shared.contracts.volunteer_fields import DAY_PARTS, WEEKDAYS
 from shared.imports.http import file_response
 from shared.json_types import JsonDict
 from shared.language.english import agree
-from shared.pages import Both, Form, Pages, done, show, t
+from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json
 from shared.parsing.identity_numbers import redact
 from shared.web import allow, current
@@ -47,35 +47,35 @@ _FILTERS = tuple(name for name in _SCHEMA.fields if name not in (*PAGING, "volun
 _NUMBERS = DirectoryArgs(only=("min_age", "max_age", "min_hours", "max_hours", "inactive_months"))
 _DATES = ("period_from", "period_to", "last_service_from", "last_service_before")
 
-_DIRECTORY = Both("志愿者", "Volunteers")
+_DIRECTORY = Bilingual("志愿者", "Volunteers")
 _SKIP_REASONS = {
-    "not_active": Both("已停用或退出", "Suspended or left"),
-    "opted_out": Both("本人不接收群发通知", "Opted out of group messages"),
-    "limit_reached": Both(
+    "not_active": Bilingual("已停用或退出", "Suspended or left"),
+    "opted_out": Bilingual("本人不接收群发通知", "Opted out of group messages"),
+    "limit_reached": Bilingual(
         f"今天已收到{MESSAGES_PER_DAY}条", f"Already received {MESSAGES_PER_DAY} today"
     ),
 }
 _CHOICES = {
     "status": labels.STATUSES,
     "validity": {
-        "valid": Both("有效", "Valid"),
-        "expiring": Both(f"{EXPIRING_DAYS}天内到期", f"Expires within {EXPIRING_DAYS} days"),
-        "expired": Both("已过期", "Expired"),
+        "valid": Bilingual("有效", "Valid"),
+        "expiring": Bilingual(f"{EXPIRING_DAYS}天内到期", f"Expires within {EXPIRING_DAYS} days"),
+        "expired": Bilingual("已过期", "Expired"),
     },
     "period": {
-        "this_month": Both("本月", "This month"),
-        "last_month": Both("上月", "Last month"),
-        "this_year": Both("今年", "This year"),
-        "last_year": Both("去年", "Last year"),
+        "this_month": Bilingual("本月", "This month"),
+        "last_month": Bilingual("上月", "Last month"),
+        "this_year": Bilingual("今年", "This year"),
+        "last_year": Bilingual("去年", "Last year"),
     },
-    "served": {"true": Both("是", "Yes"), "false": Both("否", "No")},
+    "served": {"true": Bilingual("是", "Yes"), "false": Bilingual("否", "No")},
     "sort": {
-        "name": Both("按姓名", "By name"),
-        "newest": Both("最新注册在前", "Newest first"),
-        "most_hours": Both("时长从多到少", "Most hours"),
-        "fewest_hours": Both("时长从少到多", "Fewest hours"),
-        "recent_service": Both("最近服务在前", "Most recently active"),
-        "oldest_service": Both("最久未服务在前", "Longest inactive"),
+        "name": Bilingual("按姓名", "By name"),
+        "newest": Bilingual("最新注册在前", "Newest first"),
+        "most_hours": Bilingual("时长从多到少", "Most hours"),
+        "fewest_hours": Bilingual("时长从少到多", "Fewest hours"),
+        "recent_service": Bilingual("最近服务在前", "Most recently active"),
+        "oldest_service": Bilingual("最久未服务在前", "Longest inactive"),
     },
 }
 

@@ -8,16 +8,16 @@ from services.volunteers.earlier_hours.operations import decisions
 from services.volunteers.earlier_hours.views import list_imports, read_rows, rows_as_csv
 from shared.imports.http import file_response
 from shared.imports.pages import Begin
-from shared.pages import Both, Form, Pages, done, show, t
+from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.refusal import Invalid
 from shared.web import allow, current
 from shared.web.problems import language
 
 UPLOAD_URL = "/office/people/import-hours"
-UPLOAD_TITLE = Both("导入历史时长", "Import earlier hours")
+UPLOAD_TITLE = Bilingual("导入历史时长", "Import earlier hours")
 TEMPLATES = "earlier_hours"
 _URL = f"{UPLOAD_URL}/records"
-_TITLE = Both("历史时长审核", "Review earlier hours")
+_TITLE = Bilingual("历史时长审核", "Review earlier hours")
 _PAGE_SIZE = 50
 
 

@@ -20,76 +20,76 @@ from shared.exports.routes import MoveOutPeopleArgs, download
 from shared.exports.routes import pages as export_pages
 from shared.imports import pages as imports
 from shared.imports.importer import Importer
-from shared.pages import Both, Form, Pages, show, t
+from shared.pages import Bilingual, Form, Pages, show, t
 from shared.web import allow, current
 
 
 class Step(NamedTuple):
     href: str
-    title: Both
-    about: Both
+    title: Bilingual
+    about: Bilingual
 
 
 STEPS = (
     Step(
         "/office/organisations/import",
-        Both("组织机构", "Organisations"),
-        Both(
+        Bilingual("组织机构", "Organisations"),
+        Bilingual(
             "镇街和村社区，上级在前。须由系统管理员导入。",
             "Towns and villages, each after its parent. This needs an administrator.",
         ),
     ),
     Step(
         "/office/people/import",
-        Both("志愿者", "Volunteers"),
-        Both(
+        Bilingual("志愿者", "Volunteers"),
+        Bilingual(
             "没有手机的也可导入。名单中有服务队一列的，请先导入服务队名称。",
             "A phone is optional. If the list has a team column, import the team names first.",
         ),
     ),
     Step(
         "/office/teams/import",
-        Both("服务队", "Teams"),
-        Both(
+        Bilingual("服务队", "Teams"),
+        Bilingual(
             "名称、队长和队员。再次导入只会补充人员。",
             "Names, leaders and members. Importing again only adds people.",
         ),
     ),
     Step(
         "/office/people/import-hours",
-        Both("历史时长", "Earlier hours"),
-        Both(
+        Bilingual("历史时长", "Earlier hours"),
+        Bilingual(
             "经另一位管理员审核后，计入时长、星级和服务证明。",
             "They count for stars and certificates once a second coordinator approves them.",
         ),
     ),
     Step(
         "/office/people/import-qualifications",
-        Both("资格", "Qualifications"),
-        Both("急救员等资格及其有效期。", "First aid and others, with their expiry dates."),
+        Bilingual("资格", "Qualifications"),
+        Bilingual("急救员等资格及其有效期。", "First aid and others, with their expiry dates."),
     ),
     Step(
         "/office/records/import-trainings",
-        Both("培训记录", "Training records"),
-        Both("每人每次培训一行。", "One row per person and training."),
+        Bilingual("培训记录", "Training records"),
+        Bilingual("每人每次培训一行。", "One row per person and training."),
     ),
     Step(
         "/office/records/import-honours",
-        Both("荣誉", "Honours"),
-        Both("每人每项荣誉一行。", "One row per person and honour."),
+        Bilingual("荣誉", "Honours"),
+        Bilingual("每人每项荣誉一行。", "One row per person and honour."),
     ),
     Step(
         "/desk/places/import",
-        Both("阵地", "Venues"),
-        Both(
+        Bilingual("阵地", "Venues"),
+        Bilingual(
             "妇女之家、儿童之家、志愿服务站和家长学校。",
             "Women's and children's homes, service stations and parenting schools.",
         ),
     ),
     Step(
         "/office/activities/import",
-        Both("历年活动", "Past activities"),
-        Both(
+        Bilingual("历年活动", "Past activities"),
+        Bilingual(
             "含志愿者人数、受益人数和款物。“已结束的活动”请填“归档”。",
             "With volunteers, people reached, goods and money. Set “Past activities” to “archive”.",
         ),
@@ -150,8 +150,8 @@ def pages(context: Context) -> list[Pages]:
     config = imports.ImportPageConfig(
         importer=VolunteerImporter(context),
         href="/office/people/import",
-        title=Both("导入志愿者", "Import volunteers"),
-        back=("/office/people", Both("志愿者", "Volunteers")),
+        title=Bilingual("导入志愿者", "Import volunteers"),
+        back=("/office/people", Bilingual("志愿者", "Volunteers")),
         scope_of=scope_of,
         organisations=organisation_options,
         database=context.store.database,
@@ -165,17 +165,17 @@ def pages(context: Context) -> list[Pages]:
         form_schema=earlier_hours_pages.HoursUpload,
         templates=earlier_hours_pages.TEMPLATES,
     )
-    others: list[tuple[Importer, str, Both]] = [
+    others: list[tuple[Importer, str, Bilingual]] = [
         (
             OrganisationImporter(context),
             "/office/organisations/import",
-            Both("导入组织机构", "Import organisations"),
+            Bilingual("导入组织机构", "Import organisations"),
         ),
-        (TeamImporter(context), "/office/teams/import", Both("导入服务队", "Import teams")),
+        (TeamImporter(context), "/office/teams/import", Bilingual("导入服务队", "Import teams")),
         (
             QualificationImporter(context),
             "/office/people/import-qualifications",
-            Both("导入资格", "Import qualifications"),
+            Bilingual("导入资格", "Import qualifications"),
         ),
     ]
     configs = [config, hours] + [

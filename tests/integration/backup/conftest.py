@@ -16,7 +16,7 @@ from deploy.backup.nightly import NightlyBackup
 from deploy.backup.writer import DATABASES
 from deploy.local.keys import new_key
 from shared.health.checks import Status
-from shared.pages import Both
+from shared.pages import Bilingual
 from shared.storage.clock_guard import ClockGuard
 
 Client = MongoClient[Document]
@@ -80,7 +80,7 @@ class Nights:
         self.settings = replace(self.settings, copy_folder=copies)
         return copies
 
-    def check(self) -> tuple[Status, Both] | None:
+    def check(self) -> tuple[Status, Bilingual] | None:
         return check.examine(self.database, self.now)
 
     def expect(self, result: str, text: str) -> None:

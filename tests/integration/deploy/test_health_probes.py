@@ -16,7 +16,7 @@ from deploy.health import probes
 from deploy.health.broker import BrokerProbe
 from deploy.health.probes import Installation, Probe, run_checks
 from deploy.health.watcher import check_health
-from shared.pages import Both
+from shared.pages import Bilingual
 from tests.integration.notifications.conftest import free_port
 from tests.moments import START
 
@@ -94,7 +94,7 @@ def test_the_broker_is_probed_without_a_worker(tmp_path, amqp_uri: str):
 
 def test_the_heartbeat_stops_during_a_fault(make_database, monkeypatch):
     database, results = make_database("hours"), iter(["ok", "failing", "warning"])
-    probe = Probe("disk", Both("", ""), lambda _: (next(results), Both("", "")))
+    probe = Probe("disk", Bilingual("", ""), lambda _: (next(results), Bilingual("", "")))
     monkeypatch.setattr(probes, "PROBES", [probe])
     with serve() as (port, paths):
         for number in range(3):

@@ -9,7 +9,7 @@ from flask.testing import FlaskClient
 
 from shared.contracts.volunteers import OrganisationChanged
 from shared.health import stored_secrets
-from shared.pages import Both
+from shared.pages import Bilingual
 from tests.integration.hours.certificates.test_repeats import COMMANDS as CERTIFICATES
 from tests.integration.hours.conftest import Bank, organisation
 from tests.integration.hours.findings import repeats as findings
@@ -41,7 +41,7 @@ def reverse_what_others_share(bank: Bank) -> Call:
 
 
 def confirm_secrets(bank: Bank) -> Call:
-    stored_secrets.remind(bank.database, "digest", Both("导出", "Export"), bank.clock())
+    stored_secrets.remind(bank.database, "digest", Bilingual("导出", "Export"), bank.clock())
     return Call("/health/secrets-confirmation", None, "/", "administrator")
 
 

@@ -11,12 +11,14 @@ from deploy.health import alerter as alerter_module
 from deploy.health.alerter import Alerter
 from services.notifications.settings import Group, Mail, NotificationSettings, Sms
 from shared.health.checks import Check
-from shared.pages import Both
+from shared.pages import Bilingual
 from tests.integration.notifications.conftest import URL, free_port
 from tests.integration.notifications.vendors import ROBOT_KEY, vendors
 
 ADMINISTRATOR, TOWN_ADMINISTRATOR = "a" * 24, "b" * 24
-DISK = Check("disk", Both("磁盘空间", "Disk space"), "failing", Both("仅剩 1 GB。", "1 GB free."))
+DISK = Check(
+    "disk", Bilingual("磁盘空间", "Disk space"), "failing", Bilingual("仅剩 1 GB。", "1 GB free.")
+)
 
 
 class Watch:

@@ -20,8 +20,8 @@ OF_AN_ACTIVITY: Edits = {
         '    RecordField(name="meeting_point", zh="集合地点", en="meeting point", on_roster=True),',
     ),
     "services/activities/publishing/templates/form.html": (
-        "{{ ui.said(form, said.address",
-        "{{ ui.said(form, said.meeting_point) }}",
+        "{{ ui.record_field(form, fields.address",
+        "{{ ui.record_field(form, fields.meeting_point) }}",
     ),
 }
 OF_A_VOLUNTEER: Edits = {

@@ -9,7 +9,7 @@ from flask import Flask, Response
 from jinja2 import DictLoader
 from marshmallow import fields
 
-from shared.pages import Both, Form, Pages, done, fragment, register_pages, show, t
+from shared.pages import Bilingual, Form, Pages, done, fragment, register_pages, show, t
 from shared.pages.words import dial
 from shared.refusal import Invalid, NotFound
 from shared.security.auth import Identity
@@ -23,12 +23,12 @@ from tests.pages import open_browser
 
 TEMPLATES = {
     "form.html": """{% extends "page.html" %}{% import "parts.html" as ui with context %}
-{% block content %}{{ ui.trouble(form) }}{{ ui.open() }}
+{% block content %}{{ ui.errors(form) }}{{ ui.open() }}
 {{ ui.field(form, "name", t("名称", "Name"), required=true) }}
 {{ ui.field(form, "places", t("名额", "Places"), type="number") }}
 {{ ui.field(form, "start", t("开始", "Start"), type="datetime-local") }}
 {{ ui.check(form, "open", t("开放", "Open")) }}{{ ui.submit(t("保存", "Save")) }}{{ ui.close() }}
-{{ ui.ask_once("/thing", t("删除", "Delete"), t("确定？", "Sure?"), t("是", "Yes")) }}
+{{ ui.confirm_button("/thing", t("删除", "Delete"), t("确定？", "Sure?"), t("是", "Yes")) }}
 {{ ui.bars([("a", 3, "3"), ("b", 1, "1")], "c") }}{% endblock %}""",
     "plain.html": """{% extends "page.html" %}
 {% block content %}{{ text }}{{ both }}{% endblock %}""",
@@ -68,7 +68,7 @@ def room(kept: list[Any]) -> Pages:
     @allow("public")
     def plain() -> Response:
         return show(
-            "plain.html", title=t("甲", "A"), text="<script>x</script>", both=Both("乙", "B")
+            "plain.html", title=t("甲", "A"), text="<script>x</script>", both=Bilingual("乙", "B")
         )
 
     @pages.get("/mine")

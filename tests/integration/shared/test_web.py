@@ -247,9 +247,12 @@ def test_a_request_id_is_kept_or_made(client: FlaskClient) -> None:
 
 
 def test_prose_stays_as_it_was_written_and_words_are_folded() -> None:
-    class Both(Input):
+    class Bilingual(Input):
         words = Text()
         prose = Prose()
 
     given = "ＡＢ１２，请带水"
-    assert Both().load({"words": given, "prose": given}) == {"words": "AB12,请带水", "prose": given}
+    assert Bilingual().load({"words": given, "prose": given}) == {
+        "words": "AB12,请带水",
+        "prose": given,
+    }

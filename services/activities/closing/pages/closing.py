@@ -28,7 +28,7 @@ from services.activities.programme.views import get_managed_activity
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.pages import organiser_labels as labels
 from shared.json_types import JsonDict
-from shared.pages import Both, EditForm, Form, Pages, done, show, t
+from shared.pages import Bilingual, EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json
 from shared.web import allow, current
 from shared.web.problems import language
@@ -159,7 +159,7 @@ def _add_attendance_routes(routes: Pages, context: Context) -> None:
             form.wrong("people", t("请先勾选人员。", "Select at least one person."))
             return render_page(activity_id, context, form=form)
         count, errors = _check_out_selected(activity_id, ids, context)
-        zh, en = labels.summarise_bulk_action(Both("已签退", "checked out"), count, errors)
+        zh, en = labels.summarise_bulk_action(Bilingual("已签退", "checked out"), count, errors)
         return done(f"/organise/{activity_id}/close#still-in", zh, en)
 
     @routes.post("/<string:activity_id>/correct/<string:attendance_id>")

@@ -8,24 +8,24 @@ from marshmallow import ValidationError, fields, validate
 from services.activities.closing.api import ResultsInput
 from services.activities.closing.domain import MAX_GOODS
 from shared.json_types import JsonDict
-from shared.pages import Both, Form
+from shared.pages import Bilingual, Form
 from shared.parsing.numbers import COUNT, YUAN, number_in
 from shared.web.schemas import Input, Text
 
-_INVALID_COUNT = Both("请填写整数，例如 800。", "Enter a whole number, like 800.")
-_INVALID_AMOUNT = Both(
+_INVALID_COUNT = Bilingual("请填写整数，例如 800。", "Enter a whole number, like 800.")
+_INVALID_AMOUNT = Bilingual(
     "请填写金额，最多两位小数，例如 500 或 500.50。", "Enter an amount, like 500 or 500.50."
 )
-_MISSING_QUANTITY = Both(
+_MISSING_QUANTITY = Bilingual(
     "请填写数量；没有发放请填 0。", "Enter the quantity, or 0 if none was handed out."
 )
-_MISSING_NAME = Both("请填写物品名称。", "Enter the name of the item.")
+_MISSING_NAME = Bilingual("请填写物品名称。", "Enter the name of the item.")
 
 
 class Amount(fields.Field[int]):
     """A number with an optional unit, stored multiplied by ``scale`` (100 for yuan to fen)."""
 
-    def __init__(self, scale: int, error: Both, unit: str = COUNT) -> None:
+    def __init__(self, scale: int, error: Bilingual, unit: str = COUNT) -> None:
         super().__init__(load_default=0)
         self._scale, self._error, self._unit = scale, error, unit
 

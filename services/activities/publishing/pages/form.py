@@ -20,7 +20,7 @@ from services.activities.programme.views import list_recent
 from services.activities.publishing.operations.edit_preview import Effects
 from services.activities.store import Store
 from shared.contracts.activity_fields import FIELDS
-from shared.pages import Both, EditForm, Form, now, t, zone
+from shared.pages import Bilingual, EditForm, Form, now, t, zone
 from shared.refusal import Refusal
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
@@ -35,12 +35,12 @@ _CONTROL_FIELDS = ("csrf", "command", "form", "do", "boxes", "revision")
 Option = tuple[str, str]
 _MAX_OPTIONS = 300
 _DEADLINES = {
-    0: Both("开始前都可以", "Until it starts"),
-    120: Both("开始前2小时", "2 hours before"),
-    720: Both("开始前12小时", "12 hours before"),
-    1440: Both("开始前1天", "1 day before"),
-    2880: Both("开始前2天", "2 days before"),
-    4320: Both("开始前3天", "3 days before"),
+    0: Bilingual("开始前都可以", "Until it starts"),
+    120: Bilingual("开始前2小时", "2 hours before"),
+    720: Bilingual("开始前12小时", "12 hours before"),
+    1440: Bilingual("开始前1天", "1 day before"),
+    2880: Bilingual("开始前2天", "2 days before"),
+    4320: Bilingual("开始前3天", "3 days before"),
 }
 _EDITABLE_FIELDS = {field.name for field in FIELDS if field.kind not in ("person", "other")}
 
@@ -320,7 +320,7 @@ def deadline_options(chosen: str) -> list[tuple[str, str]]:
     """Return the standard cancellation deadlines, plus the ``chosen`` one if it is custom."""
     options = [(str(minutes), str(label)) for minutes, label in _DEADLINES.items()]
     if chosen.isdecimal() and int(chosen) not in _DEADLINES:
-        options.append((chosen, str(Both(f"开始前{chosen}分钟", f"{chosen} minutes before"))))
+        options.append((chosen, str(Bilingual(f"开始前{chosen}分钟", f"{chosen} minutes before"))))
     return options
 
 

@@ -187,7 +187,7 @@ def render_form(
         status=form.status,
         back=back or ("/organise", t("活动", "Activities")),
         form=form,
-        said=FIELDS_BY_NAME,
+        fields=FIELDS_BY_NAME,
         activity=activity,
         copied=copied,
         latest=[] if activity or copied else programme_views.list_recent(caller, store=store),

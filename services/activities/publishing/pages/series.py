@@ -22,15 +22,15 @@ from services.activities.publishing.operations.series import (
     weeks_ahead,
 )
 from services.activities.sign_ups.pages.organiser_labels import STATUS
-from shared.pages import Both, Form, Pages, done, show, t
+from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.web import allow, current
 from shared.web.problems import language
 
 _DEFAULT_WEEKS = 4
-_WEEK_BADGES: Mapping[str, tuple[Both, str]] = {
-    "done": (Both("已创建", "Created"), "success"),
-    "repeated": (Both("已存在，未重复创建", "Already exists"), "secondary"),
-    "refused": (Both("未完成", "Failed"), "danger"),
+_WEEK_BADGES: Mapping[str, tuple[Bilingual, str]] = {
+    "done": (Bilingual("已创建", "Created"), "success"),
+    "repeated": (Bilingual("已存在，未重复创建", "Already exists"), "secondary"),
+    "refused": (Bilingual("未完成", "Failed"), "danger"),
 }
 
 

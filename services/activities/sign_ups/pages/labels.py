@@ -5,50 +5,50 @@ from datetime import datetime
 
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.terminations import SUSPENSION, ended_by, was_removed
-from shared.pages import Both
+from shared.pages import Bilingual
 
-Badge = tuple[Both, str]
+Badge = tuple[Bilingual, str]
 
 _STATUS_BADGES: Mapping[str, Badge] = {
-    "applied": (Both("待审核", "Pending approval"), "warning"),
-    "accepted": (Both("已录取", "Accepted"), "success"),
-    "waitlisted": (Both("候补中", "On the waitlist"), "warning"),
-    "declined": (Both("未录取", "Declined"), "secondary"),
-    "withdrawn": (Both("已取消报名", "Sign-up cancelled"), "secondary"),
-    "cancelled": (Both("已取消", "Cancelled"), "danger"),
-    "no_show": (Both("缺席", "No-show"), "danger"),
+    "applied": (Bilingual("待审核", "Pending approval"), "warning"),
+    "accepted": (Bilingual("已录取", "Accepted"), "success"),
+    "waitlisted": (Bilingual("候补中", "On the waitlist"), "warning"),
+    "declined": (Bilingual("未录取", "Declined"), "secondary"),
+    "withdrawn": (Bilingual("已取消报名", "Sign-up cancelled"), "secondary"),
+    "cancelled": (Bilingual("已取消", "Cancelled"), "danger"),
+    "no_show": (Bilingual("缺席", "No-show"), "danger"),
 }
-_CHECKED_IN: Badge = (Both("已签到", "Checked in"), "success")
-_ATTENDED: Badge = (Both("已参加", "Attended"), "success")
+_CHECKED_IN: Badge = (Bilingual("已签到", "Checked in"), "success")
+_ATTENDED: Badge = (Bilingual("已参加", "Attended"), "success")
 
-_REMOVED: Badge = (Both("已移出名单", "Removed"), "secondary")
-_REVOKED: Badge = (Both("报名已撤销", "Sign-up revoked"), "secondary")
+_REMOVED: Badge = (Bilingual("已移出名单", "Removed"), "secondary")
+_REVOKED: Badge = (Bilingual("报名已撤销", "Sign-up revoked"), "secondary")
 
-CONFIRMATIONS: Mapping[str, Both] = {
-    "accepted": Both(
+CONFIRMATIONS: Mapping[str, Bilingual] = {
+    "accepted": Bilingual(
         "报名成功，名额已为您保留。", "You are signed up and your place is confirmed."
     ),
-    "waitlisted": Both(
+    "waitlisted": Bilingual(
         "名额已满，您已进入候补。有人取消报名时会自动递补并通知您。",
         "This shift is full, so you are on the waitlist. If a place becomes available, "
         "you will be accepted and notified.",
     ),
-    "applied": Both(
+    "applied": Bilingual(
         "申请已提交，负责人确认后会通知您。",
         "Application submitted. You will be notified of the decision.",
     ),
 }
 
-METHOD_LABELS: Mapping[str, Both] = {
-    "qr": Both("扫码", "by QR code"),
-    "code": Both("签到码", "by check-in code"),
-    "location": Both("定位", "by location"),
-    "roll_call": Both("负责人点名", "by roll call"),
-    "walk_in": Both("现场报名", "as a walk-in"),
-    "offline": Both("负责人离线点名", "by offline roll call"),
-    "correction": Both("更正", "by correction"),
-    "back_entry": Both("补录", "by back-entry"),
-    "system": Both("系统自动", "automatically"),
+METHOD_LABELS: Mapping[str, Bilingual] = {
+    "qr": Bilingual("扫码", "by QR code"),
+    "code": Bilingual("签到码", "by check-in code"),
+    "location": Bilingual("定位", "by location"),
+    "roll_call": Bilingual("负责人点名", "by roll call"),
+    "walk_in": Bilingual("现场报名", "as a walk-in"),
+    "offline": Bilingual("负责人离线点名", "by offline roll call"),
+    "correction": Bilingual("更正", "by correction"),
+    "back_entry": Bilingual("补录", "by back-entry"),
+    "system": Bilingual("系统自动", "automatically"),
 }
 
 

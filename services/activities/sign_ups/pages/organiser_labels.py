@@ -4,30 +4,30 @@ from collections.abc import Mapping
 from typing import Any
 
 from services.activities.sign_ups.domain.roster_rows import FLAG_LABELS
-from shared.pages import Both
+from shared.pages import Bilingual
 
 Row = Mapping[str, Any]
-STATUS: Mapping[str, tuple[Both, str]] = {
-    "draft": (Both("草稿", "Draft"), "secondary"),
-    "published": (Both("已发布", "Published"), "success"),
-    "ended": (Both("待结项", "Ready to close"), "warning"),
-    "closed": (Both("已结项", "Closed"), "secondary"),
-    "voided": (Both("已作废", "Voided"), "danger"),
-    "cancelled": (Both("已取消", "Cancelled"), "danger"),
+STATUS: Mapping[str, tuple[Bilingual, str]] = {
+    "draft": (Bilingual("草稿", "Draft"), "secondary"),
+    "published": (Bilingual("已发布", "Published"), "success"),
+    "ended": (Bilingual("待结项", "Ready to close"), "warning"),
+    "closed": (Bilingual("已结项", "Closed"), "secondary"),
+    "voided": (Bilingual("已作废", "Voided"), "danger"),
+    "cancelled": (Bilingual("已取消", "Cancelled"), "danger"),
 }
-SIGN_UPS: Mapping[str, Both] = {
-    "applied": Both("待审核", "Pending"),
-    "accepted": Both("已录取", "Accepted"),
-    "waitlisted": Both("候补", "Waitlist"),
-    "declined": Both("未录取", "Declined"),
-    "withdrawn": Both("已取消报名", "Sign-up cancelled"),
-    "cancelled": Both("已取消", "Cancelled"),
-    "no_show": Both("缺席", "No-show"),
+SIGN_UPS: Mapping[str, Bilingual] = {
+    "applied": Bilingual("待审核", "Pending"),
+    "accepted": Bilingual("已录取", "Accepted"),
+    "waitlisted": Bilingual("候补", "Waitlist"),
+    "declined": Bilingual("未录取", "Declined"),
+    "withdrawn": Bilingual("已取消报名", "Sign-up cancelled"),
+    "cancelled": Bilingual("已取消", "Cancelled"),
+    "no_show": Bilingual("缺席", "No-show"),
 }
-MARKS: Mapping[str, Both] = {mark: Both(*label) for mark, label in FLAG_LABELS.items()}
+MARKS: Mapping[str, Bilingual] = {mark: Bilingual(*label) for mark, label in FLAG_LABELS.items()}
 
 
-def summarise_bulk_action(verb: Both, number: int, refused: list[str]) -> tuple[str, str]:
+def summarise_bulk_action(verb: Bilingual, number: int, refused: list[str]) -> tuple[str, str]:
     """Summarise a bulk action in Chinese and English, quoting the first three errors."""
     zh, en = f"{verb.zh}{number}人。", f"{number} {verb.en}."
     if refused:

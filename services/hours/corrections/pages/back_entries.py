@@ -24,7 +24,7 @@ from services.hours.page_helpers.pages.office import (
     redirect_to_next,
     rename_error_fields,
 )
-from shared.pages import Both, Form, Pages, done, show, t
+from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.pages.words import clock, day
 from shared.web import allow, current
@@ -97,7 +97,7 @@ def pages(context: OfficeContext) -> Pages:
                 repository=back_entries,
                 store=context.store,
             )["items"]
-            return redirect_to_next(remaining, href, HREF, Both("已处理。", "Decision saved."))
+            return redirect_to_next(remaining, href, HREF, Bilingual("已处理。", "Decision saved."))
         return show(
             "corrections/back_entry.html",
             title=t("补录详情", "Back-entry details"),

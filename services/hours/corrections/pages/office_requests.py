@@ -23,7 +23,7 @@ from services.hours.page_helpers.pages.office import (
     get_denial_message,
     redirect_to_next,
 )
-from shared.pages import Both, Form, Pages, show, t
+from shared.pages import Bilingual, Form, Pages, show, t
 from shared.pages.form_data import load_query
 from shared.web import allow, current
 from shared.web.problems import language
@@ -79,7 +79,7 @@ def pages(context: OfficeContext) -> Pages:
                 query, None, 2, by=by, repository=corrections, store=context.store
             )["items"]
             back = f"{HREF}?state={state}"
-            return redirect_to_next(remaining, href, back, Both("已处理。", "Saved."))
+            return redirect_to_next(remaining, href, back, Bilingual("已处理。", "Saved."))
         line = entry_for_correction(correction, context=context, language=language())
         return show(
             "corrections/office_request.html",

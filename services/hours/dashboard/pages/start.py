@@ -15,7 +15,7 @@ from services.hours.page_helpers.pages.office import OfficeContext
 from services.hours.replicas.views import with_organisations
 from services.hours.reports.pages import YearArgs, year_choices
 from services.hours.statistics.views import annual_totals, paths_in_scope, totals_by_kind
-from shared.pages import Both, Form, Pages, fragment, show, t
+from shared.pages import Bilingual, Form, Pages, fragment, show, t
 from shared.pages.form_data import load_query
 from shared.pages.rendering import empty_fragment
 from shared.pages.words import minutes
@@ -23,15 +23,15 @@ from shared.web import allow, current
 from shared.web.problems import language
 
 WAITING = {
-    "approvals": Both("超限时长，待审核", "request[s] for extra hours to approve"),
-    "objections": Both("公示异议，待处理", "objection[s] to review"),
-    "back_entries": Both("补录，待审核", "back-[entry|entries] to approve"),
-    "checks": Both("更正申请，待核查", "correction[s] to check"),
-    "corrections": Both("更正申请，待审核", "correction[s] to approve"),
-    "stars": Both("星级申请，待审核", "star application[s] to review"),
-    "transfers": Both("转入申请，待审核", "transfer[s] to review"),
-    "findings": Both("异常线索，待查看", "[anomaly|anomalies] to review"),
-    "rules": Both("规则变更，待确认", "rule change[s] to confirm"),
+    "approvals": Bilingual("超限时长，待审核", "request[s] for extra hours to approve"),
+    "objections": Bilingual("公示异议，待处理", "objection[s] to review"),
+    "back_entries": Bilingual("补录，待审核", "back-[entry|entries] to approve"),
+    "checks": Bilingual("更正申请，待核查", "correction[s] to check"),
+    "corrections": Bilingual("更正申请，待审核", "correction[s] to approve"),
+    "stars": Bilingual("星级申请，待审核", "star application[s] to review"),
+    "transfers": Bilingual("转入申请，待审核", "transfer[s] to review"),
+    "findings": Bilingual("异常线索，待查看", "[anomaly|anomalies] to review"),
+    "rules": Bilingual("规则变更，待确认", "rule change[s] to confirm"),
 }
 HREFS = {
     "approvals": "/office/approvals",
@@ -46,12 +46,12 @@ HREFS = {
 }
 
 DUTIES = {
-    "close_activity": Both("活动结项", "Close the activity"),
-    "approve_back_entry": Both("审核补录", "Approve the back-entry"),
-    "check_correction": Both("核查更正申请", "Check the correction"),
-    "decide_correction": Both("审核更正申请", "Review the correction"),
-    "approve_long_day": Both("审核超限时长", "Review extra hours"),
-    "decide_objection": Both("处理异议", "Review the objection"),
+    "close_activity": Bilingual("活动结项", "Close the activity"),
+    "approve_back_entry": Bilingual("审核补录", "Approve the back-entry"),
+    "check_correction": Bilingual("核查更正申请", "Check the correction"),
+    "decide_correction": Bilingual("审核更正申请", "Review the correction"),
+    "approve_long_day": Bilingual("审核超限时长", "Review extra hours"),
+    "decide_objection": Bilingual("处理异议", "Review the objection"),
 }
 
 _DEADLINE_KINDS = {

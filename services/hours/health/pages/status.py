@@ -10,7 +10,7 @@ from shared.health.checks import BADGES, CONTACT, WATCH
 from shared.health.pages import is_root_administrator
 from shared.health.pages import pages as health_pages
 from shared.health.store import Report, load_report
-from shared.pages import Both, Pages, show, t
+from shared.pages import Bilingual, Pages, show, t
 from shared.pages.rendering import fragment
 from shared.time.clock import system_clock
 from shared.version import VERSION
@@ -18,26 +18,30 @@ from shared.web import allow, current
 
 _BANNER_CACHE_SECONDS = 15
 _HANDLER_LABELS = {
-    "hours.confirm_clock": Both("接收服务器时间确认", "Receiving clock confirmations"),
-    "hours.end_access": Both("结束已失效的登录", "Revoking access tokens"),
-    "hours.keep_volunteer": Both("更新志愿者资料", "Updating volunteers"),
-    "hours.keep_organisation": Both("更新组织资料", "Updating organisations"),
-    "hours.keep_site": Both("更新网站名称和标志", "Updating the site name and logo"),
-    "hours.keep_team": Both("更新服务队资料", "Updating teams"),
-    "hours.keep_activity": Both("更新活动资料", "Updating activities"),
-    "hours.credit_attendance": Both("计入服务时长", "Crediting hours"),
-    "hours.serve_awards": Both("提供评选材料和登记结果", "Supplying and recording awards"),
-    "hours.keep_training": Both("登记培训", "Recording training"),
-    "hours.supersede_certificates": Both("更正后作废旧证明", "Superseding outdated certificates"),
-    "hours.handle_data_request": Both("导出或删除个人信息", "Exporting or erasing personal data"),
-    "hours.post_earlier_hours": Both("计入历史时长", "Crediting imported hours"),
+    "hours.confirm_clock": Bilingual("接收服务器时间确认", "Receiving clock confirmations"),
+    "hours.end_access": Bilingual("结束已失效的登录", "Revoking access tokens"),
+    "hours.keep_volunteer": Bilingual("更新志愿者资料", "Updating volunteers"),
+    "hours.keep_organisation": Bilingual("更新组织资料", "Updating organisations"),
+    "hours.keep_site": Bilingual("更新网站名称和标志", "Updating the site name and logo"),
+    "hours.keep_team": Bilingual("更新服务队资料", "Updating teams"),
+    "hours.keep_activity": Bilingual("更新活动资料", "Updating activities"),
+    "hours.credit_attendance": Bilingual("计入服务时长", "Crediting hours"),
+    "hours.serve_awards": Bilingual("提供评选材料和登记结果", "Supplying and recording awards"),
+    "hours.keep_training": Bilingual("登记培训", "Recording training"),
+    "hours.supersede_certificates": Bilingual(
+        "更正后作废旧证明", "Superseding outdated certificates"
+    ),
+    "hours.handle_data_request": Bilingual(
+        "导出或删除个人信息", "Exporting or erasing personal data"
+    ),
+    "hours.post_earlier_hours": Bilingual("计入历史时长", "Crediting imported hours"),
 }
 SERVICES = {
-    "volunteers": Both("志愿者、服务队和组织", "Volunteers, teams and organisations"),
-    "activities": Both("活动、报名和签到", "Activities, sign-ups and check-in"),
-    "hours": Both("服务时长", "Hours"),
-    "notifications": Both("消息和邮件", "Messages and email"),
-    "registers": Both("台账和总结", "Registers and reports"),
+    "volunteers": Bilingual("志愿者、服务队和组织", "Volunteers, teams and organisations"),
+    "activities": Bilingual("活动、报名和签到", "Activities, sign-ups and check-in"),
+    "hours": Bilingual("服务时长", "Hours"),
+    "notifications": Bilingual("消息和邮件", "Messages and email"),
+    "registers": Bilingual("台账和总结", "Registers and reports"),
 }
 
 
@@ -81,5 +85,5 @@ def routes(store: Store) -> list[Pages]:
 
     return [
         routes,
-        health_pages("hours", Both("服务时长", "Hours"), _HANDLER_LABELS, store.database),
+        health_pages("hours", Bilingual("服务时长", "Hours"), _HANDLER_LABELS, store.database),
     ]

@@ -5,22 +5,22 @@ from itertools import dropwhile
 
 from flask import request
 
-from shared.pages import Both, t
+from shared.pages import Bilingual, t
 from shared.pages.words import now, zone
 
 PAGE_SIZE = 20
 
 METHOD_LABELS = {
-    "qr": Both("扫码", "QR code"),
-    "code": Both("签到码", "check-in code"),
-    "location": Both("定位", "location"),
-    "roll_call": Both("点名", "roll call"),
-    "walk_in": Both("现场报名", "walk-in"),
-    "offline": Both("离线记录，后上传", "offline, uploaded later"),
-    "correction": Both("更正", "correction"),
-    "back_entry": Both("事后补录", "back-entry"),
-    "visit": Both("走访，经管理员确认", "visit, confirmed by a coordinator"),
-    "system": Both("系统自动签退", "automatic"),
+    "qr": Bilingual("扫码", "QR code"),
+    "code": Bilingual("签到码", "check-in code"),
+    "location": Bilingual("定位", "location"),
+    "roll_call": Bilingual("点名", "roll call"),
+    "walk_in": Bilingual("现场报名", "walk-in"),
+    "offline": Bilingual("离线记录，后上传", "offline, uploaded later"),
+    "correction": Bilingual("更正", "correction"),
+    "back_entry": Bilingual("事后补录", "back-entry"),
+    "visit": Bilingual("走访，经管理员确认", "visit, confirmed by a coordinator"),
+    "system": Bilingual("系统自动签退", "automatic"),
 }
 
 

@@ -9,15 +9,15 @@ from flask import Response
 from marshmallow import fields
 
 from services.hours.context import Context
-from shared.pages import Both, done
+from shared.pages import Bilingual, done
 from shared.people.directory import Directory
 from shared.refusal import Refusal
 from shared.security.auth import Identity
 from shared.web.problems import language
 from shared.web.schemas import CursorArgs, Id
 
-_NEXT = Both("请处理下一条。", "The next item is shown below.")
-_NONE_LEFT = Both("暂无其他待办。", "There is nothing else to review.")
+_NEXT = Bilingual("请处理下一条。", "The next item is shown below.")
+_NONE_LEFT = Bilingual("暂无其他待办。", "There is nothing else to review.")
 
 _TYPES = {
     "csv": "text/csv; charset=utf-8",
@@ -67,7 +67,10 @@ def rename_error_fields(**names: str) -> Iterator[None]:
 
 
 def redirect_to_next(
-    remaining: Sequence[Mapping[str, Any]], href: Callable[[Any], str], back: str, message: Both
+    remaining: Sequence[Mapping[str, Any]],
+    href: Callable[[Any], str],
+    back: str,
+    message: Bilingual,
 ) -> Response:
     """Redirect to the next pending item, or to the list if none remains."""
     if remaining:
@@ -84,18 +87,18 @@ def download(data: bytes, name: str) -> Response:
 
 
 STATES = {
-    "filed": Both("待处理", "Pending"),
-    "checked": Both("已核查，待审核", "Checked, awaiting decision"),
-    "approved": Both("已通过", "Approved"),
-    "accepted": Both("已通过", "Approved"),
-    "declined": Both("已驳回", "Rejected"),
-    "withdrawn": Both("已撤回", "Withdrawn"),
-    "open": Both("待处理", "Pending"),
-    "dismissed": Both("已排除", "Dismissed"),
-    "frozen": Both("已冻结", "Frozen"),
-    "reserved": Both("待领取", "Ready to collect"),
-    "handed_over": Both("已领取", "Collected"),
-    "given_back": Both("已退回", "Refunded"),
+    "filed": Bilingual("待处理", "Pending"),
+    "checked": Bilingual("已核查，待审核", "Checked, awaiting decision"),
+    "approved": Bilingual("已通过", "Approved"),
+    "accepted": Bilingual("已通过", "Approved"),
+    "declined": Bilingual("已驳回", "Rejected"),
+    "withdrawn": Bilingual("已撤回", "Withdrawn"),
+    "open": Bilingual("待处理", "Pending"),
+    "dismissed": Bilingual("已排除", "Dismissed"),
+    "frozen": Bilingual("已冻结", "Frozen"),
+    "reserved": Bilingual("待领取", "Ready to collect"),
+    "handed_over": Bilingual("已领取", "Collected"),
+    "given_back": Bilingual("已退回", "Refunded"),
 }
 
 

@@ -3,7 +3,7 @@
 from typing import Any, NamedTuple
 
 from shared.language.english import agree
-from shared.pages import Both, t
+from shared.pages import Bilingual, t
 from shared.pages.words import minutes as format_minutes
 
 MINUTES, HOURS, PERCENT, DAYS, MONTHS, YES, ROUNDING, STARS, WEIGHTS = (
@@ -18,13 +18,13 @@ MINUTES, HOURS, PERCENT, DAYS, MONTHS, YES, ROUNDING, STARS, WEIGHTS = (
     "weights",
 )
 _UNITS = {
-    PERCENT: Both("%", "%"),
-    DAYS: Both("个工作日", "working day[s]"),
-    MONTHS: Both("个月", "month[s]"),
+    PERCENT: Bilingual("%", "%"),
+    DAYS: Bilingual("个工作日", "working day[s]"),
+    MONTHS: Bilingual("个月", "month[s]"),
 }
 _ROUNDING = {
-    "down": Both("向下取整", "Round down"),
-    "nearest": Both("就近取整", "Round to nearest"),
+    "down": Bilingual("向下取整", "Round down"),
+    "nearest": Bilingual("就近取整", "Round to nearest"),
 }
 
 
@@ -32,153 +32,153 @@ class RuleLabel(NamedTuple):
     """A rule's display name and help text. ``unit`` sets how its value is entered and shown."""
 
     unit: str
-    name: Both
-    meaning: Both
+    name: Bilingual
+    meaning: Bilingual
 
 
 RULES: dict[str, RuleLabel] = {
     "grace_before": RuleLabel(
         MINUTES,
-        Both("提前签到计时上限", "Time allowed before a shift"),
-        Both(
+        Bilingual("提前签到计时上限", "Time allowed before a shift"),
+        Bilingual(
             "提前到场准备的，场次开始前最多计入的时长。",
             "The most time credited for arriving early to set up.",
         ),
     ),
     "grace_after": RuleLabel(
         MINUTES,
-        Both("延后签退计时上限", "Time allowed after a shift"),
-        Both(
+        Bilingual("延后签退计时上限", "Time allowed after a shift"),
+        Bilingual(
             "留场整理的，场次结束后最多计入的时长。",
             "The most time credited for staying late to tidy up.",
         ),
     ),
     "step": RuleLabel(
         MINUTES,
-        Both("计时单位", "Rounding interval"),
-        Both(
+        Bilingual("计时单位", "Rounding interval"),
+        Bilingual(
             "每次服务的时长取这个分钟数的整数倍；1 表示不取整。",
             "Time is credited in multiples of this many minutes. 1 means no rounding.",
         ),
     ),
     "rounding": RuleLabel(
         ROUNDING,
-        Both("取整方式", "Rounding"),
-        Both(
+        Bilingual("取整方式", "Rounding"),
+        Bilingual(
             "不足一个计时单位时，向下取整还是就近取整。",
             "Whether time is rounded down or to the nearest interval.",
         ),
     ),
     "minimum_share": RuleLabel(
         PERCENT,
-        Both("最低到场比例", "Minimum attendance"),
-        Both(
+        Bilingual("最低到场比例", "Minimum attendance"),
+        Bilingual(
             "在场时间低于场次时长的该比例时不计时；0 表示不要求。",
             "The share of a shift a volunteer must attend to earn hours. 0 means no minimum.",
         ),
     ),
     "break_after": RuleLabel(
         MINUTES,
-        Both("连续服务时限", "Deduct a break after"),
-        Both(
+        Bilingual("连续服务时限", "Deduct a break after"),
+        Bilingual(
             "连续服务超过这个时长，扣除一次休息。",
             "One break is deducted from continuous service longer than this.",
         ),
     ),
     "break_minutes": RuleLabel(
         MINUTES,
-        Both("休息时长", "Break length"),
-        Both("扣除的休息时长；0 表示不扣。", "The time deducted. 0 means none."),
+        Bilingual("休息时长", "Break length"),
+        Bilingual("扣除的休息时长；0 表示不扣。", "The time deducted. 0 means none."),
     ),
     "travel_minutes": RuleLabel(
         MINUTES,
-        Both("路途时间", "Travel time"),
-        Both(
+        Bilingual("路途时间", "Travel time"),
+        Bilingual(
             "每次服务另加的路途分钟数；0 表示路途不计时。",
             "Minutes added to each attendance for travel. 0 means none.",
         ),
     ),
     "day_limit": RuleLabel(
         MINUTES,
-        Both("每日上限", "Daily limit"),
-        Both(
+        Bilingual("每日上限", "Daily limit"),
+        Bilingual(
             "一人一天超过这个时长的部分，须经上级组织批准。",
             "Hours over this limit in one day need the parent organisation's approval.",
         ),
     ),
     "day_limit_parent": RuleLabel(
         MINUTES,
-        Both("上级审批上限", "Parent approval limit"),
-        Both(
+        Bilingual("上级审批上限", "Parent approval limit"),
+        Bilingual(
             "上级组织最多可批准到这个时长，更多的还须再上一级批准。",
             "A daily total over this limit also needs approval from the next level up.",
         ),
     ),
     "notice_days": RuleLabel(
         DAYS,
-        Both("公示期", "Public notice period"),
-        Both(
+        Bilingual("公示期", "Public notice period"),
+        Bilingual(
             "时长公示的工作日数，期满无异议后计入时间币；0 表示不公示。",
             "How long hours are on public notice before earning time credits. 0 means no notice.",
         ),
     ),
     "recording_days": RuleLabel(
         DAYS,
-        Both("记录期限", "Recording deadline"),
-        Both(
+        Bilingual("记录期限", "Recording deadline"),
+        Bilingual(
             "活动结束后须在此期限内完成记录（民政部令第67号第十一条）。",
             "Working days allowed to record hours after an activity (Order 67, article 11).",
         ),
     ),
     "back_entry_allowed": RuleLabel(
         YES,
-        Both("允许补录", "Allow back-entries"),
-        Both(
+        Bilingual("允许补录", "Allow back-entries"),
+        Bilingual(
             "未能签到的人可由负责人补录，须有证明并由另一人批准。",
             "Hours can be added after an activity, with evidence and a second approver.",
         ),
     ),
     "weights": RuleLabel(
         WEIGHTS,
-        Both("时间币系数", "Time credit rates"),
-        Both(
+        Bilingual("时间币系数", "Time credit rates"),
+        Bilingual(
             "某类活动每分钟折合多少时间币（百分比）；未列的为 100%。服务时长不受影响。",
             "Time credits per minute by activity type (default 100%). Hours are not affected.",
         ),
     ),
     "cap_minutes": RuleLabel(
         HOURS,
-        Both("时间币上限", "Maximum wallet balance"),
-        Both(
+        Bilingual("时间币上限", "Maximum wallet balance"),
+        Bilingual(
             "个人时间币余额上限，超出部分捐入组织公益池；0 表示不设上限。",
             "Credits above this balance go to the organisation's pool. 0 means no limit.",
         ),
     ),
     "redeem_from": RuleLabel(
         HOURS,
-        Both("兑换门槛", "Minimum hours to redeem"),
-        Both("累计服务达到该时长后方可兑换。", "Hours needed before redeeming rewards."),
+        Bilingual("兑换门槛", "Minimum hours to redeem"),
+        Bilingual("累计服务达到该时长后方可兑换。", "Hours needed before redeeming rewards."),
     ),
     "expire_months": RuleLabel(
         MONTHS,
-        Both("时间币有效期", "Time credit expiry"),
-        Both(
+        Bilingual("时间币有效期", "Time credit expiry"),
+        Bilingual(
             "时间币自入账起的有效月数；0 表示长期有效。",
             "Months until time credits expire. 0 means they never expire.",
         ),
     ),
     "stars": RuleLabel(
         STARS,
-        Both("星级标准", "Star thresholds"),
-        Both(
+        Bilingual("星级标准", "Star thresholds"),
+        Bilingual(
             "从一星起，每级所需的累计服务小时数。",
             "The total hours needed for each star rating, starting at one star.",
         ),
     ),
     "stars_on_application": RuleLabel(
         YES,
-        Both("星级须申请", "Stars need an application"),
-        Both(
+        Bilingual("星级须申请", "Stars need an application"),
+        Bilingual(
             "达到标准后由本人申请、组织审核；否则自动授予。",
             "If yes, eligible volunteers must apply. If no, stars are awarded automatically.",
         ),

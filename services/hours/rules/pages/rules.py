@@ -22,7 +22,7 @@ from services.hours.rules.views import (
     rules_in_force,
     rules_to_confirm,
 )
-from shared.pages import Both, Form, Pages, done, show, t
+from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.security.auth import Identity
 from shared.web import allow, current
@@ -169,7 +169,7 @@ def _add_review_routes(routes: Pages, context: OfficeContext) -> None:
         if confirm.sent and confirm.attempt(lambda: confirm_rules(key, **kwargs)):
             remaining = rules_to_confirm(by, context.today, 2, store=context.store)
             return redirect_to_next(
-                remaining, href, f"{HREF}/waiting", Both("已确认。", "Rule change confirmed.")
+                remaining, href, f"{HREF}/waiting", Bilingual("已确认。", "Rule change confirmed.")
             )
         if withdraw.sent and withdraw.attempt(lambda: withdraw_rules(key, **kwargs)):
             return done(f"{HREF}/rows/{key}", "已撤回。", "Rule change withdrawn.")

@@ -5,51 +5,51 @@ from dataclasses import dataclass
 from typing import Any
 
 from services.notifications.channels.domain.channels import SYSTEM_STATUS
-from shared.pages import Both
+from shared.pages import Bilingual
 
 
 @dataclass(frozen=True, slots=True)
 class Kind:
     """A notification kind's name and link. ``href`` may contain id placeholders in braces."""
 
-    name: Both
+    name: Bilingual
     href: str
-    label: Both
+    label: Bilingual
 
 
-_ACTIVITY = ("/activities/{activity_id}", Both("查看活动", "View activity"))
-_SHIFT = ("/my/shifts/{sign_up_id}", Both("查看我的报名", "View my shift"))
-_INVITATIONS = ("/my/shifts", Both("查看我的报名", "View my shifts"))
-_AVAILABILITY = ("/me/availability", Both("设置是否接收", "Choose what you receive"))
-_HOURS = ("/hours", Both("查看我的时长", "View my hours"))
-_CORRECTIONS = ("/my/corrections", Both("查看我的更正申请", "View my requests"))
-_TO_CHECK = ("/office/corrections", Both("查看更正申请", "View requests"))
-_MY_ACTIVITIES = ("/organise", Both("查看我组织的活动", "View my activities"))
-_TRANSFERS = ("/my/transfers", Both("查看我的转移申请", "View my transfers"))
-_SHOP = ("/shop", Both("查看兑换", "View rewards"))
-_STARS = ("/stars", Both("查看我的星级", "View my star rating"))
-_HONOURS = ("/honours", Both("查看荣誉", "View honours"))
-_NOMINATIONS = ("/desk/nominations", Both("查看推荐", "View nominations"))
-_VISITS = ("/pairings", Both("查看我的走访", "View my visits"))
-_COURSES = ("/my/courses", Both("查看我的课程", "View my courses"))
-_ME = ("/me", Both("查看我的资料", "View my profile"))
-_CERTIFICATES = ("/my/certificates", Both("查看我的证明", "View my certificates"))
-_PLAN = ("/desk/plan", Both("查看工作计划", "View work plan"))
-_PLACES = ("/desk/places", Both("查看阵地", "View venues"))
-_CALLS = ("/desk/calls", Both("查看项目征集", "View calls for projects"))
-_PROJECTS = ("/desk/projects", Both("查看项目", "View projects"))
-_OFFICE_TASKS = ("/office", Both("查看待办", "View tasks"))
-_DESK = ("/desk/members", Both("查看权益岗", "View rights desk"))
-_CASE = ("{case_url}", Both("查看记录", "View record"))
+_ACTIVITY = ("/activities/{activity_id}", Bilingual("查看活动", "View activity"))
+_SHIFT = ("/my/shifts/{sign_up_id}", Bilingual("查看我的报名", "View my shift"))
+_INVITATIONS = ("/my/shifts", Bilingual("查看我的报名", "View my shifts"))
+_AVAILABILITY = ("/me/availability", Bilingual("设置是否接收", "Choose what you receive"))
+_HOURS = ("/hours", Bilingual("查看我的时长", "View my hours"))
+_CORRECTIONS = ("/my/corrections", Bilingual("查看我的更正申请", "View my requests"))
+_TO_CHECK = ("/office/corrections", Bilingual("查看更正申请", "View requests"))
+_MY_ACTIVITIES = ("/organise", Bilingual("查看我组织的活动", "View my activities"))
+_TRANSFERS = ("/my/transfers", Bilingual("查看我的转移申请", "View my transfers"))
+_SHOP = ("/shop", Bilingual("查看兑换", "View rewards"))
+_STARS = ("/stars", Bilingual("查看我的星级", "View my star rating"))
+_HONOURS = ("/honours", Bilingual("查看荣誉", "View honours"))
+_NOMINATIONS = ("/desk/nominations", Bilingual("查看推荐", "View nominations"))
+_VISITS = ("/pairings", Bilingual("查看我的走访", "View my visits"))
+_COURSES = ("/my/courses", Bilingual("查看我的课程", "View my courses"))
+_ME = ("/me", Bilingual("查看我的资料", "View my profile"))
+_CERTIFICATES = ("/my/certificates", Bilingual("查看我的证明", "View my certificates"))
+_PLAN = ("/desk/plan", Bilingual("查看工作计划", "View work plan"))
+_PLACES = ("/desk/places", Bilingual("查看阵地", "View venues"))
+_CALLS = ("/desk/calls", Bilingual("查看项目征集", "View calls for projects"))
+_PROJECTS = ("/desk/projects", Bilingual("查看项目", "View projects"))
+_OFFICE_TASKS = ("/office", Bilingual("查看待办", "View tasks"))
+_DESK = ("/desk/members", Bilingual("查看权益岗", "View rights desk"))
+_CASE = ("{case_url}", Bilingual("查看记录", "View record"))
 
 
-def _kind(zh: str, en: str, link: tuple[str, Both]) -> Kind:
-    return Kind(Both(zh, en), *link)
+def _kind(zh: str, en: str, link: tuple[str, Bilingual]) -> Kind:
+    return Kind(Bilingual(zh, en), *link)
 
 
-CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
+CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
     "sign_ups": (
-        Both("报名和场次", "Sign-ups and shifts"),
+        Bilingual("报名和场次", "Sign-ups and shifts"),
         {
             "sign_up_received": _kind("报名已收到", "Application received", _SHIFT),
             "sign_up_accepted": _kind("报名成功", "Sign-up accepted", _SHIFT),
@@ -67,7 +67,7 @@ CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
         },
     ),
     "courses": (
-        Both("培训和资格", "Courses and qualifications"),
+        Bilingual("培训和资格", "Courses and qualifications"),
         {
             "course_passed": _kind("培训结果", "Course results", _COURSES),
             "training_revoked": _kind("培训记录撤销", "Training revoked", _HONOURS),
@@ -76,7 +76,7 @@ CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
         },
     ),
     "hours": (
-        Both("时长和时间币", "Hours and time credits"),
+        Bilingual("时长和时间币", "Hours and time credits"),
         {
             "hours_credited": _kind("时长已计入", "Hours credited", _HOURS),
             "hours_corrected": _kind("时长已更正", "Hours corrected", _HOURS),
@@ -94,7 +94,7 @@ CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
         },
     ),
     "corrections": (
-        Both("更正申请", "Correction requests"),
+        Bilingual("更正申请", "Correction requests"),
         {
             "correction_filed": _kind("申请已收到", "Request received", _CORRECTIONS),
             "correction_checked": _kind("申请已核实", "Request checked", _CORRECTIONS),
@@ -102,7 +102,7 @@ CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
         },
     ),
     "rewards": (
-        Both("星级、荣誉、证明和兑换", "Star ratings, honours, certificates and rewards"),
+        Bilingual("星级、荣誉、证明和兑换", "Star ratings, honours, certificates and rewards"),
         {
             "star_reached": _kind("达到星级", "Star rating earned", _STARS),
             "star_declined": _kind("星级申请未通过", "Star application rejected", _STARS),
@@ -119,7 +119,7 @@ CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
         },
     ),
     "account": (
-        Both("我的账号", "My account"),
+        Bilingual("我的账号", "My account"),
         {
             "office_message_sent": _kind("群发通知", "Messages from the office", _AVAILABILITY),
             "sign_in_code_issued": _kind("登录码已开具", "Sign-in code issued", _ME),
@@ -130,7 +130,7 @@ CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
         },
     ),
     "care": (
-        Both("关爱帮扶", "Families and grants"),
+        Bilingual("关爱帮扶", "Families and grants"),
         {
             "family_duplicated": _kind("家庭档案可能重复", "Possible duplicate family", _CASE),
             "grant_repeated": _kind("一次性救助重复登记", "Grant recorded again", _CASE),
@@ -138,7 +138,7 @@ CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
         },
     ),
     "desk": (
-        Both("权益岗", "Rights desk"),
+        Bilingual("权益岗", "Rights desk"),
         {
             "desk_work_due": _kind("每日待办", "Daily digest", _OFFICE_TASKS),
             "work_arrived": _kind("新的待办", "New work", _CASE),
@@ -153,7 +153,7 @@ CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
         },
     ),
     "alerts": (
-        Both("事件报告", "Incident reports"),
+        Bilingual("事件报告", "Incident reports"),
         {
             "danger_reported": _kind("紧急提醒", "Danger alerts", _CASE),
             "alert_unanswered": _kind("紧急报告尚未确认", "Urgent report still waiting", _CASE),
@@ -161,7 +161,7 @@ CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
         },
     ),
     "organising": (
-        Both("我负责的活动", "Activities I organise"),
+        Bilingual("我负责的活动", "Activities I organise"),
         {
             "correction_requested": _kind("请核实更正申请", "Correction to check", _TO_CHECK),
             "record_due": _kind("活动待结项", "Activity to close", _MY_ACTIVITIES),
@@ -177,10 +177,10 @@ KINDS: Mapping[str, Kind] = {
 }
 
 
-def related_link(kind: str, about: Mapping[str, Any]) -> tuple[str, Both] | None:
+def related_link(kind: str, about: Mapping[str, Any]) -> tuple[str, Bilingual] | None:
     """Return the URL and label of the page a message refers to, or None if there is none."""
     if kind == SYSTEM_STATUS:
-        return "/office/health", Both("查看系统状态", "View system status")
+        return "/office/health", Bilingual("查看系统状态", "View system status")
     definition = KINDS.get(kind)
     try:
         return (definition.href.format_map(about), definition.label) if definition else None

@@ -14,26 +14,26 @@ from services.registers.figures.domain.indicators import (
     recorded_part,
     session_aggregate,
 )
-from shared.pages import Both, Pages, show, t
+from shared.pages import Bilingual, Pages, show, t
 from shared.pages.figure_definitions import DEFINITIONS
 from shared.pages.form_data import form_to_json
 from shared.web import allow, current
 
 ROW_TYPE_LABELS = {
-    "session": Both("场次", "Sessions"),
-    "course": Both("培训", "Courses"),
-    "presence": Both("志愿服务", "Attendances"),
-    "learner": Both("参训", "Learners"),
-    "honour": Both("荣誉", "Honours"),
-    "award": Both("评选结果", "Award winners"),
-    "team": Both("服务队", "Teams"),
-    "organisation": Both("组织", "Organisations"),
-    "reported": Both("填报", "Reported figures"),
-    "place": Both("阵地", "Venues"),
-    "visit": Both("走访", "Visits"),
-    "gift": Both("慰问", "Gifts and grants"),
-    "goods": Both("慰问物品", "Goods given"),
-    "spent": Both("项目支出", "Project expenses"),
+    "session": Bilingual("场次", "Sessions"),
+    "course": Bilingual("培训", "Courses"),
+    "presence": Bilingual("志愿服务", "Attendances"),
+    "learner": Bilingual("参训", "Learners"),
+    "honour": Bilingual("荣誉", "Honours"),
+    "award": Bilingual("评选结果", "Award winners"),
+    "team": Bilingual("服务队", "Teams"),
+    "organisation": Bilingual("组织", "Organisations"),
+    "reported": Bilingual("填报", "Reported figures"),
+    "place": Bilingual("阵地", "Venues"),
+    "visit": Bilingual("走访", "Visits"),
+    "gift": Bilingual("慰问", "Gifts and grants"),
+    "goods": Bilingual("慰问物品", "Goods given"),
+    "spent": Bilingual("项目支出", "Project expenses"),
 }
 _DEFINITIONS = {
     ("session", "rows"): DEFINITIONS["sessions"],

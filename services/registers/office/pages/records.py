@@ -10,7 +10,7 @@ from shared.cases import CaseRepository
 from shared.cases.retention import STAGES
 from shared.exports import routes as exports
 from shared.imports.replicated import import_pages
-from shared.pages import Both, Form, Pages, show, t
+from shared.pages import Bilingual, Form, Pages, show, t
 from shared.web import allow, current
 
 
@@ -46,13 +46,13 @@ def import_blueprints(context: Context) -> list[Pages]:
         import_pages(
             PlaceImporter(context),
             "/desk/places/import",
-            Both("导入阵地", "Import venues"),
+            Bilingual("导入阵地", "Import venues"),
             context,
         ),
         import_pages(
             FamilyImporter(context),
             "/desk/families/import",
-            Both("导入家庭", "Import families"),
+            Bilingual("导入家庭", "Import families"),
             context,
         ),
         exports.pages(build_exporter(context)),

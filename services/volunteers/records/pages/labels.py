@@ -2,18 +2,20 @@
 
 from collections.abc import Iterable, Mapping
 
-from shared.pages import Both
+from shared.pages import Bilingual
 
 LEVELS = {
-    "city": Both("市", "City"),
-    "county": Both("区县", "County or district"),
-    "town": Both("镇街", "Town or subdistrict"),
-    "village": Both("村社区", "Village or community"),
-    "grid": Both("网格", "Grid"),
-    "unit": Both("单位", "Unit"),
+    "city": Bilingual("市", "City"),
+    "county": Bilingual("区县", "County or district"),
+    "town": Bilingual("镇街", "Town or subdistrict"),
+    "village": Bilingual("村社区", "Village or community"),
+    "grid": Bilingual("网格", "Grid"),
+    "unit": Bilingual("单位", "Unit"),
 }
 
 
-def options(labels: Mapping[str, Both], keys: Iterable[str] | None = None) -> list[tuple[str, str]]:
+def options(
+    labels: Mapping[str, Bilingual], keys: Iterable[str] | None = None
+) -> list[tuple[str, str]]:
     """Return (value, label) options in the current language."""
     return [(key, str(labels[key])) for key in (labels if keys is None else keys)]

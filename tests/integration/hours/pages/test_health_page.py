@@ -5,7 +5,7 @@ from typing import Any
 
 from shared.health import store
 from shared.health.checks import Check, Status
-from shared.pages import Both
+from shared.pages import Bilingual
 from shared.time.clock import system_clock
 from shared.version import VERSION
 from tests.integration.hours.matrix import HER
@@ -44,7 +44,7 @@ def record_round(desk: Any, *checks: Check, minutes_ago: int = 0) -> None:
 
 
 def make_check(name: str, status: Status) -> Check:
-    return Check(name, Both(name, name), status, Both("建议", "advice"))
+    return Check(name, Bilingual(name, name), status, Bilingual("建议", "advice"))
 
 
 def open_status(desk: Any) -> Any:
