@@ -30,13 +30,13 @@ from shared.storage import kernel, mongo
 from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db
 from shared.web import revocation_cache
-from tests.answers import Listener
 from tests.chromium import opened_chromium
 from tests.contexts import NOW
 from tests.databases import drop_spare_databases
 from tests.moments import START
 from tests.pages import open_browser
-from tests.side_by_side import Pieces, astray, needs_whole, place_of
+from tests.response_checks import Listener
+from tests.scheduling import Pieces, astray, needs_whole, place_of
 from tests.suites import QUICK, SYSTEM_FOLDERS, is_selected
 
 revocation_cache.RELOAD_SECONDS = (
@@ -141,7 +141,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     config.hook.pytest_deselected(items=[item for item in items if not is_selected(item)])
     items[:] = filter(is_selected, items)
     if lost := [item.nodeid for item in items if astray(item)]:
-        raise pytest.UsageError(f"tests/side_by_side.py does not see what they share: {lost}")
+        raise pytest.UsageError(f"tests/scheduling.py does not see what they share: {lost}")
     if "PYTEST_XDIST_WORKER" in os.environ:
         items.sort(key=lambda item: (place_of(item.nodeid), needs_whole(item)))
     else:

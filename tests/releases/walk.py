@@ -9,9 +9,9 @@ from urllib.parse import urlencode
 
 import requests
 
-from tests.answers import Documented
 from tests.moving import IMPORTS
 from tests.releases.installation import ROLES, Installation
+from tests.response_checks import Documented
 
 Plain = dict[str, Any]
 Fault = Callable[[requests.Response], str | None]

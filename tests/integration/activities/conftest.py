@@ -15,7 +15,7 @@ from shared.storage.mongo import Document, connect
 from tests.conftest import SettableClock
 from tests.integration.activities.office import OWN, Office
 from tests.integration.activities.samples import ids, shift_fields
-from tests.standing import Standing, emptied
+from tests.shared_apps import Standing, emptied
 
 
 @pytest.fixture(scope="session")

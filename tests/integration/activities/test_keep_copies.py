@@ -10,7 +10,7 @@ from shared.storage.mongo import Db
 from tests.contracts.examples import EXAMPLES
 from tests.integration.activities.office import Office
 from tests.integration.activities.samples import OTHER, PATHS, TOWN, ids, kinds
-from tests.steps import carried
+from tests.migrations import carried
 
 
 class Died(BaseException):

@@ -2,8 +2,8 @@
 
 from services.activities.sign_ups.operations.waitlist import promote_waitlisted, sweep_waitlists
 from services.activities.store import Store
-from tests.commands import counted
 from tests.contexts import context_of
+from tests.database_commands import counted
 from tests.integration.activities.office import Office
 from tests.integration.activities.samples import ids, kept, problem, shift_fields
 

@@ -29,7 +29,7 @@ from shared.storage.mongo import Db
 from shared.storage.outbox import unpack_events
 from tests.conftest import SettableClock
 from tests.contexts import context_of
-from tests.standing import Standing, emptied
+from tests.shared_apps import Standing, emptied
 from tests.unit.hours.attendances import recorded
 
 AT = datetime(2026, 5, 1, tzinfo=UTC)

@@ -26,7 +26,7 @@ from shared.ids import id_from
 from shared.pages import cookies
 from shared.storage.mongo import Db
 from shared.storage.outbox import unpack_events
-from tests.standing import emptied, find_everywhere
+from tests.shared_apps import emptied, find_everywhere
 
 Plain = dict[str, Any]
 COUNTY, TOWN, ELSEWHERE = "c" * 24, "d" * 24, "e" * 24

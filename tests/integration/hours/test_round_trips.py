@@ -6,8 +6,8 @@ from pymongo import MongoClient
 from services.hours.ledger.views.balance import get_balance
 from services.hours.notices.operations import open_new_notices
 from shared.storage.mongo import Document
-from tests.commands import Commands
 from tests.conftest import SettableClock
+from tests.database_commands import Commands
 from tests.integration.hours.conftest import Bank
 from tests.unit.hours.attendances import attendance
 

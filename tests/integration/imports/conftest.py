@@ -25,7 +25,7 @@ from shared.storage.mongo import Db, Document, connect
 from tests.contexts import context_of
 from tests.integration.imports.fruit import Fruit
 from tests.integration.imports.lists import OTHER, TOWN, VILLAGE
-from tests.standing import Standing, emptied
+from tests.shared_apps import Standing, emptied
 
 SECRET = ActivitySettings(code_secret="secret")
 OWN = VolunteerSettings("", {1: b"k" * 32}, {1: b"i" * 32}, password_profile="quick")

@@ -22,7 +22,7 @@ from tests.contexts import context_of
 from tests.integration.hours.conftest import OWN as HOURS
 from tests.integration.imports.conftest import OWN, SECRET
 from tests.moving import IMPORTS
-from tests.standing import emptied
+from tests.shared_apps import emptied
 
 SETTINGS = {
     "volunteers": OWN,

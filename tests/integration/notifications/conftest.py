@@ -32,7 +32,7 @@ from shared.settings import Settings
 from shared.storage.mongo import connect
 from tests.conftest import SettableClock
 from tests.contexts import context_of
-from tests.standing import Standing, emptied
+from tests.shared_apps import Standing, emptied
 from tests.unit.notifications.events import event
 
 URL = "https://hours.example.org"

@@ -12,7 +12,7 @@ from shared.parsing.identity_numbers import check_character
 from tests.contexts import context_of
 from tests.integration.registers import desks
 from tests.integration.registers.desks import COUNTY, KEYS, OTHER_TOWN, PATHS, VILLAGE
-from tests.standing import find_everywhere
+from tests.shared_apps import find_everywhere
 
 TEAM = id_from("team")
 

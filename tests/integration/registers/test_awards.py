@@ -18,7 +18,7 @@ from services.registers.store import Store
 from shared.contracts.hours_rewards import HonourAwarded
 from shared.ids import id_from
 from tests.contexts import context_of
-from tests.standing import find_everywhere
+from tests.shared_apps import find_everywhere
 from tests.unit.registers.heard import event
 
 COUNTY, TOWN, VILLAGE, ELSEWHERE = map(id_from, ("county", "town", "village", "elsewhere"))

@@ -30,7 +30,7 @@ from tests.integration.registers.desks import (
     add_person,
 )
 from tests.pages import open_browser
-from tests.standing import Standing
+from tests.shared_apps import Standing
 
 SETTINGS = RegistersSettings(case_keys=KEYS)
 STORY = "He locked me in on Tuesday"

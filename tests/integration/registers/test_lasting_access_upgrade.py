@@ -10,7 +10,7 @@ from tests.integration.registers.federation import federation, volunteers_servic
 from tests.integration.registers.test_help_requests import office, with_keys
 from tests.integration.registers.test_lasting_access import excluding, invite
 from tests.integration.registers.test_pauses import can_visit, pause, report
-from tests.steps import carried
+from tests.migrations import carried
 from tests.unit.volunteers.samples import card
 
 __all__ = ["federation", "office", "volunteers_service", "with_keys"]

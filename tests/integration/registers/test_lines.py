@@ -13,7 +13,7 @@ from services.registers.store.format import STEPS
 from shared.contracts.envelope import Event
 from shared.ids import id_from
 from tests.integration.registers.conftest import Deliver, in_disorder
-from tests.steps import carried
+from tests.migrations import carried
 from tests.suites import quick_first
 from tests.unit.registers import heard
 from tests.unit.registers.heard import activity, attendance, credit, event, shift

@@ -10,7 +10,7 @@ from services.volunteers.people.operations import renew_identity_keys
 from services.volunteers.store import Store
 from tests.integration.registers.federation import federation, reversed_twice, volunteers_service
 from tests.integration.registers.test_help_requests import REASON, office, with_keys
-from tests.standing import find_everywhere
+from tests.shared_apps import find_everywhere
 from tests.unit.volunteers.samples import card
 
 __all__ = ["federation", "office", "volunteers_service", "with_keys"]

@@ -18,9 +18,9 @@ from shared.ids import id_from
 from shared.security.auth import Grant, Identity
 from shared.settings import Settings
 from shared.tables import read_sheets
-from tests.commands import counted
 from tests.conftest import SettableClock
 from tests.contexts import context_of
+from tests.database_commands import counted
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.test_cases import HER, TASK, tree
 from tests.unit.registers import heard

@@ -33,7 +33,7 @@ from tests.contexts import context_of
 from tests.integration.registers.care import village as village
 from tests.integration.registers.desks import COUNTY, PATHS, TOWN, VILLAGE
 from tests.integration.verify.test_figures_agree import deliver
-from tests.standing import emptied, find_everywhere
+from tests.shared_apps import emptied, find_everywhere
 from tests.unit.registers import heard
 
 IN_COUNTY = {"organisation_id": COUNTY, "organisation_path": PATHS[COUNTY]}

@@ -19,7 +19,7 @@ from shared.storage.format import (
     rewrite,
 )
 from shared.storage.mongo import Db
-from tests.steps import carried
+from tests.migrations import carried
 
 FIRST = Format({})
 

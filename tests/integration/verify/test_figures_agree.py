@@ -37,7 +37,7 @@ from shared.messaging.outcomes import Done
 from shared.security.auth import Grant, Identity
 from shared.storage import outbox
 from tests.contexts import context_of
-from tests.standing import emptied
+from tests.shared_apps import emptied
 from tests.suites import quick_first
 from tests.unit.registers import heard
 from tests.unit.registers.heard import HOUR, event

@@ -29,7 +29,7 @@ from shared.storage.outbox import unpack_events
 from tests.conftest import SettableClock
 from tests.contexts import context_of
 from tests.databases import Snapshot, borrowed_database, restore, take_snapshot
-from tests.standing import Standing, emptied
+from tests.shared_apps import Standing, emptied
 from tests.unit.volunteers.samples import PASSWORD, card, typed
 
 Answer = Any

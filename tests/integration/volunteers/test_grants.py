@@ -11,7 +11,7 @@ from services.volunteers.store.format import STEPS
 from shared.security.auth import Grant, Identity
 from shared.storage.outbox import unpack_events
 from tests.integration.volunteers.conftest import House
-from tests.steps import carried
+from tests.migrations import carried
 
 
 def give(house: House, by: str, to: str, role: str, where: str) -> Any:

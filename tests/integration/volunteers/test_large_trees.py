@@ -9,8 +9,8 @@ from services.volunteers.store import Store
 from shared.ids import new_id
 from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document
-from tests.commands import counted
 from tests.contexts import context_of
+from tests.database_commands import counted
 from tests.integration.volunteers.conftest import House
 
 ADMINISTRATOR = Identity("a" * 24, "KH0001", (Grant("administrator", "/"),))

@@ -22,7 +22,7 @@ from shared.messaging.outcomes import Done
 from shared.settings import Settings
 from shared.storage.mongo import Db
 from tests.integration.hours.conftest import AT, OWN, Bank, organisation, person, web_store
-from tests.standing import Standing
+from tests.shared_apps import Standing
 from tests.unit.hours.attendances import VOLUNTEER, attendance
 
 COUNTY, TOWN, OTHER = "c" * 24, "e" * 24, "f" * 24

@@ -26,7 +26,7 @@ from shared.storage.mongo import Db, Document
 from tests.contexts import context_of
 from tests.integration.hours.conftest import Bank, organisation, person
 from tests.integration.hours.ledger.office import post
-from tests.standing import emptied
+from tests.shared_apps import emptied
 from tests.unit.hours.attendances import ZONE, attendance
 
 EAST, WEST = id_from("east"), id_from("west")

@@ -30,7 +30,7 @@ from tests.integration.hours.conftest import Bank
 from tests.integration.hours.ledger.office import NUMBERS, THIRD, wallets
 from tests.integration.hours.matrix import COUNTY, HER, OTHER, TOWN
 from tests.integration.hours.rewards.office import OFFER, OFFICER, open_office
-from tests.standing import emptied
+from tests.shared_apps import emptied
 from tests.suites import examples
 
 PEOPLE = (HER, OTHER, THIRD)
