@@ -58,7 +58,7 @@ lint: setup ## check style, types, import rules and the tests that the manual ci
 	@.venv/bin/lint-imports
 	@$(PYTHON) -m deploy.documents.evidence
 
-bench: setup ## measure and write docs/benchmarks.md; make bench ONLY=rush EVENTS=5000 for a quick one
+bench: setup ## measure and write docs/develop/benchmarks.md; make bench ONLY=rush EVENTS=5000 for a quick one
 	@sh deploy/setup.sh bench
 	@var/bench/bin/python -m tests.benchmarks.main --only "$(ONLY)" --events $(EVENTS) $(ARGS)
 

@@ -316,7 +316,7 @@ services:
       TOKEN_PRIVATE_KEY_NEXT:
       TOKEN_PUBLIC_KEY: "${TOKEN_PUBLIC_KEY:?}"
 
-  # Checks health, messages the administrators and makes the nightly backup (docs/health.md).
+  # Checks health, messages the administrators and makes the nightly backup (docs/operate/health.md).
   watch:
     <<: *worker
     init: true
@@ -406,7 +406,7 @@ services:
       <<: *probe
       test: [CMD, curl, -fsS, --noproxy, "*", "http://127.0.0.1:8080/healthz"]
 
-  # HTTPS for the domain in PUBLIC_URL. Enable it with COMPOSE_PROFILES=https (docs/install.md).
+  # HTTPS for the domain in PUBLIC_URL. Enable it with COMPOSE_PROFILES=https (docs/operate/install.md).
   caddy:
     <<: *guarded
     profiles: [https]

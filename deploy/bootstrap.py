@@ -47,7 +47,7 @@ def fetch(url: str) -> bytes:
     except (OSError, HTTPException) as error:
         sys.exit(
             f"Could not download {address}: {error}. Check the network or HTTPS_PROXY, "
-            "or use a mirror (docs/offline.md)."
+            "or use a mirror (docs/operate/offline.md)."
         )
     return content
 

@@ -5,7 +5,7 @@
 #   setup.sh browser           also requires Chromium and a Chinese font, from apt-get if permitted
 #   setup.sh optional-browser  the same, but continues without them
 #   setup.sh command           only what the `kindhours` command needs: no servers or test tools
-# Follows the mirror settings of uv, pip and conda (docs/offline.md).
+# Follows the mirror settings of uv, pip and conda (docs/operate/offline.md).
 set -eu
 cd "$(dirname "$0")/.."
 log=var/setup.log
@@ -108,7 +108,7 @@ has_library() {
 }
 
 missing_browser_packages() {
-    works curl || printf 'curl ' # the examples in docs/api.md are run
+    works curl || printf 'curl ' # the examples in docs/api/http.md are run
     .venv/bin/python -m deploy.local.chromium >/dev/null 2>&1 || printf 'chromium '
     has_library 'libatomic\.so\.1' || printf 'libatomic1 ' # Playwright's driver loads it
     [ -n "$(fc-list :lang=zh-cn 2>/dev/null)" ] || printf 'fontconfig fonts-wqy-microhei '

@@ -1,1 +1,1 @@
-"""Back up an installation to one encrypted file and restore it. See docs/backup.md."""
+"""Back up an installation to one encrypted file and restore it. See docs/operate/backup.md."""

@@ -31,7 +31,7 @@ def command(file: Path | None, is_nightly: bool) -> None:
 
     FILE is created only when the backup is complete. Pass a folder for a timestamped file, or - for
     standard output. The backup is encrypted with BACKUP_KEYS and does not include the secrets:
-    store them separately, or it cannot be read. See docs/backup.md.
+    store them separately, or it cannot be read. See docs/operate/backup.md.
     """
     if is_nightly == bool(file):
         raise click.UsageError("give either FILE or --nightly")

@@ -26,7 +26,7 @@ from shared.security.keyring import KeyMissing
 def command(context: click.Context) -> None:
     """List key versions and their record counts.
 
-    Exits with 1 if a key that the data needs is missing. See docs/operate.md.
+    Exits with 1 if a key that the data needs is missing. See docs/operate/daily.md.
     """
     if context.invoked_subcommand is not None:
         return

@@ -25,7 +25,8 @@ from shared.storage.mongo import Db
 _MAX_CHANGES_LISTED = 5
 _LOG_WARNING = (
     "warning: MongoDB logs slow operations with names and phone numbers. Start it with "
-    "--slowOpSampleRate 0 and deploy/mongo/redacted.sh (docs/install.md), then delete its old logs."
+    "--slowOpSampleRate 0 and deploy/mongo/redacted.sh (docs/operate/install.md), "
+    "then delete its old logs."
 )
 
 

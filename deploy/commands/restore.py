@@ -220,5 +220,5 @@ def _missing_keys_message(lost: list[str]) -> str:
     return (
         f"the data needs keys that are missing: {', '.join(lost)}. Restore the secrets "
         "saved with this backup, or continue without them using --other-secrets "
-        "(docs/backup.md)"
+        "(docs/operate/backup.md)"
     )

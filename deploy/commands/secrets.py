@@ -16,7 +16,7 @@ from shared.time.clock import system_clock
 
 @click.group("secrets")
 def command() -> None:
-    """Store the secrets that a restore needs. See docs/backup.md."""
+    """Store the secrets that a restore needs. See docs/operate/backup.md."""
 
 
 @command.command("export")

@@ -1,6 +1,6 @@
 """Generate the event documentation, or check that it is up to date.
 
-python -m deploy.documents            writes docs/events.md and docs/asyncapi.json
+python -m deploy.documents            writes docs/api/events.md and docs/api/asyncapi.json
 python -m deploy.documents --check    exits with 1 if they are out of date
 """
 
@@ -11,7 +11,7 @@ from pathlib import Path
 from deploy.documents.asyncapi import asyncapi
 from deploy.documents.events_page import events_page
 
-DOCS = Path(__file__).resolve().parents[2] / "docs"
+DOCS = Path(__file__).resolve().parents[2] / "docs" / "api"
 
 
 def documents() -> dict[Path, str]:

@@ -1,4 +1,4 @@
-"""Generate docs/events.md, the event reference."""
+"""Generate docs/api/events.md, the event reference."""
 
 import inspect
 from collections.abc import Iterator

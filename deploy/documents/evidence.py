@@ -1,4 +1,4 @@
-"""Check that docs/law.md and docs/security.md are complete and cite code and tests that exist.
+"""Check that the law and security pages are complete and cite code and tests that exist.
 
 python -m deploy.documents.evidence    prints each problem and exits with 1 if there are any
 """
@@ -12,7 +12,7 @@ from functools import cache
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-LAW, SECURITY = "docs/law.md", "docs/security.md"
+LAW, SECURITY = "docs/develop/law.md", "docs/operate/security.md"
 
 _TEST = re.compile(r"`(?:tests/)?([\w/]+\.py)::(\w+)`")
 _PATH = re.compile(r"`([\w/.]+)`")

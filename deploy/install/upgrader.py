@@ -25,7 +25,7 @@ def upgrade(source: Path, report: Report, *, accept_findings: bool = False) -> N
     """Upgrade to the bundle or clone ``source``, with the newest patch versions of its servers."""
     if not layout.is_installed():
         raise InstallError(
-            "Kindhours was not installed here with `kindhours install`: see docs/upgrade.md"
+            "Kindhours was not installed here with `kindhours install`: see docs/operate/upgrade.md"
         )
     with installer.exclusive():
         installed = _installed()

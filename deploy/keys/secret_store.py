@@ -60,7 +60,9 @@ def get_keys(name: str, values: Mapping[str, str]) -> Keys:
         return parse_keys(values[name])
     except KeyError:
         advice = f"restore the installation's {_FILE}, or set {name}"
-        raise click.ClickException(f"{name} is missing: {advice} (docs/backup.md)") from None
+        raise click.ClickException(
+            f"{name} is missing: {advice} (docs/operate/backup.md)"
+        ) from None
     except ValidationError as error:
         raise click.ClickException(f"{name}: {error}") from None
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 _MIN_GLIBC = (2, 28)
 _CPU_INFO = Path("/proc/cpuinfo")
-_USE_CONTAINERS = "Use a Linux virtual machine or containers (docs/install.md)."
+_USE_CONTAINERS = "Use a Linux virtual machine or containers (docs/operate/install.md)."
 
 
 def require_supported() -> None:

@@ -26,7 +26,7 @@ def load(folder: Path) -> dict[str, str]:
     except FileNotFoundError:
         return {}
     except (ValueError, TypeError):  # new secrets could not read the data
-        raise StartFailed(f"{path} is damaged; restore it (docs/recovery.md)") from None
+        raise StartFailed(f"{path} is damaged; restore it (docs/operate/recovery.md)") from None
 
 
 def load_or_generate(folder: Path) -> dict[str, str]:

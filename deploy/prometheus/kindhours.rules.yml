@@ -1,4 +1,4 @@
-# Alert rules for the health checks of kindhours watch and for requests; see docs/health.md.
+# Alert rules for the health checks of kindhours watch and for requests; see docs/operate/health.md.
 groups:
   - name: kindhours
     rules:
@@ -23,18 +23,18 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "The check {{ $labels.check }} is failing. Run kindhours doctor."
-          runbook: docs/health.md
+          runbook: docs/operate/health.md
       - alert: KindhoursWarning
         expr: max by (check) (kindhours_health_warning) == 1
         for: 15m
         labels: {severity: ticket}
         annotations:
           summary: "The check {{ $labels.check }} warns. Run kindhours doctor."
-          runbook: docs/health.md
+          runbook: docs/operate/health.md
       - alert: KindhoursNotWatched
         expr: absent(kindhours_health_fault)
         for: 5m
         labels: {severity: page}
         annotations:
           summary: kindhours watch is not running, or is not being scraped.
-          runbook: docs/health.md
+          runbook: docs/operate/health.md

@@ -20,8 +20,9 @@ class Job:
     It runs every ``seconds`` while the service writes records, otherwise every ``rest`` seconds.
     Work triggered by time alone can therefore be up to ``rest`` seconds late.
 
-    A job is held while the clock is in doubt (docs/clock.md). Set ``on_any_clock`` only if it must
-    not wait, and closes and deletes nothing by time without asking ``clock_guard.is_trusted``.
+    A job is held while the clock is in doubt (docs/operate/clock.md). Set ``on_any_clock`` only if
+    it must not wait, and closes and deletes nothing by time without asking
+    ``clock_guard.is_trusted``.
     """
 
     name: str

@@ -1,4 +1,4 @@
-"""The definition of each figure, as pages show it. docs/figures.md repeats the wording."""
+"""The definition of each figure, as pages show it. docs/guide/figures.md repeats the wording."""
 
 from typing import NamedTuple
 

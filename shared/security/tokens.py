@@ -2,7 +2,7 @@
 
 They are EdDSA (Ed25519) JSON web tokens (RFC 7519, RFC 8037). Verification is cached per process.
 Several concatenated PEM public keys can be valid at once, so keys can be rotated without signing
-anyone out (docs/operate.md).
+anyone out (docs/operate/daily.md).
 """
 
 import hashlib

@@ -1,4 +1,4 @@
-"""Detect a wrong clock, so that nothing is closed or deleted by it. See docs/clock.md.
+"""Detect a wrong clock, so that nothing is closed or deleted by it. See docs/operate/clock.md.
 
 Each service's leading worker compares the clock with the last trusted reading, and stores the
 result in one ``ClockRecord``: the document "clock" of the collection ``bus_seen``.

@@ -9,6 +9,6 @@ from shared.pages.figure_definitions import DEFINITIONS
 
 @pytest.mark.parametrize(("language", "page"), [(0, "figures.zh.md"), (1, "figures.md")])
 def test_the_manual_has_every_definition(language, page):
-    text = (Path(__file__).parents[2] / "docs" / page).read_text()
+    text = (Path(__file__).parents[2] / "docs" / "guide" / page).read_text()
     for label, meaning in DEFINITIONS.values():
         assert f"| {label[language]} | {meaning[language]} |" in text

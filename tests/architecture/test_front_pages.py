@@ -71,14 +71,14 @@ def test_what_people_are_told_to_press_is_on_the_pages(whom: str, language: str)
         for path in sources
         for words in SAID.findall(path.read_text(encoding="utf-8"))
     }
-    told = (ROOT / f"docs/{whom}.{language}").read_text(encoding="utf-8")
+    told = (ROOT / f"docs/guide/{whom}.{language}").read_text(encoding="utf-8")
     assert set(PRESSED[language].findall(told)) - said == set()
 
 
 def test_both_languages_say_the_same_of_every_system() -> None:
     english, chinese = (
         ROW.findall((ROOT / name).read_text(encoding="utf-8"))
-        for name in ("docs/features.md", "docs/features.zh.md")
+        for name in ("docs/guide/features.md", "docs/guide/features.zh.md")
     )
     assert [int(number) for number, _ in english] == list(range(1, 19))
     assert [(number, STATES[state]) for number, state in english] == chinese

@@ -1,4 +1,4 @@
-"""The check-out in docs/architecture.md leads through code that is there."""
+"""The check-out in docs/develop/architecture.md leads through code that is there."""
 
 import ast
 import re
@@ -7,8 +7,8 @@ import pytest
 
 from tests.architecture.sources import ROOT, tree_of
 
-JOURNEY = (ROOT / "docs" / "architecture.md").read_text(encoding="utf-8")
-STOP = re.compile(r"^### (\d+)\. \[([^\]]+)\]\(\.\./([^)]+)\) · (.+)$", re.MULTILINE)
+JOURNEY = (ROOT / "docs/develop/architecture.md").read_text(encoding="utf-8")
+STOP = re.compile(r"^### (\d+)\. \[([^\]]+)\]\(\.\./\.\./([^)]+)\) · (.+)$", re.MULTILINE)
 STOPS = [(file, words.split(", ")) for _, file, _, words in STOP.findall(JOURNEY)]
 ROAD = (
     "services/activities/attendance/api/",

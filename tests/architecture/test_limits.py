@@ -1,4 +1,4 @@
-"""docs/limits.md names each limit as the code has it."""
+"""docs/guide/limits.md names each limit as the code has it."""
 
 import re
 from collections import Counter
@@ -28,7 +28,7 @@ from tests.architecture.sources import ROOT
 
 ROWS = {
     cells[1].strip(): cells[2]
-    for line in (ROOT / "docs/limits.md").read_text(encoding="utf-8").splitlines()
+    for line in (ROOT / "docs/guide/limits.md").read_text(encoding="utf-8").splitlines()
     if len(cells := line.split("|")) == 6
 }
 OWN = ActivitySettings()

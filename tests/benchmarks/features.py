@@ -1,4 +1,4 @@
-"""The page docs/large-office.md, for benchmarks that run outside ``make bench``."""
+"""The page docs/develop/large-office.md, for benchmarks that run outside ``make bench``."""
 
 from collections.abc import Mapping
 from typing import TypedDict

@@ -1,8 +1,8 @@
 """``make bench``: run the measures of the benchmark page, or those named by ``--only``.
 
 Each result is saved in ``var/bench.json`` at once, so an interrupted run can resume. The page is
-written at the end: docs/benchmarks.md at full size, otherwise var/benchmarks.md. Exits with 1 if a
-measure or a verification fails.
+written at the end: docs/develop/benchmarks.md at full size, otherwise var/benchmarks.md. Exits with
+1 if a measure or a verification fails.
 """
 
 import os
@@ -63,7 +63,7 @@ def main(
         rows = compare(notes.kept, Notebook(other).kept)
         click.echo("\n".join(in_lines(rows, other.name)))
     if docs:
-        click.echo(f"written: {publish.page(notes.kept, ROOT / 'docs', var)}")
+        click.echo(f"written: {publish.page(notes.kept, publish.PAGES, var)}")
     for fault in trouble:
         click.echo(fault, err=True)
     raise SystemExit(1 if trouble else 0)

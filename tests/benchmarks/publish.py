@@ -1,4 +1,4 @@
-"""Write the benchmark pages: to docs/ from full-size runs, and to var/ from quick ones.
+"""Write the benchmark pages: to docs/develop/ from full-size runs, and to var/ from quick ones.
 
 A JSON file beside each page holds its raw figures, so that measures can be repeated one by one.
 """
@@ -13,10 +13,11 @@ from tests.benchmarks import features, report
 from tests.benchmarks.machine import description
 from tests.benchmarks.parts import ROOT
 
+PAGES = ROOT / "docs" / "develop"
 WHOLE_EVENTS, WHOLE_ROUNDS = 50_000, 3
 _THE_MACHINE = ("processor", "cores", "memory", "system", "MongoDB", "RabbitMQ")
 publish_option = click.option(
-    "--publish", is_flag=True, help="Write the results to docs/large-office.md."
+    "--publish", is_flag=True, help="Write the results to docs/develop/large-office.md."
 )
 
 
@@ -35,7 +36,7 @@ def check_publishable(publish: bool, *, full_size: bool) -> None:
 
 
 def report_feature(
-    name: str, rows: list[features.Row], *, publish: bool, docs: Path = ROOT / "docs"
+    name: str, rows: list[features.Row], *, publish: bool, docs: Path = PAGES
 ) -> None:
     """Print a feature benchmark's results, and optionally replace them on the page."""
     click.echo(features.table(rows))

@@ -159,7 +159,7 @@ def overload(results: JsonDict) -> list[str]:
     return [
         f"""{flood["sent"]:,} check-outs arrive at three times the peak, {figure(flood["rate"])} \
 a second, whatever the responses. None is retried.
-[Clusters and overload](cluster.md#overload) has the admission limits.""",
+[Clusters and overload](../operate/cluster.md#overload) has the admission limits.""",
         table(["", "Result"], lines),
     ]
 
@@ -314,7 +314,7 @@ the cores, and they are {_UTILISATION:.0%} busy.
   One MongoDB primary takes all of a service's writes, so this may not hold for a province.
 - Every {cores} cores need the county's memory again, and MongoDB caches {_CACHED_SHARE:.0%} of \
 the data. The operating
-  system and the replicas of a [cluster](cluster.md) are extra.
+  system and the replicas of a [cluster](../operate/cluster.md) are extra.
 - A volunteer serves {_ATTENDANCES_A_YEAR} times a year. As measured, a volunteer takes \
 {per_volunteer / 1000:.1f} kB and an attendance {per_attendance / 1000:.1f} kB of
   uncompressed documents. Indexes, photos and backups are extra.""",

@@ -1,4 +1,4 @@
-"""docs/events.md and docs/asyncapi.json say what the contracts say, and the schemas hold."""
+"""The event reference and the AsyncAPI document match the contracts, and the schemas hold."""
 
 import json
 from pathlib import Path

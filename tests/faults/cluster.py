@@ -41,7 +41,7 @@ from tests.moments import START
 from tests.rush import CONNECTIONS, Rush, run_phase, rush_settings
 
 PEOPLE = 150
-PAGE = ROOT / "docs/cluster.md"
+PAGE = ROOT / "docs/operate/cluster.md"
 _TIMEOUT_SECONDS = 120
 _ROUND = timedelta(minutes=61)  # a crowd's two-hour shifts must not overlap
 
@@ -218,7 +218,7 @@ def _format_row(rounds: list[Recovery]) -> str:
 
 @click.command(help=__doc__)
 @click.option("--people", default=PEOPLE, type=click.IntRange(60), help="The size of each crowd.")
-@click.option("--publish", is_flag=True, help="Write the times to docs/cluster.md.")
+@click.option("--publish", is_flag=True, help="Write the times to docs/operate/cluster.md.")
 def main(people: int, publish: bool) -> None:
     folder = Path(tempfile.mkdtemp(prefix="kindhours-cluster-"))
     click.echo(f"Data and logs, kept after a failure: {folder}")

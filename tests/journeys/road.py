@@ -1,4 +1,4 @@
-"""The road of docs/api.md, step by step, as the people on it take it."""
+"""The road of docs/api/http.md, step by step, as the people on it take it."""
 
 from datetime import date, timedelta
 from random import Random

@@ -130,7 +130,7 @@ def walk(folder: Path, commands: list[str]) -> tuple[str, float]:
     return ran.stdout, seen - answered
 
 
-@pytest.mark.parametrize("page", ["docs/api.md", "docs/api.zh.md"])
+@pytest.mark.parametrize("page", ["docs/api/http.md", "docs/api/http.zh.md"])
 def test_the_road_by_curl_shows_what_the_page_shows_within_a_second(
     installed: Installed, page: str
 ) -> None:
@@ -171,7 +171,7 @@ def test_a_list_comes_in_by_a_mapping_that_is_installed_too(installed: Installed
 
 def test_a_certificate_is_made_and_stands_without_a_network(installed: Installed) -> None:
     folder, certificates = installed.folder, f"{installed.url}/api/v1/certificates"
-    walk(folder, [*road("docs/api.md")[0], 'echo "${volunteer#*: }" > volunteer'])
+    walk(folder, [*road("docs/api/http.md")[0], 'echo "${volunteer#*: }" > volunteer'])
     office = installed.session("coordinator")
     county = office.get(f"{installed.url}/api/v1/volunteers/me").json()["organisation_id"]
     signs = {"responsible": "周敏", "handler": "何静", "contact": "0575-82012338"}

@@ -6,7 +6,7 @@ the current time step and the next (30 to 60 seconds by default), so a forwarded
 expires.
 
 A code shows that the volunteer can see the organiser's screen. For key rotation, see
-docs/operate.md.
+docs/operate/daily.md.
 """
 
 import base64

@@ -1,4 +1,4 @@
-"""API routes for the server's clock. See docs/clock.md."""
+"""API routes for the server's clock. See docs/operate/clock.md."""
 
 from datetime import datetime
 
