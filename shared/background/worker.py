@@ -99,7 +99,7 @@ class Heartbeat:
                 with watchdog.watch("heartbeat"):
                     self._beat()
             except Exception as error:
-                logs.logger().warning("no beat", reason=str(error)[:300])
+                logs.logger().warning("no beat", reason=error)
             release_free_memory()  # left over from large batches
             # All workers beat at the same moments, so that MongoDB wakes once for all of them.
             time.sleep(pause - time.time() % pause)

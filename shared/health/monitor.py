@@ -69,7 +69,7 @@ class QueueMonitor:
             work = self._resend if request["wish"] == "again" else self._set_aside
             count = work(request) if request["handler"] in self._handlers else 0
         except Exception as error:
-            logger().warning("request waits", request=request["_id"], reason=str(error)[:300])
+            logger().warning("request waits", request=request["_id"], reason=error)
             if now - request["at"] > _REQUEST_TIMEOUT:
                 bus_store.finish_request(self._database, request, "failed", 0, now)
             return
@@ -108,7 +108,7 @@ class QueueMonitor:
             snapshot["queues"] = self._queues(refresh) if self._handlers else []
         except Exception as error:
             snapshot["trouble"] = type(error).__name__
-            logger().warning("bus not seen", reason=str(error)[:300])
+            logger().warning("bus not seen", reason=error)
         rows = ((name, {"outbox.id": {"$exists": True}}) for name in self._outboxes)
         snapshot["unsent"] = sum(
             self._database[name].count_documents(

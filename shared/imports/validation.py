@@ -163,7 +163,7 @@ class ImportValidation:
         except Refusal as error:
             self._reject_row(first, error)
         except (ArithmeticError, ValueError) as overflow:
-            logger().warning("row beyond all bounds", reason=repr(overflow)[:300])
+            logger().warning("row beyond all bounds", reason=overflow)
             self._reject_row(first, Impossible())
         invalid_row = next(row for row, _ in group if row.key in self.refused)
         for row, _ in group:

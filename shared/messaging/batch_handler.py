@@ -109,7 +109,7 @@ class ConsumerEntrypoint(LoopEntrypoint):
             if failure:
                 BATCH_RETRIES.labels(consumer.handler).set(consumer.holds + 1)
                 error = failure[1]
-                if received := consumer.hold(str(error), partial(self._is_outage, error)):
+                if received := consumer.hold(error, partial(self._is_outage, error)):
                     self._launch(received)
             else:
                 BATCH_RETRIES.labels(consumer.handler).set(0)

@@ -127,7 +127,7 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
     def _current_events(self) -> list[ReceivedEvent]:
         return [item for delivery in self._current_batch for item in delivery.events]
 
-    def hold(self, reason: str, is_outage: Callable[[], bool]) -> list[ReceivedEvent]:
+    def hold(self, error: BaseException, is_outage: Callable[[], bool]) -> list[ReceivedEvent]:
         """Wait with exponential backoff, then return the current batch for a retry.
 
         Returns an empty list to leave the batch to the broker: during shutdown, or if the broker
@@ -135,7 +135,7 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
         """
         self.holds += 1
         pause = min(0.1 * 2 ** min(self.holds, 10), _MAX_BACKOFF_SECONDS)
-        self._log.warning("batch held", reason=reason[:300], seconds=pause)
+        self._log.warning("batch held", reason=error, seconds=pause)
         until = time.monotonic() + pause
         while time.monotonic() < until and not self._finishing:
             time.sleep(min(pause, 0.1))
@@ -162,7 +162,7 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
             if deliveries:
                 deliveries[-1].message.ack(multiple=True)
         except Exception as error:  # redelivered after reconnecting; handlers are idempotent
-            self._log.warning("batch not acknowledged", reason=str(error)[:300])
+            self._log.warning("batch not acknowledged", reason=error)
             if dead:
                 self._wait_while_blocked()
             self._must_reconnect = True
@@ -241,7 +241,7 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
     def on_connection_error(self, exc: Exception, interval: float) -> None:
         watchdog.report_progress()
         self.connected = False
-        self._log.warning("broker away", reason=str(exc)[:300], seconds=interval)
+        self._log.warning("broker away", reason=exc, seconds=interval)
 
     def _dead_letter(self, dead: Sequence[tuple[bytes | str, str]]) -> None:
         for _, reason in dead:

@@ -97,7 +97,7 @@ class Relay:
                 pause = self._idle
             except Exception as error:
                 pause = min(max(pause * 2, 0.1), _MAX_BACKOFF_SECONDS)
-                self._log.warning("relay waits", reason=str(error)[:300], seconds=pause)
+                self._log.warning("relay waits", reason=error, seconds=pause)
                 self._drop_connection()
                 time.sleep(pause)
                 continue

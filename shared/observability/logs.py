@@ -19,6 +19,7 @@ from shared.context import request_id
 
 # An exception's message can quote user input, which in these services may be confidential.
 _REDACTING_SERVICES = ("registers",)
+_MAX_MESSAGE_LENGTH = 300
 
 
 def _with_request(_: Any, __: str, entry: structlog.typing.EventDict) -> structlog.typing.EventDict:
@@ -51,6 +52,16 @@ def _redact_exceptions(
     return entry
 
 
+def _shorten_exceptions(
+    _: Any, __: str, entry: structlog.typing.EventDict
+) -> structlog.typing.EventDict:
+    """Reduce each exception that is a field's value to its type and the start of its message."""
+    for name, value in entry.items():
+        if isinstance(value, BaseException) and name != "exc_info":
+            entry[name] = f"{type(value).__qualname__}: {str(value)[:_MAX_MESSAGE_LENGTH]}"
+    return entry
+
+
 class _Stderr(io.TextIOBase):
     """Standard error that drops a line if a full disk or a closed pipe refuses it."""
 
@@ -71,9 +82,8 @@ def configure(service: str) -> None:
         structlog.stdlib.add_log_level,
         structlog.processors.TimeStamper(fmt="iso", utc=True),
         _with_request,
+        _redact_exceptions if service in _REDACTING_SERVICES else _shorten_exceptions,
     ]
-    if service in _REDACTING_SERVICES:
-        shared.append(_redact_exceptions)
     structlog.configure(
         processors=[
             *shared,

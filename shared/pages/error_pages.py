@@ -55,7 +55,7 @@ def on_http(error: HTTPException) -> Any:
 def on_unexpected_error(error: Exception) -> Any:
     """Log an unexpected exception or database error and render a generic message."""
     if isinstance(error, PyMongoError) and not is_data_error(error):
-        logger().warning("database trouble", reason=str(error)[:300])
+        logger().warning("database trouble", reason=error)
         return _render_error(error, 503, TITLES[language()][503], 2)
     logger().error("fault", exc_info=error, path=request.path)
     return _render_error(error, 500, TITLES[language()][500])

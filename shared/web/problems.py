@@ -106,7 +106,7 @@ def on_database_error(error: PyMongoError) -> Response:
     """Respond 503 to a transient MongoDB error, or 500 if MongoDB rejected the data."""
     if is_data_error(error):
         return on_unexpected_error(error)
-    logger().warning("database trouble", reason=str(error)[:300])
+    logger().warning("database trouble", reason=error)
     return problem(503, "database-away", TITLES[language()][503], retry_after=2)
 
 

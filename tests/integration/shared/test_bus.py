@@ -238,7 +238,7 @@ def requeued_batch(broker: str) -> Iterator[tuple[BatchConsumer, list[Any]]]:
 def test_an_outage_costs_a_batch_one_delivery(broker: str) -> None:
     with requeued_batch(broker) as (consumer, batches), Connection(broker) as connection:
         for _ in range(3):
-            assert consumer.hold("no database", is_outage=lambda: True) == batches[0]
+            assert consumer.hold(OSError("no database"), is_outage=lambda: True) == batches[0]
         state = partial(connection.default_channel.queue_declare, HANDLER, passive=True)
         until(lambda: (state().message_count, state().consumer_count) == (1, 0))
         consumer.acknowledge([Done()])
@@ -249,7 +249,7 @@ def test_an_outage_costs_a_batch_one_delivery(broker: str) -> None:
 
 def test_a_batch_that_fails_by_itself_goes_on_using_its_deliveries(broker: str) -> None:
     with requeued_batch(broker) as (consumer, batches):
-        assert consumer.hold("a bug", is_outage=lambda: False) == []
+        assert consumer.hold(ValueError("a bug"), is_outage=lambda: False) == []
         until(lambda: len(batches) == 2)
         assert consumer._current_batch[0].message.headers["x-delivery-count"] == 1
         consumer.acknowledge([Done()])
