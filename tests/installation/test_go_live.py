@@ -16,7 +16,7 @@ from shared.contracts.catalogue import SERVICES
 from shared.version import VERSION
 from tests.browser.visits import until
 from tests.installation import first_day, releases
-from tests.installation.conftest import DOMAIN
+from tests.installation.conftest import DOMAIN, SERVER, SPARE
 from tests.installation.hosts import PATH, run
 from tests.moments import START
 
@@ -323,3 +323,37 @@ def test_uninstalling_leaves_only_the_data(server):
     left = server.sh(TRACES, check=False).stdout.splitlines()[:-1]
     assert left == ["/etc/kindhours", BACKUPS, "/var/lib/kindhours"]
     assert "was not installed here" in refusal(server, "/root/bundle/kindhours upgrade")
+
+
+def test_last_nights_backup_is_restored_on_a_new_server(lab, server, phone, state, report):
+    server.cut_power()
+    spare = lab.server("spare", SPARE)
+    spare.take_address(server, SERVER)
+    use_clock(spare)
+    started = time.monotonic()
+    spare.sh(f"install -D -m 600 /media/secrets.json {SECRETS}")
+    spare.sh(f"{INSTALL} --domain {DOMAIN} {PEBBLE}")
+    spare.sh("systemctl stop kindhours")
+    spare.sh("kindhours restore - < /media/last-night.kindhours")
+    spare.sh("systemctl start kindhours")
+    wait_until_serving(lab, phone)
+    report("fresh server to restored office", started)
+    state["shifts"] = state["backed up"]
+    first_day.sign_in(state["volunteer"])
+    assert_whole(spare, state)
+    state["spare"] = spare
+
+
+def test_data_that_fails_before_an_upgrade_is_reported_as_such(state):
+    spare = state["spare"]
+    script = f"""
+import json, pymongo
+uri = json.load(open("/var/lib/kindhours/run.json"))["mongo_uri"]
+database = pymongo.MongoClient(uri)["kindhours_hours"]
+{releases.DELETE_JOURNALS}
+"""
+    spare.sh("/opt/kindhours/current/.venv/bin/python -", input=script)
+    before = installed(spare)
+    line = refusal(spare, releases.derive(spare, "newer", "99.0.0"))
+    assert "the data already fails `kindhours verify`" in line
+    assert installed(spare) == before
