@@ -22,7 +22,7 @@ from shared.ids import new_id
 from shared.messaging import dead_letters, topology
 from shared.pages import cookies
 from tests.case_inputs import PHONE, TEXT, api_body, form_values, takes_text
-from tests.integration.volunteers.test_identity_secrecy import unpacked
+from tests.integration.volunteers.people.test_identity_secrecy import unpacked
 
 ID_NUMBER = "11010519491231002X"
 MARKERS = (TEXT, PHONE, ID_NUMBER)

@@ -26,7 +26,8 @@ from tests.integration.hours import conftest as hours
 from tests.integration.hours.certificates.conftest import SIGNS, text_of
 from tests.integration.imports.conftest import OWN, Office
 from tests.integration.imports.lists import HEAD, TOWN, VILLAGE, card, counts, line
-from tests.integration.volunteers.pages.walking import form_with, open_browser
+from tests.integration.volunteers.browsing import form_with
+from tests.pages import open_browser
 
 hours_database, bank, standing, app = hours.hours_database, hours.bank, hours.standing, hours.app
 SHEN, LI = "沈桂香,13800000002", "李梅,13800000004"

@@ -1,4 +1,4 @@
-"""The whole matrix: every route of this service times everybody who may come."""
+"""Access to every route: by role, after dismissal, and for provisional accounts."""
 
 from collections.abc import Callable
 
@@ -7,6 +7,8 @@ from flask import Flask
 from flask.testing import FlaskClient
 
 from tests.conftest import SettableClock
+from tests.integration.shared.provisional import open_commands, provisional
+from tests.integration.shared.walk import strays
 
 MESSAGE = "0123456789abcdef01234567"
 ROUTES = {
@@ -18,6 +20,12 @@ ROUTES = {
     ("PUT", "/api/v1/preferences"): 200,
 }
 ROLES = ("volunteer", "organiser", "coordinator", "administrator")
+
+OPEN = {
+    "POST /api/v1/messages/<string:message_id>/read",
+    "POST /api/v1/messages/read-all",
+    "POST /messages/read-all",
+}
 
 
 def send(client: FlaskClient, method: str, rule: str, headers: dict[str, str]) -> int:
@@ -59,3 +67,16 @@ def test_a_token_that_is_over_is_none(
     headers = bearer("v9")
     clock.advance(days=366)
     assert send(app.test_client(), "GET", "/api/v1/messages", headers) == 401
+
+
+def test_nobody_is_let_in_without_the_role_or_after_her_dismissal(
+    client: FlaskClient, token_keys: tuple[str, str], clock: SettableClock
+) -> None:
+    [counted] = strays(client.application, token_keys[0], clock)
+    assert int(counted.split()[0]) > 10
+
+
+def test_no_other_command_is_open(
+    client: FlaskClient, token_keys: tuple[str, str], clock: SettableClock
+) -> None:
+    assert open_commands(client.application, provisional(token_keys[0], clock)) == OPEN

@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
+from tests.integration.volunteers.access_matrix import ROUTES, Scene
 from tests.integration.volunteers.conftest import House
-from tests.integration.volunteers.matrix import ROUTES, Scene
 from tests.unit.volunteers.samples import card, typed
 
 STRANGE: tuple[Any, ...] = (

@@ -4,8 +4,8 @@ As everybody meets it: asked for by the forms, read by the API, told to the othe
 records that are older than the field.
 """
 
+from tests.integration.volunteers.browsing import browser_of, form_with
 from tests.integration.volunteers.conftest import House
-from tests.integration.volunteers.pages.walking import browser_of, form_with
 
 
 def test_she_says_it_and_takes_it_back(house: House) -> None:

@@ -1,0 +1,314 @@
+"""The directory's totals, filters, exports, saved searches and group messages."""
+
+import random
+from concurrent.futures import ThreadPoolExecutor
+from datetime import timedelta
+
+import pytest
+
+from services.volunteers.consumers import handlers
+from services.volunteers.people.domain import search as search_domain
+from services.volunteers.people.store import date_ranges
+from shared.contracts.catalogue import CONTRACTS
+from shared.contracts.envelope import new_event
+from shared.ids import new_id
+from shared.messaging.batch import process_events
+from shared.messaging.outcomes import Done
+from shared.tables import read_table
+from tests.contracts.examples import AT, EXAMPLES
+from tests.integration.volunteers.access_matrix import Scene, erasure, recorded_death, to_merge
+from tests.integration.volunteers.browsing import browser_of, errors, form_with
+from tests.integration.volunteers.conftest import CAST
+
+HANDLER = "volunteers.replicate_service"
+ROLES = {name: role for role, (name, *_) in CAST.items()}
+MESSAGE = {"title": "复训", "text": "请参加{title}"}
+
+
+def event(house, role, kind, **data):
+    data = {**EXAMPLES[kind], "volunteer_id": house.who(role)["_id"], **data}
+    return new_event(CONTRACTS[kind], "s", data, event_id=new_id(), at=AT, request_id="r")
+
+
+def credit(house, role, journal_id, utc_hour, minutes):
+    kind = "hours.hours_credited" if journal_id.endswith("000") else "hours.hours_corrected"
+    data = {"journal_id": journal_id, "attendance_id": journal_id[:-4], "minutes": minutes}
+    return event(house, role, kind, check_in_at=f"{utc_hour}:00:00.000+00:00", **data)
+
+
+def imported(house, role, journal_id, day, minutes):
+    kind = "hours.earlier_hours_credited" if minutes else "hours.earlier_hours_reversed"
+    entry = {"journal_id": journal_id, "date": day, "title": None, "minutes": minutes}
+    return event(house, role, kind, entries=[entry])
+
+
+def deliver(house, *events):
+    outcomes = process_events(HANDLER, handlers(house.context)[HANDLER], list(events))
+    assert outcomes == [Done()] * len(events)
+
+
+def search(house, query):
+    """Return the rows by role, fetched one per page to exercise the cursor and the count."""
+    rows, cursor = [], ""
+    while True:
+        page = house.call("GET", f"/volunteers?limit=1&{query}{cursor}", "coordinator").json
+        rows += page["items"]
+        if not page["next_cursor"]:
+            assert page["total"] == len(rows)
+            return {ROLES[row["name"]]: row for row in rows}
+        cursor = f"&cursor={page['next_cursor']}"
+
+
+def edit(house, role, by="root", **fields):
+    return house.call("PATCH", f"/volunteers/{house.who(role)['_id']}", by, json=fields)
+
+
+@pytest.fixture(scope="module")
+def county(town_hall):
+    """A history up to 21 November 2026, delivered twice, shuffled and by concurrent workers."""
+    house = town_hall
+    course = {"qualification": "急救", "void": False, "revision": 1}
+    events = [
+        credit(house, "volunteer", "a-000", "2026-09-30T16", 120),  # 1 October locally
+        credit(house, "volunteer", "b-000", "2026-11-02T01", 200),
+        credit(house, "volunteer", "b-002", "2026-10-31T01", 30),  # corrected
+        credit(house, "volunteer", "c-000", "2026-11-10T01", 60),
+        credit(house, "volunteer", "c-001", "2026-11-10T01", 0),  # reversed
+        credit(house, "coordinator", "d-000", "2026-05-20T01", 90),
+        credit(house, "organiser", "d-002", "2026-05-20T01", 90),  # moved by a merge
+        credit(house, "stranger", "e-000", "2026-10-10T01", 60),
+        imported(house, "organiser", "f-000", "2025", 600),
+        imported(house, "organiser", "g-000", None, 60),
+        imported(house, "organiser", "h-000", "2026-10", 60),
+        imported(house, "organiser", "h-001", "2026-10", 0),
+        event(
+            house,
+            "volunteer",
+            "activities.course_passed",
+            pass_id="p",
+            until="2026-11-21",
+            **course,
+        ),
+        event(house, "organiser", "activities.course_passed", pass_id="q", until=None, **course),
+        event(house, "organiser", "hours.training_revoked", training_id="q"),
+        event(house, "volunteer", "hours.training_revoked", training_id="p"),
+        event(house, "volunteer", "hours.training_reinstated", training_id="p"),
+    ] * 2
+    random.Random(1).shuffle(events)
+    with ThreadPoolExecutor(3) as pool:
+        list(pool.map(lambda item: deliver(house, item), events))
+    expired = {
+        "qualifications": ["急救"],
+        "qualification_expiry": [{"name": "急救", "until": "2026-11-20"}],
+    }
+    edit(
+        house,
+        "volunteer",
+        skills=["Sign language", "=1+1"],
+        availability=["sat_morning"],
+        **expired,
+    )
+    edit(house, "organiser", skills=["sign painting"], availability=["sat_evening"], **expired)
+    edit(house, "coordinator", qualifications=["急救", "$name"])
+    for role, fields in {
+        "volunteer": {"birth_date": "2008-11-21"},
+        "organiser": {"birth_date": "2008-11-22"},
+        "administrator": {"created_at": AT - timedelta(days=400)},
+    }.items():
+        house.store.people.change_silently(house.who(role), fields)
+    return house
+
+
+@pytest.mark.parametrize("sort", search_domain.SORTS)
+@pytest.mark.parametrize("max_ids", [0, 10])
+def test_a_date_range_equals_the_year_with_the_same_service(county, monkeypatch, sort, max_ids):
+    monkeypatch.setattr(date_ranges, "_MAX_IDS_IN_QUERY", max_ids)
+    for query in (
+        "status=active",
+        "served=true",
+        "served=false",
+        "max_hours=2",
+        "min_hours=2&skill=sign",
+    ):
+        year = search(county, f"{query}&sort={sort}&period=this_year")
+        dates = search(county, f"{query}&sort={sort}&period_from=2026-05-20&period_to=2026-10-31")
+        assert year
+        assert list(dates.items()) == list(year.items()), query
+
+
+def test_totals_follow_the_ledger(county):
+    rows = search(county, "period=this_year")
+    assert {
+        role: (row["minutes"], row["period_minutes"], row["last_service"])
+        for role, row in rows.items()
+    } == {
+        "volunteer": (150, 150, "2026-10-31"),
+        "organiser": (750, 90, "2026-05-20"),
+        "coordinator": (0, 0, None),
+        "administrator": (0, 0, None),
+    }
+
+
+@pytest.mark.parametrize(
+    ("query", "expected"),
+    [
+        ("period=last_month&served=true", "volunteer"),
+        ("period=this_month&served=true", ""),
+        ("period=this_year&served=false", "administrator coordinator"),
+        ("period=last_year&min_hours=10", "organiser"),
+        ("period_from=2025-01-02&period_to=2026-05-19&served=true", ""),
+        (
+            "period_from=2026-05-20&period_to=2026-10-01&min_hours=1.5&max_hours=2",
+            "organiser volunteer",
+        ),
+        ("min_hours=两个半小时&max_hours=150分钟", "volunteer"),
+        ("period_from=2025-01-01&period_to=2026-01-01&min_hours=10", "organiser"),
+        ("period_from=2024-06-01&period_to=2025-12-30&served=true", ""),
+        ("inactive_months=6", "administrator organiser"),
+        ("inactive_months=7", "administrator"),
+        ("last_service_from=2026-05-20&last_service_before=2026-10-31", "organiser"),
+        ("qualification=急救", "coordinator volunteer"),
+        ("qualification=急救&validity=expired", "organiser"),
+        ("validity=expiring", "volunteer"),
+        ("qualification=$name", "coordinator"),
+        ("skill=SIGN", "organiser volunteer"),
+        ("skill=sign，language", "volunteer"),
+        ("skill=.*", ""),
+        ("available=sat", "organiser volunteer"),
+        ("available=sat_morning", "volunteer"),
+        ("min_age=18&max_age=18", "volunteer"),
+        ("max_age=17", "organiser"),
+    ],
+)
+def test_filters(county, query, expected):
+    assert sorted(search(county, query)) == expected.split()
+
+
+@pytest.mark.parametrize(
+    ("descending", "ascending", "first_two"),
+    [
+        ("most_hours", "fewest_hours", ["organiser", "volunteer"]),
+        (
+            "most_hours&period=this_year",
+            "fewest_hours&period=this_year",
+            ["volunteer", "organiser"],
+        ),
+        ("recent_service", "oldest_service", ["volunteer", "organiser"]),
+    ],
+)
+def test_sorting_pages_through_people_without_service(county, descending, ascending, first_two):
+    order = list(search(county, f"sort={descending}"))
+    assert (order[:2], len(order)) == (first_two, 4)
+    assert list(search(county, f"sort={ascending}")) == order[::-1]
+
+
+@pytest.mark.parametrize(
+    ("query", "field"),
+    [
+        ("min_age=60&max_age=50", "max_age"),
+        ("min_age=六十多", "min_age"),
+        ("min_hours=-1", "min_hours"),
+        ("period_from=2026-01-01", "period"),
+        ("period_from=2026-01-01&period_to=9999-12-31", "period_to"),
+    ],
+)
+def test_a_bad_filter_is_refused_and_never_dropped(county, query, field):
+    response = county.call("POST", f"/volunteers/messages?{query}", "coordinator", json=MESSAGE)
+    assert response.status_code == 422
+    browser = browser_of(county, "coordinator")
+    params = dict(pair.split("=") for pair in query.split("&"))
+    assert list(errors(browser.get("/office/people", params, status=422))) == [field]
+    browser.get("/office/people/message", params, status=422)
+    assert county.events("office_messages") == []
+
+
+def test_a_search_is_saved_and_exported(county):
+    browser = browser_of(county, "coordinator")
+    filters = {"period": "last_month", "min_hours": "两小时", "min_age": "１８岁", "q": "0004"}
+    form = form_with(browser.get("/office/people", filters), "name")
+    form["name"] = "骨干"
+    page = form.submit().follow().click("骨干")
+    assert "共1人" in page
+    assert county.call("GET", "/volunteers/searches", "root").json["items"] == []
+    results = page.forms["results"]
+    results.action = "/office/people/export.xlsx"
+    [row] = read_table("a.xlsx", results.submit().body).rows
+    assert (row.cells["姓名"], row.cells["分钟 2026-10-01 – 2026-10-31"]) == ("王小芳", "150")
+    assert "*" in row.cells["电话"]
+    assert "导出了包含您的名单" in browser_of(county, "volunteer").get("/me/accesses")
+
+
+def test_another_county_stays_out_of_reach(county):
+    assert search(county, f"organisation_id={county.org('西区')}") == {}
+    assert search(county, f"volunteer_ids={county.who('stranger')['_id']}") == {}
+    assert (
+        search(county, f"organisation_id={county.org('西区')}&period=last_month&served=true") == {}
+    )
+    assert len(search(county, f"organisation_id={county.org('试点市')}")) == 4
+
+
+def test_messages_respect_preferences_and_the_daily_limit(house, monkeypatch):
+    page = browser_of(house, "coordinator").get("/office/people/message")
+    draft = form_with(page, "title")
+    draft["title"], draft["text"] = MESSAGE.values()
+    form = form_with(browser_of(house, "volunteer").get("/me/availability"), "availability")
+    form["accepts_messages"] = False
+    form.submit(status=303)
+    house.call("POST", f"/volunteers/{house.who('organiser')['_id']}/leave", "root", json={})
+    page = draft.submit(status=409)
+    assert "接收人数已变为2人" in page
+    assert "消息已发给2人" in form_with(page, "title").submit().follow()
+
+    def send(_=None):
+        return house.call("POST", "/volunteers/messages", "coordinator", json=MESSAGE)
+
+    with ThreadPoolExecutor(4) as pool:
+        assert sorted(response.status_code for response in pool.map(send, range(4))) == [
+            201,
+            201,
+            409,
+            409,
+        ]
+    recipients = [item["data"]["volunteer_id"] for item in house.events("office_messages")]
+    assert sorted(recipients) == sorted(
+        [house.who("coordinator")["_id"], house.who("administrator")["_id"]] * 3
+    )
+    house.clock.now += timedelta(hours=15)  # local midnight
+    assert send().json["skipped"] == {"opted_out": 1, "not_active": 1}
+    monkeypatch.setattr(search_domain, "MAX_RECIPIENTS", 3)
+    assert send().status_code == 409
+
+
+def test_attested_qualifications_keep_their_expiry_until_removed(house):
+    url = f"/office/people/{house.who('volunteer')['_id']}/qualifications"
+    form = form_with(browser_of(house, "coordinator").get(url), "until")
+    form["name"], form["until"] = "急救", "2027-01-31"
+    page = form.submit().follow()
+    held = edit(house, "volunteer", qualifications=["急救", "驾照"]).json["all_qualifications"]
+    assert [entry["until"] for entry in held] == ["2027-01-31", None]
+    form_with(page, "remove").submit(status=303)
+    assert house.who("volunteer")["qualifications"] == ["驾照"]
+    assert house.who("volunteer")["qualification_expiry"] == []
+    expiry = [{"name": "急救", "until": "2030-01-01"}]
+    assert edit(house, "volunteer", qualification_expiry=expiry).status_code == 422
+    assert edit(house, "coordinator", "coordinator", qualification_expiry=[]).status_code == 403
+
+
+def test_merged_and_deleted_records_are_neither_listed_nor_counted(house):
+    scene = Scene(house)
+    for prepare in (erasure, to_merge):
+        path, request = prepare(scene)
+        assert house.call("POST", path, "root", **request).status_code < 300
+    recorded_death(scene)
+    dates = "&period_from=2026-01-02&period_to=2026-02-03&served=false"
+    for query, expected in (
+        ("", 6),
+        (dates, 6),
+        ("&status=left", 1),
+        ("&period=this_year&served=false", 6),
+    ):
+        for limit in (1, 50):
+            page = house.call("GET", f"/volunteers?limit={limit}{query}", "coordinator").json
+            assert page["total"] == expected
+    sent = house.call("POST", "/volunteers/messages", "coordinator", json=MESSAGE).json
+    assert (sent["recipients"], sent["skipped"]) == (5, {"not_active": 1})

@@ -1,0 +1,106 @@
+"""Rules for levels, moves and area codes in the organisation tree."""
+
+from typing import Any
+
+import pytest
+
+from services.volunteers.organisations.domain import tree
+from services.volunteers.organisations.domain.tree import (
+    AreaMissing,
+    CodeUnknown,
+    LevelMisplaced,
+    MovedUnderItself,
+    ParentClosed,
+    TreeTooDeep,
+    check_move,
+    check_placement,
+    parse_area_code,
+    parse_residence_code,
+)
+from services.volunteers.organisations.store.tree import is_district
+
+
+def node(level: str, path: str = "/a/", status: str = "active") -> dict[str, Any]:
+    return {"level": level, "path": path, "status": status}
+
+
+@pytest.mark.parametrize(
+    ("level", "above"),
+    [
+        ("city", []),
+        ("county", ["city"]),
+        ("town", ["city", "county"]),
+        ("village", ["city", "county", "town"]),
+        ("grid", ["city", "county", "town", "village"]),
+        ("unit", ["city", "county", "town", "village", "unit"]),
+    ],
+)
+def test_what_stands_under_what(level: str, above: list[str]) -> None:
+    assert [one for one in tree.LEVELS if fits(level, one)] == above
+
+
+def fits(level: str, above: str) -> bool:
+    try:
+        check_placement(level, node(above))
+    except LevelMisplaced:
+        return False
+    return True
+
+
+def test_nothing_begins_under_what_is_closed_or_too_deep() -> None:
+    check_placement("city", None)
+    with pytest.raises(ParentClosed):
+        check_placement("town", node("county", status="closed"))
+    with pytest.raises(TreeTooDeep):
+        check_placement("unit", node("unit", "/" + "a/" * 12))
+
+
+def test_moves() -> None:
+    check_move(node("town", "/a/b/"), node("county", "/c/"), 2)
+    with pytest.raises(MovedUnderItself):
+        check_move(node("unit", "/a/b/"), node("unit", "/a/b/c/"), 1)
+    with pytest.raises(MovedUnderItself):
+        check_move(node("unit", "/a/b/"), node("unit", "/a/b/"), 0)
+    with pytest.raises(TreeTooDeep):
+        check_move(node("unit", "/a/b/"), node("unit", "/c/d/e/"), 9)
+
+
+@pytest.mark.parametrize(
+    ("level", "text", "kept"),
+    [
+        ("city", "3301", "330100"),
+        ("city", "110000", "110000"),
+        ("county", "３３０１０６", "330106"),
+        ("town", "330106001", "330106001"),
+        ("village", "330106001051", "330106001051"),
+        ("town", "441900003", "441900003"),
+        ("unit", None, None),
+    ],
+)
+def test_area_codes(level: str, text: str | None, kept: str | None) -> None:
+    assert parse_area_code(level, text, is_district) == kept
+
+
+@pytest.mark.parametrize(
+    ("level", "text"),
+    [
+        ("county", "330199"),
+        ("county", "3301"),
+        ("town", "330106"),
+        ("village", "999999001051"),
+        ("unit", "330106"),
+        ("town", "33010600x"),
+    ],
+)
+def test_unknown_area_codes(level: str, text: str) -> None:
+    with pytest.raises(CodeUnknown):
+        parse_area_code(level, text, is_district)
+
+
+def test_areas_to_live_in() -> None:
+    assert parse_residence_code("330106001051", is_district) == "330106001051"
+    with pytest.raises(AreaMissing):
+        parse_residence_code(" ", is_district)
+    for bad in ("330", "330199", "33010600"):
+        with pytest.raises(CodeUnknown):
+            parse_residence_code(bad, is_district)

@@ -1,0 +1,53 @@
+"""Parsing and masking phone numbers."""
+
+from typing import Any
+
+import pytest
+
+from shared.parsing.phones import PhoneUnreadable, mask_phone, national_digits, parse_phone
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "13800138000",
+        "１３８００１３８０００",
+        13800138000,
+        13800138000.0,
+        "13800138000.0",
+        "+86 138-0013-8000",
+        "8613800138000",
+        "（138）00138000",
+    ],
+)
+def test_one_spelling_for_a_phone(typed: object) -> None:
+    assert parse_phone(typed, "CN") == "+8613800138000"
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "",
+        "12345",
+        "1.38E+10",
+        "1-800-FLOWERS",
+        True,
+        None,
+        1.5,
+        float("nan"),
+        1e300,
+        {"$ne": 1},
+        -5,
+    ],
+)
+def test_what_is_no_phone(typed: Any) -> None:
+    with pytest.raises(PhoneUnreadable):
+        parse_phone(typed, "CN")
+
+
+def test_other_phones() -> None:
+    assert parse_phone("0571-88001234", "CN") == "+8657188001234"
+    assert parse_phone("+852 9123 4567", "CN") == "+85291234567"
+    assert national_digits("+8657188001234") == "057188001234"
+    assert mask_phone("+8613800138000") == "138****8000"
+    assert mask_phone(None) is None

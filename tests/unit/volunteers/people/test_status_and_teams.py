@@ -1,0 +1,47 @@
+"""Rules for a volunteer's status and team membership."""
+
+from datetime import UTC, datetime
+from typing import Any
+
+import pytest
+
+from services.volunteers.people.domain import volunteers
+from services.volunteers.teams import domain as teams_domain
+
+NOW = datetime(2026, 11, 21, tzinfo=UTC)
+
+
+def person(**more: Any) -> dict[str, Any]:
+    lists: dict[str, Any] = {"team_ids": [], "standings": [], "grants": []}
+    return {"_id": "p", "name": "王", "status": "active", **lists, **more}
+
+
+def test_standings() -> None:
+    suspended = volunteers.status_changes(person(), "suspended", by="c", reason="r", at=NOW)
+    assert suspended["status"] == "suspended"
+    assert "grants" not in suspended
+    gone = volunteers.status_changes(person(**suspended), "left", by="p", reason=None, at=NOW)
+    assert (gone["status"], gone["grants"], gone["password_hash"]) == ("left", [], None)
+    back = volunteers.status_changes(person(**gone), "returned", by="c", reason=None, at=NOW)
+    assert [entry["step"] for entry in back["standings"]] == ["suspended", "left", "returned"]
+    for status, step in (("suspended", "suspended"), ("left", "suspended"), ("active", "returned")):
+        with pytest.raises(volunteers.StandingUnfit):
+            volunteers.status_changes(person(status=status), step, by="c", reason=None, at=NOW)
+
+
+def test_teams() -> None:
+    team = {"_id": "t", "status": "active", "leader_ids": ["p"], "organisation_path": "/a/"}
+    assert teams_domain.join(team, person(team_ids=["t"])) == ["t"]
+    with pytest.raises(teams_domain.LeaderStays):
+        teams_domain.leave(team, person(team_ids=["t"]))
+    with pytest.raises(teams_domain.NotActive):
+        teams_domain.join(team, person(status="suspended"))
+    with pytest.raises(teams_domain.TooManyTeams):
+        teams_domain.join(team, person(team_ids=[str(n) for n in range(20)]))
+    with pytest.raises(teams_domain.TeamDissolved):
+        teams_domain.join({**team, "status": "dissolved"}, person())
+    with pytest.raises(teams_domain.Outsider):
+        teams_domain.check_belongs(team, person(organisation_path="/b/"), in_charge=False)
+    assert teams_domain.check_leaders(["a", "b", "a"]) == ["a", "b"]
+    with pytest.raises(teams_domain.TooManyLeaders):
+        teams_domain.check_leaders([str(n) for n in range(11)])
