@@ -38,7 +38,7 @@ that name to its ``OUTBOXES``. Other code reads and writes through ``CaseReposit
 
 A ``confidential`` type needs a ``Policy`` of its own, which starts by denying everything. Its free
 text is encrypted with a key per case, and reads are logged. A complete example is in
-tests/integration/registers/consultations.py.
+tests/integration/registers/confidential_cases/consultations.py.
 
 declaring    case_type, fields, transitions, deadlines, policy, changes, custom_fields, indexes
 using        repository, principals, views, refusals, facts, retention

@@ -12,7 +12,7 @@ from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.security.auth import Grant, Identity
 from shared.storage.outbox import unpack_events
-from tests.integration.registers.test_help_requests import REASON
+from tests.integration.registers.rights_desk.office import REASON
 from tests.integration.volunteers.conftest import open_house
 from tests.unit.volunteers.samples import typed
 

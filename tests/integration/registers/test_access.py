@@ -12,15 +12,15 @@ from tests.conftest import SettableClock
 from tests.integration.registers.conftest import Deliver
 from tests.integration.shared.walk import strays
 from tests.moving import SHARED_ROUTES
-from tests.unit.registers import heard
-from tests.unit.registers.heard import ABOVE, TOWN, event
+from tests.unit.registers import sample_events
+from tests.unit.registers.sample_events import ABOVE, TOWN, event
 
 ROLES = ("volunteer", "organiser", "coordinator", "administrator")
 _PHOTO = f"/api/v1/reports/2026/photos/{TOWN}"
 _DAYS = "first=2026-01-01&last=2026-12-31"
 _CASES = tuple(f"/api/v1/{path}" for path in KINDS)
-"""Who may do what with them is tried in test_cases.py."""
-_AWARDS = ("/api/v1/award", "/api/v1/nominations")  # see test_awards.py
+"""forms/test_office_records.py tests access to these."""
+_AWARDS = ("/api/v1/award", "/api/v1/nominations")  # see awards/
 ROUTES = {
     "POST /api/v1/registers/<string:name>/export": "/api/v1/registers/families/export",
     "GET /api/v1/figures": f"/api/v1/figures?what=session&{_DAYS}",
@@ -52,9 +52,9 @@ def test_the_matrix_names_every_route(app: Flask) -> None:
         for rule in app.url_map.iter_rules()
         if rule.rule.startswith("/api/v1/")
         and not rule.rule.startswith(SHARED_ROUTES)
-        and not rule.rule.startswith("/api/v1/imports/families")  # test_family_import.py
+        and not rule.rule.startswith("/api/v1/imports/families")  # see families/
         and not rule.rule.startswith(_CASES)
-        and not rule.rule.startswith("/api/v1/desk-members")  # see test_help_requests.py
+        and not rule.rule.startswith("/api/v1/desk-members")  # see rights_desk/
         and not rule.rule.startswith(tuple(entry.api for entry in REGISTERED.values()))
         and not rule.rule.startswith(_AWARDS)
         for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}
@@ -68,7 +68,7 @@ def test_who_may(
     route: str, app: Flask, bearer: Callable[..., dict[str, str]], deliver: Deliver
 ) -> None:
     known = {"organisation_id": TOWN, "path": ABOVE, "level": "town", "status": "active"}
-    deliver([event(heard.volunteers.OrganisationChanged, **known)])
+    deliver([event(sample_events.volunteers.OrganisationChanged, **known)])
     path, method, client = ROUTES[route], route.partition(" ")[0], app.test_client()
     body = {} if method == "POST" else None
     for one in ROLES:

@@ -7,8 +7,8 @@ import pytest
 from deploy.verify.readers import Databases, Document, open_databases
 from shared.contracts.catalogue import SERVICES
 from shared.ids import new_id
-from tests.integration.verify.books import write_past
-from tests.integration.verify.world import World
+from tests.integration.verify.dataset import World
+from tests.integration.verify.ledgers import write_past
 
 Snapshot = dict[tuple[str, str], list[Document]]
 

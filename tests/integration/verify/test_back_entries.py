@@ -15,7 +15,7 @@ from shared.ids import id_from
 from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document
 from tests.contexts import context_of
-from tests.integration.verify.world import ORGANISATION, PEOPLE, START, World
+from tests.integration.verify.dataset import ORGANISATION, PEOPLE, START, World
 
 FILER, APPROVER = PEOPLE[1], PEOPLE[2]
 PROOF = b"%PDF-1.7 names"

@@ -39,8 +39,8 @@ from shared.storage import outbox
 from tests.contexts import context_of
 from tests.shared_apps import emptied
 from tests.suites import quick_first
-from tests.unit.registers import heard
-from tests.unit.registers.heard import HOUR, event
+from tests.unit.registers import sample_events
+from tests.unit.registers.sample_events import HOUR, event
 
 COUNTY, EAST, WEST, HILL, LAKE = map(id_from, ("county", "east", "west", "hill", "lake"))
 ITEM, PEOPLE = id_from("plan item"), ("li", "wang", "zhao", "sun")
@@ -98,7 +98,9 @@ class Office:
         name, start = f"session {self.revision}", start or self.clock() + 3 * HOUR
         self.sessions[name] = start, self.random.choice((HILL, LAKE))
         self.publish(
-            heard.activity(name, start, belongs_to=[ITEM], **self.at(self.sessions[name][1]))
+            sample_events.activity(
+                name, start, belongs_to=[ITEM], **self.at(self.sessions[name][1])
+            )
         )
         return name
 
@@ -106,7 +108,9 @@ class Office:
         for name, (start, key) in [*self.sessions.items()]:
             if start > self.clock():
                 del self.sessions[name]
-                self.publish(heard.activity(name, start, status="cancelled", **self.at(key)))
+                self.publish(
+                    sample_events.activity(name, start, status="cancelled", **self.at(key))
+                )
 
     def serve(self):
         """Hold a session. It overlaps the last one unless time has passed."""
@@ -117,7 +121,7 @@ class Office:
 
     def record(self, name, person, **changes):
         start, key = self.sessions[name]
-        self.publish(heard.attendance(name, start, person, **self.at(key), **changes))
+        self.publish(sample_events.attendance(name, start, person, **self.at(key), **changes))
 
     def correct(self):
         name, person = self.random.choice(self.attendances)

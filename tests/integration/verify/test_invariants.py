@@ -10,7 +10,7 @@ from deploy.verify import attendance, bus, ledger, messages
 from deploy.verify.findings import MAX_FINDINGS, Finding
 from shared.contracts.envelope import decode_body
 from shared.storage import outbox
-from tests.integration.verify.world import ORGANISATION, PEOPLE, START, World
+from tests.integration.verify.dataset import ORGANISATION, PEOPLE, START, World
 
 CHECKS: dict[str, Callable[[World], list[Finding]]] = {
     "credited": lambda world: attendance.check_attendances_credited(

@@ -10,8 +10,8 @@ from deploy.cli import main
 from services.hours.audit.store.reconciliation import recount
 from shared.storage import leases
 from shared.storage.mongo import Document
-from tests.integration.verify.books import LI, Cheat, change, remove
-from tests.integration.verify.world import ORGANISATION, PEOPLE, World
+from tests.integration.verify.dataset import ORGANISATION, PEOPLE, World
+from tests.integration.verify.ledgers import LI, Cheat, change, remove
 
 Run = Callable[..., Result]
 ISSUED = f"issued:{ORGANISATION}:2026-11"

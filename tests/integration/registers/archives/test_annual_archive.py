@@ -1,0 +1,116 @@
+"""The office package. The activities service's tests cover the shared writer."""
+
+from base64 import b64encode
+from datetime import timedelta
+
+import pytest
+
+from services.registers.archiver import build
+from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
+from services.registers.settings import RegistersSettings
+from services.registers.store import Store
+from shared.cases import SYSTEM, CaseRepository
+from shared.cases.retention import LOCK_PERIOD
+from shared.ids import id_from
+from tests.archives import catalogue, check_access_and_retries, item_text, pdf_text, unpack
+from tests.contexts import context_of
+from tests.integration.registers.awards import test_awards
+from tests.integration.registers.desks import COUNTY, KEYS, TOWN, add_person
+from tests.integration.registers.rights_desk import office as desk_office
+from tests.integration.registers.rights_desk.office import ANSWER, CONTACT, STORY
+
+office, desk = test_awards.office, desk_office.office
+with_keys = desk_office.with_keys
+REQUEST = {"organisation_id": COUNTY, "year": 2026, "fonds": "J001"}
+
+
+@pytest.fixture
+def context(store, clock):
+    settings = RegistersSettings(case_keys=KEYS)
+    return context_of(store=Store(store.database, KEYS), clock=clock, settings=settings)
+
+
+def test_plans_reports_registers_projects_and_awards(office, context, clock, tmp_path):
+    def export():
+        path = f"archives/{office.post('archives', REQUEST)['archive_id']}"
+        build(context)
+        assert office.get(path)["notices"] == []
+        return office.send("GET", f"{path}/package.zip").data
+
+    home = {"organisation_id": COUNTY}
+    office.post(
+        "tasks",
+        home
+        | {"title": "家教巡讲", "year": 2026, "first_month": 1, "last_month": 12, "sessions": 40},
+    )
+    project = {"title": "春蕾课堂", "starts": "2026-01-01", "ends": "2026-09-01", "yuan": 5000}
+    project_id = office.post("projects", home | project)["project_id"]
+    expense = {"reason": "场地布置", "yuan": 300, "day": "2026-03-05", "project_id": project_id}
+    office.post("expenses", expense)
+    office.post(f"projects/{project_id}/close")
+    award, scan = office.open_round(), {"name": "事迹.txt", "content": b64encode(b"scan").decode()}
+    office.post(f"{office.winner()}/attach", {"file": scan})
+    office.post(f"{award}/close")
+    office.post("reports/2026/send?half=1")
+    first = export()
+    clock.advance(days=1)
+    assert export() == first
+
+    root = unpack(first, tmp_path)
+    texts = {item["title"]: item_text(root, item) for item in catalogue(root)}
+    for title, expected in (
+        ("工作计划", "计划40，完成0"),
+        ("上半年工作总结", "2026-10-13"),
+        ("未报送稿", "选树先进个人1人次"),
+        ("项目台账", "春蕾课堂"),
+        ("项目：春蕾课堂", "场地布置300"),
+        ("评选项目：三八红旗手", "周秀英"),
+        ("周秀英", "同意推荐"),
+    ):
+        [text] = [text for name, text in texts.items() if title in name]
+        assert expected in text
+    assert [file.read_bytes() for file in root.rglob("*附件1.txt")] == [b"scan"]
+
+
+def test_confidential_entries_show_only_kind_and_number(desk, context, clock, tmp_path):
+    def export(user):
+        path = f"archives/{desk.ok(user, 'archives', REQUEST)['archive_id']}"
+        build(context)
+        return path, unpack(desk.call(user, f"{path}/package.zip").data, tmp_path)
+
+    case = desk.record(desk.head, **CONTACT)
+    number = desk.ok(desk.head, f"{case}/answer_now", ANSWER)["number"]
+    desk.record(desk.head)  # still open
+    path, root = export(desk.head)
+    [item] = catalogue(root)
+    assert {key: value for key, value in item.items() if value and key != "remark"} == {
+        "number": "J001-WS·2026-D30-QYB-0001",
+        "retention": "D30",
+        "title": "求助",
+        "reference": number,
+    }
+    for file in root.rglob("*.*"):
+        text = pdf_text(file.read_bytes()) if file.suffix == ".pdf" else file.read_text()
+        for secret in (STORY, ANSWER["text"], *CONTACT.values()):
+            assert secret.replace(" ", "") not in text.replace(" ", "")
+
+    for outsider in (add_person(desk.database, "Feng", COUNTY, "coordinator"), desk.administrator):
+        assert desk.refusal(outsider, f"{path}/package.zip") == "no-such-archive"
+        assert desk.ok(outsider, "archives") == {"items": [], "next_cursor": None}
+        assert catalogue(export(outsider)[1]) == []
+    assert desk.refusal(desk.town, "archives", REQUEST | {"organisation_id": TOWN}) == "fonds-taken"
+
+    CaseRepository(HELP_REQUESTS, context).lock(case.partition("/")[2], by=SYSTEM)
+    clock.now += LOCK_PERIOD - timedelta(days=1)
+    build(context)
+    assert desk.database["archive_files.chunks"].count_documents({}) == 0
+    assert catalogue(export(desk.head)[1]) == []
+
+
+def test_access_and_retries(office, store):
+    callers = (
+        office.bearer(id_from(name), test_awards.GRANTS[name])
+        for name in ("chair", "organiser", "town")
+    )
+    client = office.app.test_client()
+    check_access_and_retries(client, "/api/v1/archives", REQUEST, store.database, *callers)

@@ -1,0 +1,466 @@
+"""Award rounds through the API and pages. merging/test_award_honours.py adds the hours service."""
+
+import io
+import re
+from base64 import b64encode
+from concurrent.futures import ThreadPoolExecutor
+from datetime import UTC, datetime
+from zipfile import ZipFile
+
+import bson
+import pytest
+from docx import Document
+from python_calamine import CalamineWorkbook
+
+from services.registers.awards.store import erase_nominee
+from services.registers.office.operations import count_cases
+from services.registers.store import Store
+from shared.contracts.hours_rewards import HonourAwarded
+from shared.ids import id_from
+from tests.contexts import context_of
+from tests.shared_apps import find_everywhere
+from tests.unit.registers.sample_events import event
+
+COUNTY, TOWN, VILLAGE, ELSEWHERE = map(id_from, ("county", "town", "village", "elsewhere"))
+PATHS = {
+    COUNTY: f"/{COUNTY}/",
+    TOWN: f"/{COUNTY}/{TOWN}/",
+    VILLAGE: f"/{COUNTY}/{TOWN}/{VILLAGE}/",
+    ELSEWHERE: f"/{COUNTY}/{ELSEWHERE}/",
+}
+GRANTS = {
+    "chair": [("coordinator", PATHS[COUNTY])],
+    "deputy": [("coordinator", PATHS[COUNTY])],
+    "town": [("coordinator", PATHS[TOWN])],
+    "village": [("coordinator", PATHS[VILLAGE])],
+    "neighbour": [("coordinator", PATHS[ELSEWHERE])],
+    "administrator": [("administrator", "/")],
+    "organiser": [("organiser", PATHS[VILLAGE])],
+    "volunteer": [],
+}
+ROUND = {
+    "title": "三八红旗手",
+    "organisation_id": COUNTY,
+    "level": "county",
+    "nominee_type": "person",
+    "places": 2,
+    "starts": "2026-09-01",
+    "nominate_by": "2026-11-30",
+    "approval": "省评组函〔2026〕3号",
+}
+NOMINEE = {"name": "周秀英", "deeds": "照顾独居老人十二年。"}
+CONFIRMED = {"confirmed": True, "evidence": "书面材料"}
+OPINION, REASON = {"opinion": "同意推荐"}, {"reason": "材料不实"}
+MARKER = "机密标记"
+
+
+class Office:
+    """API calls by the people in GRANTS, or with ``by=None`` by the public."""
+
+    def __init__(self, app, bearer, clock):
+        self.app, self.bearer, self.clock = app, bearer, clock
+
+    def send(self, method, path, body=None, by="chair", **headers):
+        headers |= self.bearer(id_from(by), GRANTS[by]) if by else {}
+        return self.app.test_client().open(
+            f"/api/v1/{path}", method=method, json=body, headers=headers
+        )
+
+    def get(self, path, by="chair"):
+        return self.send("GET", path, by=by).json
+
+    def post(self, path, body=None, by="chair", method="POST"):
+        response = self.send(method, path, body or {}, by)
+        assert response.status_code < 300, response.json
+        return response.json
+
+    def problem(self, path, body=None, by="chair", method="POST"):
+        response = self.send(method, path, body or {}, by)
+        return response.json.get("type", "").rpartition("/")[2].rpartition(":")[2]
+
+    def open_round(self, **rules):
+        self.award_id = self.post("awards", ROUND | rules)["award_id"]
+        return f"awards/{self.award_id}"
+
+    def nominee(self, **values):
+        return NOMINEE | {"award_id": self.award_id, "organisation_id": VILLAGE} | values
+
+    def nominate(self, by="organiser", **values):
+        return (
+            "nominations/" + self.post("nominations", self.nominee(**values), by)["nomination_id"]
+        )
+
+    def vetted(self, **values):
+        path = self.nominate(**values)
+        for step, body in (("review", OPINION), ("vet", CONFIRMED), ("record_consent", CONFIRMED)):
+            self.post(f"{path}/{step}", body)
+        return path
+
+    def published(self, **values):
+        path = self.vetted(**values)
+        self.post(f"{path}/publish")
+        return path
+
+    def winner(self, **values):
+        path = self.published(**values)
+        self.clock.advance(days=14)
+        self.post(f"{path}/award")
+        return path
+
+    def last_days(self):
+        return [notice["last_day"] for notice in self.get("awards/notices", None)["items"]]
+
+
+def objections_of(path):
+    return path.replace("nominations", "awards/notices") + "/objections"
+
+
+def edited_round(**changes):
+    return {name: value for name, value in (ROUND | changes).items() if name != "organisation_id"}
+
+
+@pytest.fixture
+def office(standing, store, clock, bearer, answers_as_documented):
+    clock.now = datetime(2026, 9, 29, 2, tzinfo=UTC)
+    store.database.organisations.insert_many(
+        {"_id": key, "path": PATHS[key], "name": f"{level}妇联", "level": level, "status": "active"}
+        for key, level in zip(PATHS, ("county", "town", "village", "town"), strict=True)
+    )
+    home = {"organisation_id": VILLAGE, "organisation_path": PATHS[VILLAGE], "status": "active"}
+    store.database.people.insert_many(
+        {"_id": id_from(name), "name": name, "number": f"V{id_from(name)[-6:]}", **home}
+        for name in GRANTS
+    )
+    return Office(standing.on(Store(store.database, {1: b"1" * 32}), clock), bearer, clock)
+
+
+def test_no_award_through_12_october_or_while_an_objection_is_open(office, clock):
+    office.open_round()
+    path = office.published()
+    clock.now = datetime(2026, 10, 12, 15, 59, 59, tzinfo=UTC)
+    assert office.last_days() == ["2026-10-12"]
+    assert office.problem(f"{path}/award") == "award-notice-running"
+    for _ in range(2):
+        office.send("POST", objections_of(path), {"text": MARKER}, None, **{"Idempotency-Key": "a"})
+    public, url = office.app.test_client(), path.replace("nominations", "/awards/notices")
+    assert NOMINEE["deeds"] in public.get(url).text
+    clock.advance(seconds=1)
+    assert public.get(url).status_code == 404
+    assert office.last_days() == []
+    assert office.problem(objections_of(path), {"text": "迟到"}, None) == "award-notice-not-found"
+    assert office.problem(f"{path}/award") == "award-objection-open"
+    [objection] = office.get("award-objections")["items"]
+    office.post(
+        f"award-objections/{objection['award_objection_id']}/dismiss", {"finding": "不属实"}
+    )
+    assert office.post(f"{path}/award")["awarded_on"] == "2026-10-13"
+
+
+def test_no_publication_while_objections_cannot_be_stored(office, standing, store, clock):
+    office.open_round()
+    path = office.vetted()
+    office.app = standing.on(Store(store.database), clock)
+    assert office.problem(f"{path}/publish") == "encryption-not-configured"
+
+
+def test_no_publication_without_consent_or_for_a_holder_of_the_title(office, deliver):
+    office.open_round()
+    path = office.published()
+    office.post(f"{path}/withdraw_consent")
+    assert office.last_days() == []
+    assert office.problem(f"{path}/publish") == "publication-not-consented"
+    assert (
+        office.problem(f"{path}/record_consent", CONFIRMED | {"confirmed": False})
+        == "confirmation-missing"
+    )
+    assert office.problem(f"{path}/consent", {"confirmed": True}) == "action-not-allowed"
+
+    first = office.winner(name="吴兰")
+    office.open_round(title="2027年度三八红旗手")
+    second = office.vetted(name="吴 兰")
+    assert office.problem(f"{second}/publish") == "title-already-held"
+    office.post(f"{first}/revoke", REASON)
+    office.post(f"{second}/publish")
+
+    honour = {"volunteer_id": id_from("volunteer"), "title": "县“三八”红旗手", "level": "county"}
+    deliver([event(HonourAwarded, **honour)])
+    assert office.problem(f"{office.vetted(name='volunteer')}/publish") == "title-already-held"
+    office.open_round(
+        level="city", awarded_by="市妇联", prerequisite="三八红旗手", prerequisite_level="county"
+    )
+    office.published(name="volunteer")
+
+
+@pytest.mark.parametrize(
+    ("rules", "nominee", "problem"),
+    [
+        ({"min_age": 18}, {}, "nominee-age-unknown"),
+        ({"min_age": 18}, {"birth_date": "2008-12-01"}, "nominee-age-outside"),
+        ({"min_age": 18, "max_age": 18}, {"birth_date": "2008-11-30"}, ""),
+        ({"min_hours": 1}, {}, "nominee-hours-too-low"),
+        ({}, {"name": "", "volunteer_id": id_from("volunteer")}, "service-summary-pending"),
+        (
+            {"prerequisite": "标兵", "prerequisite_level": "town"},
+            {"earlier_honours": [{"title": "标兵", "level": "village"}]},
+            "prerequisite-missing",
+        ),
+    ],
+)
+def test_a_rounds_rules_govern_publication(office, rules, nominee, problem):
+    office.open_round(**rules)
+    assert office.problem(f"{office.vetted(**nominee)}/publish") == problem
+
+
+def test_each_level_reviews_and_neither_nominee_nor_nominator_decides(office):
+    round_path = office.open_round()
+    assert office.get("awards", "organiser")["items"] == [office.get(round_path, "organiser")]
+    assert office.problem(f"{round_path}/close", by="town") == "out-of-scope"
+    path = office.nominate(by="deputy")
+    for name in ("neighbour", "organiser", "volunteer"):
+        assert office.send("GET", path, by=name).status_code == 404
+    assert office.problem(f"{path}/review", OPINION, "deputy") == "interested-party"
+    assert office.problem(f"{path}/vet", CONFIRMED) == "step-taken"
+    office.post(f"{path}/review", OPINION, "village")
+    assert office.problem(f"{path}/review", OPINION, "village") == "out-of-scope"
+    reviews = office.post(f"{path}/review", OPINION, "town")["reviews"]
+    assert [review["level_id"] for review in reviews] == [VILLAGE, TOWN]
+    assert office.problem(f"{path}/vet", CONFIRMED, "town") == "out-of-scope"
+
+    own = office.nominate(name="", volunteer_id=id_from("chair"))
+    assert "reviews" not in office.get(own)
+    assert office.problem(f"{own}/review", OPINION) == "action-not-allowed"
+    assert (
+        office.problem(f"{office.nominate(name='deputy')}/review", OPINION, "deputy")
+        == "no-such-case"
+    )
+
+
+def test_neither_omitting_an_account_nor_nominating_again_evades_a_safeguard(office, clock):
+    office.open_round()
+    first = office.nominate(name="deputy", organisation_id=ELSEWHERE)
+    assert office.problem(f"{first}/review", OPINION, "deputy") == "interested-party"
+    path = office.published()
+    office.post(objections_of(path), {"text": MARKER}, None)
+    office.post(f"{path}/withdraw", REASON, "organiser")
+    again = office.published()
+    clock.advance(days=14)
+    assert office.problem(f"{again}/award") == "award-objection-open"
+    key = office.get("award-objections")["items"][0]["award_objection_id"]
+    office.post(f"award-objections/{key}/uphold", {"finding": MARKER})
+    assert office.get(again)["status"] == "rejected"
+
+
+def test_contradictory_input_is_refused(office):
+    for wrong, problem in (
+        ({"nominate_by": "2026-08-31"}, "award-range-reversed"),
+        ({"nominee_type": "workplace", "approval": ""}, "approval-missing"),
+        ({"nominee_type": "family", "min_age": 18}, "wrong-nominee-type"),
+        ({"level": "province"}, "field-missing"),
+    ):
+        assert office.problem("awards", ROUND | wrong) == problem
+    office.open_round(organisation_id=TOWN, level="town")
+    office.nominate()
+    for wrong, problem in (
+        ({"name": "周 秀英"}, "already-nominated"),
+        ({"name": "……"}, "field-missing"),
+        ({"organisation_id": ELSEWHERE}, "outside-round"),
+        ({"volunteer_id": id_from("chair")}, "unknown-person"),
+        ({"volunteer_id": id_from("volunteer")}, "nominee-name-differs"),
+        ({"birth_date": "2027-01-01"}, "nominee-birth-date-impossible"),
+    ):
+        assert office.problem("nominations", office.nominee(**wrong), "volunteer") == problem
+    office.clock.advance(days=63)
+    assert office.problem("nominations", office.nominee(name="吴兰")) == "nominations-closed"
+    assert len(office.get("nominations")["items"]) == 1
+
+
+def test_a_changed_notice_restarts_and_a_closed_round_has_none(office, clock):
+    round_path = office.open_round()
+    path = office.published()
+    clock.advance(days=10)
+    office.post(path, NOMINEE, method="PUT")
+    assert office.last_days() == ["2026-10-12"]
+    office.post(path, NOMINEE | {"deeds": "照顾独居老人十年。"}, method="PUT")
+    assert office.last_days() == ["2026-10-15"]
+    clock.advance(days=3)
+    office.post(round_path, edited_round(title="巾帼标兵"), method="PUT")
+    assert (office.last_days(), office.get(path)["honour"]) == (["2026-10-19"], "巾帼标兵")
+    replaced = office.post(path, NOMINEE | {"name": "吴兰"}, method="PUT")
+    assert (replaced["status"], replaced["has_consent"]) == ("nominated", False)
+    office.published()
+    assert office.problem(f"{round_path}/close") == "confirmation-missing"
+    office.post(f"{round_path}/close", {"reject_pending": True})
+    assert (office.last_days(), office.get(path)["status"]) == ([], "rejected")
+
+
+def test_an_objection_is_hidden_from_everyone_involved(office, store):
+    office.open_round()
+    path = office.published(by="deputy")
+    body = {"text": MARKER, "name": MARKER, "phone": "13800000421"}
+    assert office.post(objections_of(path), body, "volunteer") == {"number": "异2026-0001"}
+    readers = [name for name in GRANTS if office.get("award-objections", name).get("items")]
+    assert readers == ["chair"]
+    key = office.get("award-objections")["items"][0]["award_objection_id"]
+    office.post(f"award-objections/{key}/uphold", {"finding": MARKER})
+    assert (office.get(path)["status"], office.last_days()) == ("rejected", [])
+    rows = (row for row in find_everywhere(store.database) if row["collection"] != "people")
+    stored = b"".join(map(bson.encode, rows))
+    for secret in (MARKER, body["phone"], id_from("volunteer")):
+        assert secret.encode() not in stored
+
+
+def test_only_one_of_two_simultaneous_awards_takes_the_last_place(office):
+    round_path = office.open_round(official_share=50)
+    rivals = [office.published(name=name) for name in ("吴兰", "郑梅")]
+    official = office.published(name="冯竹", is_official=True)
+    first = office.winner(is_official=True)
+    assert office.problem(f"{official}/award") == "officials-share-exceeded"
+    with ThreadPoolExecutor(2) as pool:
+        results = [
+            *pool.map(
+                lambda path, by: office.problem(f"{path}/award", by=by), rivals, ("chair", "deputy")
+            )
+        ]
+    assert sorted(results) == ["", "no-award-place-left"]
+    for change in ({"places": 1}, {"title": "巾帼标兵"}):
+        assert office.problem(round_path, edited_round(**change), method="PUT") == "round-in-use"
+    office.post(f"{first}/revoke", REASON)
+    for _ in range(2):
+        assert (
+            office.send("POST", f"{official}/award", {}, **{"Idempotency-Key": "a"}).status_code
+            == 200
+        )
+
+
+def test_the_work_report_counts_model_workplaces_by_level(office, store):
+    for level in ("county", "city"):
+        office.open_round(
+            title="巾帼文明岗", nominee_type="workplace", level=level, awarded_by="妇联"
+        )
+        path = office.winner(name="县医院护理部")
+    reported = {"fact": "posts_county", "number": 10, "day": "2026-03-08", "paper": "表彰决定"}
+    office.post("reported", reported | {"organisation_id": COUNTY})
+    store.database.lines.delete_many({})
+    store.database.months.delete_many({})
+    count_cases(context=context_of(store))
+
+    def sentence():
+        [posts] = [
+            row for row in office.get("reports/2026")["sentences"] if "文明岗" in row["text"]
+        ]
+        return posts
+
+    assert sentence()["text"] == "表彰巾帼文明岗县级11个，市级1个。"
+    rows = office.get(sentence()["figures"][0]["lines"].removeprefix("/api/v1/"))["items"]
+    assert {row["what"] for row in rows} == {"award", "reported"}
+    office.post(f"{path}/revoke", REASON)
+    assert sentence()["text"] == "表彰巾帼文明岗县级11个。"
+
+
+def test_papers_and_public_pages(office, visitor):
+    round_path = office.open_round(title="最美家庭", nominee_type="family", approval="")
+    path = office.winner(name="=周秀英家庭", deeds="孝" * 1300)
+    office.nominate(name="吴兰家庭", organisation_id=ELSEWHERE)
+
+    def read(url, by):
+        word, excel = (
+            io.BytesIO(office.send("GET", f"{url}?format={kind}", by=by).data)
+            for kind in ("docx", "xlsx")
+        )
+        cells = CalamineWorkbook.from_filelike(excel).get_sheet_by_index(0).to_python()
+        return Document(word).element.xml, str(cells)
+
+    for text in read(f"{path}/form", "town"):
+        assert (text.count("孝"), text.count("（盖章）"), text.count("同意推荐")) == (1300, 3, 1)
+    for text in read(f"{round_path}/summary", "town"):
+        assert "=周秀英家庭" in text
+        assert "吴兰" not in text
+    certificate = office.send("GET", f"{path}/certificate", by="organiser").data
+    assert "被揭晓为“最美家庭”" in Document(io.BytesIO(certificate)).element.xml
+
+    browser = visitor(office.app, id_from("chair"), GRANTS["chair"])
+    for page in (round_path, f"{round_path}/summary", path, f"{path}/form", f"{path}/certificate"):
+        assert "周秀英家庭" in browser.get(f"/desk/{page}").text
+    assert "/desk/nominations" in browser.get("/registers/parts/office").text
+    public = office.app.test_client()
+    pages = (f"/{round_path}", path.replace("nominations", "/awards/certificates"))
+    assert all("周秀英" in public.get(page).text for page in pages)
+    office.post(f"{path}/revoke", REASON)
+    assert not any("周秀英" in public.get(page).text for page in pages)
+    assert "已撤销" in public.get(pages[1]).text
+    assert office.send("GET", f"{path}/certificate").status_code == 404
+
+
+@pytest.mark.parametrize(("stage", "status"), [("published", "withdrawn"), ("winner", "awarded")])
+def test_a_nominee_without_an_account_is_erased(office, store, visitor, stage, status):
+    round_path = office.open_round()
+    path = getattr(office, stage)(name=MARKER, deeds=MARKER * 5, workplace=MARKER)
+    other = office.nominate()
+    scan = {"name": f"{MARKER}.pdf", "content": b64encode(b"%PDF-1.4\n%%EOF").decode()}
+    office.post(f"{path}/attach", {"file": scan, "text": MARKER})
+    office.post(f"{path}/history/1/corrections", {"text": MARKER})
+    assert office.problem(f"{path}/erase", {"confirmed": False}) == "confirmation-missing"
+    assert office.send("POST", f"{path}/erase", {"confirmed": True}, "village").status_code == 403
+
+    assert office.post(f"{path}/erase", {"confirmed": True})["status"] == status
+    assert MARKER.encode() not in b"".join(map(bson.encode, find_everywhere(store.database)))
+    assert store.database["case_files.chunks"].count_documents({}) == 0
+    assert (office.last_days(), office.get(other)["name"]) == ([], "周秀英")
+    browser = visitor(office.app, id_from("chair"), GRANTS["chair"])
+    for page in (round_path, f"{round_path}/summary", path, f"{path}/form", f"{path}/erase"):
+        browser.get(f"/desk/{page}", status=200)
+
+
+def test_erasure_does_not_evade_an_objection(office):
+    office.open_round()
+    path = office.published()
+    office.post(objections_of(path), {"text": "事迹与实际情况不符，请核实。"}, by=None)
+    assert office.problem(f"{path}/erase", {"confirmed": True}) == "erasure-awaits-objection"
+
+
+def test_erasure_keeps_the_date_by_which_a_rejected_nomination_is_archived(office, store, clock):
+    office.open_round()
+    path = office.nominate(name="", volunteer_id=id_from("volunteer"))
+    office.post(f"{path}/reject", REASON)
+    erase_nominee(store.database, [id_from("volunteer")])
+    rejected = store.database.nominations.find_one()["rejected"]
+    assert (rejected["at"], rejected["reason"]) == (clock(), "")
+
+
+def test_the_excel_form_has_room_for_long_text_and_seals(office):
+    office.open_round()
+    response = office.send("GET", f"{office.nominate(deeds='孝' * 500)}/form?format=xlsx")
+    sheet = ZipFile(io.BytesIO(response.data)).read("xl/worksheets/sheet1.xml").decode()
+    heights = map(float, re.findall(r' ht="([\d.]+)"', sheet))
+    deeds, *seals = (height for height in heights if height > 20)
+    assert 200 < deeds < 409
+    assert [height > 80 for height in seals] == [True] * 3
+    assert "landscape" not in sheet
+
+
+def test_a_coordinator_is_told_that_nominating_rules_out_deciding(office, visitor):
+    office.open_round()
+    browser = visitor(office.app, id_from("chair"), GRANTS["chair"], language="en")
+    assert "cannot decide" in browser.get(f"/desk/nominations/new?award_id={office.award_id}")
+    assert "Ask another coordinator" in browser.get(f"/desk/{office.nominate(by='chair')}")
+    assert "Ask another coordinator" not in browser.get(f"/desk/{office.nominate(name='吴桂兰')}")
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["电话13905751234。", "139 0575 1234", "１３９－０５７５－１２３４", "11010519491231002X"],
+)
+def test_a_phone_or_id_number_is_kept_out_of_the_published_text(office, text):
+    office.open_round()
+    for field in ("deeds", "workplace"):
+        assert office.problem("nominations", office.nominee(**{field: text})) == "private-number"
+    path = office.nominate(deeds="2015-2026年捐款13000元，服务1500小时，热线12338。")
+    assert office.problem(path, NOMINEE | {"deeds": text}, method="PUT") == "private-number"
+
+
+def test_the_name_is_required_where_no_profile_can_supply_it(office, visitor):
+    office.open_round()
+    for by, is_required in (("volunteer", True), ("organiser", False)):
+        browser = visitor(office.app, id_from(by), GRANTS[by])
+        page = browser.get(f"/desk/nominations/new?award_id={office.award_id}")
+        assert page.html.select_one("input[name=name]").has_attr("required") == is_required

@@ -1,0 +1,342 @@
+"""Families, pairings, visits and gifts."""
+
+from concurrent.futures import ThreadPoolExecutor
+from datetime import timedelta
+
+from services.registers.consumers import handlers
+from services.registers.store.inventory import INVENTORY
+from shared.contracts.volunteers import VolunteerChanged
+from shared.messaging.batch import process_events
+from shared.messaging.outcomes import Done
+from shared.privacy import download
+from tests.integration.registers.desks import COUNTY, OTHER_TOWN, VILLAGE, add_person
+from tests.integration.registers.families.village import TEAM, identity_number, village
+from tests.unit.registers.sample_events import event
+
+__all__ = ["village"]
+MOTHER, CHILD = identity_number("19800305"), identity_number("20170601", 1)
+SON = {"name": "李小军", "identity_number": CHILD}
+
+
+def due_names(village):
+    first = village.get("families/due?limit=2")
+    rest = village.get(f"families/due?cursor={first['next_cursor']}")
+    return [family["name"] for family in first["items"] + rest["items"]]
+
+
+def test_only_local_coordinators_read_a_family(village):
+    path = f"families/{village.add_family(identity_number=MOTHER, address='桥头3号')}"
+    family = village.get(path)
+    assert (family["birth_date"], family["sex"]) == ("1980-03-05", "female")
+    assert family["address"] == "桥**"
+    administrator = add_person(village.database, "网管", VILLAGE, "administrator")
+    for outsider in (village.county, administrator):
+        assert not village.get(path, outsider).keys() & {"name", "types", "address"}
+        assert village.get("families/due", outsider)["items"] == []
+    assert not village.can_open(path, village.neighbour)
+    assert not village.can_open(path, village.add_volunteer("路人"))
+    merger = {"$set": {"successor_id": OTHER_TOWN, "status": "closed"}}
+    village.database.organisations.update_one({"_id": VILLAGE}, merger)
+    assert village.get(path, village.neighbour)["name"] == "李秀兰"
+
+
+def test_invalid_and_duplicate_families_are_refused(village):
+    village.add_family(identity_number=MOTHER, members=[SON])
+    for values, problem in (
+        ({"name": "李 秀兰"}, "duplicate-family"),
+        (
+            {"name": "小军", "identity_number": f"{CHILD[:6]} {CHILD[6:]}", "consent": "duty"},
+            "duplicate-family",
+        ),
+        ({"identity_number": MOTHER[:-1]}, "identity-number-invalid"),
+        ({"identity_number": MOTHER, "sex": "male"}, "differs-from-identity-number"),
+        ({"name": "甲", "members": [{"name": "甲"}]}, "member-listed-twice"),
+        ({"birth_date": "2020-01-01", "consent": "self"}, "guardian-must-consent"),
+        ({"seen_before": "2026-09-29"}, "date-not-in-past"),
+    ):
+        assert village.refusal("families", **village.family(**values)) == problem
+    assert "家2026-0001" in village.call("POST", "families", json=village.family()).json["detail"]
+    village.add_family(birth_date="1950-01-01")
+    assert len(village.get("families")["items"]) == 2
+
+
+def test_an_empty_group_of_boxes_asks_for_a_choice(village):
+    response = village.call("POST", "families", json=village.family(types=[]))
+    assert response.json["errors"] == [{"field": "types", "message": "请至少选择一项。"}]
+
+
+def test_concurrent_duplicates_are_stored_once(village):
+    family_id = village.add_family(identity_number=MOTHER)
+    for path, body in {
+        "families": village.family("王桂花"),
+        "gifts": {"family_id": family_id, "kind": "cancer", "cash": 10000},
+        "visits": {"family_id": family_id, "outcome": "seen"},
+        "pairings": {"family_id": family_id, "team_id": TEAM},
+    }.items():
+        with ThreadPoolExecutor() as pool:
+            calls = [pool.submit(village.call, "POST", path, json=body) for _ in range(2)]
+        assert sorted(call.result().status_code for call in calls) == [201, 409], path
+
+
+def test_only_a_meeting_restarts_the_interval(village):
+    village.add_family("乙", seen_before="2026-09-01", every_days=1)
+    family_id = village.add_family("甲", seen_before="2026-06-01", every_days=180)
+    village.add_family("丙")
+    village.post("visits", family_id=family_id, outcome="phoned")
+    assert "1户家庭" in village.browser().get("/registers/parts/office").html.text
+    assert due_names(village) == ["丙", "甲", "乙"]
+    visit = village.post("visits", family_id=family_id, outcome="seen")
+    village.post("visits", family_id=family_id, outcome="seen", day="2026-07-01")
+    assert due_names(village) == ["丙", "乙", "甲"]
+    village.post(f"visits/{visit['visit_id']}/void", reason="点错了")
+    family = village.get(f"families/{family_id}")
+    assert (family["last_seen"], family["next_due"][:10]) == ("2026-07-01", "2026-12-28")
+
+
+def test_the_start_page_lists_five_things_with_urgent_cases_first(village):
+    by = village.county
+    village.post("help-requests", by, channel="visit", story="不急")
+    village.post("incidents", by, what="出事了")
+    for day in range(5, 0, -1):
+        village.add_family(f"户{day}", by=by, organisation_id=COUNTY, seen_before=f"2026-01-0{day}")
+    village.add_family("村里的", seen_before="2020-01-01")
+    rows = village.browser(by).get("/desk").html.select("main .rows div > strong")
+    assert [row.text for row in rows] == ["事件 事2026-0001", "户1", "户2", "户3", "户4"]
+
+
+def test_a_retried_visit_is_recorded_once(village):
+    body = {"family_id": village.add_family(), "outcome": "seen", "concern": "help"}
+    headers = {"Idempotency-Key": "one-visit-sent-twice"}
+    first, again = (village.call("POST", "visits", headers=headers, json=body) for _ in range(2))
+    assert (again.status_code, again.json) == (201, first.json)
+    assert len(village.get("help-requests", village.county)["items"]) == 1
+
+
+def test_an_ended_pairing_takes_the_family_and_the_notes_away(village):
+    family_id = village.add_family(address="桥头3号", identity_number=MOTHER)
+    volunteer, family = village.add_volunteer("周敏"), f"families/{family_id}"
+    pairing_id = village.pair(family_id, volunteer)
+    visit = village.post("visits", volunteer, family_id=family_id, outcome="seen", note="缺药")
+    village.post("visits", family_id=family_id, outcome="seen", note="主席的记录")
+    assert visit["pairing_id"] == pairing_id
+    assert len(village.get("visits", volunteer)["items"]) == 1
+    assert village.post(f"{family}/reveal", volunteer, field="address") == {"value": "桥头3号"}
+    refusal = village.refusal(f"{family}/reveal", volunteer, field="identity_number")
+    assert refusal == "action-not-allowed"
+    village.browser(volunteer).get(f"/desk/{family}").mustcontain(
+        "现居住地", no=["身份证号", "慰问"]
+    )
+
+    village.post(f"pairings/{pairing_id}/end")
+    for path in (family, f"pairings/{pairing_id}", f"visits/{visit['visit_id']}"):
+        assert not village.can_open(path, volunteer)
+    assert village.get("visits/mine", volunteer)["items"] == []
+    assert village.get(f"visits/{visit['visit_id']}")["note"] == "缺药"
+    assert village.get("figures?what=visit&first=2026-01-01&last=2026-12-31")["value"] == 2
+
+
+def test_an_expired_check_stops_one_team_member_only(village, clock):
+    family_id = village.add_family(members=[SON], address="桥头3号")
+    lapsed = village.add_volunteer("甲", checked_on="2025-10-28")
+    current = village.add_volunteer("乙", checked_on="2026-09-01")
+    unnamed = village.add_volunteer("丙", checked_on="2026-09-01")
+    visitors = [{"volunteer_id": member.volunteer_id} for member in (lapsed, current)]
+    team = {"team_id": TEAM, "visitors": visitors, "guardian_consent": True}
+    pairing_id = village.post("pairings", family_id=family_id, **team)["pairing_id"]
+    family, visit = f"families/{family_id}", {"pairing_id": pairing_id, "outcome": "seen"}
+    assert village.can_open(family, lapsed)
+
+    clock.now += timedelta(days=61)
+    assert [village.can_open(family, by) for by in (lapsed, current, unnamed)] == [0, 1, 0]
+    assert village.refusal("visits", lapsed, **visit) == "screening-missing"
+    page = village.browser(lapsed).get(f"/desk/pairings/{pairing_id}")
+    page.mustcontain("一年内", no=["李秀兰", family_id])
+    village.post("visits", current, **visit)
+    village.replicate(current, team_ids=[])
+    assert not village.can_open(family, current)
+
+
+def test_visitors_of_children_are_named_checked_adults_with_consent(village):
+    family_id = village.add_family(types=["left_behind"])
+    checked = village.add_volunteer("甲", checked_on="2026-01-01").volunteer_id
+    minor = village.add_volunteer("乙", checked_on="2026-01-01", born="2008-09-29").volunteer_id
+    for values, problem in (
+        ({"team_id": TEAM}, "visitors-not-named"),
+        ({"volunteer_id": checked, "guardian_consent": False}, "guardian-consent-missing"),
+        ({"volunteer_id": minor}, "visitor-not-adult"),
+        ({"volunteer_id": village.add_volunteer("丙").volunteer_id}, "screening-missing"),
+        ({"volunteer_id": checked, "team_id": TEAM}, "helper-unclear"),
+        ({"volunteer_id": checked, "village_id": VILLAGE}, "paired-with-unclear"),
+    ):
+        body = {"family_id": family_id, "guardian_consent": True, **values}
+        assert village.refusal("pairings", **body) == problem
+    own = {"volunteer_id": village.director.volunteer_id, "organisation_id": VILLAGE}
+    assert (
+        village.refusal("screenings", checked_on="2026-09-01", source="自查", **own) == "own-case"
+    )
+
+
+def test_pairings_follow_changes_to_the_family(village):
+    family_id, member = village.add_family(), village.add_volunteer("甲")
+    pairing_id = village.post("pairings", family_id=family_id, team_id=TEAM)["pairing_id"]
+    assert village.can_open(f"families/{family_id}", member)
+    page = village.browser().get(f"/desk/families/{family_id}/change")
+    form = next(form for form in page.forms.values() if "consent" in form.fields)
+    form["members.0.name"], form["members.0.identity_number"] = SON.values()
+    form.submit(status=303)
+    assert not village.can_open(f"families/{family_id}", member)
+    village.post(f"families/{family_id}/close", reason="已迁出")
+    assert village.get(f"pairings/{pairing_id}")["status"] == "ended"
+    assert village.refusal("visits", family_id=family_id, outcome="seen") == "care-ended"
+
+
+def test_a_village_pairing_opens_no_family(village):
+    village.add_family()
+    member = village.add_volunteer("甲")
+    pairing = village.post("pairings", village.county, village_id=VILLAGE, team_id=TEAM)
+    village.post("visits", member, pairing_id=pairing["pairing_id"], outcome="seen")
+    assert village.get("pairings", member)["items"][0]["last_seen"] == "2026-09-28"
+    assert village.get("families", member)["items"] == []
+    refusal = village.refusal("pairings", village.neighbour, village_id=VILLAGE, team_id=TEAM)
+    assert refusal == "action-not-allowed"
+
+
+def test_pairings_and_pauses_follow_a_merged_volunteer(village):
+    duplicate, survivor = village.add_volunteer("甲"), village.add_volunteer("乙")
+    family_id = village.add_family()
+    village.pair(family_id, duplicate)
+    pause = {"volunteer_id": duplicate.volunteer_id, "reason": "收到举报"}
+    assert village.refusal("visit-pauses", organisation_id=VILLAGE, **pause) == "action-not-allowed"
+    pause = village.post("visit-pauses", village.county, organisation_id=COUNTY, **pause)
+    family, path = f"families/{family_id}", f"visit-pauses/{pause['pause_id']}"
+    assert not village.can_open(family, duplicate)
+    assert not village.can_open(path, village.director)
+    village.replicate(survivor, merged_ids=[duplicate.volunteer_id])
+    assert not village.can_open(family, survivor)
+    village.post(f"{path}/lift", village.county, reason="查无此事")
+    assert village.can_open(family, survivor)
+    village.replicate(survivor, merged_ids=[])
+    assert not village.can_open(family, survivor)
+
+
+def test_download_and_erasure_cover_the_volunteer_but_not_the_family(village):
+    family_id = village.add_family()
+    volunteer = village.add_volunteer("甲", checked_on="2026-01-01")
+    pairing_id = village.pair(family_id, volunteer)
+    village.post("visits", volunteer, pairing_id=pairing_id, outcome="seen", note="缺药")
+    sections = download.collect("registers", village.database, INVENTORY, [volunteer.volunteer_id])
+    names = {section["name"].removeprefix("registers.") for section in sections}
+    assert names == {"pairings", "visits", "screenings"}
+    assert not [text for text in (family_id, VILLAGE, "_encrypted") if text in repr(sections)]
+    erased = event(VolunteerChanged, volunteer_id=volunteer.volunteer_id, closed="erased")
+    name = "registers.keep_volunteer"
+    for _ in range(2):
+        assert isinstance(*process_events(name, handlers(village.context)[name], [erased]), Done)
+    assert village.get(f"pairings/{pairing_id}")["status"] == "ended"
+    assert village.get("screenings")["items"][0]["destroyed_at"]
+
+
+def test_a_concern_reaches_the_desk_and_leaves_no_trace_on_the_family(village):
+    family_id = village.add_family(members=[SON])
+    volunteer = village.add_volunteer("甲", checked_on="2026-01-01")
+    village.pair(family_id, volunteer, guardian_consent=True)
+    visit = {"family_id": family_id, "outcome": "seen", "note": "手臂有伤"}
+    for path, concern in {
+        "help-requests": {"concern": "help"},
+        "incidents": {"worries": ["harm"]},
+    }.items():
+        visit_id = village.post("visits", volunteer, **visit, **concern)["visit_id"]
+        [listed] = village.get(path, village.county)["items"]
+        case_id = village.database[path.replace("-", "_")].find_one()["_id"]
+        assert "手臂有伤" in str(village.get(f"{path}/{case_id}", village.county))
+        stored = village.get(f"visits/{visit_id}")
+        assert not any(stored[name] for name in ("note", "worries", "concern"))
+    assert listed["dangers"] == ["minor"]
+    assert village.database.lines.count_documents({"what": "visit"}) == 1
+    assert village.refusal("visits", **visit, concern="help", keep_from="县权益部") == "no-desk"
+
+
+def test_danger_to_an_adult_raises_an_alert(village):
+    village.post("visits", family_id=village.add_family(), outcome="seen", concern="danger")
+    assert village.database.incidents.find_one()["alerted_at"]
+
+
+def test_a_visitor_who_reports_danger_is_told_whom_to_call(village):
+    page = village.browser().get(f"/desk/visits/new?family_id={village.add_family()}")
+    form = next(form for form in page.forms.values() if "concern" in form.fields)
+    form["concern"] = "danger"
+    form.submit("outcome", value="seen").maybe_follow().mustcontain(
+        "拨打110", "事2026-0001", "tel:"
+    )
+
+
+def test_a_once_only_grant_is_matched_by_id_number_however_it_is_spelt(village):
+    first = village.add_family(identity_number=MOTHER)
+    grant = {"kind": "cancer", "cash": 10000}
+    earlier = village.post("gifts", family_id=first, **grant)
+    village.post(f"families/{first}/close", reason="再婚")
+    member = {"name": "李兰", "identity_number": MOTHER}
+    grant["family_id"] = village.add_family("赵大山", members=[member])
+    assert village.refusal("gifts", **grant) == "recipient-not-identified"
+    grant["recipient"] = "李兰"
+    for spelling in ({}, {"kind": "once", "occasion": "“两癌” 救助"}):
+        assert village.refusal("gifts", **grant | spelling) == "grant-already-given"
+    village.post(f"gifts/{earlier['gift_id']}/void", reason="未发放")
+    village.post("gifts", **grant)
+
+
+def test_the_report_counts_visits_and_gifts(village):
+    family = {"family_id": village.add_family(members=[SON])}
+    village.post("visits", outcome="seen", **family)
+    village.post("visits", outcome="not_reached", **family)
+    village.post("gifts", kind="parcel", quantity=2, goods_value=400, cash=500, **family)
+    for day in ("2026-06-01", "2026-09-01"):
+        goods = {"goods": "书包", "goods_value": 80, "recipient": "李小军"}
+        village.post("gifts", kind="gift", day=day, cash=100, **goods, **family)
+    planned = village.post("gifts", kind="gift", cash=300, planned=True, day="2026-10-01", **family)
+    assert village.refusal("gifts", kind="gift", **family) == "gift-empty"
+
+    def sentences():
+        report = village.get("reports/2026", village.county)
+        return {sentence["name"]: sentence for sentence in report["sentences"]}
+
+    gifts, children = map(sentences().get, ("consoled", "children"))
+    assert gifts["text"] == "慰问3人次，发放慰问金700元，母亲邮包2个。"
+    assert children["text"] == "儿童慰问与结对活动1次，赠物160元，受益1人。"
+    for figure, rows in zip(
+        gifts["figures"] + children["figures"], (3, 3, 1, 1, 2, 2), strict=True
+    ):
+        page = village.get(figure["lines"].removeprefix("/api/v1/"), village.county)
+        assert (page["value"], len(page["items"])) == (figure["value"], rows)
+        assert {row["volunteer_id"] for row in page["items"]} == {None}
+    village.post(f"gifts/{planned['gift_id']}/hand_over")
+    typed = {"fact": "consoled", "number": 10, "day": "2026-01-05", "paper": "旧台账"}
+    village.post("reported", organisation_id=VILLAGE, **typed)
+    assert sentences()["consoled"]["text"] == "慰问14人次，发放慰问金1000元，母亲邮包2个。"
+
+
+def test_registers_show_names_only_to_the_local_coordinator_with_a_reason(village):
+    family_id = village.add_family(members=[SON], address="桥头3号")
+    village.pair(
+        family_id, village.add_volunteer("甲", checked_on="2026-01-01"), guardian_consent=True
+    )
+    village.post("visits", family_id=family_id, outcome="seen")
+    for planned in (True, False):
+        village.post("gifts", family_id=family_id, kind="gift", cash=200.5, planned=planned)
+    for name in ("families", "children", "pairings", "visits", "gifts", "distribution"):
+        path, person = f"registers/{name}", "李小军" if name == "children" else "李秀兰"
+        [masked], [above] = (village.get(path, by)["items"] for by in (None, village.county))
+        assert "李**" in masked.values()
+        assert "李" not in str(above)
+        [row] = village.post(f"{path}/export", reason="上级检查")["items"]
+        assert person in row.values()
+        assert village.post(f"{path}/export", village.county, reason="想看看")["items"] == []
+    total = village.browser().get("/desk/registers/gifts").html.select("tfoot td[data-label]")
+    assert {cell.text for cell in total} == {"200.50", "0.00"}
+    form = village.browser().get("/desk/registers/distribution").forms["unmask"]
+    assert "李秀兰" not in form.submit(status=422)
+    form["reason"] = "发放签收"
+    page = form.submit()
+    page.mustcontain("李秀兰", "桥头3号", "200.50", "领取人签字", "导出人：村主席")
+    page.mustcontain('value="2026"', f"columns?organisation_id={VILLAGE}")
+    assert village.get(f"families/{family_id}/accesses")["items"][0]["reason"] == "发放签收"

@@ -1,0 +1,154 @@
+"""Import families from an office's spreadsheet."""
+
+import io
+
+import pytest
+from webtest import Upload
+
+from services.registers.families.cases.importing import FamilyImporter
+from services.registers.office.cases.jobs import run_imports
+from shared.imports import sheets
+from tests.integration.registers.desks import VILLAGE
+from tests.integration.registers.families.village import identity_number, village
+
+__all__ = ["village"]
+MOTHER, CHILD = identity_number("19800305"), identity_number("20170601", 1)
+HEADER = "户号,姓名,身份证号码,困难类别,建档依据,家庭住址,电话,最近走访日期\n"
+TABLE = (
+    f"{HEADER}1,李秀兰,{MOTHER},低保、大病,本人同意,桥头3号,138 0000 0421,2026年8月1日\n"
+    f"1,李小军,{CHILD},困境儿童,,,,\n"
+    ",王桂花,无,独居老人,本人同意,河西9号,,\n"
+    "备注：王桂花耳背,,,,,,,\n"
+)
+
+
+def upload(village, table, **options):
+    form = {"organisation_id": VILLAGE, "file": (io.BytesIO(table.encode()), "a.csv"), **options}
+    return village.call("POST", "imports/families", data=form).json["id"]
+
+
+def finish(village, job_id):
+    run_imports(context=village.context)
+    return village.get(f"imports/families/{job_id}")
+
+
+def assert_nothing_in_clear(village):
+    stored = village.dump()
+    assert not [text for text in ("秀兰", "桂花", "桥头", MOTHER, "00000421") if text in stored]
+
+
+def test_households_are_imported_once(village):
+    job = finish(village, upload(village, TABLE))
+    assert (job["problems"], job["accepted"]) == ([], 3)
+    alone, family = village.get("families/due")["items"]
+    assert (alone["name"], family["children"]) == ("王桂花", ["李小军"])
+    assert family["types"] == ["low_income", "illness", "child_in_need"]
+    job = finish(village, upload(village, TABLE))
+    assert (job["problems"], job["accepted"], job["repeated"]) == ([], 0, 3)
+
+
+def test_duplicates_and_errors_name_their_cause(village):
+    village.add_family(address="桥头3号")
+    rows = {
+        ",李秀兰,,重病,本人同意,桥头5号,,": "家2026-0001",
+        ",王桂花,,重病,本人同意,,,": "",
+        ",王桂花,,残疾,本人同意,,,": "与第 3 行",
+        ",赵一,3.30100E+17,重病,本人同意,,,": "前15位",
+        ",赵二,,桥头,本人同意,,,": "单亲/重病",
+        ",赵三,,重病,,桥头,,": "必填",
+    }
+    job = finish(village, upload(village, HEADER + "\n".join(rows)))
+    for problem, text in zip(job["problems"], filter(None, rows.values()), strict=True):
+        assert text in str(problem)
+    assert len(village.get("families")["items"]) == 1
+    assert_nothing_in_clear(village)
+
+
+def test_an_interrupted_import_resumes_and_skips_a_family_added_meanwhile(village, monkeypatch):
+    job_id = upload(village, TABLE)
+    with monkeypatch.context() as patch:
+        patch.setattr(FamilyImporter, "write", lambda *_: 1 / 0)
+        with pytest.raises(ZeroDivisionError):
+            finish(village, job_id)
+    assert village.database.imports_staged.count_documents({}) == 2
+    assert_nothing_in_clear(village)
+    village.add_family("王桂花")
+    job = finish(village, job_id)
+    assert (job["state"], job["accepted"], job["refused"]) == ("done", 2, 1)
+    assert len(village.get("families")["items"]) == 2
+
+
+def test_only_the_uploader_sees_sample_values(village):
+    job = finish(village, upload(village, TABLE, preview="true"))
+    url = f"/desk/families/import/{job['id']}?columns=1"
+    assert "李秀兰" in village.browser().get(url)
+    village.browser(village.county).get(url, status=403)
+    village.browser(village.neighbour).get(url, status=403)
+
+
+def test_only_coordinators_of_the_area_use_the_import(village):
+    job_id, volunteer = upload(village, TABLE, preview="true"), village.add_volunteer("甲")
+    rules = [rule for rule in village.app.url_map.iter_rules() if "imports/families" in rule.rule]
+    assert rules
+    for rule in rules:
+        path = rule.rule.removeprefix("/api/v1/").replace("<job_id>", job_id)
+        method = "GET" if "GET" in rule.methods else "POST"
+        for outsider in (volunteer, village.neighbour) if rule.arguments else (volunteer,):
+            assert village.call(method, path, outsider, json={}).status_code == 403, path
+
+
+def test_a_county_imports_its_childrens_register_for_a_village(village):
+    table = (
+        "2026年留守儿童花名册,,,,,\n序号,姓名,性别,出生日期,现居住地,委托监护人及关系\n"
+        "1,林小雨,女,2018.5.2,桥头3号,奶奶\n"
+    )
+    page = village.browser(village.county).get("/desk/families/import")
+    form = next(form for form in page.forms.values() if "file" in form.fields)
+    form["organisation_id"], form["file"] = VILLAGE, Upload("a.csv", table.encode("gbk"))
+    page = form.submit().follow()
+    form = next(form for form in page.forms.values() if "all_types" in form.fields)
+    form["all_types"], form["all_consent"] = "留守儿童", "guardian"
+    preview = form.submit()
+    run_imports(context=village.context)
+    next(form for form in preview.follow().forms.values() if "decide" in form.action).submit()
+    run_imports(context=village.context)
+    [child] = village.post("registers/children/export", reason="核对")["items"]
+    assert (child["name"], child["birth_date"], child["guardian"]) == (
+        "林小雨",
+        "2018-05-02",
+        "奶奶",
+    )
+    assert "林" not in str(village.get("families", village.county))
+
+
+@pytest.mark.parametrize("language", ["zh", "en"])
+def test_the_template_has_every_column(village, language):
+    table = sheets.template(FamilyImporter.columns, language, "csv").decode("utf-8-sig")
+    job = finish(village, upload(village, table.splitlines()[0] + "\nLi,Disability,Legal duty"))
+    assert (job["problems"], job["ignored"], job["accepted"]) == ([], [], 1)
+
+
+def test_a_relative_without_a_household_number_is_not_a_new_family(village):
+    people = ("1,钱兰,户主", ",钱小,女儿", ",赵兰,本人")
+    rows = "".join(f"{person},低保,本人同意\n" for person in people)
+    job = finish(village, upload(village, f"户号,姓名,与户主关系,困难类别,建档依据\n{rows}"))
+    [problem] = job["problems"]
+    assert "此人不是户主" in str(problem)
+
+
+def test_birth_month_column_is_read_and_dates_show_no_weekday(village):
+    table = (
+        "姓名,出生年月,身份证号,困难类别,建档依据\n"
+        f"李小军,2017.06,{CHILD},重病,监护人同意\n林小雨,2018.5.2,,重病,监护人同意\n"
+    )
+    assert finish(village, upload(village, table))["problems"] == []
+    families = village.database.families.find({"child_count": 1})
+    pages = [village.browser().get(f"/desk/families/{row['_id']}").text for row in families]
+    assert len(pages) == 2
+    assert "2018-05-02" in "".join(pages)
+
+
+def test_a_month_of_birth_without_an_id_number_is_refused(village):
+    table = "姓名,出生日期,困难类别,建档依据\n林小雨,2018年5月,留守儿童,监护人同意\n"
+    assert "第2行的出生日期" in str(finish(village, upload(village, table))["problems"])
+    assert village.get("families")["items"] == []

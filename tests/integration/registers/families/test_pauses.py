@@ -1,0 +1,181 @@
+"""A pause follows the person, and is hidden from those whom the allegation's case excludes."""
+
+from dataclasses import replace
+
+import bson
+import pytest
+
+from services.registers.families.cases.safeguards import Visitor, maintain_pauses
+from services.volunteers.people.operations import renew_identity_keys
+from services.volunteers.store import Store
+from tests.integration.registers.federation import federation, reversed_twice, volunteers_service
+from tests.integration.registers.rights_desk.office import REASON, office, with_keys
+from tests.shared_apps import find_everywhere
+from tests.unit.volunteers.samples import card
+
+__all__ = ["federation", "office", "volunteers_service", "with_keys"]
+NAME, PHONE = "郑大勇", "13900001234"
+
+
+def pause(federation, person_id, by=None, desk_id=None, **values):
+    values |= {"volunteer_id": person_id, "organisation_id": desk_id or federation.county}
+    response = federation.post(by or federation.head, "visit-pauses", **values, **REASON)
+    return f"visit-pauses/{response['pause_id']}"
+
+
+def report(federation, what, by=None, **values):
+    return federation.post(by or federation.head, "incidents", what=what, **values)["incident_id"]
+
+
+def can_visit(federation, person_id):
+    federation.deliver(reversed_twice)
+    return bool(Visitor(person_id, federation.office.context).pairing_filters())
+
+
+def returns(federation, person_id=None):
+    return len(federation.messages(person_id or federation.head, "paused_volunteer_returned"))
+
+
+@pytest.mark.parametrize(
+    "link", ["named incident", "his name", "no name", "later exclusion", "later case", "own list"]
+)
+def test_an_excluded_member_can_neither_read_nor_lift_the_pause(federation, link):
+    sister, accused = federation.add_member(), federation.register(name=NAME)
+    excluded = {"excluded_people": [{"person_id": sister}]}
+    what = f"{NAME}触摸儿童" if link in ("his name", "later case") else "走访人触摸儿童"
+    if link == "later exclusion":
+        incident, case = report(federation, what), pause(federation, accused)
+        assert federation.reads(sister, case)
+        federation.post(
+            federation.head, f"incidents/{incident}/exclude", person_id=sister, **REASON
+        )
+    elif link == "later case":
+        case = pause(federation, accused)
+        federation.request(story=what, **excluded)
+    elif link == "own list":
+        case = pause(federation, accused, **excluded)
+    else:
+        incident = report(federation, what, **excluded)
+        named = {"incident_id": incident} if link == "named incident" else {}
+        case = pause(federation, accused, **named)
+    office, user = federation.office, federation.user(sister)
+    for path, body in (("", None), ("/history", None), ("/lift", REASON)):
+        assert office.refusal(user, case + path, body) == "no-such-case"
+    assert office.ok(user, "visit-pauses")["items"] == []
+    federation.suspend_and_reinstate(accused)
+    assert not can_visit(federation, accused)
+    assert (returns(federation), returns(federation, sister)) == (1, 0)
+    federation.post(federation.head, f"{case}/lift", **REASON)
+    assert can_visit(federation, accused)
+
+
+def test_a_member_excluded_from_an_unrelated_case_reads_the_pause(federation):
+    member, accused = federation.add_member(), federation.register(name=NAME)
+    federation.request(excluded_people=[{"person_id": member}])
+    report(federation, f"{NAME}触摸儿童")
+    assert federation.reads(member, pause(federation, accused))
+
+
+def test_a_member_cannot_link_or_detect_a_case_that_excludes_her(federation):
+    sister, accused = federation.add_member(), federation.register(name=NAME)
+    incident = report(federation, f"{NAME}触摸儿童", excluded_people=[{"person_id": sister}])
+    body = {"volunteer_id": accused, "organisation_id": federation.county, "incident_id": incident}
+    refusal = federation.office.refusal(federation.user(sister), "visit-pauses", body | REASON)
+    assert refusal == "unknown-linked-case"
+    assert federation.reads(sister, pause(federation, accused, sister))
+
+
+def test_a_pause_moves_up_when_its_whole_desk_is_excluded(federation):
+    member = federation.add_member(federation.town, federation.town)
+    accused, incident = federation.register(), report(federation, "走访人触摸儿童", member)
+    case = pause(federation, accused, member, federation.town, incident_id=incident)
+    assert not federation.reads(federation.head, case)
+    federation.post(member, f"incidents/{incident}/recuse", **REASON)
+    for _ in range(2):
+        maintain_pauses(context=federation.office.context)
+    assert [federation.reads(key, case) for key in (member, federation.head)] == [False, True]
+    assert len(federation.messages(federation.head, "pause_moved_up")) == 1
+
+
+@pytest.mark.parametrize(
+    "route", ["same number", "same name and phone", "number corrected later", "number replaced"]
+)
+def test_a_pause_follows_the_person_to_a_new_account(federation, route):
+    number = card()
+    old = federation.register(name=NAME, phone=PHONE, number=number)
+    case = pause(federation, old)
+    if route == "number replaced":
+        federation.edit(old, identity={"kind": "resident_card", "number": card()})
+    else:
+        federation.delete(old)
+    if route == "same name and phone":
+        new = federation.register(name=NAME, phone=PHONE)
+    elif route == "number corrected later":
+        new = federation.register()
+        assert can_visit(federation, new)
+        federation.edit(new, identity={"kind": "resident_card", "number": number})
+    else:
+        new = federation.register(number=f"{number[:6]} {number[6:].lower()}")
+    assert not can_visit(federation, new)
+    assert can_visit(federation, federation.register(name=NAME))
+    assert returns(federation) == 1
+    page = federation.office.browser(federation.user(federation.head)).get(f"/desk/{case}")
+    assert "still paused" in page
+    hashes = federation.house.store.people.get(old)["former_identities"]
+    elsewhere = b"".join(map(bson.encode, find_everywhere(federation.office.database)))
+    elsewhere += str(federation.house.events()).encode()
+    assert not any(secret.encode() in elsewhere for secret in (number, *hashes))
+    federation.post(federation.head, f"{case}/lift", **REASON)
+    assert can_visit(federation, new)
+
+
+def test_a_pause_of_a_deleted_account_reaches_the_persons_third_account(federation):
+    number = card()
+    first = federation.register(number=number)
+    federation.delete(first)
+    federation.delete(federation.register(number=number, name=NAME, phone=PHONE))
+    third = federation.register(name=NAME, phone=PHONE)
+    case = pause(federation, first)
+    assert not can_visit(federation, third)
+    federation.grant(third, federation.county)
+    federation.appoint(third)
+    assert not federation.reads(third, case)
+
+
+@pytest.mark.parametrize("ordered", ["before", "during"])
+def test_an_undone_merge_frees_only_a_profile_that_the_pause_never_meant(federation, ordered):
+    duplicate, survivor = federation.register(), federation.register()
+    if ordered == "before":
+        pause(federation, duplicate)
+    federation.merge(duplicate, survivor)
+    if ordered == "during":
+        pause(federation, survivor)
+    assert not can_visit(federation, survivor)
+    federation.undo_merge(duplicate)
+    assert not can_visit(federation, duplicate)
+    assert can_visit(federation, survivor) == (ordered == "before")
+
+
+def test_the_hashes_of_a_deleted_account_survive_key_rotation(federation):
+    number, house = card(), federation.house
+    old = federation.register(number=number)
+    federation.delete(old)
+    successor = house.store.people.get(federation.register(number=number))
+    del successor["former_account_ids"]
+    identity, index = {2: b"c" * 32}, {2: b"d" * 32}
+    both = replace(
+        house.own,
+        identity_keys={**house.own.identity_keys, **identity},
+        blind_index_keys={**house.own.blind_index_keys, **index},
+    )
+    copy = house.store.database.client[f"{house.store.database.name}_copy"]
+    try:
+        for name in ("people", "data_keys"):
+            copy[name].insert_many(house.store.database[name].find())
+        renew_identity_keys(store=Store(copy, both))
+        store = Store(copy, replace(house.own, identity_keys=identity, blind_index_keys=index))
+        successor["identity"] = store.people.get(successor["_id"])["identity"]
+        [linked] = store.former_identities.with_former_accounts([successor])
+    finally:
+        copy.client.drop_database(copy.name)
+    assert linked["former_account_ids"] == [old]

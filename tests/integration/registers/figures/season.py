@@ -1,0 +1,51 @@
+"""A season of activities as events, and the statistics that are stored for it."""
+
+from datetime import UTC, datetime
+from typing import Any
+
+from services.registers.figures.store.rollups import HALVES, MONTHS
+from services.registers.figures.store.rows import COLLECTION
+from services.registers.store import Store
+from shared.contracts.envelope import Event
+from shared.ids import id_from
+from tests.unit.registers import sample_events
+from tests.unit.registers.sample_events import activity, attendance, credit, event
+
+MAY = datetime(2026, 5, 4, 1, 0, tzinfo=UTC)
+JUNE = datetime(2026, 6, 1, 1, 0, tzinfo=UTC)
+JULY = datetime(2026, 7, 1, 1, 0, tzinfo=UTC)
+RESULTS = {"guests": 120, "goods": {"宣传册": 800}, "fen": 50_000}
+
+
+def state_of(store: Store) -> dict[str, list[dict[str, Any]]]:
+    """All that figures are read from."""
+    return {
+        name: list(store.database[name].find().sort("_id", 1))
+        for name in (COLLECTION, MONTHS, HALVES)
+    }
+
+
+def season() -> list[Event]:
+    """With a late change, a correction, an attendance taken back, a back-entry and an honour."""
+    honour = event(sample_events.hours_rewards.HonourAwarded, honour_id=id_from("honour"))
+    return [
+        activity("talk", MAY, JULY),
+        activity("talk", JULY, revision=2, results=RESULTS, belongs_to=["c1"]),
+        activity("gone", MAY),
+        activity("gone", MAY, revision=2, status="cancelled"),
+        activity("course", MAY, JUNE, course={"qualification": None, "share": 80, "months": None}),
+        attendance("talk", JULY, "li"),
+        credit("talk", JULY, "li", 120),
+        credit("talk", JULY, "li", 90, entry=2),
+        attendance("talk", JULY, "wang"),
+        attendance("talk", JULY, "wang", revision=2, void=True),
+        credit("talk", JULY, "wang", 120),
+        credit("talk", JULY, "wang", 0, entry=2),
+        credit("talk", JULY, "zhao", 60),
+        attendance("course", MAY, "li", gives="training"),
+        attendance("course", JUNE, "li", gives="training", attendance_id=id_from("second")),
+        attendance("course", MAY, "sun", gives="nothing"),
+        honour,
+        event(sample_events.hours_rewards.HonourRevoked, honour_id=id_from("other"), reason="误发"),
+        event(sample_events.hours_rewards.HonourAwarded, honour_id=id_from("other")),
+    ]

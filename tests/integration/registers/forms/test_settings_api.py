@@ -1,0 +1,67 @@
+"""Register layouts and form fields can be set through the API, as on the pages."""
+
+import pytest
+
+from tests.integration.registers.office_records import HER, ask, tree
+from tests.integration.shared.repeating import two_tries
+from tests.unit.registers.sample_events import ABOVE, AT, PATH, TOWN, activity
+
+__all__ = ["ask", "tree"]
+pytestmark = pytest.mark.usefixtures("answers_as_documented")
+IN_TOWN, IN_VILLAGE = [("coordinator", ABOVE)], [("coordinator", PATH)]
+LAYOUTS, FORM = "registers/activities/layouts", "forms/places"
+AREA = {"name": "建筑面积", "kind": "measure", "choices": []}
+COLUMNS = [{"name": "number"}, {"name": "sessions", "title": "场数"}, {"title": "备注"}]
+
+
+def test_a_layout_is_saved_used_below_and_deleted(ask, deliver, app, visitor):
+    deliver([activity("talk", AT)])
+    layout = ask("POST", LAYOUTS, {"name": "县表", "columns": COLUMNS}, IN_TOWN).json
+    assert ask("GET", LAYOUTS).json["items"] == [layout]
+    register = f"registers/activities?layout={layout['layout_id']}"
+    assert ask("GET", register).json["items"] == [{"number": 1, "sessions": 1}]
+    assert "场数" in visitor(app, HER, IN_VILLAGE).get(f"/desk/{register}").text
+    url = f"registers/layouts/{layout['layout_id']}"
+    assert [ask("DELETE", url, None, role).status_code for role in (IN_VILLAGE, IN_TOWN)] == [
+        403,
+        204,
+    ]
+    assert ask("GET", register).status_code == 422
+
+
+def test_form_fields_round_trip_with_inherited_ones(ask):
+    ask("PATCH", FORM, {"own": [AREA]}, IN_TOWN)
+    read = ask("GET", FORM)
+    body = {"without": ["rooms"], "own": [*read.json["own"], {**AREA, "name": "藏书"}]}
+    condition = {"If-Match": read.headers["ETag"]}
+    assert ask("PATCH", FORM, body, IN_VILLAGE, **condition).json == body
+    assert ask("PATCH", FORM, body, IN_VILLAGE, **condition).json["type"].endswith("changed")
+    ask("PATCH", FORM, {"own": []}, IN_TOWN)
+    assert ask("GET", FORM).json["own"] == body["own"][1:]
+
+
+@pytest.mark.parametrize(
+    ("method", "url", "body", "status"),
+    [
+        ("POST", LAYOUTS, {"name": "县表", "columns": [{"name": "colour"}]}, 422),
+        ("POST", LAYOUTS, {"name": "县表", "columns": [{}]}, 422),
+        ("PATCH", FORM, {"without": ["title"]}, 422),
+        ("PATCH", FORM, {"without": ["rooms"], "own": [AREA, AREA]}, 422),
+        ("PATCH", f"{FORM}?organisation_id={TOWN}", {"own": [AREA]}, 403),
+        ("PATCH", "forms/nothing", {}, 404),
+    ],
+)
+def test_a_refused_request_writes_nothing(ask, store, method, url, body, status):
+    assert ask(method, url, body, IN_VILLAGE).status_code == status
+    assert not [*store.database["forms"].find(), *store.database["layouts"].find()]
+
+
+@pytest.mark.parametrize(
+    ("method", "url", "body"),
+    [("POST", LAYOUTS, {"name": "县表", "columns": COLUMNS}), ("PATCH", FORM, {"own": [AREA]})],
+)
+def test_a_retry_gets_the_first_response(ask, store, clock, method, url, body):
+    first, again = two_tries(
+        lambda key: ask(method, url, body, IN_TOWN, **key), store.database, clock
+    )
+    assert again == first

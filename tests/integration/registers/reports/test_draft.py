@@ -1,0 +1,255 @@
+"""The work report as a document: its draft, typed text, sections, annexes and layout."""
+
+import io
+from datetime import UTC, datetime
+
+import pytest
+from docx import Document
+from docx.oxml.ns import qn
+from PIL import Image
+
+from services.registers.figures.domain.service_rows import apply_imported_entry
+from shared.ids import id_from
+from tests.unit.registers import sample_events
+from tests.unit.registers.sample_events import ABOVE, PATH, TOWN, VILLAGE, event
+
+URL, MARCH, TEAM = "/api/v1/reports/2026", datetime(2026, 3, 5, 1, tzinfo=UTC), id_from("team")
+pytestmark = pytest.mark.usefixtures("item", "answers_as_documented")
+
+
+def talk(name, guests, start=MARCH, **data):
+    results = {"guests": guests, "goods": {}, "fen": 0}
+    return sample_events.activity(name, start, title=name, address="礼堂", results=results, **data)
+
+
+@pytest.fixture
+def call(client, bearer, clock):
+    clock.now = datetime(2027, 1, 5, tzinfo=UTC)
+
+    def send(path="", body=None, *, method=None, status=200, at=PATH, headers=None, **more):
+        response = client.open(
+            path if path.startswith("/api") else URL + path,
+            method=method or ("GET" if body is None and not more else "POST"),
+            headers=bearer("0" * 24, [("coordinator", at)]) | (headers or {}),
+            **(more or {"json": body}),
+        )
+        assert response.status_code == status, response.text
+        return response.json if response.is_json else response.data
+
+    return send
+
+
+@pytest.fixture
+def item(call, deliver):
+    for key, path, name in ((TOWN, ABOVE, "镇妇联"), (VILLAGE, PATH, "村妇联")):
+        unit = {"organisation_id": key, "path": path, "name": name, "level": "village"}
+        deliver([event(sample_events.volunteers.OrganisationChanged, **unit, status="active")])
+    body = {"title": "助老行动", "chapter": "三、关爱服务", "organisation_id": VILLAGE}
+    body |= {"first_month": 1, "last_month": 12}
+    key = call("/api/v1/tasks", body | {"year": 2026, "sessions": 3}, status=201)["task_id"]
+    call("/api/v1/tasks", body | {"year": 2027, "sessions": 5}, status=201)
+    deliver(
+        [
+            event(
+                sample_events.volunteers.TeamChanged,
+                team_id=TEAM,
+                organisation_id=VILLAGE,
+                name="青禾队",
+            ),
+            talk("义诊", 300, belongs_to=[key], summary_excerpt="为400位老人量了{血压}"),
+            talk("理发", 84, belongs_to=[key]),
+            talk("去年", 480, MARCH.replace(year=2025)),
+            sample_events.attendance("义诊", MARCH, "wang", team_ids=[TEAM]),
+            sample_events.credit("义诊", MARCH, "wang", 120),
+        ]
+    )
+    return key
+
+
+def paragraphs(report):
+    return {row["name"]: row for section in report["sections"] for row in section["paragraphs"]}
+
+
+def word(call):
+    return Document(io.BytesIO(call("?format=docx")))
+
+
+def lines(call):
+    return [paragraph.text for paragraph in word(call).paragraphs]
+
+
+def test_copying_the_plan_skips_an_item_already_entered(call):
+    call("/api/v1/tasks/copies", {"organisation_id": VILLAGE, "year": 2027}, status=409)
+    [entered] = call(f"/api/v1/plans/2027?organisation_id={VILLAGE}")["items"]
+    assert entered["targets"][0]["last_year"] == 2
+
+
+def test_three_activities_in_a_month_vary_their_opening(call, deliver, item):
+    deliver([talk("探访", 10, belongs_to=[item])])
+    text = paragraphs(call())[item]["text"]
+    assert [text.count(opening) for opening in ("3月，", "同月，", "此外，")] == [1, 1, 1]
+
+
+def test_the_draft_states_the_records(call):
+    call("", {"annexes": []}, method="PATCH")
+    call("/sections", {"name": "building", "left": True})
+    assert lines(call) == [
+        "村妇联2026年工作总结",
+        "镇妇联：",
+        (
+            "2026年，村妇联围绕助老行动等工作，共开展各类活动2场（同比增长100%），"
+            "服务群众384人次（同比下降20%）。"
+        ),
+        "共有1名志愿者参与志愿服务，累计出勤1人次，服务时长2小时。现将有关情况总结如下。",
+        "一、关爱服务",
+        (
+            "实施助老行动。累计开展活动2场，受益384人次。活动场次完成年度目标的66.6%。"
+            "3月，我会在礼堂开展“义诊”活动，服务群众300人次。为400位老人量了{血压}。"
+            "同月，在礼堂开展“理发”活动，84人次受益。青禾队的队员参与服务。"
+        ),
+        "二、存在的问题和不足",
+        "部分目标任务未能完成。“助老行动”的活动场次目标为3场，完成率66.6%，尚差1场。",
+        "三、2027年工作打算",
+        "关爱服务方面，继续实施助老行动，全年计划开展活动5场。",
+        "村妇联",
+        "2027年1月5日",
+    ]
+
+
+def test_every_figure_leads_to_its_records(call, item):
+    rows = paragraphs(call())
+    assert [row["title"] for row in rows[item]["records"]] == ["助老行动", "义诊", "理发", "青禾队"]
+    for figure in (figure for row in rows.values() for figure in row["figures"]):
+        source = call(figure["lines"])
+        if not figure["name"].endswith(("change", "rate", "remaining")):
+            assert source.get("value", source.get("sessions")) == figure["value"]
+
+
+def test_half_years_measure_targets_from_january(call):
+    first, second = (paragraphs(call(f"?half={half}")) for half in (1, 2))
+    assert not {"missed", "behind"} & first.keys()
+    assert [*first.values()][-1]["text"].endswith("全年计划开展活动3场。")
+    assert "尚差1场" in second["missed"]["text"]
+
+
+def test_a_running_item_is_behind_and_a_completed_one_has_missed(call, clock, item, app, visitor):
+    clock.now = MARCH.replace(month=4)
+    assert not {"missed", "behind"} & paragraphs(call()).keys()
+    body = {"title": "宣讲", "organisation_id": VILLAGE, "year": 2026, "sessions": 12}
+    call("/api/v1/tasks", body | {"first_month": 1, "last_month": 12}, status=201)
+    call(f"/api/v1/tasks/{item}/finish", {})
+    rows = paragraphs(call())
+    assert "尚差12场" in rows["behind"]["text"]
+    assert "尚差1场" in rows["missed"]["text"]
+    assert "2场（去年全年1场）" in rows["held"]["text"]
+    page = visitor(app, "0" * 24, [("coordinator", PATH)]).get(f"/desk/tasks/{item}")
+    assert "66.6%，尚差1场" in page.text
+
+
+def test_a_surplus_does_not_hide_a_shortfall_in_the_plan_total(call, deliver, app, visitor):
+    body = {"title": "宣讲", "organisation_id": VILLAGE, "year": 2026, "sessions": 1}
+    key = call("/api/v1/tasks", body | {"first_month": 1, "last_month": 12}, status=201)["task_id"]
+    deliver([talk(name, 10, belongs_to=[key]) for name in ("座谈会", "普法")])
+    page = visitor(app, "0" * 24, [("coordinator", PATH)]).get("/desk/plan/2026/table")
+    assert "1场" in page.text.rpartition("100%")[2]
+
+
+def test_imported_hours_are_stated(call, store):
+    entry = {"journal_id": "j", "minutes": 600, "date": "2026", "organisation_path": PATH}
+    row = apply_imported_entry(None, {"data": entry | {"volunteer_id": "li"}})
+    store.transaction(lambda session: store.lines.put({}, {"imported": row}, session))
+    assert "服务时长12小时，其中导入10小时" in paragraphs(call())["volunteers"]["text"]
+    assert "注：服务时长含导入时长，其中只有年份的不计入各月。" in lines(call)
+
+
+@pytest.mark.parametrize("name", [None, "held"])
+def test_typed_text_is_never_changed(call, deliver, name):
+    text = "家庭医生签约400户，３８４人、384人次，近400元，2场 {{7*7}} <b>。\n第二行"
+    call("/sentences", {"name": name, "text": text, "rounded": True})
+    deliver([talk("新增", 50)])
+    assert text in [row["text"] for row in call()["sentences"]]
+    assert text in "\n".join(lines(call))
+
+
+def test_an_edited_paragraph_keeps_its_live_figures(call, deliver, item):
+    template = paragraphs(call())[item]["template"]
+    call("/sentences", {"name": item, "text": template + "完。"})
+    deliver([talk(f"大{number}", 900, belongs_to=[item]) for number in range(4)])
+    text = paragraphs(call())[item]["text"]
+    assert "6场，受益3984人次。活动场次完成年度目标的200%" in text
+    assert "84人次受益" in text
+
+
+def test_numbers_linked_by_an_earlier_release_are_flagged(call, store, app, visitor):
+    call("/sentences", {"name": "held", "text": "x"})
+    pieces = ["签", {"figure": "held.guests", "about": True}, "户。"]
+    change = {"$set": {"texts.held.zh": pieces}, "$unset": {"layout": 1, "order": 1}}
+    store.database["reports"].update_one({}, change)
+    assert paragraphs(call())["held"]["text"] == "签300多户。"
+    page = visitor(app, "0" * 24, [("coordinator", PATH)]).get("/desk/report/2026")
+    assert page.html.select_one(".unchecked").text == "300多"
+    form = next(form for form in page.forms.values() if "text" in form.fields)
+    assert not form.submit().follow().html.select(".unchecked")
+    assert paragraphs(call())["held"]["text"] == "签300多户。"
+
+
+def test_sections_are_added_moved_renamed_and_excluded(call, item):
+    name = call("/sections", {"title": "思想引领", "position": 2})["sections"][1]["name"]
+    call("/sentences", {"text": "学习12次。", "section": name})
+    call("/sentences", {"name": item, "section": name, "position": 1})
+    call("/sections", {"name": "outlook", "title": "明年思路", "position": 3})
+    expected = ["一、思想引领", "一是实施助老", "二是学习12", "二、明年思路"]
+    assert [line[:6] for line in lines(call)[4:8]] == expected
+    call("/sections", {"name": name, "title": ""}, status=409)
+    report = call("/sections", {"name": name, "left": True})
+    assert item not in [row["name"] for row in report["sentences"]]
+    assert lines(call)[4] == "一、明年思路"
+    call("/sections", {"name": "nowhere", "left": True}, status=404)
+    call("/sections", {}, status=422)
+    call("/sections", {"title": "迟"}, headers={"If-Match": '"old"'}, status=412)
+    call("/sentences", {"text": "丢", "section": "nowhere"}, status=404)
+    assert call() == report
+
+
+def test_submission_freezes_the_document_and_shares_its_photos(call, deliver, clock, store):
+    image = io.BytesIO()
+    Image.new("RGB", (40, 30)).save(image, "PNG")
+    call("/photos", data={"photo": (io.BytesIO(b"text"), "a.png")}, status=422)
+    for _ in range(2):
+        upload = {"photo": (io.BytesIO(image.getvalue()), "a.png"), "caption": "义诊现场"}
+        [photo] = call("/photos", data=upload)["photos"]
+    assert photo.keys() == {"photo_id", "caption"}
+    url = f"/photos/{photo['photo_id']}?organisation_id={VILLAGE}"
+    call(url, at=ABOVE, status=404)
+    call(f"/photos/{photo['photo_id']}", method="DELETE", at=ABOVE)  # from the town's own report
+    before = lines(call)
+    assert "义诊现场" in before
+    assert len(word(call).inline_shapes) == 3
+    call("/send", {})
+    deliver([talk("新增", 50)])
+    clock.now = clock.now.replace(day=20)
+    assert lines(call) == before
+    assert call(url, at=ABOVE).startswith(b"\xff\xd8")
+    call(url, method="DELETE", status=409)
+    store.database["reports"].update_many({}, {"$unset": {"sent.paper": 1}})  # an earlier release
+    assert lines(call)[2] == "开展活动2场，服务群众384人次。"
+    call("/take-back", {})
+    call(url, method="DELETE")
+    assert not store.database["case_files.files"].find_one()
+
+
+def test_the_layout_is_official(call):
+    document = word(call)
+    page, styles = document.sections[0], {row.style.name: row.style for row in document.paragraphs}
+    margins = (page.top_margin, page.bottom_margin, page.left_margin, page.right_margin)
+    assert [round(margin.mm) for margin in margins] == [37, 35, 28, 26]
+    for name, font, size in (
+        ("Title", "方正小标宋简体", 22),
+        ("Body Text", "仿宋", 16),
+        ("Heading 1", "黑体", 16),
+        ("Heading 2", "楷体", 16),
+    ):
+        style = styles[name]
+        assert (style.element.rPr.rFonts.get(qn("w:eastAsia")), style.font.size.pt) == (font, size)
+        assert "Theme" not in style.element.xml
+    assert "".join(page.footer._element.xpath(".//w:t/text()")) == "— 1 —"

@@ -1,0 +1,257 @@
+"""Incidents, their alerts and the deadline job."""
+
+import io
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import nullcontext
+from datetime import timedelta
+
+import pytest
+from docx import Document
+
+from services.registers.rights_desk.cases.upkeep import maintain_desks
+from services.registers.rights_desk.domain.errors import PoliceReportNeeded
+from services.registers.store import Store
+from shared.cases import Access
+from shared.cases.refusals import ActionNotAllowed, NoSuchCase
+from shared.cases.retention import ChildTooYoung
+from tests.integration.registers.desks import CITY, COUNTY, KEYS, TOWN, VILLAGE
+from tests.integration.registers.rights_desk.city import MARKER, City, credentials
+
+DANGER = {"what": MARKER, "dangers": ["minor"]}
+COUNTY_DESK = ["colleague", "county"]
+
+
+@pytest.fixture
+def store(store):
+    return Store(store.database, KEYS)
+
+
+@pytest.fixture
+def city(store, clock):
+    return City(store, clock)
+
+
+@pytest.fixture
+def api(client, bearer):
+    def call(user, path="", body=None):
+        headers = bearer(*credentials(user)) | {"Idempotency-Key": "the same"}
+        method = "GET" if body is None else "POST"
+        return client.open(f"/api/v1/incidents{path}", method=method, json=body, headers=headers)
+
+    return call
+
+
+def report(city, **values):
+    return city.incidents.create(DANGER | values, by=city.director)["_id"]
+
+
+@pytest.mark.parametrize(("age", "alerted"), [(15, ["town"]), (18, []), (None, [])])
+def test_domestic_violence_alerts_without_a_ticked_danger_only_for_a_child(city, age, alerted):
+    request = {"channel": "visit", "category": "domestic_violence", "story": MARKER, "age": age}
+    city.requests.create(request, by=city.director)
+    assert city.notified() == alerted
+    city.wait(30)
+    assert city.notified() == (alerted and [*COUNTY_DESK, "town"])
+
+
+def test_danger_climbs_until_the_county_or_above_acknowledges(city):
+    key = report(city)
+    assert city.notified() == [*COUNTY_DESK, "town"]
+    city.wait(29)
+    city.incidents.apply(key, "acknowledge", by=city.town)
+    assert city.notified() == []
+    with pytest.raises(NoSuchCase):
+        city.incidents.get(key, by=city.city)
+    city.clock.now += timedelta(minutes=1)
+    with ThreadPoolExecutor() as workers:
+        list(workers.map(city.wait, (0, 0, 0)))
+    assert city.notified() == ["city", *COUNTY_DESK]
+    city.wait(300)  # an outage causes one round, not ten
+    assert city.notified() == ["city", *COUNTY_DESK]
+    assert city.notified("alert_unanswered") == ["director"]
+    assert city.incidents.apply(key, "acknowledge", by=city.city)["what"] == MARKER
+    city.wait(30)
+    assert city.notified() == []
+
+
+def test_incident_without_danger_climbs_only_once_danger_is_added(city):
+    key = report(city, dangers=[])
+    city.wait(60)
+    assert city.notified() == []
+    assert city.notified("incident_reported") == [*COUNTY_DESK, "town"]
+    city.incidents.apply(key, "acknowledge", by=city.county)
+    city.incidents.edit(key, {"dangers": ["violence"]}, by=city.town)
+    assert city.notified() == COUNTY_DESK
+    city.wait(30)
+    assert "city" in city.notified()
+
+
+def test_excluded_people_get_no_alert_and_cannot_silence_one(city, api):
+    key = report(city, keep_from="town", excluded_organisations=[{"organisation_id": VILLAGE}])
+    assert city.notified() == COUNTY_DESK
+    assert api(city.town, f"/{key}/acknowledge", {}).status_code == 404
+    city.incidents.apply(key, "acknowledge", by=city.county)
+    city.incidents.apply(key, "recuse", {"reason": "my cousin"}, by=city.county)
+    assert city.notified() == ["colleague"]
+    city.wait(30)
+    assert city.notified() == ["city", "colleague"]
+    assert city.notified("alert_unanswered") == []
+    assert api(city.director, "/reported").json["items"] == []
+
+
+def test_alert_survives_the_departure_of_whole_desks(city):
+    key = report(city)
+    city.notified()
+    city.database.desk_members.update_many({}, {"$set": {"status": "ended"}})
+    city.wait(30)
+    city.database.desk_members.update_one({"organisation_id": CITY}, {"$set": {"status": "active"}})
+    maintain_desks(context=city.context)
+    assert city.notified() == ["city"]
+    assert city.incidents.get(key, by=city.city)["organisation_id"] == CITY
+
+
+def test_reporter_sees_only_who_has_acknowledged(city, api):
+    first, retry = (api(city.director, body=DANGER).json for _ in range(2))
+    assert first == retry
+    assert city.notified() == [*COUNTY_DESK, "town"]
+    path = f"/{first['incident_id']}"
+    assert api(city.director, path).status_code == 404
+    assert api(city.director).json == {"items": [], "next_cursor": None}
+    alerts = api(city.county, f"{path}/acknowledge", {}).json["alerts"]
+    assert [alert["acknowledged_by"] for alert in alerts] == [None, city.county.volunteer_id]
+    [progress] = api(city.director, "/reported").json["items"]
+    assert progress.keys() == {"number", "at", "alerts"}
+    assert [(alert["desk_id"], bool(alert["acknowledged_at"])) for alert in progress["alerts"]] == [
+        (TOWN, False),
+        (COUNTY, True),
+    ]
+    assert api(city.town, "/reported").json["items"] == []
+
+
+@pytest.mark.parametrize(
+    "values",
+    [
+        {"what": " "},
+        {"occurred_at": "2027-01-01T00:00:00Z"},
+        {"place_id": "0" * 24},
+        {"dangers": ["x"]},
+    ],
+)
+def test_invalid_report_stores_nothing(city, api, values):
+    assert api(city.director, body=DANGER | values).status_code in (404, 422)
+    assert city.database.incidents.count_documents({}) == 0
+
+
+def test_closing_needs_the_police_report_and_the_paper_tells_the_story(city, api):
+    key, cases = report(city, persons="李小花", keep_from="某某某"), city.incidents
+    cases.apply(key, "act", {"text": "送往卫生院"}, by=city.town)
+    cases.correct(key, 1, "应为县医院", by=city.town)
+    cases.correct(key, 2, "应为县中医院", by=city.town)
+    assert (
+        cases.apply(key, "state_position", {"text": "严厉谴责"}, by=city.county)["status"]
+        == "acting"
+    )
+    cases.apply(key, "note", {"text": "内部意见"}, by=city.town)
+    with pytest.raises(PoliceReportNeeded):
+        cases.apply(key, "close", {"text": "已安置"}, by=city.town)
+    early = Document(io.BytesIO(api(city.town, f"/{key}/report", {"reason": "初报"}).data))
+    assert "尚未向公安机关报案" in early.element.xml
+    police = {"reported_at": city.clock.now, "station": "青禾派出所", "reporter": "王主任"}
+    cases.apply(key, "police_report", police, by=city.town)
+    with pytest.raises(ActionNotAllowed):
+        cases.apply(key, "close", {"text": "已安置"}, by=city.county)
+    assert cases.apply(key, "close", {"text": "已安置"}, by=city.town)["next_due"] is None
+    assert api(city.city, f"/{key}/report", {"reason": "报送"}).status_code == 404
+    paper = Document(io.BytesIO(api(city.county, f"/{key}/report", {"reason": "报送"}).data))
+    text = "\n".join(paragraph.text for paragraph in paper.paragraphs)
+    for expected in (
+        "City 0：",
+        MARKER,
+        "李小花",
+        "严厉谴责",
+        "应为县医院",
+        "应为县中医院",
+        "青禾派出所",
+        "已安置",
+    ):
+        assert expected in text
+    assert not any(private in text for private in ("内部意见", "某某某", "director"))
+    assert "报送" in [entry["reason"] for entry in cases.access_log(key, by=city.town)["items"]]
+    assert not city.stores(MARKER)
+
+
+def test_help_request_climbs_one_desk_at_a_time_without_opening_itself(city):
+    values = {"channel": "referral", "story": MARKER, "dangers": ["violence"]}
+    key = city.requests.create(values, by=city.director)["_id"]
+    assert city.notified() == ["town"]
+    with pytest.raises(ActionNotAllowed):
+        city.requests.apply(key, "acknowledge", by=city.county)
+    city.wait(30)
+    assert city.notified() == [*COUNTY_DESK, "town"]
+    city.wait(30)
+    assert city.notified() == ["city", *COUNTY_DESK, "town"]
+    assert city.requests.get(key, by=city.city).access is Access.METADATA
+    assert (
+        city.requests.apply(key, "take_charge", {"reason": "no answer"}, by=city.city)["story"]
+        == MARKER
+    )
+    city.wait(30)
+    assert city.notified() == []
+    assert city.requests.count(by=city.town) == city.requests.count(by=city.county) == 0
+
+
+def test_request_recorded_by_a_member_alerts_colleagues_but_does_not_climb(city):
+    city.requests.create(
+        {"channel": "phone", "story": MARKER, "dangers": ["violence"]}, by=city.county
+    )
+    city.wait(30)
+    assert city.notified() == ["colleague"]
+
+
+def test_job_recomputes_after_a_calendar_change(city, monkeypatch):
+    monkeypatch.setattr("shared.replicas.office_calendar._CACHE_SECONDS", 0)
+    cases, job = city.requests, city.job()
+    key = cases.create({"channel": "phone", "category": "labour"}, by=city.county)["_id"]
+    cases.apply(key, "accept", by=city.county)
+    before = cases.apply(key, "answer", {"outcome": "advice", "text": "done"}, by=city.county)
+    job.run()
+    job.run()
+    assert cases.get(key, by=city.county)["revision"] == before["revision"]
+    holiday = {
+        "calendar_id": "published_calendar",
+        "overrides": {"2026-10-12": False},
+        "revision": 1,
+    }
+    city.context.store.calendar.replica.keep([holiday])
+    job.run()
+    job.run()
+    assert cases.get(key, by=city.county)["next_due"] == before["next_due"] + timedelta(days=1)
+
+
+@pytest.mark.parametrize(
+    ("values", "is_kept"),
+    [({"dangers": ["incapacity"]}, True), ({"dangers": ["incapacity"], "age": 70}, False)],
+)
+def test_a_dangerous_request_without_an_age_is_kept_as_a_childs(city, values, is_kept):
+    cases = city.requests
+    key = cases.create({"channel": "visit", "story": MARKER, **values}, by=city.town)["_id"]
+    police = {"reported_at": city.clock.now, "station": "青禾派出所", "reporter": "王主任"}
+    cases.apply(key, "police_report", police, by=city.town)
+    cases.apply(key, "void", {"reason": "Entered twice"}, by=city.town)
+    city.clock.now += timedelta(days=11 * 366)
+    proposal = {"decision": "propose", "reason": "Period over"}
+    with pytest.raises(ChildTooYoung) if is_kept else nullcontext():
+        cases.decide_retention(key, proposal, by=city.town)
+
+
+def test_an_incident_without_an_age_is_kept_until_a_date_of_birth_allows(city):
+    cases, key = city.incidents, report(city, dangers=[])
+    cases.apply(key, "act", {"text": "送往卫生院"}, by=city.town)
+    cases.apply(key, "state_position", {"text": "严厉谴责"}, by=city.town)
+    cases.apply(key, "close", {"text": "已安置"}, by=city.town)
+    city.clock.now += timedelta(days=11 * 366)
+    proposal = {"decision": "propose", "reason": "Period over"}
+    with pytest.raises(ChildTooYoung):
+        cases.decide_retention(key, proposal, by=city.town)
+    adult = proposal | {"child_born_on": "1980-01-01"}
+    assert cases.decide_retention(key, adult, by=city.town)["stage"] == "proposed"
