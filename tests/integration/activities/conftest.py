@@ -13,7 +13,7 @@ from shared.ids import new_id
 from shared.settings import Settings
 from shared.storage.mongo import Document, connect
 from tests.conftest import SettableClock
-from tests.integration.activities.office import OWN, Office
+from tests.integration.activities.harness import OWN, Office
 from tests.integration.activities.samples import ids, shift_fields
 from tests.shared_apps import Standing, emptied
 

@@ -1,4 +1,4 @@
-"""What tests send and deliver: volunteers, activities, shifts; and reading answers."""
+"""Sample ids, request bodies and event data, and helpers to read responses."""
 
 from typing import Any
 
@@ -70,10 +70,27 @@ def kept(shift: dict[str, Any]) -> dict[str, Any]:
 
 
 def problem(answer: Any) -> str:
-    """The kind of problem an answer is, as "shift-full"."""
+    """Return the problem type, such as "shift-full", checking that no placeholder is left."""
+    assert answer.mimetype == "application/problem+json", answer.json
+    assert "{" not in answer.json["detail"]
     return str(answer.json["type"]).removeprefix("/problems/")
 
 
 def kinds(events: list[Any]) -> list[str]:
     """The events' names without the publisher."""
     return [event["type"].split(".")[1] for event in events]
+
+
+def make_family(office, name="周秀兰"):
+    child = {"birth_date": "2017-03-01"}
+    return [
+        office.volunteer(name=name),
+        *(office.volunteer(name=n, **child) for n in ("大宝", "二宝")),
+    ]
+
+
+def talk(office: Any, **more: Any) -> dict[str, Any]:
+    """A talk of yesterday."""
+    times = {"start": office.at(hours=-26).isoformat(), "end": office.at(hours=-24).isoformat()}
+    said = {"title": "普法讲座", "kind": "宣讲", "organisation_id": COUNTY, **times}
+    return {**said, "results": {"guests": 60, "goods": {"宣传册": 60}, "fen": 0}, **more}

@@ -13,8 +13,8 @@ from typing import Any
 import pytest
 
 from shared.ids import new_id
-from tests.integration.activities.calls_of_courses import record
-from tests.integration.activities.office import Office
+from tests.integration.activities.commands import record
+from tests.integration.activities.harness import Office
 from tests.integration.activities.samples import (
     COUNTY,
     ORGANISER,

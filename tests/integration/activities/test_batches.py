@@ -10,7 +10,7 @@ from shared.ids import id_from
 from shared.storage.kernel import RESPONSES
 from tests.batches import in_one_batch
 from tests.integration.activities.samples import ids, problem, shift_fields
-from tests.integration.activities.site import Site, at_once
+from tests.integration.activities.scenario import Site, at_once
 
 
 def post_together(office, key, path, body, people):

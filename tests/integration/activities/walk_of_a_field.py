@@ -10,9 +10,10 @@ import io
 from typing import Any
 
 from services.notifications.messages.domain.builders import build_message
-from tests.integration.activities.office import Office, ids
-from tests.integration.activities.pages.organising import USUAL, fill, organiser
-from tests.integration.activities.site import Site
+from tests.integration.activities.browsers import USUAL, fill, organiser
+from tests.integration.activities.harness import Office
+from tests.integration.activities.samples import ids
+from tests.integration.activities.scenario import Site
 
 
 def test_the_sheet_asks_for_it(office: Office) -> None:

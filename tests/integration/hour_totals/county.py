@@ -15,7 +15,7 @@ from shared.messaging.outcomes import Done
 from shared.settings import Settings
 from shared.storage import mongo, outbox
 from tests.conftest import SettableClock
-from tests.integration.activities.office import Office
+from tests.integration.activities.harness import Office
 from tests.integration.activities.samples import COUNTY, PATHS, TOWN
 from tests.integration.hours.conftest import OWN, Bank, organisation, person
 

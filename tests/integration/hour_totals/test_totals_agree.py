@@ -16,7 +16,7 @@ from shared.ids import id_from
 from shared.settings import Settings
 from tests.conftest import SettableClock
 from tests.integration.activities.samples import TOWN, shift_fields
-from tests.integration.activities.site import Site
+from tests.integration.activities.scenario import Site
 from tests.integration.hour_totals.county import County
 from tests.tables import read_table
 

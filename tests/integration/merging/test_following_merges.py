@@ -14,8 +14,8 @@ from services.hours.merges import operations as merges_operations
 from services.hours.time_credits.views import wallet_statement
 from services.volunteers.earlier_hours.operations.decisions import import_hours
 from shared.security.auth import Grant, Identity
+from tests.integration.activities.courses.builders import AID, LEARN
 from tests.integration.activities.samples import shift_fields
-from tests.integration.activities.test_courses import AID, LEARN
 from tests.integration.volunteers.conftest import PASSWORD
 
 PDF = b"%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF\n"

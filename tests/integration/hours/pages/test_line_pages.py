@@ -5,7 +5,7 @@ from tests.integration.hours.pages.counter import SECOND, Counter, form_of, sent
 
 
 def test_it_is_explained_and_the_right_time_is_typed(counter: Counter) -> None:
-    """Activities takes it (tests/integration/activities/pages/test_correcting.py)."""
+    """Activities takes it (tests/integration/activities/attendance/test_correction_page.py)."""
     key = counter.serve()
     page = counter.open().get(f"/office/hours/lines/{key}")
     assert "148 minutes credited" in page.text

@@ -1,0 +1,163 @@
+"""/office/activities/import: upload, look, decide; and what waits, for the office's start page."""
+
+from typing import Any
+
+import pytest
+from webtest import Upload
+
+from services.activities.import_export.operations.importer import import_activities
+from tests.integration.activities.browsers import form_to, reader, words
+from tests.integration.activities.harness import Office
+from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, shift_fields
+from tests.tables import read_table
+
+HEAD = "编号,活动名称,活动类别,日期,起止时间,人数\n"
+GOOD = HEAD + "a1,义诊,健康,2027-03-01,09:00-12:00,5\na2,<script>,健康,2027-03-02,09:00-12:00,5\n"
+MIXED = GOOD + "a3,缺日期,健康,,09:00-12:00,5\n"
+HREF = "/office/activities/import"
+
+
+@pytest.fixture
+def browser(office: Office) -> Any:
+    return reader(office, ORGANISER, [("coordinator", PATHS[COUNTY])])
+
+
+def upload(browser: Any, text: str, name: str = "计划.csv") -> Any:
+    """The page of the job."""
+    form = browser.get(HREF).forms[0]
+    form["organisation_id"] = TOWN
+    form["file"] = Upload(name, text.encode(), "text/csv")
+    return form.submit().follow()
+
+
+def work(office: Office) -> None:
+    import_activities(context=office.context)
+
+
+def test_a_list_is_looked_at_and_then_comes_in(office: Office, browser: Any) -> None:
+    page = upload(browser, GOOD)
+    assert "正在检查" in words(page)
+    assert page.html.find("meta", {"http-equiv": "refresh"})
+    work(office)
+    page = browser.get(page.request.path)
+    assert not page.html.find("meta", {"http-equiv": "refresh"})
+    assert "尚未导入任何内容" in words(page)
+    assert office.store.activities.rows.count_documents({}) == 0
+    form_to(page, "/decide").submit()
+    assert "正在检查" in words(browser.get(page.request.path))
+    work(office)
+    assert "导入完成。" in words(browser.get(page.request.path))
+    assert office.store.activities.rows.count_documents({"organisation_id": TOWN}) == 2
+    assert "计划.csv" in words(browser.get(HREF))
+
+
+def test_wrong_rows_are_shown_and_the_right_ones_may_come_in(office: Office, browser: Any) -> None:
+    page = upload(browser, MIXED, "<script>.csv")
+    work(office)
+    page = browser.get(page.request.path)
+    assert "&lt;script&gt;.csv" in page.text
+    assert "<script>.csv" not in page.text
+    assert [cell.text for cell in page.html.select("tbody tr")[0].find_all(["th", "td"])][:2] == [
+        "4",
+        "日期",
+    ]
+    sheet = page.click("下载错误表（CSV）")
+    assert read_table("problems.csv", sheet.body).rows[0].cells["行 Row"] == "4"
+    assert page.click("下载错误表（Excel）").body.startswith(b"PK")
+    form_to(page, "/decide").submit()
+    work(office)
+    assert office.store.activities.rows.count_documents({}) == 2
+
+
+def test_a_list_nobody_can_read_is_refused_beside_its_field(browser: Any) -> None:
+    form = browser.get(HREF).forms[0]
+    page = form.submit(status=422)
+    assert "请选择要导入的表格。" in page.html.find(id="e-file").text
+    form["file"] = Upload("list.csv", HEAD.encode())
+    page = form.submit(status=422)
+    assert "没有数据行" in page.html.find(id="e-file").text
+    form["file"] = Upload("list.csv", GOOD.encode())
+    form["mapping"] = Upload("map.toml", b"not toml")
+    page = form.submit(status=422)
+    assert page.html.find(id="e-mapping")
+
+
+def test_unknown_headings_are_matched_on_the_page(office: Office, browser: Any) -> None:
+    text = "历年台账\n做了什么,哪天,地点,{经办}\n敬老,2019-03-05,不详,330603197105011428\n"
+    page = upload(browser, text)
+    assert "活动名称、活动类别、日期" in words(page)
+    assert "3306031971" not in page.text
+    decide, csrf = f"{page.request.path}/decide", {"csrf": browser.cookies["csrf"]}
+    browser.post(decide, csrf, status=409)
+    form = page.forms[0]
+    assert form["column_2"].value == "address"
+    form["column_0"] = form["column_1"] = "title"
+    assert "做了什么" in form.submit(status=422).html.find(id="e-column_1").text
+    form["column_1"], form["column_2"] = "date", ""
+    assert "缺少必填列：活动类别" in words(form.submit(status=422))
+    form["all_kind"] = "{助老}"
+    path = form.submit().follow().request.path
+    assert form.submit().follow().request.path == path
+    work(office)
+    form = browser.get(path).click("对应各列").forms[0]
+    assert (form["column_0"].value, form["all_kind"].value) == ("title", "{助老}")
+    form["all_past"] = "archive"
+    form.submit()
+    browser.post(f"{path}/decide", csrf, status=409)
+    work(office)
+    form_to(browser.get(path).follow(), "/decide").submit()
+    work(office)
+    [activity] = office.store.activities.rows.find()
+    assert (activity["title"], activity["kind"], activity["address"]) == ("敬老", "{助老}", "")
+    assert not office.store.database["imports"].count_documents({"file": {"$exists": True}})
+
+
+def test_a_large_table_may_be_sent(browser: Any) -> None:
+    long = GOOD + "".join(
+        f"b{number},{'很长的活动名称' * 10},健康,2027-03-01,09:00-12:00,5\n"
+        for number in range(5_000)
+    )
+    assert len(long.encode()) > 1024 * 1024
+    assert "0 / 5002 行" in words(upload(browser, long))
+
+
+def test_the_template_is_there_in_both_forms(browser: Any) -> None:
+    page = browser.get(HREF)
+    assert page.click("Excel 模板").body.startswith(b"PK")
+    assert page.click("CSV 模板").body.decode("utf-8-sig").startswith("编号,活动名称")
+
+
+def test_only_coordinators_and_only_their_own(office: Office, browser: Any) -> None:
+    page = upload(browser, GOOD)
+    work(office)
+    other = reader(office, "0e" * 12, [("coordinator", PATHS[OTHER])])
+    other.get(page.request.path, status=403)
+    assert "计划.csv" not in other.get(HREF).text
+    csrf = other.cookies["csrf"]
+    other.post(f"{page.request.path}/decide", {"csrf": csrf}, status=403)
+    reader(office, "0d" * 12, [("organiser", PATHS[COUNTY])]).get(HREF, status=403)
+    work(office)
+    assert office.store.activities.rows.count_documents({}) == 0
+
+
+def test_what_waits_is_told_to_the_office(office: Office, browser: Any) -> None:
+    part = "/activities/parts/office"
+    assert "名单待确认导入" not in browser.get(part).text
+    page = upload(browser, GOOD)
+    work(office)
+    assert "份活动名单待确认导入" in browser.get(part).text
+    activity = office.published(mode="organiser_chooses", shifts=[shift_fields(office, places=3)])
+    for person in office.volunteers(2):
+        office.sign_up(activity["shifts"][0]["shift_id"], person)
+    told = browser.get(part)
+    assert "份报名待审核" in told.text
+    assert told.click(href="status=applied").html.select("tbody strong")
+    form_to(browser.get(page.request.path), "/decide").submit()
+    office.clock.advance(hours=100)
+    office.store.activities.rows.update_one(
+        {"_id": activity["activity_id"]}, {"$set": {"status": "ended"}}
+    )
+    later = reader(office, ORGANISER, [("coordinator", PATHS[COUNTY])]).get(part).text
+    assert ">1</strong><span>个活动已结束" in later
+    assert "名单待确认导入" not in later
+    assert reader(office, "0d" * 12).get(part).body == b""

@@ -1,0 +1,120 @@
+"""Suggestions for a shift, invitations and replies."""
+
+from concurrent.futures import ThreadPoolExecutor
+
+from services.activities.invitations.domain import weekly_slots
+from shared.contracts.activities_invitations import InvitationSent
+from tests.integration.activities.samples import OTHER, PATHS, ids, shift_fields
+from tests.pages import open_browser
+
+
+def invite(office, activity, *people):
+    path = f"/shifts/{ids(activity)[0]}/invitations"
+    return office.ask("POST", path, {"volunteer_ids": people}, by=office.organiser())
+
+
+def listed(office, activity, name):
+    path = f"/shifts/{ids(activity)[0]}/{name}"
+    return office.ask("GET", path, by=office.organiser()).json["items"]
+
+
+def notified(office):
+    events = office.publish_events()
+    return sorted(e["data"]["volunteer_id"] for e in events if e["type"] == InvitationSent.type)
+
+
+def browser(office, headers):
+    return open_browser(office.client.application, headers["Authorization"].split()[1], "en")
+
+
+def test_only_eligible_and_free_people_are_suggested_or_invited(office):
+    activity = office.published(
+        qualifications=["急救"],
+        minimum_age=18,
+        maximum_age=60,
+        shifts=[shift_fields(office, places=5)],
+    )
+    [shift] = office.store.activities.get(activity["activity_id"])["shifts"]
+    slots = sorted(weekly_slots(shift, office.context.zone))
+
+    def person(**fields):
+        return office.volunteer(qualifications=["急救"], **fields)
+
+    expires_today = [{"name": "急救", "until": office.context.today.isoformat()}]
+    unsuitable = {
+        "qualification_missing": person(qualification_expiry=expires_today),
+        "too_young": person(birth_date="2012-01-01"),
+        "too_old": person(birth_date="1940-01-01"),
+        "not_active": person(status="suspended"),
+        "opted_out": person(accepts_invitations=False),
+        "unavailable": person(availability=["thu_evening"]),
+        "unknown": person(organisation_id=OTHER, organisation_path=PATHS[OTHER]),
+        "no_account": person(identified=False),
+        "busy": person(),
+        "signed_up": person(),
+    }
+    office.sign_up(ids(office.published())[0], unsuitable["busy"])
+    office.sign_up(shift["shift_id"], unsuitable["signed_up"])
+    plain, available = person(), person(availability=slots)
+
+    suggestions = listed(office, activity, "suggestions")
+    assert [row["volunteer_id"] for row in suggestions] == [available, plain]
+    assert suggestions[0]["reasons"] == ["qualified", "available", "same_organisation", "no_clash"]
+    result = invite(office, activity, plain, plain, available, *unsuitable.values()).json
+    assert {row["reason"]: row["volunteer_id"] for row in result["skipped"]} == unsuitable
+    assert result["invited"] == notified(office) == sorted([plain, available])
+    assert listed(office, activity, "suggestions") == []
+    refused = office.sign_up(shift["shift_id"], unsuitable["qualification_missing"])
+    assert refused.status_code == 409
+
+
+def test_concurrent_invitations_respect_the_limits(office):
+    person, activities = office.volunteer(), [office.published() for _ in range(6)]
+    twice_each = [activity for activity in activities for _ in range(2)]
+    with ThreadPoolExecutor(4) as pool:
+        results = list(pool.map(lambda activity: invite(office, activity, person).json, twice_each))
+    reasons = sorted(row["reason"] for result in results for row in result["skipped"])
+    assert reasons == ["already_invited"] * 5 + ["limit_reached"] * 2
+    assert notified(office) == [person] * 5
+    office.clock.now = office.at(days=7)
+    assert invite(office, office.published(), person).json["invited"] == [person]
+
+
+def test_invitations_are_sent_and_answered_on_pages(office):
+    activity = office.published(shifts=[shift_fields(office, places=1)])
+    people = first, second, third = office.volunteers(3)
+    page = browser(office, office.organiser()).get(f"/organise/{activity['activity_id']}")
+    page = page.click("Invite volunteers")
+    form = next(form for form in page.forms.values() if "note" in form.fields)
+    form["volunteer_ids"] = []
+    assert "Select at least one person" in form.submit(status=422)
+    form["volunteer_ids"], form["note"] = people, "<b>{note}"
+    assert "Invitations sent: 3." in form.submit().follow()
+
+    def reply(person, action):
+        page = browser(office, office.bearer(person)).get("/my/shifts")
+        assert "&lt;b&gt;{note}" in page
+        next(form for form in page.forms.values() if form.action.endswith(action)).submit(
+            status=303
+        )
+        assert office.ask("GET", "/sign-ups/invitations", by=person).json["items"] == []
+        return page
+
+    reply(first, "sign-up")
+    reply(second, "decline")
+    assert "now full" in reply(third, "sign-up")
+    assert [row["status"] for row in office.rows()] == ["accepted", "waitlisted"]
+    replies = {
+        row["volunteer_id"]: row["status"] for row in listed(office, activity, "invitations")
+    }
+    assert replies == {first: "signed_up", second: "declined", third: "signed_up"}
+    assert invite(office, activity, office.volunteer()).status_code == 409
+
+
+def test_cancelling_an_activity_ends_its_invitations(office):
+    activity, person = office.published(), office.volunteer()
+    invite(office, activity, person)
+    assert len(office.ask("GET", "/sign-ups/invitations", by=person).json["items"]) == 1
+    office.step(activity, "cancel", {"reason": "台风"})
+    assert office.ask("GET", "/sign-ups/invitations", by=person).json["items"] == []
+    assert invite(office, activity, office.volunteer()).status_code == 409
