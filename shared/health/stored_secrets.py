@@ -70,8 +70,8 @@ def confirm(database: Db, by: str, now: datetime, digest: str | None = None) -> 
     if not (digest := digest or _digest_in_use(database)):
         raise SecretsNotChecked
     AuditLog(database, COLLECTION).append_once(digest, by, now, {})
-    if load(database)["confirmed"]:
-        store.record(database, Check(_NAME, _TITLE, "ok", _CONFIRMED), now, None)
+    if confirmed_at := load(database)["at"]:
+        store.record(database, Check(_NAME, _TITLE, "ok", _CONFIRMED), confirmed_at, None)
 
 
 def load(database: Db) -> Confirmation:

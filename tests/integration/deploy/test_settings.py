@@ -52,6 +52,7 @@ def test_compose_has_the_defaults_of_the_example() -> None:
     given = set(re.findall(r"\$\{([A-Z_]+):-([^}]+)\}", COMPOSE.read_text()))
     older = {("MONGO_TAG", "7"), ("RABBITMQ_TAG", "3.13")}  # for data that was there before
     its_own = {("WEB_WORKERS", "2")}  # activities has more to do
+    its_own.add(("BACKUP_FOLDER", "backups"))  # a volume, which only Compose has
     assert older | its_own <= given
     assert given - older - its_own <= defaults().items()
 

@@ -16,12 +16,12 @@ PART, CONFIRM = "/hours/parts/secrets", "/hours/secrets-confirmation"
 
 
 def run_watch(desk: Any) -> Check:
-    remind_of_secrets(Installation(lambda _: desk.store.database, system_clock()))
+    remind_of_secrets(Installation(lambda _: desk.bank.store.database, system_clock()))
     return get_check(desk)
 
 
 def get_check(desk: Any) -> Check:
-    checks = store.load(desk.store.database, system_clock())
+    checks = store.load(desk.bank.store.database, system_clock())
     return next(check for check in checks if check.name == "secrets")
 
 
@@ -43,7 +43,9 @@ def test_the_reminder_stays_until_confirmed_and_returns_after_a_rotation(
     monkeypatch.setenv("BACKUP_KEYS", f"1:{key},2:{new_key()}")
     assert "The keys have changed" in run_watch(desk).text.en
     assert "我已保存密钥" in administrator.get(PART).text
-    assert [entry["by"] for entry in desk.store.database[stored_secrets.COLLECTION].find()] == [HER]
+    assert [
+        entry["by"] for entry in desk.bank.store.database[stored_secrets.COLLECTION].find()
+    ] == [HER]
 
 
 def test_a_branch_administrator_is_not_asked_and_cannot_confirm(desk: Any) -> None:
