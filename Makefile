@@ -1,6 +1,6 @@
 # `make` alone lists the targets. Every target does the set-up it needs.
 .DEFAULT_GOAL := help
-.PHONY: help setup run demo test system coverage browser faults compose-test lint bench bundle pictures clean
+.PHONY: help setup run demo test system coverage browser faults compose-test lint docs bench bundle pictures clean
 PYTHON := .venv/bin/python
 # Otherwise each of the many processes that commands and tests start would compile the source again.
 unexport PYTHONDONTWRITEBYTECODE
@@ -51,12 +51,16 @@ faults: setup ## kill and freeze processes and cluster nodes under load, then ve
 compose-test: ## build the containers, start them with HTTPS, use and remove them (needs Docker)
 	@sh deploy/docker/smoke_test.sh
 
-lint: setup ## check style, types, import rules and the tests that the manual cites
+lint: setup docs ## check style, types, import rules and the manual
 	@$(PYTHON) -m ruff check .
 	@$(PYTHON) -m ruff format --check .
 	@$(PYTHON) -m mypy
 	@.venv/bin/lint-imports
 	@$(PYTHON) -m deploy.documents.evidence
+
+docs: ## build the manual as a site in var/manual and check its links; SERVE=yes to read and search it
+	@sh deploy/setup.sh docs
+	@NO_MKDOCS_2_WARNING=1 var/docs/bin/python -m mkdocs $(if $(SERVE),serve,build)
 
 bench: setup ## measure and write docs/develop/benchmarks.md; make bench ONLY=rush EVENTS=5000 for a quick one
 	@sh deploy/setup.sh bench

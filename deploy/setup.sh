@@ -4,19 +4,23 @@
 #   setup.sh bench             uses a separate environment, var/bench, with the tools to compare against
 #   setup.sh browser           also requires Chromium and a Chinese font, from apt-get if permitted
 #   setup.sh optional-browser  the same, but continues without them
+#   setup.sh docs              only the tools that build the manual's site, in var/docs
 #   setup.sh command           only what the `kindhours` command needs: no servers or test tools
 # Follows the mirror settings of uv, pip and conda (docs/operate/offline.md).
 set -eu
 cd "$(dirname "$0")/.."
 log=var/setup.log
 environment=.venv
-groups=
+groups="--extra local --extra sms"
 export UV_PYTHON_DOWNLOADS=never
 if [ "${1:-}" = bench ]; then
     environment=var/bench
-    groups="--group bench"
+    groups="$groups --group bench"
+elif [ "${1:-}" = docs ]; then
+    environment=var/docs
+    groups="--only-group docs"
 elif [ "${1:-}" = command ]; then
-    groups=--no-default-groups
+    groups="$groups --no-default-groups"
 fi
 
 fail() {
@@ -192,10 +196,10 @@ if ! synced; then
     index=$("$environment/bin/python" -m deploy.mirrors)
     # shellcheck disable=SC2086 # a list of options
     UV_COMPILE_BYTECODE=1 sh deploy/packages.sh "$uv" "$environment/bin/python" "$index" \
-        --extra local --extra sms $groups </dev/null
+        $groups </dev/null
     [ "${1:-}" = command ] || touch "$environment/.synced"
 fi
-[ "${1:-}" != command ] || exit 0
+case ${1:-} in command | docs) exit 0 ;; esac
 
 "$environment/bin/python" -m deploy.local.programs nginx mongodb rabbitmq-server
 case ${1:-} in
