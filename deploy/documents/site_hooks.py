@@ -65,7 +65,7 @@ def on_page_markdown(markdown: str, page: Page, **_: object) -> str:
     if isinstance(page.file, SourceListing):
         path = page.file.src_uri
         page.meta.update(title=path, search={"exclude": True}, hide=["navigation", "toc"])
-        return f'# `{path}`\n\n``````{Path(path).suffix[1:] or "text"}\n{markdown}\n``````\n'
+        return f"# `{path}`\n\n``````{Path(path).suffix[1:] or 'text'}\n{markdown}\n``````\n"
     # The site's header has the language switch.
     return "\n".join(_loosen_lists(_LANGUAGE_LINE.sub("", markdown)))
 

@@ -1,0 +1,52 @@
+"""The manual's guide is in both languages, and the manual and the code name each other's files."""
+
+import re
+from pathlib import Path
+
+from tests.architecture.sources import ROOT, files
+
+DOCS = ROOT / "docs"
+HEADING_LEVEL = re.compile(r"^(#{2,}) ", re.MULTILINE)
+MANUAL_PATH = re.compile(r"(?<![\w/-])docs/[\w/.-]+\.(?:md|json)\b")
+SOURCE_PATH = re.compile(r"`((?:services|shared|deploy|tests)/[\w/.-]*)[`:]")
+
+
+def read(path: Path) -> str:
+    return path.read_text(encoding="utf-8")
+
+
+def test_every_guide_page_has_a_translation_with_the_same_sections() -> None:
+    outlines = {page.name: HEADING_LEVEL.findall(read(page)) for page in DOCS.glob("guide/*.md")}
+    english = {name: levels for name, levels in outlines.items() if not name.endswith(".zh.md")}
+    chinese = {name.replace(".zh", ""): outlines[name] for name in outlines.keys() - english.keys()}
+    assert english
+    assert chinese == english
+
+
+def test_the_pages_that_code_and_messages_refer_to_exist() -> None:
+    sources = [
+        *files("services", "shared", "deploy", "tests"),
+        *(
+            path
+            for kind in ("sh", "yml", "yaml", "conf")
+            for path in ROOT.glob(f"deploy/**/*.{kind}")
+        ),
+        *(ROOT / name for name in (".env.example", "docker-compose.yml", "Makefile")),
+    ]
+    # The AsyncAPI document's description is published text.
+    sources.remove(ROOT / "deploy/documents/asyncapi.py")
+    assert [
+        f"{source.relative_to(ROOT)}: {page}"
+        for source in sources
+        for page in MANUAL_PATH.findall(read(source))
+        if not (ROOT / page).exists()
+    ] == []
+
+
+def test_the_source_files_that_pages_name_exist() -> None:
+    assert [
+        f"{page.relative_to(ROOT)}: {path}"
+        for page in (*DOCS.rglob("*.md"), *ROOT.glob("*.md"))
+        for path in SOURCE_PATH.findall(read(page))
+        if not (ROOT / path).exists()
+    ] == []
