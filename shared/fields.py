@@ -5,6 +5,8 @@ They are plain data, so domain code may import them. ``shared.web`` turns them i
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
+from inspect import Parameter, Signature, signature
+from operator import attrgetter
 from typing import Any, Literal
 
 Words = tuple[str, str]
@@ -42,22 +44,43 @@ Only cases have ``choices`` (several), ``money`` (entered in yuan, stored in fen
 """
 
 
+_RELEASED_OPTIONS = {"needed": "required", "least": "minimum", "most": "maximum"}
+
+
+class _AcceptsReleasedOptions(type):
+    """Lets every kind of field be constructed with the option names of earlier releases."""
+
+    def __call__(cls, **options: Any) -> Any:
+        for old, new in _RELEASED_OPTIONS.items():
+            if old in options:
+                options[new] = options.pop(old)
+        return super().__call__(**options)
+
+    @property
+    def __signature__(cls) -> Signature:
+        _, *current = signature(cls.__init__).parameters.values()  # type: ignore[misc]
+        aliases = (
+            Parameter(old, Parameter.KEYWORD_ONLY, default=None) for old in _RELEASED_OPTIONS
+        )
+        return Signature([*current, *aliases])
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Field:
+class Field(metaclass=_AcceptsReleasedOptions):
     """The definition of one field.
 
-    ``zh`` and ``en`` are its name as used within a sentence. ``least`` and ``most`` limit a text's
-    length, a number's value or a list's size. ``blank`` is the default for records without the
-    field; None makes it nullable.
+    ``zh`` and ``en`` are its name as used within a sentence. ``minimum`` and ``maximum`` limit a
+    text's length, a number's value or a list's size. ``blank`` is the default for records without
+    the field; None makes it nullable.
     """
 
     name: str
     zh: str
     en: str
     kind: Kind = "prose"
-    needed: bool = True
-    least: int = 0
-    most: int = 200
+    required: bool = True
+    minimum: int = 0
+    maximum: int = 200
     unit: str = ""
     """The unit of a number (shared/parsing/numbers.py), unless ``zh`` ends with it in brackets."""
     longest: int = 50
@@ -75,6 +98,10 @@ class Field:
         """The capitalised name: 服务评价, Evaluation."""
         return self.zh, self.en[:1].upper() + self.en[1:]
 
+    needed = property(attrgetter("required"))
+    least = property(attrgetter("minimum"))
+    most = property(attrgetter("maximum"))
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordField(Field):
@@ -84,7 +111,7 @@ class RecordField(Field):
     column.
     """
 
-    needed: bool = False
+    required: bool = False
     label: Words | None = None
     """The form label, if it differs from the name."""
     on_roster: bool = False

@@ -11,7 +11,7 @@ def api_body(fields, now, ids):
     for field in fields:
         if field.name in ids:
             body[field.name] = ids[field.name]
-        elif field.needed or takes_text(field):
+        elif field.required or takes_text(field):
             body[field.name] = _value(field, now, ids)
     return {name: value for name, value in body.items() if value is not None}
 
@@ -38,7 +38,7 @@ def _value(field, now, ids):
         return [api_body(field.members, now, ids)]
     values = {
         **dict.fromkeys(("text", "prose"), TEXT),
-        **dict.fromkeys(("number", "measure", "money", "minutes"), max(field.least, 1)),
+        **dict.fromkeys(("number", "measure", "money", "minutes"), max(field.minimum, 1)),
         "texts": [TEXT],
         "phone": PHONE,
         "file": {"name": f"{TEXT}.txt", "content": base64.b64encode(TEXT.encode()).decode()},

@@ -2,7 +2,7 @@
 
 A ``CaseType`` declares the fields, states, transitions and policy::
 
-    REASON = CaseField(name="reason", zh="理由", en="reason", least=2, most=500)
+    REASON = CaseField(name="reason", zh="理由", en="reason", minimum=2, maximum=500)
 
     def record_lending(change: CaseChange) -> None:
         change.record["lent_on"] = change.today.isoformat()
@@ -12,7 +12,7 @@ A ``CaseType`` declares the fields, states, transitions and policy::
         ("物资借用", "Loans"),
         "loans",
         fields=(
-            CaseField(name="title", zh="物资", en="item", least=1, most=100),
+            CaseField(name="title", zh="物资", en="item", minimum=1, maximum=100),
             CaseField(name="organisation_id", zh="借用单位", en="borrower", kind="organisation"),
             CaseField(name="until", zh="归还日期", en="return date", kind="date"),
         ),

@@ -53,14 +53,14 @@ class CaseField(Field):
     blind_index: str = ""
     """The name of an index of keyed hashes, through which an encrypted value can be looked up."""
     members: tuple["CaseField", ...] = ()
-    """The fields of each row of a "members" field, which has up to ``most`` rows."""
+    """The fields of each row of a "members" field, which has up to ``maximum`` rows."""
 
     def __post_init__(self) -> None:
         if self.blank == "" and self.kind in ("choices", "members"):
             object.__setattr__(self, "blank", [])
         elif self.blank == "" and self.kind in ("money", "phone", "case", "file"):
             object.__setattr__(self, "blank", None)
-        if self.kind == "members" and not (self.members and self.most <= MAX_MEMBERS):
+        if self.kind == "members" and not (self.members and self.maximum <= MAX_MEMBERS):
             raise ValueError(f"{self.name} needs members, and most <= {MAX_MEMBERS}")
         if any(member.kind in ("members", "file", "case") for member in self.members):
             raise ValueError(f"the rows of {self.name} cannot hold rows, files or case links")

@@ -142,7 +142,7 @@ CHILD_BORN_ON = CaseField(
     zh="所涉年龄最小者的出生日期",
     en="date of birth of the youngest person involved",
     kind="date",
-    needed=False,
+    required=False,
     blank=None,
 )
 

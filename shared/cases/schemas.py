@@ -20,8 +20,8 @@ from shared.web.schema_fields import Measure, SchemaField, input_field, response
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, QueryNumber, Text
 
 ALL_STATES = "all"
-REASON = CaseField(name="reason", zh="理由", en="reason", least=2, most=500)
-CORRECTION = CaseField(name="text", zh="更正内容", en="correction", least=1, most=5000)
+REASON = CaseField(name="reason", zh="理由", en="reason", minimum=2, maximum=500)
+CORRECTION = CaseField(name="text", zh="更正内容", en="correction", minimum=1, maximum=5000)
 RETENTION_INPUTS = (
     CaseField(
         name="decision",
@@ -182,7 +182,7 @@ def input_schema(name: str, case_fields: Iterable[CaseField], *, for_form: bool 
 def reveal_schema(case_type: CaseType) -> Schema:
     schema_fields = {
         "field": _one_of(field.name for field in case_type.masked_fields),
-        "reason": Prose(min=0, max=REASON.most, load_default=""),
+        "reason": Prose(min=0, max=REASON.maximum, load_default=""),
     }
     return _body(f"reveal_{case_type.name}", schema_fields)
 
@@ -270,15 +270,17 @@ def _inputs(
 
 def _input(field: CaseField, verb: str, *, for_form: bool) -> SchemaField:
     default = list if field.blank == [] else None if field.blank == "" else field.blank
-    options: dict[str, Any] = {"required": True} if field.needed else {"load_default": default}
-    length = validate.Length(min=max(field.least, int(field.needed)), max=field.most)
+    options: dict[str, Any] = {"required": True} if field.required else {"load_default": default}
+    length = validate.Length(min=max(field.minimum, int(field.required)), max=field.maximum)
     match field.kind:
         case "person" if for_form:  # a name or volunteer number
             return Text(max=40, **options)
         case "phone":  # the repository parses it
             return Text(max=40, **options)
         case "money":
-            return Money(unit="元", validate=validate.Range(field.least, field.most), **options)
+            return Money(
+                unit="元", validate=validate.Range(field.minimum, field.maximum), **options
+            )
         case "choices":
             return _Choices(_one_of(field.choices), validate=length, **options)
         case "members":

@@ -72,7 +72,7 @@ NOTE = Transition(
     "note",
     "添加记录",
     "Add note",
-    inputs=(CaseField(name="text", zh="记录内容", en="note", least=1, most=5000),),
+    inputs=(CaseField(name="text", zh="记录内容", en="note", minimum=1, maximum=5000),),
 )
 ATTACH = Transition(
     "attach",
@@ -80,7 +80,7 @@ ATTACH = Transition(
     "Add attachment",
     inputs=(
         CaseField(name="file", zh="文件", en="file", kind="file"),
-        CaseField(name="text", zh="说明", en="description", needed=False),
+        CaseField(name="text", zh="说明", en="description", required=False),
     ),
 )
 
@@ -100,9 +100,9 @@ def by_verdict(transitions: Sequence[Transition]) -> dict[str, Transition]:
 def merged_inputs(transitions: Sequence[Transition]) -> list[CaseField]:
     """Merge the inputs of alternatives. An input is required only if all of them require it."""
     inputs = [field for transition in transitions for field in transition.inputs]
-    required = [field.name for field in inputs if field.needed]
-    by_name = {field.name: field for field in sorted(inputs, key=lambda field: not field.needed)}
+    required = [field.name for field in inputs if field.required]
+    by_name = {field.name: field for field in sorted(inputs, key=lambda field: not field.required)}
     return [
-        replace(field, needed=required.count(name) == len(transitions))
+        replace(field, required=required.count(name) == len(transitions))
         for name, field in by_name.items()
     ]

@@ -126,7 +126,7 @@ class CaseWriter:
         if not self._type.is_applicable(transition, document):
             raise self._type.wrong_state_error
         for field in transition.inputs:
-            if field.needed and values.get(field.stored_name) in (None, ""):
+            if field.required and values.get(field.stored_name) in (None, ""):
                 raise field.missing_error(field=field.name)
         change = self._begin(document, transition.inputs, values)
         self._check_people(transition.inputs, change)

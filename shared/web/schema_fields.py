@@ -38,7 +38,7 @@ def input_field(field: Field) -> SchemaField:
     """Build an input field that is either required or defaults to the blank value."""
     blank = list if field.blank == [] else field.blank  # a new list per request
     options = _common_options(field) | (
-        {"required": True} if field.needed else {"load_default": blank}
+        {"required": True} if field.required else {"load_default": blank}
     )
     return _INPUT_FIELDS.get(field.kind, _id)(field, options)
 
@@ -64,7 +64,7 @@ def _id(_: Field, options: dict[str, Any]) -> SchemaField:
 
 
 def _number(field: Field, options: dict[str, Any]) -> SchemaField:
-    return WholeNumber(min=field.least, max=field.most, unit=_unit(field), **options)
+    return WholeNumber(min=field.minimum, max=field.maximum, unit=_unit(field), **options)
 
 
 def _unit(field: Field) -> str:
@@ -75,22 +75,22 @@ def _unit(field: Field) -> str:
 
 
 _INPUT_FIELDS: dict[str, Callable[[Field, dict[str, Any]], SchemaField]] = {
-    "text": lambda field, options: Text(min=field.least, max=field.most, **options),
-    "prose": lambda field, options: Prose(min=field.least, max=field.most, **options),
+    "text": lambda field, options: Text(min=field.minimum, max=field.maximum, **options),
+    "prose": lambda field, options: Prose(min=field.minimum, max=field.maximum, **options),
     "number": _number,
     "minutes": _number,
     "measure": lambda field, options: Measure(
-        validate=validate.Range(field.least, field.most), unit=_unit(field), **options
+        validate=validate.Range(field.minimum, field.maximum), unit=_unit(field), **options
     ),
-    "key": lambda field, options: Text(max=field.most, **options),
+    "key": lambda field, options: Text(max=field.maximum, **options),
     "date": lambda _, options: Day(**options),
     "ids": lambda field, options: fields.List(
-        Id(), validate=validate.Length(max=field.most), **options
+        Id(), validate=validate.Length(max=field.maximum), **options
     ),
     "moment": lambda _, options: Instant(**options),
     "yes": lambda _, options: YesNo(**options),
     "texts": lambda field, options: fields.List(
-        Text(max=field.longest), validate=validate.Length(max=field.most), **options
+        Text(max=field.longest), validate=validate.Length(max=field.maximum), **options
     ),
     "choice": lambda field, options: fields.String(
         validate=validate.OneOf([*field.choices]), **options

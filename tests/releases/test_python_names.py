@@ -4,12 +4,14 @@ import json
 import subprocess
 import sys
 from contextlib import suppress
+from dataclasses import replace
 from importlib import import_module
 from pathlib import Path
 
 import pytest
 from jinja2 import Environment, PackageLoader
 
+from shared.cases import CaseField
 from shared.tables import NotATable, Row, read_table
 from tests.releases.python_names import accepts_old_calls, describe
 
@@ -109,3 +111,9 @@ def test_released_macro_names_are_aliases():
     environment = Environment(loader=PackageLoader("shared.pages"), autoescape=True)
     macros = environment.get_template("parts.html").module
     assert (macros.said, macros.trouble) == (macros.record_field, macros.errors)
+
+
+def test_fields_accept_their_released_option_names():
+    field = CaseField(name="age", zh="年龄", en="age", needed=False, least=1, most=9)
+    assert (field.required, field.minimum, field.maximum) == (False, 1, 9)
+    assert (field.needed, field.least, replace(field, most=7).most) == (False, 1, 7)

@@ -141,7 +141,7 @@ class NewShift(Input):
 
 class NewActivity(ActivityFields):
     class Meta(Input.Meta):
-        include: ClassVar = {field.name: input_field(field) for field in FIELDS if field.needed}
+        include: ClassVar = {field.name: input_field(field) for field in FIELDS if field.required}
 
     shifts = fields.List(fields.Nested(NewShift()), validate=validate.Length(max=200))
 

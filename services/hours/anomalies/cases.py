@@ -51,14 +51,14 @@ def _freeze(change: CaseChange) -> None:
     row["decision"] |= {"number": change.by.number, "frozen": frozen}
 
 
-_REASON = CaseField(name="reason", zh="理由", en="reason", least=2, most=500)
+_REASON = CaseField(name="reason", zh="理由", en="reason", minimum=2, maximum=500)
 _WALLET_OWNERS = CaseField(
     name="volunteer_ids",
     zh="冻结对象",
     en="wallets to freeze",
     kind="ids",
-    most=MAX_PEOPLE,
-    needed=False,
+    maximum=MAX_PEOPLE,
+    required=False,
     blank=[],
 )
 _CONFLICTS_OF_INTEREST = {"people": ReviewerInvolved, "recorders": ReviewerInvolved}

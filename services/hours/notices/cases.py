@@ -134,8 +134,8 @@ _REASON = CaseField(
     name="reason",
     zh="理由",
     en="reason",
-    least=2,
-    most=500,
+    minimum=2,
+    maximum=500,
     hint=("双方都会看到。", "The volunteer and the objector will see this."),
 )
 _DECISION_OPTIONS: dict[str, Any] = {
@@ -151,11 +151,11 @@ OBJECTIONS: CaseType = CaseType(
     "objections",
     fields=(
         CaseField(name="activity_title", zh="活动", en="activity", computed=True),
-        CaseField(name="reason", zh="异议", en="objection", least=2, most=500),
+        CaseField(name="reason", zh="异议", en="objection", minimum=2, maximum=500),
         CaseField(
             name="volunteer_id", zh="被异议的志愿者", en="volunteer", kind="person", computed=True
         ),
-        CaseField(name="journal_id", zh="时长", en="hours", kind="key", most=40),
+        CaseField(name="journal_id", zh="时长", en="hours", kind="key", maximum=40),
     ),
     states={
         "open": ("待处理", "Pending"),

@@ -93,8 +93,8 @@ REASON = CaseField(
     name="reason",
     zh="理由",
     en="reason",
-    least=2,
-    most=500,
+    minimum=2,
+    maximum=500,
     hint=("本人会看到。", "The volunteer will see this."),
 )
 FREEZES: CaseType = CaseType(

@@ -86,8 +86,8 @@ _REASON = CaseField(
     name="reason",
     zh="说明",
     en="reason",
-    least=2,
-    most=500,
+    minimum=2,
+    maximum=500,
     hint=("本人会看到。", "The volunteer will see this."),
 )
 _DECISION_OPTIONS: dict[str, Any] = {
@@ -219,14 +219,19 @@ SUCCESSIONS = CaseType(
     fields=(
         *_ORGANISATION_FIELDS,
         CaseField(
-            name="reason", zh="理由", en="reason", least=2, most=500, stored_as="decision.reason"
+            name="reason",
+            zh="理由",
+            en="reason",
+            minimum=2,
+            maximum=500,
+            stored_as="decision.reason",
         ),
         CaseField(
             name="hands_over",
             zh="停用原组织并移交志愿者、活动和数据",
             en="close the old organisation and hand over",
             kind="yes",
-            needed=False,
+            required=False,
             blank=False,
         ),
     ),
@@ -242,7 +247,7 @@ SUCCESSIONS = CaseType(
             on_apply=_publish_successor,
             inputs=(
                 CaseField(
-                    name="reason", zh="撤销原因", en="reason for revoking", least=2, most=500
+                    name="reason", zh="撤销原因", en="reason for revoking", minimum=2, maximum=500
                 ),
             ),
         ),

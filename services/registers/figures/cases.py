@@ -45,8 +45,8 @@ REPORTED = CaseType(
             en="value",
             amount=True,
             kind="number",
-            least=1,
-            most=10**12,
+            minimum=1,
+            maximum=10**12,
             unit="个|元",
         ),
         CaseField(
@@ -63,8 +63,8 @@ REPORTED = CaseType(
             name="paper",
             zh="依据",
             en="source document",
-            least=2,
-            most=200,
+            minimum=2,
+            maximum=200,
             hint=(
                 "例如：县卫健局2026年半年报表",
                 "For example, county health bureau report, June 2026",

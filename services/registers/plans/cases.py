@@ -120,19 +120,19 @@ TASKS = CaseType(
     "tasks",
     noun=("工作事项", "plan item"),
     fields=(
-        CaseField(name="title", zh="工作任务", en="task", least=1, most=100),
-        CaseField(name="chapter", zh="板块", en="section", needed=False, most=50),
+        CaseField(name="title", zh="工作任务", en="task", minimum=1, maximum=100),
+        CaseField(name="chapter", zh="板块", en="section", required=False, maximum=50),
         ORGANISATION_FIELD,
         CaseField(
-            name="year", zh="年度", en="year", unit="年", kind="number", least=2000, most=2100
+            name="year", zh="年度", en="year", unit="年", kind="number", minimum=2000, maximum=2100
         ),
         CaseField(
             name="first_month",
             zh="开始月份",
             en="start month",
             kind="number",
-            least=1,
-            most=12,
+            minimum=1,
+            maximum=12,
             unit="月|月份",
         ),
         CaseField(
@@ -140,8 +140,8 @@ TASKS = CaseType(
             zh="完成月份",
             en="end month",
             kind="number",
-            least=1,
-            most=12,
+            minimum=1,
+            maximum=12,
             unit="月|月份",
         ),
         *(
@@ -151,9 +151,9 @@ TASKS = CaseType(
                 en=f"target: {target.en}",
                 amount=True,
                 kind="number",
-                least=1,
-                most=10_000_000,
-                needed=False,
+                minimum=1,
+                maximum=10_000_000,
+                required=False,
                 blank=None,
             )
             for name, target in TARGETS.items()
@@ -162,8 +162,8 @@ TASKS = CaseType(
             name="unit",
             zh="责任单位",
             en="responsible organisation",
-            needed=False,
-            most=100,
+            required=False,
+            maximum=100,
             hint=("默认为所属组织。", "Defaults to the item's organisation."),
         ),
         CaseField(
@@ -171,7 +171,7 @@ TASKS = CaseType(
             zh="负责人",
             en="person in charge",
             kind="person",
-            needed=False,
+            required=False,
             blank=None,
             has_default=True,
             hint=("默认为登记人。", "Defaults to the person who adds the item."),
@@ -182,9 +182,9 @@ TASKS = CaseType(
             en="assessment points",
             kind="number",
             unit="分",
-            least=0,
-            most=100,
-            needed=False,
+            minimum=0,
+            maximum=100,
+            required=False,
             blank=None,
         ),
         CaseField(
@@ -192,7 +192,7 @@ TASKS = CaseType(
             zh="属于儿童慰问与结对活动",
             en="support visits and pairings for children",
             kind="yes",
-            needed=False,
+            required=False,
             blank=False,
             hint=(
                 "勾选后，其活动场次和发放款物计入工作总结的儿童关爱数据。",

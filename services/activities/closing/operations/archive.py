@@ -181,7 +181,7 @@ def _build_photo_record(
         (slot for slot in range(context.settings.photos) if slot not in used_slots), None
     )
     if free_slot is None:
-        raise closing_domain.PhotosFull(most=context.settings.photos)
+        raise closing_domain.PhotosFull(maximum=context.settings.photos)
     return {
         "_id": id_from(command_id(), picture["digest"]),  # one request can upload several
         "activity_id": message.activity_id,

@@ -48,14 +48,14 @@ REASON = CaseField(
     name="reason",
     zh="撤销的理由",
     en="reason for revoking",
-    least=2,
-    most=500,
+    minimum=2,
+    maximum=500,
     hint=(
         "本人会看到；记录和理由会保留。",
         "The volunteer will see this. The record and the reason are kept.",
     ),
 )
-_TITLE = CaseField(name="title", zh="名称", en="title", least=1, most=100)
+_TITLE = CaseField(name="title", zh="名称", en="title", minimum=1, maximum=100)
 LEVELS = {
     "village": ("村", "Village"),
     "town": ("镇", "Town"),
@@ -211,9 +211,9 @@ HONOURS = CaseType(
             name="unit",
             zh="授予单位",
             en="awarded by",
-            least=1,
-            most=100,
-            needed=False,
+            minimum=1,
+            maximum=100,
+            required=False,
             blank=None,
             has_default=True,
             hint=("不填即本人所在组织。", "Leave blank to use the volunteer's organisation."),
@@ -224,7 +224,7 @@ HONOURS = CaseType(
             en="level",
             kind="choice",
             choices=LEVELS,
-            needed=False,
+            required=False,
             blank=None,
             about="The level of the awarding body.",
         ),

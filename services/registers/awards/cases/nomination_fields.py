@@ -10,10 +10,10 @@ from shared.security.auth import Identity
 
 PERSON_ONLY = ("volunteer_id", "sex", "birth_date", "is_official")
 GROUP_ONLY = ("nominee_members",)
-OPINION = CaseField(name="opinion", zh="审核意见", en="opinion", least=2, most=500)
+OPINION = CaseField(name="opinion", zh="审核意见", en="opinion", minimum=2, maximum=500)
 
 _VISIBLE = Sensitivity.METADATA
-_optional = partial(CaseField, needed=False, blank=None)
+_optional = partial(CaseField, required=False, blank=None)
 _computed = partial(CaseField, computed=True, blank=None)
 _FROM_PROFILE = ("已注册的志愿者不必填写，以其资料为准。", "For a volunteer, the profile is used.")
 
@@ -55,8 +55,8 @@ FIELDS = (
         zh="姓名或名称",
         en="nominee's name",
         kind="text",
-        needed=False,
-        most=60,
+        required=False,
+        maximum=60,
         sensitivity=_VISIBLE,
     ),
     _optional(
@@ -71,16 +71,16 @@ FIELDS = (
         name="workplace",
         zh="单位及职务",
         en="workplace and position",
-        needed=False,
-        most=100,
+        required=False,
+        maximum=100,
         sensitivity=_VISIBLE,
     ),
     CaseField(
         name="deeds",
         zh="主要事迹",
         en="achievements",
-        least=2,
-        most=3000,
+        minimum=2,
+        maximum=3000,
         sensitivity=_VISIBLE,
         hint=(
             "一般800至1200字。公示时公开，请勿写入电话、住址或他人隐私。",
@@ -107,8 +107,8 @@ FIELDS = (
         zh="成员中的志愿者",
         en="members who volunteer",
         kind="members",
-        needed=False,
-        most=30,
+        required=False,
+        maximum=30,
         members=(CaseField(name="member_id", zh="志愿者", en="volunteer", kind="person"),),
         hint=(
             "其服务时长合并计算，本人须回避。",
@@ -120,10 +120,10 @@ FIELDS = (
         zh="系统外的曾获荣誉",
         en="honours not on record",
         kind="members",
-        needed=False,
-        most=10,
+        required=False,
+        maximum=10,
         members=(
-            CaseField(name="title", zh="荣誉名称", en="title", least=1, most=100),
+            CaseField(name="title", zh="荣誉名称", en="title", minimum=1, maximum=100),
             CaseField(name="level", zh="级别", en="level", kind="choice", choices=LEVELS),
         ),
     ),
@@ -148,7 +148,7 @@ FIELDS = (
         zh="各级意见",
         en="reviews",
         kind="members",
-        most=10,
+        maximum=10,
         blank=[],
         members=(
             CaseField(name="level_id", zh="组织", en="organisation", kind="organisation"),

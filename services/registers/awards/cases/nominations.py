@@ -57,10 +57,10 @@ _EVIDENCE = (
         name="evidence",
         zh="书面材料",
         en="supporting document",
-        least=2,
+        minimum=2,
         hint=("材料的名称、日期或文号。", "Its title, date or reference."),
     ),
-    CaseField(name="file", zh="扫描件", en="scan", kind="file", needed=False),
+    CaseField(name="file", zh="扫描件", en="scan", kind="file", required=False),
 )
 
 
@@ -453,7 +453,7 @@ NOMINATIONS: CaseType = CaseType(
             target="awarded",
             sources=("on_notice",),
             inputs=(
-                CaseField(name="decision", zh="决定文号", en="decision reference", needed=False),
+                CaseField(name="decision", zh="决定文号", en="decision reference", required=False),
             ),
             on_apply=_award,
         ),
@@ -476,7 +476,7 @@ NOMINATIONS: CaseType = CaseType(
             when=lambda record: record["has_consent"],
             role="volunteer",
             access=Access.METADATA,
-            inputs=(replace(REASON, needed=False, least=0),),
+            inputs=(replace(REASON, required=False, minimum=0),),
             on_apply=_withdraw_consent,
         ),
         Transition(

@@ -40,7 +40,7 @@ from shared.cases import (
 from shared.parsing.identity_numbers import redact
 from shared.security.auth import Identity
 
-_FINDING = CaseField(name="finding", zh="核查结论", en="finding", least=2, most=2000)
+_FINDING = CaseField(name="finding", zh="核查结论", en="finding", minimum=2, maximum=2000)
 
 
 class Notice(TypedDict):
@@ -144,16 +144,16 @@ OBJECTIONS = CaseType(
     number_prefix="异",
     fields=(
         CaseField(name="nomination_id", zh="推荐", en="nomination", kind="case", computed=True),
-        CaseField(name="text", zh="反映的情况", en="objection", least=2, most=3000),
+        CaseField(name="text", zh="反映的情况", en="objection", minimum=2, maximum=3000),
         CaseField(
             name="name",
             zh="反映人姓名",
             en="objector's name",
-            needed=False,
-            most=60,
+            required=False,
+            maximum=60,
             sensitivity=Sensitivity.MASKED,
         ),
-        CaseField(name="phone", zh="联系电话", en="phone", kind="phone", needed=False),
+        CaseField(name="phone", zh="联系电话", en="phone", kind="phone", required=False),
     ),
     links={"nomination_id": CaseLink(NOMINATIONS, "/desk/nominations")},
     states={

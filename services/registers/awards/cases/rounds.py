@@ -67,9 +67,9 @@ def _close(change: CaseChange) -> None:
         CaseRepository.joining(change, NOMINATIONS).apply(nomination["_id"], "lapse", by=SYSTEM)
 
 
-_text = partial(CaseField, needed=False, most=100)
-_number = partial(CaseField, kind="number", needed=False, blank=None, least=1)
-_flag = partial(CaseField, kind="yes", needed=False, blank=False)
+_text = partial(CaseField, required=False, maximum=100)
+_number = partial(CaseField, kind="number", required=False, blank=None, minimum=1)
+_flag = partial(CaseField, kind="yes", required=False, blank=False)
 ROUNDS = CaseType(
     "award",
     ("评选表彰", "Awards"),
@@ -90,8 +90,8 @@ ROUNDS = CaseType(
             name="title",
             zh="荣誉名称",
             en="title",
-            least=1,
-            most=100,
+            minimum=1,
+            maximum=100,
             hint=("不含年份和级别，如“三八红旗手”。", "Leave out the year and the level."),
         ),
         CaseField(name="organisation_id", zh="主办单位", en="organisation", kind="organisation"),
@@ -104,8 +104,8 @@ ROUNDS = CaseType(
             zh="名额",
             en="places",
             kind="number",
-            least=1,
-            most=awards_domain.MAX_NOMINATIONS,
+            minimum=1,
+            maximum=awards_domain.MAX_NOMINATIONS,
         ),
         CaseField(name="starts", zh="推荐开始日期", en="nominations open", kind="date"),
         CaseField(name="nominate_by", zh="推荐截止日期", en="nominations close", kind="date"),
@@ -131,16 +131,20 @@ ROUNDS = CaseType(
             name="notice_days",
             zh="公示期（工作日）",
             en="public notice (working days)",
-            least=MIN_NOTICE_DAYS,
-            most=30,
+            minimum=MIN_NOTICE_DAYS,
+            maximum=30,
             blank=MIN_NOTICE_DAYS,
         ),
-        _text(name="criteria", zh="评选条件", en="criteria", most=3000),
+        _text(name="criteria", zh="评选条件", en="criteria", maximum=3000),
         _number(
-            name="min_hours", zh="最低服务时长（小时）", en="minimum hours", least=0, most=100_000
+            name="min_hours",
+            zh="最低服务时长（小时）",
+            en="minimum hours",
+            minimum=0,
+            maximum=100_000,
         ),
-        _number(name="min_age", zh="年龄下限（岁）", en="minimum age", most=120),
-        _number(name="max_age", zh="年龄上限（岁）", en="maximum age", most=120),
+        _number(name="min_age", zh="年龄下限（岁）", en="minimum age", maximum=120),
+        _number(name="max_age", zh="年龄上限（岁）", en="maximum age", maximum=120),
         _text(name="prerequisite", zh="须曾获荣誉", en="honour required"),
         CaseField(
             name="prerequisite_level",
@@ -148,15 +152,15 @@ ROUNDS = CaseType(
             en="lowest level of that honour",
             kind="choice",
             choices=LEVELS,
-            needed=False,
+            required=False,
             blank=None,
         ),
         _number(
             name="official_share",
             zh="领导干部最多占名额（%）",
             en="maximum share of places for officials (%)",
-            least=0,
-            most=100,
+            minimum=0,
+            maximum=100,
         ),
         _flag(
             name="allows_repeats",
@@ -168,7 +172,7 @@ ROUNDS = CaseType(
             zh="复核日期",
             en="next review",
             kind="date",
-            needed=False,
+            required=False,
             blank=None,
             hint=(
                 "仅用于家庭和集体：自该日起可重新参评。",

@@ -131,7 +131,7 @@ class NominationPages(_AwardPages):
             fields = [field for field in fields if field.name not in unused - {*form.errors}]
             if "volunteer_id" in unused:  # no profile can supply these
                 fields = [
-                    replace(field, needed=True, hint=("", ""))
+                    replace(field, required=True, hint=("", ""))
                     if field.name in ("name", "organisation_id")
                     else field
                     for field in fields

@@ -16,7 +16,7 @@ WORRIES = CaseField(
     zh="担心的情况",
     en="worries",
     kind="choices",
-    needed=False,
+    required=False,
     sensitivity=Sensitivity.ENCRYPTED,
     choices={
         "home": ("居住不安全", "Unsafe home"),
@@ -32,7 +32,7 @@ CONCERN = CaseField(
     zh="转权益岗办理",
     en="pass on to the help desk",
     kind="choice",
-    needed=False,
+    required=False,
     blank=None,
     sensitivity=Sensitivity.ENCRYPTED,
     choices={

@@ -16,9 +16,9 @@ INTERVAL = CaseField(
     zh="走访间隔（天）",
     en="days between visits",
     kind="number",
-    needed=False,
-    least=1,
-    most=366,
+    required=False,
+    minimum=1,
+    maximum=366,
     blank=30,
     hint=("不填为30天。", "30 if left empty."),
 )
@@ -41,7 +41,7 @@ ENCRYPTED, MASKED = Sensitivity.ENCRYPTED, Sensitivity.MASKED
 
 
 NAME = CaseField(
-    name="name", zh="姓名", en="name", kind="text", least=1, most=50, blind_index="name"
+    name="name", zh="姓名", en="name", kind="text", minimum=1, maximum=50, blind_index="name"
 )
 _SEXES = {"female": ("女", "Female"), "male": ("男", "Male")}
 
@@ -54,11 +54,16 @@ def update_last_seen(record: Document) -> None:
 
 
 def _optional(name: str, zh: str, en: str, **options: Any) -> CaseField:
-    return CaseField(name=name, zh=zh, en=en, needed=False, **options)
+    return CaseField(name=name, zh=zh, en=en, required=False, **options)
 
 
 IDENTITY = _optional(
-    "identity_number", "身份证号", "ID number", most=30, sensitivity=MASKED, blind_index="identity"
+    "identity_number",
+    "身份证号",
+    "ID number",
+    maximum=30,
+    sensitivity=MASKED,
+    blind_index="identity",
 )
 AGE_GROUP = _optional(
     "age_group",
@@ -74,14 +79,14 @@ AGE_GROUP = _optional(
     ),
 )
 PERSON_DETAILS = (
-    _optional("relation", "与户主关系", "relationship to the head", most=20),
+    _optional("relation", "与户主关系", "relationship to the head", maximum=20),
     _optional(
         "sex", "性别", "gender", kind="choice", choices=_SEXES, blank=None, sensitivity=ENCRYPTED
     ),
     _optional(
         "birth_date", "出生日期", "date of birth", kind="date", blank=None, sensitivity=ENCRYPTED
     ),
-    _optional("ethnicity", "民族", "ethnicity", most=20),
+    _optional("ethnicity", "民族", "ethnicity", maximum=20),
     _optional("health", "身体情况", "health"),
     _optional("schooling", "就学情况", "schooling"),
 )
@@ -90,7 +95,7 @@ MEMBERS = _optional(
     "其他家庭成员",
     "other family members",
     kind="members",
-    most=10,
+    maximum=10,
     members=(NAME, IDENTITY, AGE_GROUP, *PERSON_DETAILS),
 )
 FURTHER_DETAILS = (
@@ -99,7 +104,7 @@ FURTHER_DETAILS = (
     _optional("parents", "父母务工地点及电话", "parents' workplace and phone", sensitivity=MASKED),
     _optional("guardian", "委托监护人及关系", "carer and relationship"),
     _optional("assessment", "监护评估", "assessment of care"),
-    _optional("aid", "救助情况", "help received so far", most=1000),
+    _optional("aid", "救助情况", "help received so far", maximum=1000),
     _optional("seen_before", "建档前最近走访", "last earlier visit", kind="date", blank=None),
 )
 """The form folds these away."""
@@ -143,7 +148,7 @@ FIELDS = (
     AGE_GROUP,
     _optional("phone", "联系电话", "phone", kind="phone", blind_index="phone"),
     _optional("address", "现居住地", "address", sensitivity=MASKED),
-    _optional("needs", "困难和需求", "needs", most=2000),
+    _optional("needs", "困难和需求", "needs", maximum=2000),
     INTERVAL,
     MEMBERS,
     *FURTHER_DETAILS,

@@ -107,16 +107,18 @@ def _parse_hardship_types(text: str, formats: Sequence[str]) -> list[str]:
 def _parse_visit_interval(text: str, _formats: Sequence[str]) -> int:
     """Parse the number of days between home visits."""
     field, days = BY_NAME["every_days"], parse_count(text.removesuffix("天"))
-    if not field.least <= days <= field.most:
-        raise CellUnreadable(zh=f"{field.least}至{field.most}", en=f"{field.least} to {field.most}")
+    if not field.minimum <= days <= field.maximum:
+        raise CellUnreadable(
+            zh=f"{field.minimum}至{field.maximum}", en=f"{field.minimum} to {field.maximum}"
+        )
     return days
 
 
 def _column_for_field(name: str, *also: str, **options: Any) -> Column:
     """Build the column for a family field. ``also`` lists other headings to accept."""
     field = BY_NAME[name]
-    parse = parse_date if field.kind == "date" else text_up_to(field.most)
-    column = Column(name, *field.words, *field.hint, parse, field.needed, choices=field.choices)
+    parse = parse_date if field.kind == "date" else text_up_to(field.maximum)
+    column = Column(name, *field.words, *field.hint, parse, field.required, choices=field.choices)
     return replace(column, also=also, **options)
 
 
@@ -299,8 +301,8 @@ def _birth_date(row: ParsedRow) -> date:
 
 def _merge_household_rows(rows: Sequence[ParsedRow]) -> Document:
     """Combine a household's rows into a family. Any row may give the shared values."""
-    if len(rows) > MEMBERS.most + 1:
-        raise HouseholdTooLarge(field="household", most=MEMBERS.most + 1)
+    if len(rows) > MEMBERS.maximum + 1:
+        raise HouseholdTooLarge(field="household", most=MEMBERS.maximum + 1)
     common: Document = {}
     people, types = [], list[str]()
     for row in rows:

@@ -107,7 +107,7 @@ SCREENINGS = CaseType(
     fields=(
         VOLUNTEER,
         CaseField(name="checked_on", zh="查询日期", en="date of check", kind="date"),
-        CaseField(name="source", zh="查询机关或证明编号", en="authority or reference", least=2),
+        CaseField(name="source", zh="查询机关或证明编号", en="authority or reference", minimum=2),
         LOCAL_ORGANISATION,
     ),
     list_fields=("volunteer_id", "checked_on", "organisation_id"),
@@ -291,14 +291,14 @@ PAUSES = CaseType(
             zh="相关事件",
             en="related incident",
             kind="case",
-            needed=False,
+            required=False,
             hint=(
                 "相关事件或求助的回避人员看不到这条暂停记录。",
                 "Whoever is excluded from the incident or request will not see this pause.",
             ),
         ),
         CaseField(
-            name="help_request_id", zh="相关求助", en="related request", kind="case", needed=False
+            name="help_request_id", zh="相关求助", en="related request", kind="case", required=False
         ),
         *(field for field in EXCLUSION_FIELDS if field.name in EXCLUSION_LISTS),
     ),

@@ -44,7 +44,7 @@ OUTCOME = CaseField(
         "not_reached": ("未联系上", "Not reached"),
     },
 )
-VISIT_NOTE = CaseField(name="note", zh="走访情况", en="notes", needed=False, most=1500)
+VISIT_NOTE = CaseField(name="note", zh="走访情况", en="notes", required=False, maximum=1500)
 TIMES = (
     CaseField(name="started_at", zh="开始时间", en="start", kind="moment", blank=None),
     CaseField(name="ended_at", zh="结束时间", en="end", kind="moment", blank=None),

@@ -217,8 +217,8 @@ VISITS = CaseType(
     policy=VisitPolicy(),
     retention=replace(CHILD_RETENTION, closed_in=("recorded", "confirmed", "rejected")),
     fields=(
-        replace(FAMILY, needed=False),
-        CaseField(name="pairing_id", zh="结对", en="pairing", kind="case", needed=False),
+        replace(FAMILY, required=False),
+        CaseField(name="pairing_id", zh="结对", en="pairing", kind="case", required=False),
         CaseField(name="volunteer_id", zh="走访人", en="visitor", kind="person", computed=True),
         DAY,
         *(replace(field, computed=True) for field in (*TIMES, MINUTES)),

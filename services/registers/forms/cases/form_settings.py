@@ -48,9 +48,9 @@ def _field(row: Document) -> CaseField:
         en=row["name"],
         kind=row["kind"],
         choices=choices,
-        needed=False,
+        required=False,
         blank=None,
-        most=1_000_000_000 if row["kind"] == "measure" else 500,
+        maximum=1_000_000_000 if row["kind"] == "measure" else 500,
     )
 
 
@@ -79,7 +79,7 @@ def hideable_fields(kind: CaseType) -> list[CaseField]:
     return [
         field
         for field in kind.input_fields
-        if not (field.needed or field.has_default or field.qualifies)
+        if not (field.required or field.has_default or field.qualifies)
     ]
 
 

@@ -61,7 +61,7 @@ _REJECTION_REASON = CaseField(
     name="reason",
     zh="未入选原因",
     en="reason for rejection",
-    most=500,
+    maximum=500,
     hint=("未入选时必填。", "Required if you reject the application."),
 )
 
@@ -203,7 +203,7 @@ APPLICATIONS = CaseType(
             on_apply=_start_project,
             inputs=(
                 CaseField(
-                    name="number", zh="协议编号", en="agreement number", needed=False, most=50
+                    name="number", zh="协议编号", en="agreement number", required=False, maximum=50
                 ),
             ),
         ),
@@ -261,7 +261,7 @@ CALLS = CaseType(
     "calls",
     noun=("项目征集", "call for projects"),
     fields=(
-        CaseField(name="title", zh="征集名称", en="name", least=1, most=100),
+        CaseField(name="title", zh="征集名称", en="name", minimum=1, maximum=100),
         ORGANISATION_FIELD,
         CaseField(
             name="yuan",
@@ -269,8 +269,8 @@ CALLS = CaseType(
             en="total funding (yuan)",
             amount=True,
             kind="number",
-            least=1,
-            most=1_000_000_000,
+            minimum=1,
+            maximum=1_000_000_000,
         ),
         PROJECT_FIELDS["starts"],
         *(
@@ -279,7 +279,7 @@ CALLS = CaseType(
                 zh=zh,
                 en=en,
                 kind="date",
-                needed=False,
+                required=False,
                 blank=None,
                 has_default=True,
                 hint=(
@@ -297,8 +297,8 @@ CALLS = CaseType(
             zh="自筹比例优先标准（%）",
             en="match funding threshold (%)",
             kind="number",
-            most=100,
-            needed=False,
+            maximum=100,
+            required=False,
             blank=OWN_SHARE,
             hint=(
                 f"自筹资金占预算达到该比例的申报优先考虑。默认为{OWN_SHARE}%。",
@@ -309,7 +309,9 @@ CALLS = CaseType(
             ),
         ),
         PROJECT_FIELDS["fund"],
-        CaseField(name="purpose", zh="征集方向", en="funding priorities", needed=False, most=1000),
+        CaseField(
+            name="purpose", zh="征集方向", en="funding priorities", required=False, maximum=1000
+        ),
     ),
     states={
         "open": ("征集中", "Open"),

@@ -90,7 +90,7 @@ _UNFINISHED = ("open", "stated", "acting")
 _SAFETY = ("police_report", "safety_plan")
 
 
-_optional = partial(CaseField, needed=False, blank=None)
+_optional = partial(CaseField, required=False, blank=None)
 
 # Notes, exclusions, the safety plan and the reporter stay out of a paper that leaves the desk.
 _FACTS = ("what", "dangers", "place_id", "occurred_at", "source", "persons", "measures")
@@ -170,7 +170,7 @@ def _set_progress(change: CaseChange) -> None:
 
 
 def _text_input(zh: str, en: str) -> tuple[CaseField]:
-    return (CaseField(name="text", zh=zh, en=en, least=1, most=5000),)
+    return (CaseField(name="text", zh=zh, en=en, minimum=1, maximum=5000),)
 
 
 INCIDENTS = CaseType(
@@ -195,15 +195,15 @@ INCIDENTS = CaseType(
             zh="危险情形",
             en="danger",
             kind="choices",
-            needed=False,
+            required=False,
             choices=DANGERS,
         ),
         CaseField(
             name="what",
             zh="发生了什么",
             en="what happened",
-            least=1,
-            most=5000,
+            minimum=1,
+            maximum=5000,
             hint=("一句话即可。", "One sentence is enough."),
         ),
         _optional(
@@ -241,12 +241,16 @@ INCIDENTS = CaseType(
             name="persons",
             zh="涉及人员",
             en="people involved",
-            needed=False,
-            most=1000,
+            required=False,
+            maximum=1000,
             sensitivity=Sensitivity.MASKED,
         ),
         CaseField(
-            name="measures", zh="已采取的措施", en="steps already taken", needed=False, most=1000
+            name="measures",
+            zh="已采取的措施",
+            en="steps already taken",
+            required=False,
+            maximum=1000,
         ),
         _optional(name="phone", zh="报告人电话", en="reporter's phone", kind="phone"),
         *EXCLUSION_FIELDS,

@@ -182,10 +182,12 @@ DESK_MEMBERS = CaseType(
                     zh="对外公布的电话",
                     en="public phone number",
                     kind="text",
-                    needed=False,
-                    most=40,
+                    required=False,
+                    maximum=40,
                 ),
-                CaseField(name="hours", zh="值班时间", en="staffed hours", needed=False, most=100),
+                CaseField(
+                    name="hours", zh="值班时间", en="staffed hours", required=False, maximum=100
+                ),
             ),
         ),
         Transition(
@@ -209,7 +211,7 @@ DESK_MEMBERS = CaseType(
                     name="reason",
                     zh="原因",
                     en="reason",
-                    needed=False,
+                    required=False,
                     hint=(
                         "其他管理员可见，请勿写求助内容。最后一位成员离岗后，全部记录转上级权益岗。",
                         (

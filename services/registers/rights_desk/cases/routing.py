@@ -45,7 +45,7 @@ MAX_INVITATION = timedelta(days=365)
 EXCLUSION_LISTS = ("excluded_people", "excluded_organisations")
 
 
-REASON = CaseField(name="reason", zh="理由", en="reason", least=1, most=1000)
+REASON = CaseField(name="reason", zh="理由", en="reason", minimum=1, maximum=1000)
 _EXCLUDED_PERSON = CaseField(name="person_id", zh="人员", en="person", kind="person")
 BASIS = CaseField(
     name="basis",
@@ -94,7 +94,7 @@ DESK = CaseField(
     zh="办理单位",
     en="desk",
     kind="organisation",
-    needed=False,
+    required=False,
     blank=None,
     options=desk_options,
     sensitivity=Sensitivity.METADATA,
@@ -112,7 +112,7 @@ EXCLUSION_FIELDS = (
         name="keep_from",
         zh="不能让谁知道",
         en="who must not know",
-        needed=False,
+        required=False,
         hint=(
             "请写全名。写到的权益岗成员将看不到这条记录。",
             "Give full names. A desk member named here will not see this record.",
@@ -123,8 +123,8 @@ EXCLUSION_FIELDS = (
         zh="回避人员",
         en="excluded people",
         kind="members",
-        needed=False,
-        most=MAX_MEMBERS,
+        required=False,
+        maximum=MAX_MEMBERS,
         members=(_EXCLUDED_PERSON,),
         hint=(
             "不会通知本人。保存后不能撤销。",
@@ -136,8 +136,8 @@ EXCLUSION_FIELDS = (
         zh="回避组织",
         en="excluded organisations",
         kind="members",
-        needed=False,
-        most=3,
+        required=False,
+        maximum=3,
         members=(_EXCLUDED_ORGANISATION,),
         hint=(
             "包括该组织及其下级的所有人员。保存后不能撤销。",
@@ -400,8 +400,8 @@ def desk_transitions(states: Iterable[str]) -> tuple[Transition, ...]:
             "Exclude someone",
             sources=always,
             inputs=(
-                replace(_EXCLUDED_PERSON, needed=False, blank=None),
-                replace(_EXCLUDED_ORGANISATION, needed=False, blank=None),
+                replace(_EXCLUDED_PERSON, required=False, blank=None),
+                replace(_EXCLUDED_ORGANISATION, required=False, blank=None),
                 replace(
                     REASON,
                     hint=(

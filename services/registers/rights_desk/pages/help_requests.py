@@ -157,7 +157,7 @@ class HelpRequestPages(CasePages):
         if request.path.endswith(("/new", "/accept")):
             needed = "category" if variables["is_member"] else "story"
             fields = [
-                replace(field, needed=True) if field.name == needed else field for field in fields
+                replace(field, required=True) if field.name == needed else field for field in fields
             ]
         if key:  # saved exclusions cannot be edited, and a transition adds new ones
             fields = [field for field in fields if field.name not in EXCLUSION_LISTS]

@@ -44,7 +44,7 @@ _OPTIONAL = (
 )
 _REQUEST = input_schema(
     "public_request",
-    [replace(_FIELDS["story"], needed=True, least=1), *(_FIELDS[name] for name in _OPTIONAL)],
+    [replace(_FIELDS["story"], required=True, minimum=1), *(_FIELDS[name] for name in _OPTIONAL)],
 )
 _ADDITION = input_schema("public_addition", ADD.inputs)
 

@@ -35,7 +35,7 @@ _START_HELP = (
 def _column(name: str, *also: str, **options: Any) -> Column:
     """Build the column for a field of the venue form."""
     field = _FIELDS[name]
-    options.setdefault("parse", text_up_to(field.most))
+    options.setdefault("parse", text_up_to(field.maximum))
     zh_help, en_help = field.hint
     return Column(
         name,
@@ -43,7 +43,7 @@ def _column(name: str, *also: str, **options: Any) -> Column:
         field.en.capitalize(),
         zh_help,
         en_help,
-        required=field.needed,
+        required=field.required,
         also=also,
         choices=field.choices,
         **options,
@@ -149,7 +149,7 @@ def _check_ranges(values: Mapping[str, Any], today: date) -> None:
             raise CellUnreadable(
                 field=name, zh="1949年至今天的日期", en="a date from 1949 to today"
             )
-    low, high = _FIELDS["radius"].least, _FIELDS["radius"].most
+    low, high = _FIELDS["radius"].minimum, _FIELDS["radius"].maximum
     if values["radius"] is not None and not low <= values["radius"] <= high:
         raise CellUnreadable(field="radius", zh=f"{low}至{high}", en=f"{low} to {high}")
 

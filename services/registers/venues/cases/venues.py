@@ -92,7 +92,7 @@ PLACES = CaseType(
     "places",
     noun=("阵地", "venue"),
     fields=(
-        CaseField(name="title", zh="名称", en="name", least=1, most=100),
+        CaseField(name="title", zh="名称", en="name", minimum=1, maximum=100),
         CaseField(
             name="type",
             zh="类型",
@@ -106,30 +106,30 @@ PLACES = CaseType(
             },
         ),
         ORGANISATION_FIELD,
-        CaseField(name="address", zh="地址", en="address", least=1, most=200),
+        CaseField(name="address", zh="地址", en="address", minimum=1, maximum=200),
         CaseField(
             name="rooms",
             zh="场地",
             en="premises",
-            needed=False,
-            most=200,
+            required=False,
+            maximum=200,
             hint=("例如：活动室60平方米、图书室。", "For example, 60 m² hall, library."),
         ),
-        CaseField(name="hours", zh="开放时间", en="opening hours", needed=False, most=100),
+        CaseField(name="hours", zh="开放时间", en="opening hours", required=False, maximum=100),
         CaseField(
             name="keeper_id",
             zh="负责人",
             en="person in charge",
             kind="person",
-            needed=False,
+            required=False,
             blank=None,
         ),
         CaseField(
             name="point",
             zh="纬度和经度",
             en="latitude and longitude",
-            needed=False,
-            most=40,
+            required=False,
+            maximum=40,
             hint=("例如 29.4501, 119.8902", "For example, 29.4501, 119.8902"),
         ),
         CaseField(
@@ -138,7 +138,7 @@ PLACES = CaseType(
             en="source of the coordinates",
             kind="choice",
             choices=MAPS,
-            needed=False,
+            required=False,
             blank=None,
             qualifies="point",
             missing_error=MapMissing,
@@ -150,9 +150,9 @@ PLACES = CaseType(
             zh="签到范围（米）",
             en="check-in radius (metres)",
             kind="number",
-            least=20,
-            most=2000,
-            needed=False,
+            minimum=20,
+            maximum=2000,
+            required=False,
             blank=None,
         ),
         CaseField(
@@ -160,7 +160,7 @@ PLACES = CaseType(
             zh="示范级别",
             en="model venue level",
             kind="choice",
-            needed=False,
+            required=False,
             blank=None,
             choices={
                 "county": ("县级示范", "County"),
@@ -173,11 +173,11 @@ PLACES = CaseType(
             zh="示范有效期至",
             en="model status valid until",
             kind="date",
-            needed=False,
+            required=False,
             blank=None,
         ),
         *(
-            CaseField(name=name, zh=zh, en=en, kind="yes", needed=False, blank=False)
+            CaseField(name=name, zh=zh, en=en, kind="yes", required=False, blank=False)
             for name, (zh, en) in STANDARD.items()
         ),
     ),

@@ -35,7 +35,7 @@ RECORD_INPUTS = (
         name="reason",
         zh="导出理由",
         en="reason for exporting",
-        least=1,
+        minimum=1,
         hint=("理由和您的姓名将记入访问记录。", "Your name and reason go into the access log."),
     ),
 )

@@ -11,8 +11,8 @@ from services.registers.rights_desk.domain.help_requests import (
 )
 from shared.cases import CaseField, Sensitivity
 
-_text = partial(CaseField, needed=False)
-_optional = partial(CaseField, needed=False, blank=None)
+_text = partial(CaseField, required=False)
+_optional = partial(CaseField, required=False, blank=None)
 optional_day = partial(_optional, kind="date", hint=("不填为今天。", "Leave empty for today."))
 
 CATEGORY = _optional(
@@ -22,11 +22,13 @@ FIELDS = (
     CaseField(name="channel", zh="方式", en="channel", kind="choice", choices=CHANNELS),
     CATEGORY,
     CaseField(
-        name="dangers", zh="危险情形", en="danger", kind="choices", needed=False, choices=DANGERS
+        name="dangers", zh="危险情形", en="danger", kind="choices", required=False, choices=DANGERS
     ),
-    _text(name="story", zh="反映的问题", en="problem", most=5000),
-    _text(name="wants", zh="诉求", en="help wanted", most=1000),
-    _text(name="name", zh="姓名", en="name", kind="text", most=50, sensitivity=Sensitivity.MASKED),
+    _text(name="story", zh="反映的问题", en="problem", maximum=5000),
+    _text(name="wants", zh="诉求", en="help wanted", maximum=1000),
+    _text(
+        name="name", zh="姓名", en="name", kind="text", maximum=50, sensitivity=Sensitivity.MASKED
+    ),
     _optional(name="phone", zh="电话", en="phone", kind="phone", blind_index="phone"),
     _optional(
         name="safe_contact",
@@ -52,7 +54,12 @@ FIELDS = (
         sensitivity=Sensitivity.ENCRYPTED,
     ),
     _optional(
-        name="age", zh="年龄", en="age", kind="number", most=120, sensitivity=Sensitivity.ENCRYPTED
+        name="age",
+        zh="年龄",
+        en="age",
+        kind="number",
+        maximum=120,
+        sensitivity=Sensitivity.ENCRYPTED,
     ),
     *EXCLUSION_FIELDS,
     optional_day(name="received_on", zh="收到日期", en="date received"),
@@ -62,10 +69,10 @@ FIELDS = (
         zh="须书面答复的信访事项",
         en="petition that needs a written decision",
         kind="yes",
-        needed=False,
+        required=False,
         blank=False,
     ),
-    _text(name="petition_number", zh="信访信息系统编号", en="state petition number", most=50),
+    _text(name="petition_number", zh="信访信息系统编号", en="state petition number", maximum=50),
     DESK,
     _optional(
         name="flood",
@@ -94,5 +101,5 @@ FIELDS = (
     _optional(
         name="outcome", zh="结果", en="outcome", kind="choice", choices=OUTCOMES, computed=True
     ),
-    _text(name="conclusion", zh="处理意见", en="answer", most=5000, computed=True),
+    _text(name="conclusion", zh="处理意见", en="answer", maximum=5000, computed=True),
 )

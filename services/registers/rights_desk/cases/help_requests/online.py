@@ -50,13 +50,13 @@ ADD = Transition(
     role="public",
     access=Access.METADATA,
     inputs=(
-        CaseField(name="text", zh="补充内容", en="addition", least=1, most=5000),
+        CaseField(name="text", zh="补充内容", en="addition", minimum=1, maximum=5000),
         CaseField(
             name="dangers",
             zh="危险情形",
             en="danger",
             kind="choices",
-            needed=False,
+            required=False,
             choices=DANGERS,
         ),
     ),

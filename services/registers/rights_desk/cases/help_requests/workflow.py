@@ -183,13 +183,13 @@ def _is_accepted_petition(record: Record) -> bool:
 
 
 def _text_input(zh: str, en: str) -> CaseField:
-    return CaseField(name="text", zh=zh, en=en, least=1, most=5000)
+    return CaseField(name="text", zh=zh, en=en, minimum=1, maximum=5000)
 
 
 _OUTCOME = CaseField(
     name="outcome", zh="帮助方式", en="help given", kind="choice", choices=OUTCOMES
 )
-_BODY = CaseField(name="body", zh="承办部门", en="agency", least=1)
+_BODY = CaseField(name="body", zh="承办部门", en="agency", minimum=1)
 _ANSWER_DAY = optional_day(name="day", zh="答复日期", en="date answered")
 _SAFETY = (
     Transition(
@@ -199,9 +199,9 @@ _SAFETY = (
         when=lambda record: is_dangerous(record) or bool(record.get("police_required")),
         inputs=(
             CaseField(name="reported_at", zh="报案时间", en="time reported", kind="moment"),
-            CaseField(name="station", zh="接报的公安机关", en="police station", least=1),
-            CaseField(name="reporter", zh="报案人", en="reported by", least=1),
-            CaseField(name="reference", zh="接报回执编号", en="police reference", needed=False),
+            CaseField(name="station", zh="接报的公安机关", en="police station", minimum=1),
+            CaseField(name="reporter", zh="报案人", en="reported by", minimum=1),
+            CaseField(name="reference", zh="接报回执编号", en="police reference", required=False),
         ),
         on_apply=_check_report_time,
     ),
@@ -342,7 +342,7 @@ _HANDLING = (
                     "unsafe": ("不宜联系", "Not safe to make contact"),
                 },
             ),
-            CaseField(name="text", zh="回访情况", en="notes", needed=False, most=5000),
+            CaseField(name="text", zh="回访情况", en="notes", required=False, maximum=5000),
         ),
         on_apply=lambda change: check_can_close(change.record),
     ),
@@ -357,7 +357,7 @@ _PETITIONS = (
         guard=_require_head_of_desk,
         inputs=(
             CaseField(
-                name="days", zh="延长天数", en="extra days", kind="number", least=1, unit="天"
+                name="days", zh="延长天数", en="extra days", kind="number", minimum=1, unit="天"
             ),
             REASON,
             CaseField(
@@ -392,7 +392,7 @@ _PETITIONS = (
                 name="body",
                 zh="系统外的复查（复核）单位",
                 en="outside reviewing body",
-                needed=False,
+                required=False,
                 hint=(
                     "不填则转上级权益岗；没有上级权益岗时必填。",
                     "Leave empty to pass the case to the desk above. Required if there is none.",
@@ -437,7 +437,7 @@ _CORRECTIONS = (
         target="spam",
         sources=("open", "triage"),
         when=lambda record: record["by"] == "public",
-        inputs=(replace(REASON, needed=False, least=0),),
+        inputs=(replace(REASON, required=False, minimum=0),),
         on_apply=_mark_spam,
     ),
     Transition(
