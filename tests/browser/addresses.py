@@ -111,7 +111,7 @@ _FILES = re.compile(
 )
 # Where a browser lands that loads a form's address again: it is sent on, to a page listed here.
 _SENT_ON = re.compile(r"/(sign-up|withdraw|renew|decide|read-all)$|<any\('in','out'\):way>$")
-# Pages about what takes a season to come about; tests/integration/hours/pages opens them.
+# Pages that need months of data; tests/integration/hours opens them.
 _NOT_HERE = {
     "/office/organisations/import/<string:job_id>": "as an import of volunteers",
     "/office/teams/import/<string:job_id>": "as an import of volunteers",

@@ -17,7 +17,7 @@ from shared.storage import mongo, outbox
 from tests.conftest import SettableClock
 from tests.integration.activities.harness import Office
 from tests.integration.activities.samples import COUNTY, PATHS, TOWN
-from tests.integration.hours.conftest import OWN, Bank, organisation, person
+from tests.integration.hours.service import SETTINGS, HoursService, organisation, person
 
 OFFICER = "0c" * 12
 SIGNS = {"responsible": "陈月华", "handler": "李敏", "contact": "人民路 12 号"}
@@ -37,11 +37,11 @@ class County:
         store.prepare()
         self.office = Office(settings, clock, bearer, store=store)
         banking = make_settings("hours")
-        self.bank = Bank(mongo.connect(banking), OWN, clock)
+        self.bank = HoursService(mongo.connect(banking), SETTINGS, clock)
         self.bank.store.prepare()
-        self.hours: FlaskClient = wsgi.create(banking, clock=clock, own=OWN).test_client()
+        self.hours: FlaskClient = wsgi.create(banking, clock=clock, own=SETTINGS).test_client()
         units = (organisation(f"妇联{key[:2]}", PATHS[key]) for key in (COUNTY, TOWN))
-        self.bank.keep(OrganisationChanged, *units)
+        self.bank.replicate(OrganisationChanged, *units)
         self.officer = bearer(OFFICER, [("coordinator", PATHS[COUNTY])])
         self.ask("PUT", f"certificates/issuers/{COUNTY}", SIGNS)
 
@@ -51,7 +51,7 @@ class County:
             person(one, PATHS[TOWN], number=f"{at:012}", phone="+8613800138000")
             for at, one in enumerate(people)
         )
-        self.bank.keep(VolunteerRegistered, *told)
+        self.bank.replicate(VolunteerRegistered, *told)
 
     def ask(self, method: str, path: str, body: Any = None, *, by: Any = None) -> Any:
         """What the hour bank answers; an officer asks unless somebody else does."""

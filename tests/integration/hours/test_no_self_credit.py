@@ -16,14 +16,14 @@ from services.hours.time_credits.cases import FREEZES
 from services.hours.time_credits.domain.journals import volunteer_wallet
 from shared.cases import file
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
-from tests.integration.hours.conftest import Bank, organisation, person
-from tests.integration.hours.late.office import APPROVER, FILER, Office
-from tests.integration.hours.ledger import routes as ledger
-from tests.integration.hours.ledger.office import NUMBERS
-from tests.integration.hours.matrix import COUNTY, HER, PATH, TOWN
-from tests.integration.hours.notice.routes import OBJECTOR
-from tests.integration.hours.rules import routes as rules
-from tests.integration.hours.test_access import ROUTES, SUBJECTS
+from tests.integration.hours.access_matrix import rules
+from tests.integration.hours.access_matrix import time_credits as ledger
+from tests.integration.hours.access_matrix.callers import COUNTY, PATH, TOWN, VOLUNTEER
+from tests.integration.hours.access_matrix.notices import OBJECTOR
+from tests.integration.hours.office_api import APPROVER, FILER, OfficeApi
+from tests.integration.hours.service import HoursService, organisation, person
+from tests.integration.hours.test_access_matrix import ROUTES, SUBJECTS
+from tests.integration.hours.time_credits.wallets import NUMBERS
 from tests.unit.hours.attendances import at, attendance
 
 REFUSED = {
@@ -88,25 +88,29 @@ COMMANDS = sorted(name for name, route in ROUTES.items() if route.method != "GET
 
 @pytest.fixture
 def her(bearer: Callable[..., dict[str, str]]) -> dict[str, str]:
-    return bearer(HER, [("administrator", "/")], "en")
+    return bearer(VOLUNTEER, [("administrator", "/")], "en")
 
 
 @pytest.fixture
-def town(bank: Bank) -> Bank:
-    bank.keep(OrganisationChanged, organisation("县", f"/{COUNTY}/"), organisation("镇", PATH))
-    bank.keep(VolunteerRegistered, person(HER, PATH))
-    return bank
+def town(service: HoursService) -> HoursService:
+    service.replicate(
+        OrganisationChanged, organisation("县", f"/{COUNTY}/"), organisation("镇", PATH)
+    )
+    service.replicate(VolunteerRegistered, person(VOLUNTEER, PATH))
+    return service
 
 
 @pytest.fixture
-def office(bank: Bank, api: FlaskClient, bearer: Callable[..., dict[str, str]]) -> Office:
-    return Office(bank, api, bearer)
+def office_api(
+    service: HoursService, api: FlaskClient, bearer: Callable[..., dict[str, str]]
+) -> OfficeApi:
+    return OfficeApi(service, api, bearer)
 
 
-def worth(bank: Bank) -> tuple[int, int]:
+def worth(service: HoursService) -> tuple[int, int]:
     """Her minutes of service, and those in her wallet."""
-    wallet = bank.database["purses"].find_one({"_id": volunteer_wallet(HER)})
-    return bank.minutes(HER), wallet["minutes"] if wallet else 0
+    wallet = service.database["purses"].find_one({"_id": volunteer_wallet(VOLUNTEER)})
+    return service.minutes(VOLUNTEER), wallet["minutes"] if wallet else 0
 
 
 def slug(answer: Any) -> str:
@@ -119,36 +123,40 @@ def test_every_command_is_walked() -> None:
 
 @pytest.mark.parametrize("route", COMMANDS)
 def test_no_command_gives_its_sender_a_minute(
-    route: str, town: Bank, api: FlaskClient, her: dict[str, str]
+    route: str, town: HoursService, api: FlaskClient, her: dict[str, str]
 ) -> None:
-    town.hear(attendance(volunteer_id=HER, organisation_id=TOWN, organisation_path=PATH))
+    town.credit(attendance(volunteer_id=VOLUNTEER, organisation_id=TOWN, organisation_path=PATH))
     prepare = next((one.prepare for one in SUBJECTS if route in one.ROUTES), None)
     own = {"journal": f"{attendance()['attendance_id']}-000"}
     path, body = ROUTES[route].filled(prepare(town) if prepare else own)
-    service, wallet = worth(town)
+    minutes, wallet = worth(town)
     answer = api.open(path, method=ROUTES[route].method, headers=her, json=body)
     if route in REFUSED:
         assert (answer.status_code, slug(answer)) == (403, REFUSED[route])
     returned = 60 if route in RETURNS else 0
-    assert worth(town)[0] == service
+    assert worth(town)[0] == minutes
     assert worth(town)[1] <= wallet + returned
 
 
-def test_nobody_transfers_to_herself(town: Bank, api: FlaskClient, her: dict[str, str]) -> None:
+def test_nobody_transfers_to_herself(
+    town: HoursService, api: FlaskClient, her: dict[str, str]
+) -> None:
     ledger.prepare(town)
-    body = {"minutes": 5, "number": NUMBERS[HER]}
+    body = {"minutes": 5, "number": NUMBERS[VOLUNTEER]}
     assert slug(api.post("/api/v1/currency/transfers", json=body, headers=her)) == "to-oneself"
 
 
-def test_nobody_frees_her_own_wallet(town: Bank, api: FlaskClient, her: dict[str, str]) -> None:
-    frozen = {"volunteer_id": HER, "reason": "正在核实"}
+def test_nobody_frees_her_own_wallet(
+    town: HoursService, api: FlaskClient, her: dict[str, str]
+) -> None:
+    frozen = {"volunteer_id": VOLUNTEER, "reason": "正在核实"}
     file(FREEZES, frozen, by=OBJECTOR, context=town.context)
-    url, body = f"/api/v1/hours/volunteers/{HER}/unfreeze", {"reason": "已核实"}
+    url, body = f"/api/v1/hours/volunteers/{VOLUNTEER}/unfreeze", {"reason": "已核实"}
     assert slug(api.post(url, json=body, headers=her)) == "own-purse"
 
 
 def test_nobody_confirms_rules_she_has_set(
-    town: Bank, api: FlaskClient, her: dict[str, str]
+    town: HoursService, api: FlaskClient, her: dict[str, str]
 ) -> None:
     town.clock.now = at("12:00")
     tomorrow = at("12:00", day=1).date().isoformat()
@@ -158,12 +166,14 @@ def test_nobody_confirms_rules_she_has_set(
     assert slug(answer) == "same-person-twice"
     town.clock.now = at("08:00", day=1)
     town.store.rules.book(fresh=True)
-    town.hear(attendance(volunteer_id=HER, organisation_id=TOWN, organisation_path=PATH, day=1))
-    assert town.minutes(HER) == 148
+    town.credit(
+        attendance(volunteer_id=VOLUNTEER, organisation_id=TOWN, organisation_path=PATH, day=1)
+    )
+    assert town.minutes(VOLUNTEER) == 148
 
 
 def test_nobody_applies_rules_by_which_she_gains(
-    town: Bank, api: FlaskClient, her: dict[str, str]
+    town: HoursService, api: FlaskClient, her: dict[str, str]
 ) -> None:
     rules.prepare(town)
     days = (at("12:00", day=-2).date(), at("12:00").date())
@@ -175,18 +185,22 @@ def test_nobody_applies_rules_by_which_she_gains(
 
 
 def test_whoever_approved_hours_does_not_decide_an_objection_to_them(
-    town: Bank, office: Office
+    town: HoursService, office_api: OfficeApi
 ) -> None:
     """Two persons stand behind a back-entry; a third one judges it."""
     town.clock.now = at("18:00")
-    entry = office.proven()
-    assert office.approve(entry).status_code == 200
+    entry = office_api.file_with_proof()
+    assert office_api.approve(entry).status_code == 200
     open_new_notices(context=town.context)
     line = {"journal_id": f"{entry}-000", "reason": "没有来"}
-    objection = office.ask("POST", "objections", line, by=office.checker).json["objection_id"]
+    objection = office_api.request("POST", "objections", line, by=office_api.checker).json[
+        "objection_id"
+    ]
     path, body = f"objections/{objection}/decide", {"verdict": "dismissed", "reason": "来了"}
     for who in (FILER, APPROVER):
-        answer = office.ask("POST", path, body, by=office.as_(who, ("administrator", "/")))
+        answer = office_api.request(
+            "POST", path, body, by=office_api.headers_for(who, ("administrator", "/"))
+        )
         assert slug(answer) == "needs-another-person"
-    third = office.as_("f1" * 12, ("coordinator", f"/{COUNTY}/"))
-    assert office.ask("POST", path, body, by=third).status_code == 200
+    third = office_api.headers_for("f1" * 12, ("coordinator", f"/{COUNTY}/"))
+    assert office_api.request("POST", path, body, by=third).status_code == 200

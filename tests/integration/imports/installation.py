@@ -19,7 +19,7 @@ from shared.messaging.outcomes import Done
 from shared.storage.mongo import connect
 from shared.storage.outbox import unpack_events
 from tests.contexts import context_of
-from tests.integration.hours.conftest import OWN as HOURS
+from tests.integration.hours.service import SETTINGS as HOURS
 from tests.integration.imports.conftest import OWN, SECRET
 from tests.moving import IMPORTS
 from tests.shared_apps import emptied

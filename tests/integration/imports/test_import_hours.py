@@ -23,13 +23,16 @@ from shared.storage.outbox import unpack_events
 from shared.tables import write_csv, write_xlsx
 from tests.contexts import context_of
 from tests.integration.hours import conftest as hours
-from tests.integration.hours.certificates.conftest import SIGNS, text_of
+from tests.integration.hours.certificates.client import SIGNATORIES, text_of
+from tests.integration.hours.service import HoursService, organisation
+from tests.integration.hours.service import person as person_data
 from tests.integration.imports.conftest import OWN, Office
 from tests.integration.imports.lists import HEAD, TOWN, VILLAGE, card, counts, line
 from tests.integration.volunteers.browsing import form_with
 from tests.pages import open_browser
 
-hours_database, bank, standing, app = hours.hours_database, hours.bank, hours.standing, hours.app
+hours_database, service = hours.hours_database, hours.service
+shared_app, app = hours.shared_app, hours.app
 SHEN, LI = "沈桂香,13800000002", "李梅,13800000004"
 HEADINGS = "姓名,手机号,服务日期,活动名称,服务时长\n"
 TABLE = f"{HEADINGS}{SHEN},2019-03-05,敬老探访,2.5\n{SHEN},2012,,120\n{SHEN},,,10\n{LI},2026-05,,3"
@@ -40,7 +43,7 @@ class Services:
     """The volunteers and hours services, with the test as their bus."""
 
     office: Office
-    bank: hours.Bank
+    service: HoursService
     bearer: Callable
     people: list[dict]
 
@@ -69,13 +72,13 @@ class Services:
     def deliver(self, events=None, name="hours.post_earlier_hours"):
         """Deliver the events twice; by default, replay all there have been."""
         events = 2 * (events or self.events())
-        assert process_events(name, self.bank.handlers[name], events) == [Done()] * len(events)
+        assert process_events(name, self.service.handlers[name], events) == [Done()] * len(events)
 
     def balances(self):
-        return [self.bank.minutes(person["_id"]) for person in self.people[:2]]
+        return [self.service.minutes(person["_id"]) for person in self.people[:2]]
 
     def faults(self):
-        databases = Databases(self.office.store.database, None, self.bank.database, None, None)
+        databases = Databases(self.office.store.database, None, self.service.database, None, None)
         checks = (
             imported.check_imports_posted,
             imported.check_imports_counted_once,
@@ -85,19 +88,21 @@ class Services:
             ledger.check_balances,
             check_hash_chains,
         )
-        self.bank.recount()
+        self.service.recount()
         return {finding.invariant for check in checks for finding in check(databases)}
 
 
 @pytest.fixture
-def services(volunteers, bank, bearer, clock):
+def services(volunteers, service, bearer, clock):
     namesakes = [line(turn, 姓名="王芳", 手机号="13800000006") for turn in (6, 8)]
     volunteers.bring(write_csv(HEAD, [line(2, 姓名="沈桂香"), line(4, 姓名="李梅"), *namesakes]))
     people = list(volunteers.store.database["people"].find().sort("_id"))
-    bank.keep(OrganisationChanged, hours.organisation("幸福镇", f"/{TOWN}/"))
-    bank.keep(VolunteerRegistered, *(hours.person(person["_id"], f"/{TOWN}/") for person in people))
+    service.replicate(OrganisationChanged, organisation("幸福镇", f"/{TOWN}/"))
+    service.replicate(
+        VolunteerRegistered, *(person_data(person["_id"], f"/{TOWN}/") for person in people)
+    )
     work = partial(decisions.import_hours, context=context_of(volunteers.store, clock, OWN))
-    return Services(replace(volunteers, name="hours", work=work), bank, bearer, people)
+    return Services(replace(volunteers, name="hours", work=work), service, bearer, people)
 
 
 def test_hours_count_after_a_second_person_approves(services):
@@ -107,11 +112,11 @@ def test_hours_count_after_a_second_person_approves(services):
     assert services.events() == []
     assert services.apply(job)["status"] == "approved"
     assert services.balances() == [19_200, 0]
-    [message] = services.bank.events()
+    [message] = services.service.events()
     assert message["data"]["star"] == 2
-    open_new_notices(context=services.bank.context)
-    assert services.bank.database["notices"].count_documents({}) == 0  # hence no time credits
-    for database in (services.office.store.database, services.bank.database):
+    open_new_notices(context=services.service.context)
+    assert services.service.database["notices"].count_documents({}) == 0  # hence no time credits
+    for database in (services.office.store.database, services.service.database):
         stored = str([list(database[name].find()) for name in database.list_collection_names()])
         assert card(2)[:14] not in stored
 
@@ -255,10 +260,10 @@ def test_a_reversal_may_overtake_its_approval(services):
 def test_merged_records_count_a_shared_row_once(services):
     job = services.upload(f"{HEADINGS}{SHEN},2018,,1\n{LI},2018,,1\n{LI},2019,,2")
     services.apply(job)
-    bank, ids = services.bank, [person["_id"] for person in services.people[:2]]
+    service, ids = services.service, [person["_id"] for person in services.people[:2]]
     for chain, expected in ((ids[:1], [180, 0]), ([], [60, 180]), (ids[:1], [180, 0])):
-        bank.database["people"].update_one({"_id": ids[1]}, {"$set": {"merge_chain": chain}})
-        bank.store.transaction(partial(move_imported_hours, ids, bank.context))
+        service.database["people"].update_one({"_id": ids[1]}, {"$set": {"merge_chain": chain}})
+        service.store.transaction(partial(move_imported_hours, ids, service.context))
         services.deliver()
         assert (services.balances(), services.faults()) == (expected, set())
     services.apply(job, "reverse")
@@ -296,12 +301,14 @@ def test_statements_and_figures(services, app):
 def test_certificates_list_imports_until_they_are_reversed(services, app):
     services.apply(job := services.upload())
     own, client = services.bearer(services.people[0]["_id"]), app.test_client()
-    client.put(f"/api/v1/certificates/issuers/{TOWN}", json=SIGNS, headers=services.coordinator())
+    client.put(
+        f"/api/v1/certificates/issuers/{TOWN}", json=SIGNATORIES, headers=services.coordinator()
+    )
 
     def issue(first, last):
         return client.post("/api/v1/certificates", json={"from": first, "to": last}, headers=own)
 
-    today = str(services.bank.context.today)
+    today = str(services.service.context.today)
     assert "items" not in issue("2026-01-01", today).json
     assert issue("2012-06-01", "2019-12-31").json["items"][0]["minutes"] == 150
     [certificate] = issue("2012-01-01", today).json["items"]
@@ -313,8 +320,8 @@ def test_certificates_list_imports_until_they_are_reversed(services, app):
         assert "10 小时 未注明日期，可能早于" in text
     services.apply(job, "reverse")
     assert client.get(f"{path}/check?c={certificate['code']}").json["state"] == "superseded"
-    services.deliver(services.bank.events("_reversed"), "hours.supersede_certificates")
-    assert services.bank.database["certificates"].count_documents({"superseded_at": None}) == 0
+    services.deliver(services.service.events("_reversed"), "hours.supersede_certificates")
+    assert services.service.database["certificates"].count_documents({"superseded_at": None}) == 0
 
 
 def browse(app, headers):

@@ -14,14 +14,13 @@ from shared.imports import jobs
 from shared.imports.columns import Column
 from shared.tables import read_sheets
 from tests.conftest import SettableClock
-from tests.integration.hours.conftest import recorded
 from tests.integration.imports.fruit import Died
 from tests.integration.imports.installation import SETTINGS, Installation
 from tests.integration.imports.lists import card, counts
 from tests.integration.shared.repeating import die_unanswered
 from tests.moments import START
 from tests.moving import IMPORTS, MOVING_ROUTES
-from tests.unit.hours.attendances import attendance
+from tests.unit.hours.attendances import attendance, recorded
 
 TABLES = {
     "organisations": "名称,层级,上级\n"

@@ -27,7 +27,7 @@ from tests.databases import borrowed_database
 from tests.integration.activities.harness import OWN as ACTIVITY_SETTINGS
 from tests.integration.activities.samples import activity_fields, shift_fields
 from tests.integration.hour_totals.county import SIGNS
-from tests.integration.hours.conftest import OWN as HOURS_SETTINGS
+from tests.integration.hours.service import SETTINGS as HOURS_SETTINGS
 from tests.integration.volunteers.conftest import CAST, open_house
 
 STORES = {

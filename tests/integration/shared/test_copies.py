@@ -14,7 +14,7 @@ from shared.replicas.volunteers import Replicas, replication_handler
 from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db
 from tests.contracts.examples import EXAMPLES
-from tests.integration.hours.conftest import AT
+from tests.integration.hours.service import AT
 
 
 def test_a_new_service_has_them_by_a_line_each(

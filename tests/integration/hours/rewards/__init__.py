@@ -1,1 +1,0 @@
-"""The shop, honours, trainings, evaluations, stars and the export of records."""

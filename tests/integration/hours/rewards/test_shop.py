@@ -8,35 +8,35 @@ from services.hours.rewards.operations import expire_reservations, reserve_offer
 from shared.refusal import Refusal
 from shared.security.auth import Identity
 from tests.contexts import context_of
-from tests.integration.hours.ledger.office import NUMBERS, THIRD
-from tests.integration.hours.matrix import ELSEWHERE, HER, OTHER, TOWN
-from tests.integration.hours.rewards.office import OFFER, Shop, rule, served
+from tests.integration.hours.access_matrix.callers import ELSEWHERE, OTHER, TOWN, VOLUNTEER
+from tests.integration.hours.rewards.shop import OFFER, Shop, rule, served
+from tests.integration.hours.time_credits.wallets import NUMBERS, THIRD
 
 
 def test_it_is_reserved_paid_and_handed_over(shop: Shop) -> None:
     offer = shop.offer()
-    [shown] = shop.ask("GET", "offers").json["items"]
+    [shown] = shop.request("GET", "offers").json["items"]
     assert (shown["offer_id"], shown["stock"], shown["minutes"]) == (offer, 3, 60)
     made = shop.reserve(offer, minutes=60)
     assert made.status_code == 201, made.text
     key, code = made.json["reservation_id"], made.json["code"]
     assert made.json["until"] == "2026-11-28T16:00:00.000+00:00"
     assert (shop.stock(offer), shop.wallet()) == (2, 240)
-    assert [one["code"] for one in shop.ask("GET", "reservations/mine").json["items"]] == [code]
+    assert [one["code"] for one in shop.request("GET", "reservations/mine").json["items"]] == [code]
     path = f"reservations?organisation_id={TOWN}&status=reserved"
-    [waiting] = shop.ask("GET", path, by=shop.organiser).json["items"]
-    assert (waiting["number"], "code" in waiting) == (NUMBERS[HER], False)
+    [waiting] = shop.request("GET", path, by=shop.organiser).json["items"]
+    assert (waiting["number"], "code" in waiting) == (NUMBERS[VOLUNTEER], False)
     road = f"reservations/{key}/hand-over"
-    wrong = shop.ask("POST", road, {"code": "000000"}, by=shop.organiser)
+    wrong = shop.request("POST", road, {"code": "000000"}, by=shop.organiser)
     assert (wrong.status_code, wrong.json["detail"]) == (
         409,
         "The collection code is incorrect.",
     )
-    done = shop.ask("POST", road, {"code": code.lower()}, by=shop.organiser)
+    done = shop.request("POST", road, {"code": code.lower()}, by=shop.organiser)
     assert (done.status_code, done.json["status"]) == (200, "handed_over")
-    assert shop.ask("POST", road, {"code": code}, by=shop.organiser).status_code == 409
+    assert shop.request("POST", road, {"code": code}, by=shop.organiser).status_code == 409
     assert shop.told() == ["offer_fetched", "offer_reserved"]
-    wallets = shop.ask("GET", f"currency/organisations/{TOWN}", by=shop.officer).json
+    wallets = shop.request("GET", f"currency/organisations/{TOWN}", by=shop.officer).json
     assert wallets["shop"] == 60
 
 
@@ -44,11 +44,11 @@ def test_the_volunteer_gives_it_back_until_it_is_handed_over(shop: Shop) -> None
     offer = shop.offer()
     made = shop.reserve(offer).json
     road = f"reservations/{made['reservation_id']}"
-    assert shop.ask("POST", f"{road}/give-back", {}, by=OTHER).status_code == 403
-    assert shop.ask("POST", f"{road}/give-back", {}).json["status"] == "given_back"
+    assert shop.request("POST", f"{road}/give-back", {}, by=OTHER).status_code == 403
+    assert shop.request("POST", f"{road}/give-back", {}).json["status"] == "given_back"
     assert (shop.stock(offer), shop.wallet()) == (3, 300)
-    assert shop.ask("POST", f"{road}/give-back", {}).status_code == 409
-    hand = shop.ask("POST", f"{road}/hand-over", {"code": made["code"]}, by=shop.organiser)
+    assert shop.request("POST", f"{road}/give-back", {}).status_code == 409
+    hand = shop.request("POST", f"{road}/hand-over", {"code": made["code"]}, by=shop.organiser)
     assert hand.status_code == 409
     assert shop.told() == ["offer_reserved", "offer_returned"]
 
@@ -57,10 +57,10 @@ def test_a_coordinator_takes_back_what_was_handed_over_and_says_why(shop: Shop) 
     offer = shop.offer()
     made = shop.reserve(offer).json
     road = f"reservations/{made['reservation_id']}"
-    shop.ask("POST", f"{road}/hand-over", {"code": made["code"]}, by=shop.organiser)
-    assert shop.ask("POST", f"{road}/give-back", {}).status_code == 403
-    assert shop.ask("POST", f"{road}/give-back", {}, by=shop.officer).status_code == 422
-    back = shop.ask("POST", f"{road}/give-back", {"reason": "包装破损"}, by=shop.officer)
+    shop.request("POST", f"{road}/hand-over", {"code": made["code"]}, by=shop.organiser)
+    assert shop.request("POST", f"{road}/give-back", {}).status_code == 403
+    assert shop.request("POST", f"{road}/give-back", {}, by=shop.officer).status_code == 422
+    back = shop.request("POST", f"{road}/give-back", {"reason": "包装破损"}, by=shop.officer)
     assert (back.status_code, back.json["back"]["reason"]) == (200, "包装破损")
     assert (shop.stock(offer), shop.wallet()) == (3, 300)
 
@@ -68,14 +68,14 @@ def test_a_coordinator_takes_back_what_was_handed_over_and_says_why(shop: Shop) 
 def test_what_is_not_fetched_comes_back_by_itself(shop: Shop) -> None:
     offer = shop.offer(keep_days=1)
     shop.reserve(offer)
-    store, clock = shop.bank.store, shop.bank.clock
+    store, clock = shop.service.store, shop.service.clock
     clock.advance(hours=38)  # 23:00 of the last day
     assert expire_reservations(context=context_of(store, clock)) == 0
     clock.advance(hours=1)
     assert expire_reservations(context=context_of(store, clock)) == 1
     assert expire_reservations(context=context_of(store, clock)) == 0
     assert (shop.stock(offer), shop.wallet()) == (3, 300)
-    [mine] = shop.ask("GET", "reservations/mine").json["items"]
+    [mine] = shop.request("GET", "reservations/mine").json["items"]
     assert (mine["status"], mine["back"]["by"]) == ("given_back", None)
 
 
@@ -85,24 +85,24 @@ def test_the_last_piece_goes_to_one_person(shop: Shop) -> None:
     def reserve(who: str) -> bool:
         by = Identity(who, NUMBERS[who])
         try:
-            reserve_offer(offer, by=by, context=shop.bank.context)
+            reserve_offer(offer, by=by, context=shop.service.context)
         except Refusal:
             return False
         return True
 
     with ThreadPoolExecutor(6) as crowd:
-        got = list(crowd.map(reserve, [HER, OTHER, THIRD] * 4))
+        got = list(crowd.map(reserve, [VOLUNTEER, OTHER, THIRD] * 4))
     assert (sum(got), shop.stock(offer)) == (1, 0)
-    assert sum(shop.wallet(who) for who in (HER, OTHER, THIRD)) == 840
+    assert sum(shop.wallet(who) for who in (VOLUNTEER, OTHER, THIRD)) == 840
 
 
 def test_no_wallet_is_overdrawn_by_many_reservations_at_once(shop: Shop) -> None:
     offer = shop.offer(stock=50, minutes=100)
 
     def reserve(_: int) -> bool:
-        by = Identity(HER, NUMBERS[HER])
+        by = Identity(VOLUNTEER, NUMBERS[VOLUNTEER])
         try:
-            reserve_offer(offer, by=by, context=shop.bank.context)
+            reserve_offer(offer, by=by, context=shop.service.context)
         except Refusal:
             return False
         return True
@@ -113,45 +113,51 @@ def test_no_wallet_is_overdrawn_by_many_reservations_at_once(shop: Shop) -> None
 
 
 def test_who_may_redeem(shop: Shop) -> None:
-    rule(shop.bank, redeem_from=6_000)
-    served(shop.bank, HER, 6_000)
+    rule(shop.service, redeem_from=6_000)
+    served(shop.service, VOLUNTEER, 6_000)
     offer = shop.offer(minutes=301)
     assert shop.reserve(offer).status_code == 409  # more than her wallet holds
     assert shop.reserve(offer, minutes=300).status_code == 409  # the price she saw
-    served(shop.bank, HER, 5_999)
+    served(shop.service, VOLUNTEER, 5_999)
     few = shop.reserve(shop.offer())
     assert (few.status_code, "6000" in few.json["detail"]) == (409, True)
-    served(shop.bank, HER, 6_000)
-    shop.ask("POST", f"hours/volunteers/{HER}/freeze", {"reason": "核查"}, by=shop.officer)
+    served(shop.service, VOLUNTEER, 6_000)
+    shop.request(
+        "POST", f"hours/volunteers/{VOLUNTEER}/freeze", {"reason": "核查"}, by=shop.officer
+    )
     assert shop.reserve(shop.offer()).status_code == 409
-    shop.bank.database["people"].update_one(
+    shop.service.database["people"].update_one(
         {"_id": OTHER}, {"$set": {"organisation_path": f"/{ELSEWHERE}/"}}
     )
     assert shop.reserve(shop.offer(), OTHER).status_code == 403
-    assert shop.ask("GET", "offers", by=OTHER).json["items"] == []
+    assert shop.request("GET", "offers", by=OTHER).json["items"] == []
     assert shop.wallet() == shop.wallet(OTHER) == 300
 
 
 def test_an_offer_has_its_time(shop: Shop) -> None:
     later = shop.offer(opens_at="2026-11-22T00:00:00+08:00", closes_at="2026-11-23T00:00:00+08:00")
-    assert shop.ask("GET", "offers").json["items"] == []
+    assert shop.request("GET", "offers").json["items"] == []
     assert shop.reserve(later).status_code == 409
-    shop.bank.clock.advance(days=1)
+    shop.service.clock.advance(days=1)
     assert shop.reserve(later).status_code == 201
-    shop.bank.clock.advance(days=1)
+    shop.service.clock.advance(days=1)
     assert shop.reserve(later).status_code == 409
 
 
 def test_an_offer_is_changed_and_filled_up(shop: Shop) -> None:
     offer = shop.offer(stock=0)
     assert shop.reserve(offer).status_code == 409
-    changed = shop.ask("PATCH", f"offers/{offer}", {"more": 2, "minutes": 80}, by=shop.officer)
+    changed = shop.request("PATCH", f"offers/{offer}", {"more": 2, "minutes": 80}, by=shop.officer)
     assert (changed.json["stock"], changed.json["minutes"]) == (2, 80)
     assert shop.reserve(offer).json["minutes"] == 80
-    assert shop.ask("PATCH", f"offers/{offer}", {"more": -2}, by=shop.officer).status_code == 409
+    assert (
+        shop.request("PATCH", f"offers/{offer}", {"more": -2}, by=shop.officer).status_code == 409
+    )
     shut = {"closes_at": "2026-01-01T00:00:00+08:00"}
-    assert shop.ask("PATCH", f"offers/{offer}", shut, by=shop.officer).status_code == 422
-    assert len(shop.ask("GET", f"offers/all?organisation_id={TOWN}", by=shop.officer).json["items"])
+    assert shop.request("PATCH", f"offers/{offer}", shut, by=shop.officer).status_code == 422
+    assert len(
+        shop.request("GET", f"offers/all?organisation_id={TOWN}", by=shop.officer).json["items"]
+    )
 
 
 @pytest.mark.parametrize(
@@ -170,15 +176,15 @@ def test_an_offer_is_changed_and_filled_up(shop: Shop) -> None:
     ],
 )
 def test_what_makes_no_sense_is_no_offer(shop: Shop, wrong: dict[str, object]) -> None:
-    answer = shop.ask("POST", "offers", {**OFFER, **wrong}, by=shop.officer)
+    answer = shop.request("POST", "offers", {**OFFER, **wrong}, by=shop.officer)
     assert answer.status_code == 422
-    assert shop.bank.database["offers"].count_documents({}) == 0
+    assert shop.service.database["offers"].count_documents({}) == 0
 
 
 def test_an_officer_does_not_serve_herself(shop: Shop) -> None:
     offer = shop.offer()
     made = shop.reserve(offer).json
-    herself = shop.bearer(HER, [("coordinator", "/")], "en")
+    herself = shop.bearer(VOLUNTEER, [("coordinator", "/")], "en")
     road = f"reservations/{made['reservation_id']}"
-    own = shop.ask("POST", f"{road}/hand-over", {"code": made["code"]}, by=herself)
+    own = shop.request("POST", f"{road}/hand-over", {"code": made["code"]}, by=herself)
     assert own.status_code == 403

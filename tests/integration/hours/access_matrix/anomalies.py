@@ -1,0 +1,55 @@
+"""Who may read findings, dismiss them and freeze wallets because of them."""
+
+from typing import Any
+
+from services.hours.anomalies.domain.detectors import Thresholds
+from services.hours.anomalies.operations import detect
+from shared.contracts.volunteers import VolunteerRegistered
+from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER, Route
+from tests.integration.hours.service import HoursService, person
+from tests.unit.hours.attendances import at, attendance
+
+ROUTES = {
+    "findings": Route(
+        "GET",
+        f"/api/v1/findings?organisation_id={TOWN}",
+        [401, 403, 403, 403, 403, 200, 403, 200, 200],
+    ),
+    "a finding": Route(
+        "GET",
+        "/api/v1/findings/{finding}",
+        [401, 403, 403, 403, 403, 200, 403, 200, 200],
+    ),
+    "looking for findings": Route(
+        "POST", "/api/v1/findings/look", [401, 403, 403, 403, 403, 403, 403, 202, 403]
+    ),
+    "dismissing a finding": Route(
+        "POST",
+        "/api/v1/findings/{finding}/dismiss",
+        [401, 403, 403, 403, 403, 200, 403, 200, 403],
+        {"reason": "夜间巡逻，情况属实"},
+    ),
+    "freezing for a finding": Route(
+        "POST",
+        "/api/v1/findings/{finding}/freeze",
+        [401, 403, 403, 403, 403, 200, 403, 200, 403],
+        {"reason": "正在核实"},
+    ),
+}
+
+
+def prepare(service: HoursService) -> dict[str, str]:
+    """An evening of hers that went on until one at night; nothing of an earlier try."""
+    for name in ("findings", "looks", "freezes", "journals", "accounts", "purses"):
+        service.database[name].delete_many({})
+    service.clock.now = at("30:00")
+    service.replicate(VolunteerRegistered, person(VOLUNTEER, PATH))
+    hers: dict[str, Any] = {
+        "volunteer_id": VOLUNTEER,
+        "organisation_id": TOWN,
+        "organisation_path": PATH,
+    }
+    service.credit(attendance("21:00", "25:00", ("21:00", "25:00"), name="late", **hers))
+    assert detect(context=service.context, limits=Thresholds()) == 1
+    [finding] = service.database["findings"].find()
+    return {"finding": finding["_id"]}

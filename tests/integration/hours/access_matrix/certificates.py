@@ -1,0 +1,78 @@
+"""Who may make certificates, look at them, check them and name who signs."""
+
+from datetime import date
+
+from services.hours.certificates.domain.certificate import CertificateRequest
+from services.hours.certificates.operations.issuers import set_signatories
+from services.hours.certificates.operations.issuing import issue_certificates
+from shared.contracts.volunteers import VolunteerRegistered
+from shared.security.auth import Grant, Identity
+from tests.integration.hours.access_matrix.callers import (
+    COUNTY,
+    OTHER,
+    PATH,
+    TOWN,
+    VOLUNTEER,
+    Route,
+)
+from tests.integration.hours.service import HoursService, person
+from tests.unit.hours.attendances import ZONE
+
+ROOT = Identity("root", "V0", (Grant("administrator", "/"),))
+SIGNATORIES = {"name": None, "responsible": "陈月华", "handler": "李敏", "contact": "0571-88001234"}
+EVERYBODY = [200, 200, 200, 200, 200, 200, 200, 200, 200]
+
+ROUTES = {
+    "making certificates": Route(
+        "POST",
+        "/api/v1/certificates",
+        [401, 201, 409, 409, 409, 409, 409, 409, 201],
+        {"from": "2026-05-01", "to": "{today}"},
+    ),
+    "my certificates": Route(
+        "GET", "/api/v1/certificates", [401, 200, 200, 200, 200, 200, 200, 200, 200]
+    ),
+    "my paper": Route(
+        "GET",
+        "/api/v1/certificates/{number}.pdf",
+        [401, 200, 404, 404, 404, 404, 404, 404, 200],
+    ),
+    "checking a certificate": Route(
+        "GET", "/api/v1/certificates/{number}/check?c={code}", EVERYBODY
+    ),
+    "a public key": Route("GET", "/api/v1/certificates/keys/{key}", EVERYBODY),
+    "a public key as a file": Route("GET", "/api/v1/certificates/keys/{key}.pem", EVERYBODY),
+    "revoking a certificate": Route(
+        "POST",
+        "/api/v1/certificates/{number}/revoke",
+        [401, 403, 403, 403, 403, 200, 403, 200, 403],
+        {"reason": "误开"},
+    ),
+    "reading who signs": Route(
+        "GET", f"/api/v1/certificates/issuers/{TOWN}", [401, 403, 403, 403, 403, 200, 403, 200, 200]
+    ),
+    "naming who signs": Route(
+        "PUT",
+        f"/api/v1/certificates/issuers/{TOWN}",
+        [401, 403, 403, 403, 403, 200, 403, 200, 200],
+        {"responsible": "陈月华", "handler": "李敏", "contact": "0571-88001234"},
+    ),
+}
+
+
+def prepare(service: HoursService) -> dict[str, str]:
+    """A certificate of hers, made today."""
+    for name in ("certificates", "knocks"):
+        service.database[name].delete_many({})
+    service.replicate(VolunteerRegistered, person(OTHER, PATH))
+    set_signatories(COUNTY, SIGNATORIES, by=ROOT, context=service.context)
+    today = service.clock().astimezone(ZONE).date()
+    wanted = CertificateRequest(date(2026, 5, 1), today, "zh")
+    her = Identity(VOLUNTEER, "V1")
+    [made] = issue_certificates(wanted, by=her, context=service.context)
+    return {
+        "today": today.isoformat(),
+        "number": made["_id"],
+        "code": made["code"],
+        "key": made["key_id"],
+    }

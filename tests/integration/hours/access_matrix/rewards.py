@@ -1,0 +1,190 @@
+"""Who may offer, reserve, hand over and give back."""
+
+from typing import Any
+
+from services.hours.recognition.cases import RECORDS as RECORDED
+from services.hours.recognition.cases.records import record_training
+from services.hours.recognition.cases.stars import STARS as APPLICATIONS
+from services.hours.rewards.operations import create_offer, reserve_offer
+from shared.cases import file, take
+from shared.security.auth import Grant, Identity
+from tests.integration.hours.access_matrix.callers import OTHER, TOWN, VOLUNTEER, Route
+from tests.integration.hours.rewards.shop import (
+    ACTIVITY,
+    OFFER,
+    TRAINING,
+    attend,
+    keep_activity,
+    open_office,
+    rule,
+)
+from tests.integration.hours.service import HoursService
+from tests.integration.hours.time_credits.wallets import NUMBERS
+
+ROOT = Identity("root", "V0", (Grant("administrator", "/"),))
+ALL = [401, 200, 200, 200, 200, 200, 200, 200, 200]
+OFFICE = [401, 403, 403, 200, 403, 200, 403, 200, 200]
+SHOP = {
+    "what I can have": Route("GET", "/api/v1/offers", ALL),
+    "what the town ever offered": Route(
+        "GET", f"/api/v1/offers/all?organisation_id={TOWN}", OFFICE
+    ),
+    "offering": Route(
+        "POST", "/api/v1/offers", [401, 403, 403, 403, 403, 201, 403, 201, 201], OFFER
+    ),
+    "reading an offer": Route(
+        "GET", "/api/v1/offers/{offer}", [401, 403, 403, 200, 403, 200, 403, 200, 200]
+    ),
+    "changing an offer": Route(
+        "PATCH",
+        "/api/v1/offers/{offer}",
+        [401, 403, 403, 403, 403, 200, 403, 200, 200],
+        {"place": "新址"},
+    ),
+    "reserving": Route(
+        "POST",
+        "/api/v1/offers/{offer}/reservations",
+        [401, 201, 201, 201, 201, 201, 201, 201, 201],
+        {"minutes": None},
+    ),
+    "what was reserved": Route("GET", f"/api/v1/reservations?organisation_id={TOWN}", OFFICE),
+    "what I reserved": Route("GET", "/api/v1/reservations/mine", ALL),
+    "handing over": Route(
+        "POST",
+        "/api/v1/reservations/{reservation}/hand-over",
+        [401, 403, 403, 200, 403, 200, 403, 200, 403],
+        {"code": "{code}"},
+    ),
+    "giving back": Route(
+        "POST",
+        "/api/v1/reservations/{reservation}/give-back",
+        [401, 200, 403, 403, 403, 200, 403, 200, 200],
+        {"reason": "不需要了"},
+    ),
+}
+RECORDING = {
+    "awarding an honour": Route(
+        "POST",
+        "/api/v1/honours",
+        [401, 403, 403, 403, 403, 201, 403, 201, 403],
+        {"volunteer_id": VOLUNTEER, "title": "优秀志愿者", "date": "2026-05-03"},
+    ),
+    "recording a training": Route(
+        "POST",
+        "/api/v1/trainings",
+        [401, 403, 403, 201, 403, 201, 403, 201, 403],
+        {**TRAINING, "volunteer_ids": [VOLUNTEER]},
+    ),
+    "evaluating": Route(
+        "POST",
+        "/api/v1/evaluations",
+        [401, 403, 403, 201, 403, 409, 403, 409, 403],
+        {"activity_id": ACTIVITY, "volunteer_id": VOLUNTEER, "kind": "organiser", "score": 5},
+    ),
+}
+RECORDS = RECORDING | {
+    f"{what} {kind}": route
+    for kind in ("honours", "trainings", "evaluations")
+    for what, route in {
+        "my": Route("GET", f"/api/v1/{kind}/me", ALL),
+        "her": Route(
+            "GET",
+            f"/api/v1/{kind}?volunteer_id={VOLUNTEER}",
+            [401, 200, 403, 403, 403, 200, 403, 200, 200],
+        ),
+        "revoking": Route(
+            "POST",
+            f"/api/v1/{kind}/{{{kind}}}/revoke",
+            [401, 403, 403, 403, 403, 200, 403, 200, 403],
+            {"reason": "重复登记"},
+        ),
+    }.items()
+}
+RECORDS["reinstating a training"] = Route(
+    "POST",
+    "/api/v1/trainings/{revoked_training}/reinstate",
+    [401, 403, 403, 403, 403, 200, 403, 200, 403],
+    {"reason": "撤销有误"},
+)
+REPORTS = {
+    "the export": Route(
+        "GET",
+        f"/api/v1/records/export?organisation_id={TOWN}&from=2026-01-01&to=2026-12-31",
+        [401, 403, 403, 403, 403, 200, 403, 200, 200],
+    ),
+    "the year's figures": Route(
+        "GET", f"/api/v1/records/year?organisation_id={TOWN}&year=2026", OFFICE
+    ),
+}
+STARS = {
+    "my applications": Route("GET", "/api/v1/stars/applications/mine", ALL),
+    "the town's applications": Route(
+        "GET",
+        f"/api/v1/stars/applications?organisation_id={TOWN}",
+        [401, 403, 403, 403, 403, 200, 403, 200, 200],
+    ),
+    "one application": Route(
+        "GET",
+        "/api/v1/stars/applications/{application}",
+        [401, 403, 403, 403, 403, 200, 403, 200, 200],
+    ),
+    "applying for a star": Route(
+        "POST",
+        "/api/v1/stars/applications",
+        [401, 201, 201, 201, 201, 201, 201, 201, 201],
+    ),
+    "deciding about a star": Route(
+        "POST",
+        "/api/v1/stars/applications/{application}/decide",
+        [401, 403, 403, 403, 403, 200, 403, 200, 403],
+        {"verdict": "granted"},
+    ),
+}
+ROUTES = {**SHOP, **RECORDS, **REPORTS, **STARS}
+
+
+def prepare(service: HoursService) -> dict[str, str]:
+    """Something is on offer, and she reserved a piece."""
+    open_office(service)
+    terms = {**OFFER, "description": "", "keep_days": 7, "opens_at": None, "closes_at": None}
+    town = str(terms.pop("organisation_id"))
+    offer = create_offer(town, terms, by=ROOT, context=service.context)
+    her = Identity(VOLUNTEER, NUMBERS[VOLUNTEER])
+    made = reserve_offer(offer["_id"], by=her, context=service.context)
+    shop = {"offer": offer["_id"], "reservation": made["_id"], "code": made["code"]}
+    return shop | _record(service) | {"application": _apply(service)}
+
+
+def _record(service: HoursService) -> dict[str, str]:
+    """She was given an honour, took part in a training, and was evaluated by those she served."""
+    by: dict[str, Any] = {"by": ROOT, "context": service.context}
+    given = {"volunteer_id": VOLUNTEER, "title": "优秀志愿者", "date": "2026-05-03", "unit": None}
+    honour = file(RECORDED["honours"], given, **by)
+    [trained] = record_training({**TRAINING, "unit": None}, [VOLUNTEER], **by)
+    [revoked] = record_training({**TRAINING, "unit": None}, [VOLUNTEER], **by)
+    kind = RECORDED["trainings"]
+    take(kind.transition("revoke"), revoked["_id"], {"reason": "重复登记"}, kind=kind, **by)
+    keep_activity(service)
+    if service.database["journals"].find_one({"activity_id": ACTIVITY}) is None:
+        service.credit(attend(VOLUNTEER))
+    service.database["evaluations"].delete_many({"kind": "served"})
+    words = {"kind": "served", "score": 5, "text": "很细心", "said_by": "张奶奶"}
+    about = {"activity_id": ACTIVITY, "volunteer_id": VOLUNTEER, **words}
+    said = file(RECORDED["evaluations"], about, **by)
+    return {
+        "honours": honour["_id"],
+        "trainings": trained["_id"],
+        "evaluations": said["_id"],
+        "revoked_training": revoked["_id"],
+    }
+
+
+def _apply(service: HoursService) -> str:
+    """Whoever served an hour may apply for a star; she did."""
+    rule(service, redeem_from=0, stars=[60], stars_on_application=True)
+    service.database["star_applications"].delete_many({})
+    if service.database["journals"].count_documents({"volunteer_id": OTHER}) == 0:
+        service.credit(attend(OTHER))
+    her = Identity(VOLUNTEER, NUMBERS[VOLUNTEER])
+    made = file(APPLICATIONS, {}, by=her, context=service.context)
+    return str(made["_id"])

@@ -1,0 +1,98 @@
+"""Who may read and set rules."""
+
+from services.hours.rules.operations import set_rules
+from services.hours.simulations.operations import recount_by_rules, simulate_rules
+from shared.security.auth import Grant, Identity
+from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER, Route
+from tests.integration.hours.service import HoursService
+from tests.unit.hours.attendances import at, attendance
+
+ROOT = Identity("root", "V0", (Grant("administrator", "/"),))
+
+ROUTES = {
+    "rules in force": Route(
+        "GET",
+        f"/api/v1/rules?organisation_id={TOWN}&date=2026-05-03",
+        [401, 200, 200, 200, 200, 200, 200, 200, 200],
+    ),
+    "history of the rules": Route(
+        "GET",
+        f"/api/v1/rules/history?organisation_id={TOWN}",
+        [401, 403, 403, 403, 403, 200, 403, 200, 200],
+    ),
+    "setting rules": Route(
+        "POST",
+        "/api/v1/rules",
+        [401, 403, 403, 403, 403, 201, 403, 201, 201],
+        {"organisation_id": TOWN, "from": "{tomorrow}", "values": {"step": 30}},
+    ),
+    "what waits for my approval": Route(
+        "GET", "/api/v1/approvals", [401, 403, 403, 403, 403, 200, 200, 200, 200]
+    ),
+    "my long days": Route(
+        "GET", "/api/v1/approvals/me", [401, 200, 200, 200, 200, 200, 200, 200, 200]
+    ),
+    "deciding about a long day": Route(
+        "POST",
+        f"/api/v1/approvals/{VOLUNTEER}/2026-05-03",
+        [401, 403, 403, 403, 403, 200, 403, 200, 403],
+        {"decision": "decline", "reason": "未经安排"},
+    ),
+    "trials of rules": Route(
+        "GET",
+        f"/api/v1/rules/trials?organisation_id={TOWN}",
+        [401, 403, 403, 403, 403, 200, 403, 200, 200],
+    ),
+    "a trial of rules": Route(
+        "GET", "/api/v1/rules/trials/{trial}", [401, 403, 403, 403, 403, 200, 403, 200, 200]
+    ),
+    "lines of a trial": Route(
+        "GET", "/api/v1/rules/trials/{trial}/lines", [401, 403, 403, 403, 403, 200, 403, 200, 200]
+    ),
+    "table of a trial": Route(
+        "GET", "/api/v1/rules/trials/{trial}/table", [401, 403, 403, 403, 403, 200, 403, 200, 200]
+    ),
+    "trying rules": Route(
+        "POST",
+        "/api/v1/rules/trials",
+        [401, 403, 403, 403, 403, 202, 403, 202, 202],
+        {
+            "organisation_id": TOWN,
+            "from": "2026-05-01",
+            "to": "2026-05-03",
+            "values": {"step": 30},
+        },
+    ),
+    "applying rules": Route(
+        "POST",
+        "/api/v1/rules/trials/{trial}/apply",
+        [401, 403, 403, 403, 403, 202, 403, 202, 202],
+        {"reason": "按新办法重新计算"},
+    ),
+    "confirming rules": Route(
+        "POST",
+        "/api/v1/rules/{row}/confirm",
+        [401, 403, 403, 403, 403, 200, 403, 200, 200],
+    ),
+    "taking rules back": Route(
+        "DELETE",
+        "/api/v1/rules/{row}",
+        [401, 403, 403, 403, 403, 200, 403, 200, 200],
+    ),
+}
+
+
+def prepare(service: HoursService) -> dict[str, str]:
+    """A row of the town that holds from tomorrow; a day of hers that is over the limit; a trial of
+    rules, counted."""
+    tomorrow = at("12:00", day=1).date()
+    service.clock.now = at("12:00")
+    row = set_rules(TOWN, tomorrow, {"step": 5}, by=ROOT, context=service.context)
+    long = attendance("08:00", "18:00", ("08:00", "18:00"), name="long")
+    service.credit(
+        {**long, "volunteer_id": VOLUNTEER, "organisation_id": TOWN, "organisation_path": PATH}
+    )
+    may = (at("12:00", day=-2).date(), at("12:00").date())
+    trial = simulate_rules(TOWN, *may, {"step": 10}, by=ROOT, context=service.context)
+    recount_by_rules(context=service.context)
+    return {"row": row["_id"], "tomorrow": tomorrow.isoformat(), "trial": trial["_id"]}

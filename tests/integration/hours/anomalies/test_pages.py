@@ -1,0 +1,105 @@
+"""Findings on pages: words and evidence; dismissed with a reason, or wallets frozen meanwhile."""
+
+from typing import Any
+
+import pytest
+
+from services.hours.anomalies.domain.detectors import Thresholds
+from services.hours.anomalies.operations import detect
+from tests.integration.hours.access_matrix.callers import VOLUNTEER
+from tests.integration.hours.office_api import FILER
+from tests.integration.hours.office_site import ABOVE, SECOND, OfficeSite, find_form, submit, told
+from tests.unit.hours.attendances import at
+
+
+@pytest.fixture
+def finding(office_site: OfficeSite) -> str:
+    """The address of a finding: HER hours in the night, which FILER wrote down."""
+    office_site.serve("21:00", "25:00", shift=("21:00", "25:00"), recorded_by=FILER, name="night")
+    office_site.service.clock.now = at("26:00")
+    assert detect(context=office_site.service.context, limits=Thresholds())
+    [row] = office_site.service.database["findings"].find({"kind": "at_night"})
+    return f"/office/findings/{row['_id']}"
+
+
+def frozen(office_site: OfficeSite) -> list[Any]:
+    return list(office_site.service.database["freezes"].find({"lifted": None}))
+
+
+def test_it_is_told_in_words_with_its_evidence(office_site: OfficeSite, finding: str) -> None:
+    page = office_site.open().get("/office/findings").click(href=finding)
+    assert "minutes recorded at night" in page.text
+    assert page.html.select_one(f"a[href='/office/people/{VOLUNTEER}']")
+    assert page.html.select_one(f"a[href='/office/people/{FILER}']")
+    assert "敬老院陪伴" in page.text
+    chinese = office_site.open(language="zh").get(finding)
+    assert "请核实时间是否属实" in chinese.text
+
+
+def test_dismissed_with_a_reason(office_site: OfficeSite, finding: str) -> None:
+    form = next(
+        one for one in office_site.open().get(finding).forms.values()
+        if "form" in one.fields and one["form"].value == "dismiss"
+    )  # fmt: skip
+    page = submit(form, reason="")
+    assert page.status_int == 422
+    assert page.html.select_one("#trouble a")["href"] == "#f-reason"
+    form = next(one for one in page.forms.values() if one["form"].value == "dismiss")
+    assert form["reason"].id == "f-reason", "the one that is wrong"
+    page = submit(form, reason="夜间值守，有签到表")
+    assert told(page) == "Decision saved. There is nothing else to review."
+    settled = (
+        office_site.open().get("/office/findings", {"status": "dismissed"}).click(href=finding)
+    )
+    assert "夜间值守，有签到表" in settled.text
+    assert frozen(office_site) == []
+
+
+def test_frozen_by_one_and_freed_by_another(office_site: OfficeSite, finding: str) -> None:
+    form = find_form(office_site.open().get(finding), "volunteer_ids")
+    form["volunteer_ids"] = False
+    page = submit(form, reason="正在核实")
+    assert page.status_int == 422
+    assert "Choose at least one person" in page.text
+    assert frozen(office_site) == []
+    form = find_form(page, "volunteer_ids")
+    assert form["reason"].value == "正在核实"
+    form["volunteer_ids"] = True
+    assert told(submit(form)) == "Decision saved. There is nothing else to review."
+    assert [one["volunteer_id"] for one in frozen(office_site)] == [VOLUNTEER]
+    href = f"/office/hours/freezes/{VOLUNTEER}"
+    mine = office_site.open().get("/office/hours/freezes").click(href=href)
+    assert "You cannot make this decision" in mine.text
+    assert not mine.html.select("textarea")
+    page = office_site.open(SECOND).get(href)
+    assert (
+        told(submit(find_form(page, "reason"), reason="已核实"))
+        == "Status updated. The record has been kept."
+    )
+    assert frozen(office_site) == []
+
+
+def test_whom_it_concerns_cannot_settle_it(office_site: OfficeSite, finding: str) -> None:
+    for who in (VOLUNTEER, FILER):
+        page = office_site.open(who).get(finding)
+        assert "You cannot make this decision" in page.text
+        assert not page.html.select("textarea")
+
+
+def test_a_wallet_is_frozen_by_number(office_site: OfficeSite) -> None:
+    page = office_site.open().get("/office/hours/freezes").click("Add wallet freeze")
+    page = submit(find_form(page, "volunteer_id"), volunteer_id="V000", reason="正在核实")
+    assert "No one was found for" in page.html.select_one("#e-volunteer_id").text
+    page = submit(find_form(page, "volunteer_id"), volunteer_id="Vaaa")
+    assert told(page) == "Record saved."
+    new = office_site.open().get("/office/hours/freezes/new?volunteer_id=Vaaa")
+    again = submit(find_form(new, "volunteer_id"), reason="再次")
+    assert again.status_int == 409
+    assert "正在核实" in again.text
+
+
+def test_an_administrator_asks_for_a_look(office_site: OfficeSite) -> None:
+    page = office_site.open(SECOND, ABOVE).get("/office/findings")
+    form = next(one for one in page.forms.values() if one.action.endswith("/look"))
+    assert "within a minute" in told(submit(form))
+    assert "Scan now" not in office_site.open().get("/office/findings").text

@@ -1,0 +1,97 @@
+"""Issue, download and verify certificates for a volunteer with hours in May 2026."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from io import BytesIO
+from typing import Any
+
+from flask.testing import FlaskClient
+from pypdf import PdfReader
+from werkzeug.test import TestResponse
+
+from services.hours.store import Store
+from shared.ids import id_from
+from shared.messaging.batch import process_events
+from shared.messaging.outcomes import Done
+from tests.integration.hours.service import HoursService
+from tests.unit.hours.attendances import VOLUNTEER, attendance
+
+COUNTY, TOWN, OTHER = "c" * 24, "e" * 24, "f" * 24
+LEADER, COORDINATOR = id_from("leader"), id_from("clerk")
+PATHS = {COUNTY: f"/{COUNTY}/", TOWN: f"/{COUNTY}/{TOWN}/", OTHER: f"/{COUNTY}/{OTHER}/"}
+NAMES = {COUNTY: "青云县妇女联合会", TOWN: "城东街道妇女联合会", OTHER: "城西街道妇女联合会"}
+SIGNATORIES = {"responsible": "陈月华", "handler": "李敏", "contact": "人民路 12 号，0571-88001234"}
+MAY = {"from": "2026-05-01", "to": "2026-05-31"}
+URL = "https://zhiyuan.example.cn"
+
+
+@dataclass
+class CertificateClient:
+    """What tests ask of the client; ``api`` is signed in as nobody."""
+
+    service: HoursService
+    store: Store
+    api: FlaskClient
+    bearer: Callable[..., dict[str, str]]
+
+    def serve(self, *, name: str = "1", day: int = 0, unit: str = TOWN, **more: Any) -> None:
+        """The volunteer serves 09:02 to 11:30 of a shift that ends then, 148 minutes."""
+        place = {"organisation_id": unit, "organisation_path": PATHS[unit]}
+        self.service.credit(attendance(name=name, day=day, **{**place, **more}))
+
+    def request_issue(
+        self, *, key: str | None = None, by: str = VOLUNTEER, **body: Any
+    ) -> TestResponse:
+        headers = self.bearer(by) | ({"Idempotency-Key": key} if key else {})
+        return self.api.post("/api/v1/certificates", json={**MAY, **body}, headers=headers)
+
+    def issue(self, **body: Any) -> dict[str, Any]:
+        """The one certificate that is made."""
+        answer = self.request_issue(**body)
+        assert answer.status_code == 201, answer.text
+        [found] = answer.get_json()["items"]
+        assert isinstance(found, dict)
+        return found
+
+    def download(self, number: str, by: str = VOLUNTEER) -> TestResponse:
+        return self.api.get(f"/api/v1/certificates/{number}.pdf", headers=self.bearer(by))
+
+    def verify(self, made: dict[str, Any], code: str | None = None) -> dict[str, Any]:
+        answer = self.api.get(
+            f"/api/v1/certificates/{made['number']}/check",
+            query_string={"c": made["code"] if code is None else code},
+        )
+        assert answer.status_code == 200, answer.text
+        found = answer.get_json()
+        assert isinstance(found, dict)
+        return found
+
+    def coordinator(self, path: str = PATHS[COUNTY]) -> dict[str, str]:
+        """Headers of a coordinator."""
+        return self.bearer(COORDINATOR, [("coordinator", path)])
+
+    def set_signatories(self, unit: str = COUNTY, **more: Any) -> TestResponse:
+        return self.api.put(
+            f"/api/v1/certificates/issuers/{unit}",
+            json={**SIGNATORIES, **more},
+            headers=self.coordinator(),
+        )
+
+    def reverse(self, name: str = "1", reason: str = "重复记录") -> None:
+        """A coordinator takes the first credit of an attendance back, and the bank hears of it."""
+        key = f"{id_from('attendance', name)}-000"
+        answer = self.api.post(
+            f"/api/v1/journals/{key}/reverse", json={"reason": reason}, headers=self.coordinator()
+        )
+        assert answer.status_code == 201, answer.text
+
+    def deliver_corrections(self) -> None:
+        handler = "hours.supersede_certificates"
+        events = self.service.events("hours_corrected")
+        found = process_events(handler, self.service.handlers[handler], events)
+        assert found == [Done()] * len(events)
+
+
+def text_of(pdf: bytes) -> str:
+    """What can be copied out of it."""
+    return "\n".join(page.extract_text() for page in PdfReader(BytesIO(pdf)).pages)

@@ -1,0 +1,37 @@
+"""Office pages for setting signatories and revoking certificates."""
+
+from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, TOWN
+from tests.integration.hours.office_site import ABOVE, SECOND, OfficeSite, find_form, submit, told
+
+PAPERS = "/office/hours/certificates"
+
+
+def test_who_signs_is_inherited_until_it_is_said(office_site: OfficeSite) -> None:
+    browser = office_site.open()
+    form = find_form(browser.get(PAPERS, {"organisation_id": COUNTY}), "responsible")
+    page = submit(form, responsible="陈月华", handler="", contact="人民路 12 号")
+    assert page.html.select_one("#e-handler")
+    page = submit(find_form(page, "responsible"), handler="李敏")
+    assert told(page) == "Saved."
+    town = browser.get(PAPERS, {"organisation_id": TOWN})
+    assert "县" in town.html.select_one(".alert-info").text
+    assert find_form(town, "responsible")["responsible"].value == "陈月华"
+
+
+def test_a_certificate_that_is_not_there_is_not_revoked(office_site: OfficeSite) -> None:
+    page = office_site.open().get(PAPERS)
+    page = submit(find_form(page, "number"), number="X-1", reason="误发")
+    assert page.status_int == 404
+    assert find_form(page, "number")["number"].value == "X-1"
+
+
+def test_who_signs_elsewhere_is_not_told(office_site: OfficeSite) -> None:
+    at = {name: {"organisation_id": name} for name in (TOWN, ELSEWHERE)}
+    for name, place in at.items():
+        form = find_form(office_site.open(SECOND, ABOVE).get(PAPERS, place), "responsible")
+        submit(form, responsible=f"陈{name[0]}", handler="李敏", contact="人民路 12 号")
+    hers = office_site.open().get(PAPERS, at[TOWN])
+    assert find_form(hers, "responsible")["responsible"].value == f"陈{TOWN[0]}"
+    refused = office_site.open().get(PAPERS, at[ELSEWHERE], status=403)
+    assert f"陈{ELSEWHERE[0]}" not in refused.text
+    assert not refused.html.select("main form")

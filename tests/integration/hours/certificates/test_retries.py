@@ -1,0 +1,47 @@
+"""The commands of certificates, repeated after their process died before it could answer."""
+
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+
+from tests.integration.hours.certificates.client import MAY, SIGNATORIES, TOWN, CertificateClient
+from tests.integration.shared.repeating import two_tries
+from tests.unit.hours.attendances import VOLUNTEER
+
+Call = tuple[str, Any, dict[str, str]]
+
+
+def make(client: CertificateClient) -> Call:
+    client.serve()
+    return "/certificates", MAY, client.bearer(VOLUNTEER)
+
+
+def revoke(client: CertificateClient) -> Call:
+    client.serve()
+    path = f"/certificates/{client.issue()['number']}/revoke"
+    return path, {"reason": "为他人开具"}, client.coordinator()
+
+
+def name_issuer(client: CertificateClient) -> Call:
+    return f"/certificates/issuers/{TOWN}", SIGNATORIES, client.coordinator()
+
+
+# As in tests/integration/hours/retry_cases/calls.py.
+COMMANDS: dict[str, tuple[str, Callable[[CertificateClient], Call]]] = {
+    "POST /certificates": ("id", make),
+    "POST /certificates/<number>/revoke": ("mark", revoke),
+    "PUT /certificates/issuers/<organisation_id>": ("mark", name_issuer),
+}
+
+
+@pytest.mark.parametrize("line", COMMANDS)
+def test_a_repeat_gets_the_first_answer(client: CertificateClient, line: str) -> None:
+    path, body, who = COMMANDS[line][1](client)
+
+    def send(key: dict[str, str]) -> Any:
+        url, method = f"/api/v1{path}", line.split(" ")[0]
+        return client.api.open(url, method=method, json=body, headers=who | key)
+
+    first, again = two_tries(send, client.service.database, client.service.clock)
+    assert again == first

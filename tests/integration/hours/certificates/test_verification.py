@@ -1,0 +1,206 @@
+"""Checking certificates: whoever has one in hand sees whether it stands, and nothing else."""
+
+import re
+
+import pytest
+from werkzeug.test import TestResponse
+
+from shared.ids import id_from
+from shared.storage.outbox import unpack_events
+from tests.integration.hours.certificates.client import (
+    COUNTY,
+    LEADER,
+    NAMES,
+    OTHER,
+    PATHS,
+    TOWN,
+    CertificateClient,
+)
+from tests.unit.hours.attendances import VOLUNTEER
+
+
+def page(
+    client: CertificateClient, path: str, language: str = "zh-CN", **query: str
+) -> TestResponse:
+    headers = {"Accept-Language": language}
+    return client.api.get(f"/certificates/{path}", query_string=query, headers=headers)
+
+
+def test_order_67_article_16_anybody_can_check_one(client: CertificateClient) -> None:
+    client.serve()
+    found = client.verify(client.issue())
+    assert (found["state"], found["since"]) == ("stands", None)
+    assert found["certificate"]["minutes"] == 148
+
+
+def test_order_67_article_17_only_what_was_printed_is_shown(client: CertificateClient) -> None:
+    client.serve()
+    made = client.issue(show_sex=False)
+    shown = str(client.verify(made)) + page(client, made["number"], c=made["code"]).text
+    assert "王秀英" in shown
+    hidden = [VOLUNTEER, LEADER, id_from("attendance", "1"), id_from("activity", "a"), "female"]
+    assert [one for one in hidden if one in shown] == []
+
+
+def test_a_number_without_its_code_is_as_unknown_as_one_that_never_was(
+    client: CertificateClient,
+) -> None:
+    client.serve()
+    made = client.issue()
+    unknown = {"state": "unknown", "since": None, "certificate": None}
+    assert client.verify(made, "0000000000000000") == unknown
+    assert client.verify(made, "码") == unknown
+    assert client.verify({**made, "number": "20261121-0000000000"}) == unknown
+    assert client.verify({**made, "number": "$ne"}) == unknown
+    nothing = client.api.get(f"/api/v1/certificates/{made['number']}/check")
+    assert nothing.status_code == 422
+
+
+def test_it_can_be_typed_from_paper(client: CertificateClient) -> None:
+    client.serve()
+    made = client.issue()
+    typed = made["code"].lower().replace(" ", "-").replace("0", "o").replace("1", "l")
+    assert client.verify({**made, "number": made["number"].lower()}, typed)["state"] == "stands"
+
+
+def test_a_reversal_supersedes_it_in_the_same_moment(client: CertificateClient) -> None:
+    """One of two credits is enough; since when is the time of the reversal."""
+    client.serve(name="1")
+    client.serve(name="2", day=1)
+    made = client.issue()
+    client.service.clock.advance(hours=1)
+    client.reverse("2")
+    client.service.clock.advance(hours=1)
+    found = client.verify(made)
+    assert (found["state"], found["since"]) == ("superseded", "2026-11-21T02:00:00.000+00:00")
+    assert client.download(made["number"]).status_code == 409
+    again = client.issue()
+    assert (again["minutes"], client.verify(again)["state"]) == (148, "stands")
+
+
+def test_its_holder_is_told_once_that_it_was_superseded(client: CertificateClient) -> None:
+    client.serve(name="1")
+    client.serve(name="2", day=1)
+    made = client.issue()
+    client.service.clock.advance(hours=1)
+    client.reverse("1")
+    for _ in range(2):
+        client.deliver_corrections()
+    [told] = [
+        event
+        for row in client.service.database["certificates"].find()
+        for event in unpack_events(row["outbox"])
+        if event["type"] == "hours.certificate_superseded"
+    ]
+    assert told["data"]["certificate_number"] == made["number"]
+    assert (told["data"]["volunteer_id"], told["data"]["reason"]) == (VOLUNTEER, "重复记录")
+    headers = client.bearer(VOLUNTEER)
+    [mine] = client.api.get("/api/v1/certificates", headers=headers).get_json()["items"]
+    assert (mine["state"], mine["since"]) == ("superseded", "2026-11-21T02:00:00.000+00:00")
+
+
+def test_one_made_from_the_correction_is_not_superseded_by_hearing_of_it_late(
+    client: CertificateClient,
+) -> None:
+    client.serve()
+    client.serve(check_out="11:00", revision=2, reason="更正")
+    made = client.issue()
+    client.deliver_corrections()
+    assert client.verify(made)["state"] == "stands"
+    assert client.service.database["certificates"].count_documents({"superseded_at": None}) == 1
+
+
+def test_a_coordinator_of_the_issuer_revokes_one_with_a_reason(client: CertificateClient) -> None:
+    client.serve()
+    made = client.issue()
+    path = f"/api/v1/certificates/{made['number']}/revoke"
+    why = {"reason": "姓名有误"}
+    assert (
+        client.api.post(path, json=why, headers=client.coordinator(PATHS[OTHER])).status_code == 403
+    )
+    own = client.bearer(VOLUNTEER, [("coordinator", PATHS[COUNTY])])
+    assert client.api.post(path, json=why, headers=own).status_code == 403
+    assert client.api.post(path, json={}, headers=client.coordinator()).status_code == 422
+    assert client.api.post(path, json=why, headers=client.coordinator()).status_code == 200
+    assert client.api.post(path, json=why, headers=client.coordinator()).status_code == 409
+    assert client.verify(made)["state"] == "revoked"
+    assert "姓名有误" not in page(client, made["number"], c=made["code"]).text
+    nowhere = path.replace(made["number"], "20261121-0000000000")
+    assert client.api.post(nowhere, json=why, headers=client.coordinator()).status_code == 404
+
+
+def test_who_guesses_is_sent_away_and_an_office_is_not(client: CertificateClient) -> None:
+    client.serve()
+    made = client.issue()
+    path = f"/api/v1/certificates/{made['number']}/check"
+    office_address, guesser = ({"REMOTE_ADDR": f"10.0.0.{n}"} for n in (1, 2))
+    for _ in range(40):
+        found = client.api.get(
+            path, query_string={"c": made["code"]}, environ_overrides=office_address
+        )
+        assert found.status_code == 200
+    statuses = [
+        client.api.get(path, query_string={"c": f"{n:016d}"}, environ_overrides=guesser).status_code
+        for n in range(30)
+    ]
+    assert statuses.index(429) <= 21
+    shown = client.api.get(f"/certificates/{made['number']}?c=x", environ_overrides=guesser)
+    assert shown.status_code == 429
+    assert int(shown.headers["Retry-After"]) <= 600
+    client.service.clock.advance(minutes=10)
+    found = client.api.get(path, query_string={"c": made["code"]}, environ_overrides=guesser)
+    assert found.status_code == 200
+
+
+@pytest.mark.parametrize(("language", "says"), [("zh-CN", "有效"), ("en", "Valid")])
+def test_the_page_says_whether_it_stands_in_the_readers_language(
+    client: CertificateClient, language: str, says: str
+) -> None:
+    client.serve()
+    made = client.issue()
+    shown = page(client, made["number"], language, c=made["code"])
+    assert shown.status_code == 200
+    for text in (says, "王秀英", NAMES[TOWN], "陈月华", "李桂兰", "敬老院陪伴", made["number"]):
+        assert text in shown.text
+    other = {"zh-CN": "en", "en": "zh"}[language]
+    assert page(client, made["number"], language, c=made["code"], lang=other).text != shown.text
+
+
+def test_the_page_has_no_script_and_asks_nobody_else(client: CertificateClient) -> None:
+    client.serve()
+    made = client.issue()
+    shown = page(client, made["number"], c=made["code"])
+    policy = shown.headers["Content-Security-Policy"]
+    assert policy.startswith("default-src 'none'; style-src 'self'")
+    assert "unsafe" not in policy
+    assert shown.headers["Referrer-Policy"] == "no-referrer"
+    assert "noindex" in shown.headers["X-Robots-Tag"]
+    assert not re.search(r"<script|<img|style=|\son\w+=|https?://", shown.text)
+    sheets = re.findall(r'rel="stylesheet" href="([^"]+)"', shown.text)
+    assert len(sheets) == 2
+    for address in sheets:
+        style = client.api.get(address)
+        assert style.mimetype == "text/css"
+        assert not re.search(r"@import|url\([\"']?(?!data:|[\"']?data:)", style.text)
+
+
+def test_the_page_of_an_unknown_one_says_so_and_offers_the_form(client: CertificateClient) -> None:
+    shown = page(client, "20261121-0000000000", c="x")
+    assert shown.status_code == 404
+    assert "查无此证明" in shown.text
+    form = page(client, "")
+    assert form.status_code == 200
+    assert "<form" in form.text
+    client.serve()
+    made = client.issue()
+    asked = page(client, "", number=made["number"], c=made["code"])
+    assert "王秀英" in asked.text
+
+
+def test_what_people_wrote_is_text_on_the_page(client: CertificateClient) -> None:
+    client.serve(activity_title="<script>alert(1)</script>&{{ 7*7 }}", role="<b>x</b>")
+    made = client.issue()
+    shown = page(client, made["number"], c=made["code"]).text
+    assert "<script>" not in shown
+    assert "<b>x" not in shown
+    assert "{{ 7*7 }}" in shown

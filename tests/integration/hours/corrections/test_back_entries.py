@@ -1,0 +1,266 @@
+"""Back-entries: filed by one, proven, approved by another, counted apart from checked-in hours."""
+
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+
+import pytest
+
+from services.hours.corrections.domain.back_entries import Presence
+from services.hours.corrections.domain.refusals import BackEntryOff
+from services.hours.corrections.operations.back_entries import approve_back_entry, file_back_entry
+from shared.contracts.catalogue import CONTRACTS
+from shared.contracts.envelope import format_instant
+from shared.security.auth import Grant, Identity
+from shared.storage.outbox import unpack_events
+from tests.contexts import context_of
+from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER
+from tests.integration.hours.office_api import (
+    APPROVER,
+    COORDINATOR,
+    FILER,
+    ORGANISER,
+    PNG,
+    SHIFT,
+    OfficeApi,
+    keep,
+)
+from tests.unit.hours.attendances import ZONE, at, attendance
+
+
+def problem(answer: Any) -> tuple[int, str]:
+    return answer.status_code, answer.json["type"].removeprefix("/problems/")
+
+
+def test_an_approved_back_entry_counts_and_says_who_vouches_for_it(office_api: OfficeApi) -> None:
+    filed = office_api.file()
+    assert (filed.status_code, filed.json["status"]) == (201, "filed")
+    key = filed.json["back_entry_id"]
+    proven = office_api.upload_proof(key)
+    assert proven.json["proof"]["kind"] == "application/pdf"
+    assert not office_api.service.journals()
+    approved = office_api.approve(key, proof_sha256=proven.json["proof"]["sha256"])
+    assert (approved.status_code, approved.json["status"]) == (200, "approved")
+    assert approved.json["names"] == {VOLUNTEER: "王秀英", FILER: "李主任", APPROVER: "陈书记"}
+    [journal] = office_api.service.journals()
+    assert (journal["_id"], journal["checked_in_by"]) == (f"{key}-000", "back_entry")
+    assert journal["evidence"] == {
+        "back_entry_id": key,
+        "filed_by": FILER,
+        "filed_number": "V111111",
+        "approved_by": APPROVER,
+        "approved_number": "V222222",
+        "proof_sha256": proven.json["proof"]["sha256"],
+    }
+    [event] = office_api.service.events("hours_credited")
+    assert event["data"]["minutes"] == 90
+    assert event["data"]["explanation"] == {
+        "zh": "09:00–12:00 的场次，补录 09:30–11:00，计 90 分钟；由 V111111 补录，V222222 批准",
+        "en": "Attended 09:30–11:00 (shift 09:00–12:00), 90 minutes credited; "
+        "back-entered by V111111, approved by V222222",
+    }
+    office_api.service.recount()
+
+
+def test_it_is_shown_apart_everywhere(office_api: OfficeApi) -> None:
+    there: Any = {"volunteer_id": VOLUNTEER, "organisation_id": TOWN, "organisation_path": PATH}
+    office_api.service.credit(attendance("14:00", "15:00", ("14:00", "15:00"), **there))
+    key = office_api.file_with_proof()
+    office_api.approve(key)
+    mine = office_api.request("GET", "hours/me", by=office_api.volunteer).json
+    assert (mine["minutes"], mine["back_minutes"], mine["attendances"]) == (150, 90, 2)
+    for by in ("month", "organisation"):
+        path = f"hours/totals?from=2026-05&to=2026-05&by={by}"
+        totals = office_api.request("GET", path, by=office_api.filer).json
+        assert (totals["total"]["minutes"], totals["total"]["back_minutes"]) == (150, 90)
+    lines = office_api.request("GET", "hours/me/statement", by=office_api.volunteer).json["items"]
+    assert [line["back_entry"] and line["back_entry"]["back_entry_id"] for line in lines] == [
+        None,
+        key,
+    ]
+    journal = f"journals/{key}-000/reverse"
+    assert (
+        office_api.request(
+            "POST", journal, {"reason": "不在场"}, by=office_api.approver
+        ).status_code
+        == 201
+    )
+    mine = office_api.request("GET", "hours/me", by=office_api.volunteer).json
+    assert (mine["minutes"], mine["back_minutes"]) == (60, 0)
+    office_api.service.recount()
+    again = office_api.file()
+    assert again.json["back_entry_id"] != key, "what was reversed makes room"
+
+
+def test_no_minute_counts_twice_beside_checked_in_hours(office_api: OfficeApi) -> None:
+    there: Any = {"volunteer_id": VOLUNTEER, "organisation_id": TOWN, "organisation_path": PATH}
+    times = ("09:00", "12:00")
+    office_api.service.credit(attendance("10:00", "12:00", times, shift_id=SHIFT, **there))
+    office_api.approve(office_api.file_with_proof())
+    assert office_api.service.minutes(VOLUNTEER) == 150
+    mine = office_api.request("GET", "hours/me", by=office_api.volunteer).json
+    assert (mine["back_minutes"], mine["attendances"]) == (90, 1)
+    office_api.service.recount()
+
+
+@pytest.mark.parametrize(
+    ("who", "grants", "told"),
+    [
+        (FILER, [*ORGANISER, *COORDINATOR], (403, "needs-second-person")),
+        (VOLUNTEER, COORDINATOR, (403, "own-hours")),
+        (APPROVER, ORGANISER, (403, "role-missing")),
+        (APPROVER, [("coordinator", "/elsewhere/")], (403, "out-of-scope")),
+    ],
+)
+def test_nobody_approves_who_may_not(
+    office_api: OfficeApi, who: str, grants: list[tuple[str, str]], told: tuple[int, str]
+) -> None:
+    key = office_api.file_with_proof()
+    by = office_api.headers_for(who, *grants)
+    assert problem(office_api.approve(key, by=by)) == told
+    if told[1] != "role-missing":
+        body = {"reason": "不对"}
+        assert (
+            problem(office_api.request("POST", f"back-entries/{key}/decline", body, by=by)) == told
+        )
+    assert not office_api.service.journals()
+
+
+def test_nobody_files_her_own_whatever_her_roles(office_api: OfficeApi) -> None:
+    by = office_api.headers_for(FILER, *ORGANISER, *COORDINATOR)
+    assert problem(office_api.file(by=by, volunteer_id=FILER)) == (403, "own-hours")
+
+
+def test_a_proof_is_needed_and_the_one_that_was_looked_at(office_api: OfficeApi) -> None:
+    key = office_api.file().json["back_entry_id"]
+    assert problem(office_api.approve(key)) == (409, "proof-missing")
+    seen = office_api.upload_proof(key).json["proof"]["sha256"]
+    office_api.upload_proof(key, PNG, "photo.png", "image/png")
+    assert problem(office_api.approve(key, proof_sha256=seen)) == (412, "changed")
+    assert office_api.approve(key).status_code == 200
+    assert problem(office_api.upload_proof(key)) == (409, "settled")
+
+
+def test_of_many_approvals_at_once_one_counts(office_api: OfficeApi) -> None:
+    key = office_api.file_with_proof()
+    with ThreadPoolExecutor(6) as threads:
+        found = sorted(threads.map(lambda _: office_api.approve(key).status_code, range(6)))
+    assert found == [200] + [409] * 5
+    assert len(office_api.service.journals()) == 1
+    office_api.service.recount()
+
+
+def test_the_same_filed_again_meets_what_stands(office_api: OfficeApi) -> None:
+    first = office_api.file().json
+    assert office_api.file().json["back_entry_id"] == first["back_entry_id"]
+    with ThreadPoolExecutor(6) as threads:
+        other: Any = {"check_out_at": at("11:30").isoformat()}
+        keys = set(threads.map(lambda _: office_api.file(**other).json["back_entry_id"], range(6)))
+    assert len(keys) == 1
+    key = first["back_entry_id"]
+    office_api.upload_proof(key)
+    office_api.approve(key)
+    assert office_api.file().json["status"] == "approved"
+
+
+@pytest.mark.parametrize("step", ["decline", "withdraw"])
+def test_what_is_declined_or_withdrawn_never_counts_and_may_be_filed_again(
+    office_api: OfficeApi, step: str
+) -> None:
+    key = office_api.file_with_proof()
+    by = office_api.approver if step == "decline" else office_api.filer
+    body = {"reason": "签名不清"} if step == "decline" else None
+    assert office_api.request("POST", f"back-entries/{key}/{step}", body, by=by).status_code == 200
+    assert problem(office_api.approve(key)) == (409, "settled")
+    assert office_api.file().json["back_entry_id"] != key
+    assert not office_api.service.journals()
+
+
+def test_the_filer_of_a_declined_back_entry_is_told_why(office_api: OfficeApi) -> None:
+    key = office_api.file_with_proof()
+    office_api.request(
+        "POST", f"back-entries/{key}/decline", {"reason": "签名不清"}, by=office_api.approver
+    )
+    kept = office_api.service.database["back_entries"].find_one({"_id": key}) or {}
+    [event] = unpack_events(kept["outbox"])
+    assert (event["type"], event["data"]["reason"]) == ("hours.back_entry_declined", "签名不清")
+    assert event["data"]["volunteer_id"] == kept["filed_by"]
+    assert CONTRACTS[event["type"]].fault(event["data"]) is None
+
+
+def test_only_the_filer_withdraws(office_api: OfficeApi) -> None:
+    path = f"back-entries/{office_api.file_with_proof()}/withdraw"
+    assert problem(office_api.request("POST", path, by=office_api.checker)) == (
+        403,
+        "not-hers-to-withdraw",
+    )
+
+
+def test_learning_earns_no_hours_afterwards_either(office_api: OfficeApi) -> None:
+    keep(
+        office_api.service,
+        course={"qualification": "急救员", "share": 80, "months": 24},
+        revision=2,
+    )
+    assert problem(office_api.file()) == (409, "learning-earns-none")
+
+
+@pytest.mark.parametrize(("gives", "status"), [(["service", "training"], 201), (["training"], 409)])
+def test_who_helps_in_a_lesson_serves(office_api: OfficeApi, gives: list[str], status: int) -> None:
+    lesson = {
+        "shift_id": SHIFT,
+        "start": format_instant(at("09:00")),
+        "end": format_instant(at("12:00")),
+    }
+    course = {"qualification": "急救员", "share": 80, "months": 24}
+    keep(office_api.service, course=course, shifts=[{**lesson, "gives": gives}], revision=2)
+    assert office_api.file().status_code == status
+
+
+def test_where_rules_say_no_nothing_is_filed_and_nothing_approved(office_api: OfficeApi) -> None:
+    key = office_api.file_with_proof()
+    store, day = office_api.service.store, at("12:00", -1)
+    no = {"_id": "r", "organisation_id": TOWN, "path": PATH, "from": day.date().isoformat()}
+    store.rules.add({**no, "values": {"back_entry_allowed": False}, "by": "x", "at": day})
+    store.rules.book(fresh=True)
+    first, second = (Identity(who, "V1", (Grant("coordinator", "/"),)) for who in (FILER, APPROVER))
+    means: Any = {"context": context_of(store=store, zone=ZONE, clock=office_api.service.clock)}
+    other = Presence(SHIFT, VOLUNTEER, at("09:00"), at("10:00"))
+    with pytest.raises(BackEntryOff):
+        file_back_entry(other, "没有签到", by=first, **means)
+    with pytest.raises(BackEntryOff):
+        approve_back_entry(key, by=second, **means)
+    assert not office_api.service.journals()
+
+
+def test_lists_show_what_one_reaches_and_what_waits_for_her(office_api: OfficeApi) -> None:
+    ends = [at(clock).isoformat() for clock in ("11:01", "11:02")]
+    keys = [office_api.file(check_out_at=end).json["back_entry_id"] for end in ends]
+    path = f"back-entries?organisation_id={TOWN}&limit=1"
+    first = office_api.request("GET", path, by=office_api.filer).json
+    second = office_api.request(
+        "GET", f"{path}&cursor={first['next_cursor']}", by=office_api.filer
+    ).json
+    found = {one["back_entry_id"] for page in (first, second) for one in page["items"]}
+    assert (found, second["next_cursor"]) == (set(keys), None)
+    waiting = "back-entries?waiting=true"
+    office_api.request(
+        "POST", f"back-entries/{keys[0]}/decline", {"reason": "重复"}, by=office_api.approver
+    )
+    [left] = office_api.request("GET", waiting, by=office_api.approver).json["items"]
+    assert left["back_entry_id"] == keys[1]
+    own = office_api.headers_for(FILER, *COORDINATOR)
+    assert office_api.request("GET", waiting, by=own).json["items"] == []
+    elsewhere = office_api.headers_for(APPROVER, ("coordinator", "/x/"))
+    assert office_api.request("GET", "back-entries", by=elsewhere).json["items"] == []
+    assert problem(office_api.request("GET", path, by=elsewhere)) == (403, "out-of-scope")
+
+
+def test_activities_that_go_on_or_never_were(office_api: OfficeApi) -> None:
+    keep(office_api.service, status="cancelled", revision=2)
+    assert problem(office_api.file()) == (409, "not-taken-place")
+    keep(office_api.service, status="published", revision=3)
+    office_api.service.clock.now = at("11:30")
+    assert problem(office_api.file()) == (409, "not-ended-yet")
+    office_api.service.clock.now = at("12:00", 400)
+    late = office_api.headers_for(FILER, *ORGANISER)
+    assert problem(office_api.file(by=late)) == (409, "too-long-ago")

@@ -1,0 +1,136 @@
+"""Back-entries on pages: filed with a proof by one person, approved by another."""
+
+from typing import Any
+
+import pytest
+from webtest import Upload
+
+from tests.integration.hours.access_matrix.callers import VOLUNTEER
+from tests.integration.hours.office_api import APPROVER, FILER, PDF, PNG, SHIFT
+from tests.integration.hours.office_site import (
+    ORGANISERS,
+    SCRIPT,
+    OfficeSite,
+    find_form,
+    submit,
+    told,
+)
+
+NEW = f"/office/back-entries/new?shift_id={SHIFT}&number=Vaaa"
+
+
+def file(office_site: OfficeSite, who: str = FILER, **values: str) -> Any:
+    """The page after somebody filed that she was there from 9:30 to 11:00."""
+    page = office_site.open(who, ORGANISERS).get(NEW)
+    typed = {"check_in_at": "2026-05-03T09:30", "check_out_at": "2026-05-03T11:00"}
+    return submit(find_form(page, "shift_id"), **{**typed, "reason": "手机没电", **values})
+
+
+def prove(
+    page: Any, name: str = "list.pdf", data: bytes = PDF, kind: str = "application/pdf"
+) -> Any:
+    form = find_form(page, "file")
+    form["file"] = Upload(name, data, kind)
+    return submit(form)
+
+
+def test_the_whole_road_from_the_shift_to_the_hours(office_site: OfficeSite) -> None:
+    page = office_site.open(FILER, ORGANISERS).get(NEW)
+    form = find_form(page, "shift_id")
+    assert form["check_in_at"].value == "2026-05-03T09:00", "the shift's own times at first"
+    page = file(office_site)
+    assert "Upload evidence so that someone else" in told(page)
+    page = prove(page)
+    assert told(page) == "Evidence uploaded."
+    assert not page.html.select("input[name=proof_sha256]"), "she filed it herself"
+    assert "another coordinator must approve it" in page.text
+    browser = office_site.open()
+    page = browser.get("/office/back-entries").click(href=page.request.path)
+    proof = page.click("Download evidence")
+    assert (proof.body, proof.headers["X-Content-Type-Options"]) == (PDF, "nosniff")
+    assert proof.headers["Content-Security-Policy"] == "default-src 'none'; sandbox"
+    page = submit(find_form(page, "proof_sha256"))
+    assert told(page) == "Decision saved. There is nothing else to review."
+    assert office_site.service.minutes(VOLUNTEER) == 90
+
+
+def test_a_photo_is_shown(office_site: OfficeSite) -> None:
+    page = prove(file(office_site), "list.png", PNG, "image/png")
+    image = page.html.select_one("main img")
+    assert image["src"] == f"{page.request.path}/proof"
+    assert image["alt"]
+
+
+def test_another_proof_than_was_looked_at_is_not_approved(office_site: OfficeSite) -> None:
+    mine = prove(file(office_site))
+    page = office_site.open().get(mine.request.path)
+    prove(mine, "list.png", PNG, "image/png")
+    page = submit(find_form(page, "proof_sha256"))
+    assert page.status_int == 412
+    assert "Someone else has changed this record" in page.text
+    assert office_site.service.minutes(VOLUNTEER) == 0
+
+
+def test_what_is_wrong_stands_beside_its_field(office_site: OfficeSite) -> None:
+    page = file(office_site, number="V999", reason=SCRIPT)
+    assert page.status_int in (404, 422)
+    assert page.html.select_one("#e-number")
+    assert find_form(page, "shift_id")["reason"].value == SCRIPT
+    assert SCRIPT not in page.text
+    page = submit(find_form(page, "shift_id"), number="Vaaa", check_out_at="2026-05-03T08:00")
+    assert page.html.select_one("#e-check_out_at")
+    page = submit(find_form(page, "shift_id"), check_out_at="")
+    assert page.html.select_one("#e-check_out_at").text == "Fill in this field."
+
+
+@pytest.mark.parametrize(
+    ("name", "data", "kind"),
+    [
+        ("list.pdf", b"not a pdf", "application/pdf"),
+        ("list.exe", PDF, "application/pdf"),
+        ("list.pdf", PDF + b"0" * (10 * 1024 * 1024), "application/pdf"),
+        ("list.pdf", b"", "application/pdf"),
+    ],
+)
+def test_a_proof_that_is_none_is_refused(
+    office_site: OfficeSite, name: str, data: bytes, kind: str
+) -> None:
+    page = prove(file(office_site), name, data, kind)
+    assert page.status_int in (413, 422)
+    assert page.html.select_one("#e-file")
+    assert page.html.select_one("input[type=file]"), "another one can be chosen at once"
+
+
+def test_declined_with_a_reason(office_site: OfficeSite) -> None:
+    path = prove(file(office_site)).request.path
+    page = submit(find_form(office_site.open().get(path), "reason"), reason="")
+    assert page.html.select_one("#e-reason")
+    page = submit(find_form(page, "reason"), reason="名单上没有她的名字")
+    assert told(page) == "Decision saved. There is nothing else to review."
+    assert "名单上没有她的名字" in office_site.open().get(path).text
+    assert office_site.service.minutes(VOLUNTEER) == 0
+
+
+def test_whoever_filed_it_and_whose_it_is_cannot_decide(office_site: OfficeSite) -> None:
+    path = prove(file(office_site)).request.path
+    for who in (FILER, VOLUNTEER):
+        page = office_site.open(who).get(path)
+        assert not page.html.select("input[name=proof_sha256]")
+    page = office_site.open(VOLUNTEER).get(path)
+    assert "You cannot make this decision" in page.text
+    page = office_site.open(APPROVER, ORGANISERS).get(path)
+    assert "You cannot make this decision" in page.text, "an organiser does not approve"
+
+
+def test_without_a_proof_nobody_can_approve_and_the_filer_may_withdraw(
+    office_site: OfficeSite,
+) -> None:
+    mine = file(office_site)
+    page = office_site.open().get(mine.request.path)
+    assert "cannot approve this back-entry" in page.text
+    page = submit(next(one for one in mine.forms.values() if one.action.endswith("/withdraw")))
+    assert told(page) == "Back-entry withdrawn."
+    waiting = office_site.open().get("/office/back-entries")
+    assert "No back-entries to approve" in waiting.text
+    withdrawn = office_site.open().get("/office/back-entries", {"state": "withdrawn"})
+    assert len(withdrawn.html.select("ul.rows > li")) == 1

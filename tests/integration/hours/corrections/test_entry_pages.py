@@ -1,0 +1,35 @@
+"""A credit on the office's page: explained, and put right by somebody else."""
+
+from tests.integration.hours.access_matrix.callers import VOLUNTEER
+from tests.integration.hours.office_site import SECOND, OfficeSite, find_form, submit, told
+
+
+def test_it_is_explained_and_the_right_time_is_typed(office_site: OfficeSite) -> None:
+    """Activities takes it (tests/integration/activities/attendance/test_correction_page.py)."""
+    key = office_site.serve()
+    page = office_site.open().get(f"/office/hours/lines/{key}")
+    assert "148 minutes credited" in page.text
+    form = find_form(page, "check_in_at", "check_out_at", "reason", "void")
+    assert form.action == f"/organise/attendances/{key.rpartition('-')[0]}"
+    assert [form[name].value[-5:] for name in ("check_in_at", "check_out_at")] == ["09:02", "11:47"]
+
+
+def test_a_back_entry_is_taken_back(office_site: OfficeSite) -> None:
+    assert office_site.approve(office_site.file_with_proof()).status_code == 200
+    [journal] = office_site.service.journals()
+    page = office_site.open(SECOND).get(f"/office/hours/lines/{journal['_id']}")
+    page = submit(find_form(page, "reason"), reason="")
+    assert page.html.select_one("#e-reason")
+    page = submit(find_form(page, "reason"), reason="重复登记")
+    assert told(page) == "Entry reversed. The volunteer will be notified of the reason."
+    assert "重复登记" in page.html.select_one(".alert-warning").text
+    assert not page.html.select("textarea")
+    assert office_site.service.minutes(VOLUNTEER) == 0
+
+
+def test_nobody_takes_back_her_own(office_site: OfficeSite) -> None:
+    path = f"/office/hours/lines/{office_site.serve()}"
+    page = office_site.open(VOLUNTEER).get(path)
+    assert "cannot manage your own hours" in page.text
+    assert not page.html.select("textarea")
+    office_site.open().get("/office/hours/lines/x", status=404)

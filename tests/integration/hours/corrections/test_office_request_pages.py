@@ -1,0 +1,80 @@
+"""Requests for correction on the office's pages: checked by one person, decided by another."""
+
+from typing import Any
+
+from tests.integration.hours.access_matrix.callers import VOLUNTEER
+from tests.integration.hours.corrections.requests import ask, attended, check
+from tests.integration.hours.office_api import CHECKER, SHIFT
+from tests.integration.hours.office_site import (
+    ORGANISERS,
+    SCRIPT,
+    OfficeSite,
+    find_form,
+    submit,
+    told,
+)
+
+
+def asked(office_site: OfficeSite, **about: Any) -> str:
+    """The address of a request to have been there from 9 to 12."""
+    key = ask(office_site, **(about or {"shift_id": SHIFT})).json["correction_id"]
+    return f"/office/corrections/{key}"
+
+
+def test_one_checks_and_another_decides(office_site: OfficeSite) -> None:
+    path = asked(office_site)
+    page = office_site.open(CHECKER, ORGANISERS).get("/office/corrections").click(href=path)
+    assert "No hours are recorded for this shift" in page.text
+    assert "View volunteer profile" not in page.text, "an organiser may not open it"
+    page = submit(find_form(page, "finding"), finding="名单上有她的签名")
+    assert told(page) == "Saved. There is nothing else to review."
+    page = office_site.open(CHECKER).get(path)
+    assert "You cannot make this decision" in page.text, "she checked it"
+    page = office_site.open().get("/office/corrections").click(href=path)
+    assert "名单上有她的签名" in page.text
+    assert "View volunteer profile" in page.text
+    page = submit(
+        find_form(page, "decision"),
+        decision="accept",
+        check_in_at="2026-05-03T10:00",
+        reason="属实",
+    )
+    assert told(page) == "Saved. There is nothing else to review."
+    assert office_site.service.minutes(VOLUNTEER) == 120, "from ten, not from nine"
+    settled = office_site.open().get(path)
+    assert "Approved" in settled.text
+    assert settled.click("View the resulting back-entry").request.path.startswith(
+        "/office/back-entries"
+    )
+
+
+def test_what_stands_is_shown_with_its_explanation(office_site: OfficeSite) -> None:
+    page = office_site.open().get(asked(office_site, journal_id=attended(office_site), text=SCRIPT))
+    assert "60 minutes credited" in page.text
+    assert SCRIPT not in page.text
+    assert SCRIPT in page.html.select_one("dl").text
+
+
+def test_times_that_cannot_be_stay_to_be_mended(office_site: OfficeSite) -> None:
+    path = asked(office_site)
+    check(office_site, path.rpartition("/")[2])
+    page = submit(
+        find_form(office_site.open().get(path), "decision"),
+        decision="accept",
+        check_out_at="2026-05-03T08:00",
+        reason="属实",
+    )
+    assert page.status_int == 422
+    assert page.html.select_one("#e-check_out_at")
+    form = find_form(page, "decision")
+    assert (form["reason"].value, form["check_out_at"].value) == ("属实", "2026-05-03T08:00")
+    page = submit(form, decision="decline", reason="")
+    assert page.html.select_one("#e-reason")
+
+
+def test_nobody_settles_her_own(office_site: OfficeSite) -> None:
+    path = asked(office_site)
+    page = office_site.open(VOLUNTEER).get(path)
+    assert "You cannot make this decision" in page.text
+    check(office_site, path.rpartition("/")[2])
+    assert not office_site.open(VOLUNTEER).get(path).html.select("textarea")

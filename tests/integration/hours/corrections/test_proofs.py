@@ -1,0 +1,261 @@
+"""Proofs: what they hold against what they say, how large, and that nothing half stored stays."""
+
+import hashlib
+from collections.abc import Iterator
+from datetime import timedelta
+from typing import Any
+
+import pytest
+from gridfs import GridFSBucket
+
+from services.hours.corrections.domain.submissions import MAX_BYTES
+from services.hours.corrections.operations.submissions import clear_proofs, encrypt_proofs
+from services.hours.corrections.store import Proofs
+from tests.contexts import context_of
+from tests.integration.hours.office_api import FILER, ORGANISER, PDF, PNG, OfficeApi
+from tests.integration.hours.service import SETTINGS
+from tests.unit.shared.test_pictures import picture
+
+JPEG = b"\xff\xd8\xff\xe0\x00\x10JFIF" + b"a photograph" * 20
+PDF_TYPE, PNG_TYPE, JPEG_TYPE = "application/pdf", "image/png", "image/jpeg"
+
+
+@pytest.fixture
+def key(office_api: OfficeApi) -> str:
+    return str(office_api.file().json["back_entry_id"])
+
+
+def stored(office_api: OfficeApi) -> tuple[int, int, int]:
+    """Files, their parts, and files that pend."""
+    names = ("proofs.files", "proofs.chunks", "proofs.pending")
+    files, parts, pending = (office_api.service.database[one].count_documents({}) for one in names)
+    return files, parts, pending
+
+
+@pytest.mark.parametrize(
+    ("data", "name", "said", "kind"),
+    [
+        (PDF, "名单.pdf", PDF_TYPE, PDF_TYPE),
+        (PNG, "photo.PNG", PNG_TYPE, PNG_TYPE),
+        (JPEG, "photo.jpeg", "image/jpg", JPEG_TYPE),
+        (JPEG, "photo.jpg", "application/octet-stream", JPEG_TYPE),
+        (PDF, "without_an_ending", PDF_TYPE, PDF_TYPE),
+    ],
+)
+def test_a_proof_comes_back_as_it_came_and_only_as_a_download(
+    office_api: OfficeApi, key: str, data: bytes, name: str, said: str, kind: str
+) -> None:
+    answer = office_api.upload_proof(key, data, name, said)
+    assert answer.status_code == 200, answer.json
+    told = {"kind": kind, "bytes": len(data), "sha256": hashlib.sha256(data).hexdigest()}
+    assert answer.json["proof"].items() >= told.items()
+    found = office_api.request("GET", f"back-entries/{key}/proof", by=office_api.approver)
+    assert (found.data, found.mimetype) == (data, kind)
+    assert found.headers["Content-Disposition"].startswith(f'attachment; filename="proof-{key}.')
+    assert found.headers["X-Content-Type-Options"] == "nosniff"
+    assert "sandbox" in found.headers["Content-Security-Policy"]
+    assert found.headers["Cache-Control"] == "no-store"
+    assert stored(office_api) == (1, 1, 0)
+
+
+@pytest.mark.parametrize(
+    ("data", "name", "said"),
+    [
+        (PNG, "list.pdf", PDF_TYPE),
+        (PDF, "photo.png", PNG_TYPE),
+        (PDF, "list.pdf", PNG_TYPE),
+        (PDF, "list.exe", PDF_TYPE),
+        (PDF, "list.pdf.html", "text/html"),
+        (b"<html><script>alert(1)</script>", "list.pdf", PDF_TYPE),
+        (b"MZ\x90\x00", "list.png", PNG_TYPE),
+        (b"GIF89a", "photo.gif", "image/gif"),
+        (b"", "list.pdf", PDF_TYPE),
+        (b"%PD", "list.pdf", PDF_TYPE),
+    ],
+)
+def test_a_file_of_another_kind_than_it_says(
+    office_api: OfficeApi, key: str, data: bytes, name: str, said: str
+) -> None:
+    answer = office_api.upload_proof(key, data, name, said)
+    assert (answer.status_code, answer.json["type"]) == (422, "/problems/proof-kind-wrong")
+    assert answer.json["errors"][0]["field"] == "file"
+    assert "PDF, JPEG, PNG, HEIC or WebP" in answer.json["detail"]
+    assert stored(office_api) == (0, 0, 0)
+    assert (
+        office_api.request("GET", f"back-entries/{key}", by=office_api.filer).json["proof"] is None
+    )
+
+
+def test_ten_megabytes_are_taken_and_one_byte_more_is_not(office_api: OfficeApi, key: str) -> None:
+    full = PDF.ljust(MAX_BYTES, b" ")
+    answer = office_api.upload_proof(key, full + b" ")
+    assert (answer.status_code, (answer.json or {})["type"]) == (413, "/problems/proof-too-large")
+    assert "10 MB" in answer.json["detail"]
+    assert stored(office_api) == (0, 0, 0)
+    assert office_api.upload_proof(key, full).json["proof"]["bytes"] == MAX_BYTES
+    found = office_api.request("GET", f"back-entries/{key}/proof", by=office_api.filer)
+    assert hashlib.sha256(found.data).digest() == hashlib.sha256(full).digest()
+
+
+@pytest.mark.parametrize(("kind", "padding"), [("HEIC", 0), ("JPEG", 2 * MAX_BYTES)])
+def test_a_phone_photo_is_stored_as_a_small_jpeg(office_api, key, kind, padding) -> None:
+    data = picture(kind) + bytes(padding)
+    proof = office_api.upload_proof(key, data, f"IMG_1.{kind}", f"image/{kind.lower()}").json[
+        "proof"
+    ]
+    saved = office_api.request("GET", f"back-entries/{key}/proof", by=office_api.filer)
+    assert (saved.mimetype, saved.data[:3]) == ("image/jpeg", b"\xff\xd8\xff")
+    assert proof["sha256"] == hashlib.sha256(saved.data).hexdigest()
+
+
+class Endless:
+    """A body of two gigabytes that says how much of it was read."""
+
+    length = 2 * 1024**3
+
+    def __init__(self) -> None:
+        self.read_bytes = 0
+
+    def read(self, size: int = -1) -> bytes:
+        size = 65536 if size < 0 else size
+        self.read_bytes += size
+        return b"x" * size
+
+    readline = read
+
+    def __iter__(self) -> Iterator[bytes]:
+        yield self.read(65536)
+
+
+def test_two_gigabytes_are_refused_before_they_are_read(office_api: OfficeApi, key: str) -> None:
+    body: Any = Endless()
+    answer = office_api.api.post(
+        f"/api/v1/back-entries/{key}/proof",
+        environ_overrides={"wsgi.input": body, "CONTENT_LENGTH": str(Endless.length)},
+        content_type="multipart/form-data; boundary=x",
+        headers=office_api.filer,
+    )
+    assert (answer.status_code, (answer.json or {})["type"]) == (413, "/problems/proof-too-large")
+    assert body.read_bytes < 1024 * 1024
+    assert stored(office_api) == (0, 0, 0)
+
+
+def test_other_routes_take_no_larger_body_than_before(office_api: OfficeApi) -> None:
+    answer = office_api.file(reason="x" * 2_000_000)
+    assert answer.status_code == 413
+
+
+@pytest.mark.parametrize("form", [{}, {"file": "a mere text"}])
+def test_a_form_without_a_file(office_api: OfficeApi, key: str, form: Any) -> None:
+    answer = office_api.api.post(
+        f"/api/v1/back-entries/{key}/proof",
+        data=form,
+        content_type="multipart/form-data",
+        headers=office_api.filer,
+    )
+    assert answer.status_code == 422
+    assert (answer.json or {})["errors"][0]["field"] == "file"
+
+
+def test_only_the_filer_proves_and_only_those_in_scope_see_it(
+    office_api: OfficeApi, key: str
+) -> None:
+    assert office_api.upload_proof(key, by=office_api.checker).status_code == 403
+    assert (
+        office_api.request("GET", f"back-entries/{key}/proof", by=office_api.filer).status_code
+        == 404
+    )
+    office_api.upload_proof(key)
+    path = f"back-entries/{key}/proof"
+    assert office_api.request("GET", path, by=office_api.checker).status_code == 200
+    for who in (office_api.volunteer, office_api.headers_for("9" * 24, ("organiser", "/x/"))):
+        assert office_api.request("GET", path, by=who).status_code == 403
+
+
+def test_the_same_file_again_changes_nothing_and_another_takes_its_place(
+    office_api: OfficeApi, key: str
+) -> None:
+    first = office_api.upload_proof(key).json
+    assert office_api.upload_proof(key).json == first
+    assert stored(office_api) == (1, 1, 0)
+    office_api.upload_proof(key, PNG, "photo.png", PNG_TYPE)
+    assert stored(office_api) == (2, 2, 1), "the first one pends now"
+    office_api.service.clock.advance(hours=2)
+    clear_proofs(context=office_api.service.context)
+    assert stored(office_api) == (1, 1, 0)
+    late = office_api.headers_for(FILER, *ORGANISER)
+    assert office_api.request("GET", f"back-entries/{key}/proof", by=late).data == PNG
+
+
+def test_what_a_process_left_that_died_is_cleared_away(office_api: OfficeApi, key: str) -> None:
+    store, clock = office_api.service.store, office_api.service.clock
+    facts = {"sha256": "0" * 64, "proves": key}
+    store.proofs.save(PDF, facts, clock.now)  # … and it died before it could name it
+    half = store.proofs.save(PDF.ljust(700_000), facts, clock.now)
+    office_api.service.database["proofs.files"].delete_one({"_id": half})  # … or amid its parts
+    assert stored(office_api) == (1, 4, 2)
+    assert clear_proofs(context=context_of(store, clock)) == 0, "they may still be on their way"
+    clock.now += timedelta(hours=2)
+    clear_proofs(context=context_of(store, clock))
+    assert stored(office_api) == (0, 0, 0)
+
+
+def test_a_file_that_cannot_be_named_goes_at_once(
+    office_api: OfficeApi, key: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """It was withdrawn while the file was on its way."""
+    keep = Proofs.save
+
+    def meanwhile(self: Proofs, *args: Any) -> Any:
+        office_api.request("POST", f"back-entries/{key}/withdraw", by=office_api.filer)
+        return keep(self, *args)
+
+    monkeypatch.setattr(Proofs, "save", meanwhile)
+    assert office_api.upload_proof(key).json["type"] == "/problems/settled"
+    assert stored(office_api) == (0, 0, 0)
+
+
+def test_a_file_that_is_named_is_never_cleared_away(office_api: OfficeApi, key: str) -> None:
+    office_api.upload_proof(key)
+    [row] = office_api.service.database["proofs.files"].find()
+    office_api.service.database["proofs.pending"].insert_one(
+        {"_id": row["_id"], "at": office_api.service.clock.now}
+    )
+    office_api.service.clock.advance(hours=2)
+    clear_proofs(context=office_api.service.context)
+    assert stored(office_api) == (1, 1, 0)
+
+
+def test_a_proof_is_sealed_and_opens_after_a_change_of_the_master_key(
+    office_api: OfficeApi, key: str
+) -> None:
+    office_api.upload_proof(key, PDF, "list.pdf", PDF_TYPE)
+    database = office_api.service.database
+    assert PDF not in b"".join(one["data"] for one in database["proofs.chunks"].find())
+    first, second = SETTINGS.master_keys, {2: b"n" * 32}
+    assert Proofs(database, {**first, **second}).renew_keys() == 1
+    [file] = database["proofs.files"].find()
+    assert b"".join(Proofs(database, second).read(file["_id"])) == PDF
+
+
+def test_a_proof_of_the_first_release_is_sealed_by_and_by(office_api: OfficeApi, key: str) -> None:
+    office_api.upload_proof(key, PDF, "list.pdf", PDF_TYPE)
+    store, database = office_api.service.store, office_api.service.database
+    [file] = database["proofs.files"].find()
+    GridFSBucket(database, "proofs").delete(file["_id"])
+    plain = {name: value for name, value in file["metadata"].items() if name != "sealed"}
+    GridFSBucket(database, "proofs").upload_from_stream_with_id(
+        file["_id"], "x", PDF, metadata=plain
+    )
+    clock = office_api.service.clock
+    assert (
+        office_api.request("GET", f"back-entries/{key}/proof", by=office_api.approver).data == PDF
+    )
+    assert [encrypt_proofs(context=context_of(store, clock)) for _ in range(2)] == [1, 0]
+    clock.now += timedelta(hours=2)
+    clear_proofs(context=context_of(store, clock))
+    assert stored(office_api) == (1, 1, 0)
+    assert PDF not in b"".join(one["data"] for one in database["proofs.chunks"].find())
+    assert (
+        office_api.request("GET", f"back-entries/{key}/proof", by=office_api.approver).data == PDF
+    )

@@ -1,0 +1,257 @@
+"""Requests for correction: filed, checked by one person, decided by another, told at each step.
+
+Order 67 of 2021: article 12 (who finds her record wrong may ask for a correction), article 13 (who
+recorded it checks and corrects it).
+"""
+
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+
+import pytest
+
+from tests.integration.hours.access_matrix.callers import VOLUNTEER
+from tests.integration.hours.corrections.requests import (
+    accepted,
+    ask,
+    attended,
+    check,
+    decide,
+    told,
+)
+from tests.integration.hours.office_api import (
+    APPROVER,
+    CHECKER,
+    COORDINATOR,
+    FILER,
+    ORGANISER,
+    PNG,
+    SHIFT,
+    OfficeApi,
+    keep,
+)
+from tests.unit.hours.attendances import at
+
+
+def problem(answer: Any) -> tuple[int, str]:
+    return answer.status_code, answer.json["type"].removeprefix("/problems/")
+
+
+def test_order_67_articles_12_and_13_each_step_is_told(office_api: OfficeApi) -> None:
+    line = attended(office_api)
+    key = ask(office_api, journal_id=line).json["correction_id"]
+    check(office_api, key)
+    answer = decide(office_api, key)
+    assert (answer.status_code, answer.json["status"]) == (200, "accepted")
+    kinds = [(kind, data["volunteer_id"]) for kind, data in told(office_api)]
+    assert kinds == [
+        ("correction_filed", VOLUNTEER),
+        ("correction_requested", FILER),
+        ("correction_checked", VOLUNTEER),
+        ("correction_accepted", VOLUNTEER),
+        ("correction_decided", VOLUNTEER),
+    ]
+
+
+def test_where_an_attendance_stands_activities_is_asked_to_correct_it(
+    office_api: OfficeApi,
+) -> None:
+    line = attended(office_api)
+    request = accepted(office_api, journal_id=line)
+    [data] = [data for kind, data in told(office_api) if kind == "correction_accepted"]
+    assert data["attendance_id"] == line.rpartition("-")[0]
+    assert (data["correction_id"], data["decided_by"]) == (request["correction_id"], APPROVER)
+    assert (data["check_in_at"], data["check_out_at"]) == (
+        "2026-05-03T01:00:00+00:00",
+        "2026-05-03T04:00:00+00:00",
+    )
+    assert "back_entry_id" not in request
+    assert office_api.service.minutes(VOLUNTEER) == 60, "it follows from the corrected attendance"
+
+
+def test_where_nothing_stands_it_becomes_a_back_entry_of_the_two(office_api: OfficeApi) -> None:
+    request = accepted(office_api, shift_id=SHIFT)
+    [journal] = office_api.service.journals()
+    assert journal["attendance_id"] == request["back_entry_id"]
+    assert journal["role"] == "敬老院陪伴", "what the activity is called"
+    evidence = journal["evidence"]
+    assert (evidence["filed_by"], evidence["approved_by"]) == (CHECKER, APPROVER)
+    assert office_api.service.minutes(VOLUNTEER) == 180
+    path = f"back-entries/{request['back_entry_id']}"
+    entry = office_api.request("GET", path, by=office_api.filer).json
+    assert entry["correction_id"] == request["correction_id"]
+    assert entry["proof"]["sha256"] == evidence["proof_sha256"]
+    proof = office_api.request("GET", f"{path}/proof", by=office_api.filer)
+    assert (proof.text, proof.mimetype) == ("名单上有她的签名", "text/plain")
+    assert proof.headers["Content-Disposition"].startswith("attachment")
+    assert not [kind for kind, _ in told(office_api) if kind == "correction_accepted"]
+    office_api.service.recount()
+
+
+def test_the_file_of_the_request_is_its_proof(office_api: OfficeApi) -> None:
+    key = ask(office_api, shift_id=SHIFT).json["correction_id"]
+    sent = office_api.upload_proof(
+        key, PNG, "me.png", "image/png", by=office_api.volunteer, among="corrections"
+    )
+    assert sent.json["proof"]["kind"] == "image/png"
+    assert office_api.request("GET", f"corrections/{key}/proof", by=office_api.checker).data == PNG
+    check(office_api, key)
+    entry = decide(office_api, key).json["back_entry_id"]
+    assert office_api.request("GET", f"back-entries/{entry}/proof", by=office_api.filer).data == PNG
+
+
+def test_where_a_back_entry_stands_another_takes_its_place(office_api: OfficeApi) -> None:
+    key = office_api.file_with_proof()
+    office_api.approve(key)
+    request = accepted(office_api, journal_id=f"{key}-000")
+    assert office_api.service.minutes(VOLUNTEER) == 180
+    kinds = [(one["attendance_id"], one["kind"]) for one in office_api.service.journals()]
+    new = request["back_entry_id"]
+    assert sorted(kinds) == sorted([(key, "credit"), (key, "reversal"), (new, "credit")])
+    mine = office_api.request("GET", "hours/me", by=office_api.volunteer).json
+    assert (mine["back_minutes"], mine["attendances"]) == (180, 1)
+    office_api.service.recount()
+
+
+def test_what_was_reversed_comes_back_only_with_two_persons(office_api: OfficeApi) -> None:
+    line = attended(office_api)
+    reverse = f"journals/{line}/reverse"
+    assert (
+        office_api.request(
+            "POST", reverse, {"reason": "不在场"}, by=office_api.approver
+        ).status_code
+        == 201
+    )
+    same = {"check_in_at": at("10:00").isoformat(), "check_out_at": at("11:00").isoformat()}
+    request = accepted(office_api, journal_id=line, **same)
+    assert request["back_entry_id"]
+    assert office_api.service.minutes(VOLUNTEER) == 60
+    office_api.service.recount()
+
+
+def test_other_times_may_be_accepted_than_were_asked_for(office_api: OfficeApi) -> None:
+    key = ask(office_api, shift_id=SHIFT).json["correction_id"]
+    check(office_api, key)
+    answer = decide(office_api, key, check_out_at=at("10:00").isoformat())
+    assert answer.json["check_out_at"] == "2026-05-03T02:00:00.000+00:00"
+    assert office_api.service.minutes(VOLUNTEER) == 60
+    late = decide(office_api, key)
+    assert problem(late) == (409, "settled")
+
+
+def test_declined_with_a_reason_nothing_changes_and_she_may_ask_again(
+    office_api: OfficeApi,
+) -> None:
+    key = ask(office_api, shift_id=SHIFT).json["correction_id"]
+    check(office_api, key, "名单上没有她")
+    assert decide(office_api, key, "decline").json["status"] == "declined"
+    assert told(office_api)[-1][1]["verdict"] == "declined"
+    assert not office_api.service.journals()
+    assert ask(office_api, shift_id=SHIFT).json["correction_id"] != key
+
+
+@pytest.mark.parametrize(
+    ("who", "grants", "problem_"),
+    [
+        (CHECKER, [*ORGANISER, *COORDINATOR], "needs-second-person"),
+        (VOLUNTEER, COORDINATOR, "own-hours"),
+        (APPROVER, ORGANISER, "role-missing"),
+        (APPROVER, [("coordinator", "/x/")], "out-of-scope"),
+    ],
+)
+def test_nobody_decides_who_checked_it_or_whose_hours_they_are(
+    office_api: OfficeApi, who: str, grants: list[tuple[str, str]], problem_: str
+) -> None:
+    key = ask(office_api, shift_id=SHIFT).json["correction_id"]
+    check(office_api, key)
+    assert problem(decide(office_api, key, by=office_api.headers_for(who, *grants))) == (
+        403,
+        problem_,
+    )
+    assert not office_api.service.journals()
+
+
+def test_nobody_checks_her_own_and_nothing_is_decided_unchecked(office_api: OfficeApi) -> None:
+    key = ask(office_api, shift_id=SHIFT).json["correction_id"]
+    assert problem(check(office_api, key, by=office_api.headers_for(VOLUNTEER, *ORGANISER))) == (
+        403,
+        "own-hours",
+    )
+    assert problem(decide(office_api, key)) == (409, "not-checked-yet")
+    assert check(office_api, key).status_code == 200
+    assert problem(check(office_api, key)) == (409, "settled")
+
+
+def test_a_request_is_about_ones_own_line_or_shift(office_api: OfficeApi) -> None:
+    line = attended(office_api)
+    other = office_api.headers_for("9" * 24)
+    assert problem(ask(office_api, journal_id=line, by=other)) == (404, "no-such-journal")
+    assert problem(ask(office_api, shift_id=SHIFT)) == (409, "something-stands")
+    assert problem(ask(office_api, shift_id="9" * 24)) == (404, "no-such-shift")
+    assert problem(ask(office_api)) == (422, "either-line-or-shift")
+    assert problem(ask(office_api, shift_id=SHIFT, journal_id=line)) == (
+        422,
+        "either-line-or-shift",
+    )
+    same = {"check_in_at": at("10:00").isoformat(), "check_out_at": at("11:00").isoformat()}
+    assert problem(ask(office_api, journal_id=line, **same)) == (409, "nothing-to-correct")
+
+
+def test_one_request_at_a_time_until_it_is_withdrawn(office_api: OfficeApi) -> None:
+    with ThreadPoolExecutor(6) as threads:
+        answers = list(threads.map(lambda _: ask(office_api, shift_id=SHIFT).json, range(6)))
+    [key] = {one["correction_id"] for one in answers}
+    other = {"check_out_at": at("11:00").isoformat()}
+    assert problem(ask(office_api, shift_id=SHIFT, **other)) == (409, "correction-waits")
+    withdraw = f"corrections/{key}/withdraw"
+    assert problem(office_api.request("POST", withdraw, by=office_api.checker))[0] == 403
+    assert (
+        office_api.request("POST", withdraw, by=office_api.volunteer).json["status"] == "withdrawn"
+    )
+    assert ask(office_api, shift_id=SHIFT, **other).status_code == 201
+    assert problem(check(office_api, key)) == (409, "settled")
+
+
+def test_a_back_entry_that_waits_is_decided_itself(office_api: OfficeApi) -> None:
+    office_api.file_with_proof(
+        check_in_at=at("09:00").isoformat(), check_out_at=at("12:00").isoformat()
+    )
+    key = ask(office_api, shift_id=SHIFT).json["correction_id"]
+    check(office_api, key)
+    assert problem(decide(office_api, key)) == (409, "back-entry-waits")
+    assert (
+        office_api.request("GET", f"corrections/{key}", by=office_api.volunteer).json["status"]
+        == "checked"
+    )
+
+
+def test_of_many_decisions_at_once_one_counts(office_api: OfficeApi) -> None:
+    key = ask(office_api, shift_id=SHIFT).json["correction_id"]
+    check(office_api, key)
+    with ThreadPoolExecutor(6) as threads:
+        found = sorted(threads.map(lambda _: decide(office_api, key).status_code, range(6)))
+    assert found == [200] + [409] * 5
+    assert office_api.service.minutes(VOLUNTEER) == 180
+    office_api.service.recount()
+
+
+def test_lists_are_for_herself_for_the_checkers_and_for_who_decides(office_api: OfficeApi) -> None:
+    key = ask(office_api, shift_id=SHIFT).json["correction_id"]
+    mine = office_api.request("GET", "corrections/me", by=office_api.volunteer).json["items"]
+    assert [one["correction_id"] for one in mine] == [key]
+    open_ = office_api.request("GET", "corrections?status=filed", by=office_api.checker).json[
+        "items"
+    ]
+    assert [one["names"][VOLUNTEER] for one in open_] == ["王秀英"]
+    waiting = "corrections?waiting=true"
+    assert office_api.request("GET", waiting, by=office_api.approver).json["items"] == []
+    check(office_api, key)
+    assert len(office_api.request("GET", waiting, by=office_api.approver).json["items"]) == 1
+    both = office_api.headers_for(CHECKER, *COORDINATOR)
+    assert office_api.request("GET", waiting, by=both).json["items"] == []
+    assert office_api.request("GET", "corrections", by=office_api.volunteer).status_code == 403
+
+
+def test_a_shift_that_is_not_over_waits(office_api: OfficeApi) -> None:
+    keep(office_api.service, status="published", revision=2)
+    office_api.service.clock.now = at("10:00")
+    assert problem(ask(office_api, shift_id=SHIFT)) == (409, "not-ended-yet")

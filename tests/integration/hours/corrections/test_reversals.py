@@ -1,0 +1,151 @@
+"""A wrong credit is reversed with a reason, never edited."""
+
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+
+import pytest
+from flask.testing import FlaskClient
+from werkzeug.test import TestResponse
+
+from tests.integration.hours.service import HoursService
+from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, attendance
+
+Reverse = Callable[..., TestResponse]
+
+
+@pytest.fixture
+def reverse(api: FlaskClient, bearer: Callable[..., dict[str, str]]) -> Reverse:
+    """Reverse a journal as a coordinator of its organisation, or as ``headers`` say."""
+    usual = bearer("b" * 24, [("coordinator", f"/{ORGANISATION}/")], "en")
+
+    def post(journal_id: str, reason: Any = "不在现场", **headers: str) -> TestResponse:
+        return api.post(
+            f"/api/v1/journals/{journal_id}/reverse",
+            json={"reason": reason},
+            headers={**usual, **headers},
+        )
+
+    return post
+
+
+def credit_of(service: HoursService, name: str = "1", entry: int = 0) -> str:
+    return f"{attendance(name=name)['attendance_id']}-{entry:03d}"
+
+
+def test_a_reversal_takes_the_minutes_back_with_its_reason(
+    service: HoursService, reverse: Reverse
+) -> None:
+    service.credit(attendance())
+    before = service.database["journals"].find_one({"kind": "credit"})
+    answer = reverse(credit_of(service))
+    assert answer.status_code == 201
+    line = answer.get_json()
+    assert (line["kind"], line["minutes"], line["reason"]) == ("reversal", -148, "不在现场")
+    assert line["explanation"] == "148 minutes reversed: 不在现场"
+    assert service.minutes(VOLUNTEER) == 0
+    assert service.database["journals"].find_one({"kind": "credit"}) == before
+    [event] = service.events("hours_corrected")
+    assert (event["data"]["minutes_before"], event["data"]["minutes"]) == (148, 0)
+    assert event["data"]["reason"] == "不在现场"
+    assert event["data"]["explanation"] == {
+        "zh": "冲销 148 分钟：不在现场",
+        "en": "148 minutes reversed: 不在现场",
+    }
+    [account] = service.database["accounts"].find({"_id": f"volunteer:{VOLUNTEER}"})
+    assert account["attendances"] == 0
+    service.recount()
+
+
+def test_the_event_bears_the_request(service: HoursService, reverse: Reverse) -> None:
+    service.credit(attendance())
+    reverse(credit_of(service), **{"X-Request-Id": "request-42"})
+    assert service.events("hours_corrected")[0]["requestid"] == "request-42"
+
+
+def test_the_same_attendance_does_not_bring_it_back_but_a_correction_does(
+    service: HoursService, reverse: Reverse
+) -> None:
+    service.credit(attendance())
+    reverse(credit_of(service))
+    service.credit(attendance())
+    assert service.minutes(VOLUNTEER) == 0
+    service.credit(attendance("09:00", "10:00", revision=2, reason="查实"))
+    assert service.minutes(VOLUNTEER) == 60
+    corrected = service.events("hours_corrected")[-1]["data"]
+    assert (corrected["minutes_before"], corrected["minutes"]) == (0, 60)
+    assert reverse(credit_of(service, entry=2)).status_code == 201
+    service.recount()
+
+
+def test_what_it_shared_goes_to_the_other_claim(service: HoursService, reverse: Reverse) -> None:
+    service.credit(attendance("09:00", "11:30", name="early"))
+    service.credit(attendance("10:00", "12:00", ("10:00", "12:00"), name="late"))
+    assert service.minutes(VOLUNTEER) == 180
+    assert reverse(credit_of(service, "early")).status_code == 201
+    assert service.minutes(VOLUNTEER) == 120
+    told = {event["data"]["minutes"] for event in service.events("hours_corrected")}
+    assert told == {0, 120}
+    service.recount()
+
+
+def test_a_second_reversal_is_refused(service: HoursService, reverse: Reverse) -> None:
+    service.credit(attendance())
+    assert reverse(credit_of(service)).status_code == 201
+    again = reverse(credit_of(service))
+    assert (again.status_code, again.get_json()["type"]) == (409, "/problems/already-reversed")
+
+
+def test_a_repeated_request_gets_the_first_answer(service: HoursService, reverse: Reverse) -> None:
+    service.credit(attendance())
+    first, again = (
+        reverse(credit_of(service), **{"Idempotency-Key": "once-and-only"}) for _ in range(2)
+    )
+    assert (first.status_code, again.status_code) == (201, 201)
+    assert first.get_json() == again.get_json()
+    assert service.recount().journals == 2
+
+
+def test_only_a_credit_that_counts_can_be_reversed(service: HoursService, reverse: Reverse) -> None:
+    service.credit(attendance())
+    reverse(credit_of(service))
+    assert reverse(credit_of(service, entry=1)).get_json()["type"] == "/problems/not-a-credit"
+    service.credit(attendance(name="void", void=True))
+    assert reverse(credit_of(service, "void")).get_json()["type"] == "/problems/not-a-credit"
+
+
+def test_nobody_reverses_her_own_hours(
+    service: HoursService, reverse: Reverse, bearer: Callable[..., dict[str, str]]
+) -> None:
+    service.credit(attendance())
+    answer = reverse(credit_of(service), **bearer(VOLUNTEER, [("administrator", "/")]))
+    assert (answer.status_code, answer.get_json()["type"]) == (403, "/problems/own-hours")
+    assert service.minutes(VOLUNTEER) == 148
+
+
+def test_of_many_at_once_one_reverses(service: HoursService, reverse: Reverse) -> None:
+    service.credit(attendance())
+    with ThreadPoolExecutor(8) as threads:
+        answers = list(threads.map(lambda _: reverse(credit_of(service)).status_code, range(8)))
+    assert sorted(answers) == [201] + [409] * 7
+    service.recount()
+
+
+@pytest.mark.parametrize("reason", [None, "", " ", "x", 5, {"$ne": None}, ["a"], "长" * 501])
+def test_a_reason_is_needed(service: HoursService, reverse: Reverse, reason: Any) -> None:
+    service.credit(attendance())
+    answer = reverse(credit_of(service), reason)
+    assert answer.status_code == 422
+    assert answer.get_json()["errors"][0]["field"] == "reason"
+    assert service.minutes(VOLUNTEER) == 148
+
+
+def test_what_was_moved_by_weeks_is_reversed_where_it_stands(
+    service: HoursService, reverse: Reverse
+) -> None:
+    service.credit(attendance())
+    service.credit(attendance(day=20, revision=2))
+    assert reverse(credit_of(service, entry=2)).status_code == 201
+    assert service.minutes(VOLUNTEER) == 0
+    assert [one["kind"] for one in service.journals()] == ["credit", "reversal"] * 2
+    service.recount()

@@ -1,0 +1,56 @@
+"""Back-entries and evaluations follow their activity when it is voided and restored."""
+
+from shared.contracts.activities import ActivityCancelled, ActivityChanged
+from shared.contracts.envelope import new_event
+from shared.ids import new_id
+from shared.messaging.batch import process_events
+from shared.messaging.outcomes import Done
+from tests.integration.hours.access_matrix.callers import VOLUNTEER
+from tests.integration.hours.office_api import ACTIVITY, activity
+from tests.unit.hours.attendances import at
+
+VOIDED = (ActivityCancelled, activity(revision=2, status="cancelled", voided=True, reason="未举办"))
+RESTORED = (ActivityChanged, activity(revision=3, voided=False, changes=["status"]))
+
+
+def deliver(office_api, *states):
+    name = "hours.keep_activity"
+    for contract, data in states:
+        event = new_event(contract(), "x", data, event_id=new_id(), at=at("18:00"), request_id="")
+        assert process_events(name, office_api.service.handlers[name], [event]) == [Done()]
+
+
+def minutes(office_api):
+    return office_api.request("GET", "hours/me", by=office_api.volunteer).json["minutes"]
+
+
+def test_back_entries_and_evaluations_are_reversed_and_reinstated_once(office_api):
+    office_api.approve(office_api.file_with_proof())
+    praise = {"volunteer_id": VOLUNTEER, "activity_id": ACTIVITY, "kind": "organiser", "score": 5}
+    assert office_api.request("POST", "evaluations", praise, by=office_api.filer).status_code == 201
+    evaluations = office_api.service.store.evaluations
+    deliver(office_api, VOIDED, VOIDED)
+    assert (minutes(office_api), len(evaluations.valid(VOLUNTEER))) == (0, 0)
+    assert office_api.file().status_code == 409
+    deliver(office_api, RESTORED, VOIDED, RESTORED)
+    assert (minutes(office_api), len(evaluations.valid(VOLUNTEER))) == (90, 1)
+    assert len(office_api.service.journals()) == 3
+
+
+def test_a_pending_back_entry_cannot_be_approved(office_api):
+    key = office_api.file_with_proof()
+    deliver(office_api, VOIDED)
+    assert office_api.approve(key).json["type"].endswith("not-taken-place")
+    deliver(office_api, RESTORED)
+    assert office_api.approve(key).status_code == 200
+
+
+def test_a_coordinators_reversal_survives_the_restore(office_api):
+    key = office_api.file_with_proof()
+    office_api.approve(key)
+    response = office_api.request(
+        "POST", f"journals/{key}-000/reverse", {"reason": "没有来"}, by=office_api.approver
+    )
+    assert response.status_code < 300
+    deliver(office_api, VOIDED, RESTORED)
+    assert minutes(office_api) == 0

@@ -1,0 +1,187 @@
+"""Attendance becomes hours: exactly once, whatever is delivered how often."""
+
+from shared.contracts.envelope import format_instant
+from shared.messaging.outcomes import Done, Poison
+from tests.integration.hours.service import HoursService
+from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, at, attendance, recorded
+
+
+def test_an_attendance_is_credited_by_double_entry(service: HoursService) -> None:
+    data = attendance("09:02", "11:47", ("09:00", "11:30"))
+    service.credit(data)
+    [journal] = service.journals()
+    assert journal["lines"] == [
+        {"account": f"volunteer:{VOLUNTEER}", "minutes": 148},
+        {"account": f"issued:{ORGANISATION}:2026-05", "minutes": -148},
+    ]
+    assert journal["window"] == {"start": at("09:02"), "end": at("11:30")}
+    rows = service.database["accounts"].find({"minutes": {"$exists": True}})
+    accounts = {row.pop("_id"): row for row in rows}
+    assert accounts == {
+        f"volunteer:{VOLUNTEER}": {"minutes": 148, "journals": 1, "attendances": 1},
+        f"issued:{ORGANISATION}:2026-05": {
+            "minutes": -148,
+            "journals": 1,
+            "attendances": 1,
+            "organisation_id": ORGANISATION,
+            "month": "2026-05",
+        },
+    }
+    service.recount()
+
+
+def test_the_others_are_told_with_the_request_that_began_it(service: HoursService) -> None:
+    data = attendance("09:02", "11:47", ("09:00", "11:30"))
+    service.deliver(recorded(data, "request-77"))
+    [event] = service.events()
+    assert (event["type"], event["requestid"]) == ("hours.hours_credited", "request-77")
+    assert event["subject"] == event["data"]["journal_id"] == f"{data['attendance_id']}-000"
+    assert event["data"]["minutes"] == 148
+    assert event["data"]["check_in_at"] == data["check_in_at"]
+    assert event["data"]["explanation"]["en"].startswith("Attended 09:02–11:47 (shift 09:00–11:30)")
+
+
+def test_a_repeat_changes_nothing(service: HoursService) -> None:
+    data = attendance()
+    service.credit(data, data)
+    before = list(service.database["accounts"].find())
+    for _ in range(3):
+        service.credit(data)
+    assert list(service.database["accounts"].find()) == before
+    assert len(service.journals()) == 1
+    assert len(service.events()) == 1
+
+
+def test_only_service_is_credited_whatever_else_a_role_gives(service: HoursService) -> None:
+    served = attendance(gives="service", team_ids=["m1"], revision=3)
+    learned, came = (attendance(name=one, gives=one) for one in ("training", "nothing"))
+    service.credit(learned, served, came, learned)
+    [journal] = service.journals()
+    assert journal["attendance_id"] == served["attendance_id"]
+    [event] = service.events()
+    assert event["data"]["attendance_revision"] == 3
+
+
+def test_a_correction_reverses_and_credits_anew(service: HoursService) -> None:
+    first = attendance("09:00", "10:00")
+    service.credit(first)
+    service.credit(attendance("09:00", "11:00", revision=2, reason="忘记签退"))
+    assert service.minutes(VOLUNTEER) == 120
+    kinds = [(row["_id"][-3:], row["kind"]) for row in service.journals()]
+    assert kinds == [("000", "credit"), ("001", "reversal"), ("002", "credit")]
+    [event] = service.events("hours_corrected")
+    data = event["data"]
+    assert (data["minutes_before"], data["minutes"], data["reason"]) == (60, 120, "忘记签退")
+    service.credit(first)
+    assert service.minutes(VOLUNTEER) == 120, "an older revision changes nothing"
+    service.recount()
+
+
+def test_a_correction_that_comes_first_makes_the_older_revision_void(service: HoursService) -> None:
+    service.credit(attendance("09:00", "11:00", revision=3, reason="更正"))
+    service.credit(attendance("09:00", "10:00"))
+    assert service.minutes(VOLUNTEER) == 120
+    assert len(service.events()) == 1
+
+
+def test_a_voided_attendance_counts_nothing_and_may_come_back(service: HoursService) -> None:
+    service.credit(attendance())
+    service.credit(attendance(revision=2, void=True, reason="代签"))
+    [row] = service.database["accounts"].find({"_id": f"volunteer:{VOLUNTEER}"})
+    assert (row["minutes"], row["attendances"]) == (0, 0)
+    assert service.events("hours_corrected")[0]["data"]["minutes"] == 0
+    service.credit(attendance(revision=3, reason="查实在场"))
+    assert service.minutes(VOLUNTEER) == 148
+    service.recount()
+
+
+def test_a_correction_by_days_frees_what_it_leaves(service: HoursService) -> None:
+    long = attendance("09:00", "11:30", name="long")
+    later = attendance("10:00", "12:00", ("10:00", "12:00"), name="later")
+    service.credit(long)
+    service.credit(later)
+    assert service.minutes(VOLUNTEER) == 150 + 30
+    service.credit(attendance("09:00", "11:30", name="long", day=20, revision=2))
+    assert service.minutes(VOLUNTEER) == 150 + 120
+    service.credit(long)
+    assert service.minutes(VOLUNTEER) == 150 + 120
+    service.recount()
+
+
+def test_corrections_by_days_follow_one_another(service: HoursService) -> None:
+    for revision, day in enumerate([0, 20, 40, 20], 1):
+        service.credit(attendance("09:00", "11:30", day=day, revision=revision))
+        service.credit(attendance("09:00", "11:30", day=day, revision=revision))
+        assert service.minutes(VOLUNTEER) == 150
+    assert service.recount().journals == 7
+
+
+def test_nothing_counted_is_a_journal_too(service: HoursService) -> None:
+    service.credit(attendance("12:00", "13:00", ("09:00", "11:30")))
+    [journal] = service.journals()
+    assert [line["minutes"] for line in journal["lines"]] == [0, 0]
+    assert service.events()[0]["data"]["minutes"] == 0
+    service.recount()
+
+
+def test_poison_does_not_take_its_neighbours(service: HoursService) -> None:
+    wrong = attendance("11:00", "09:00", name="wrong")
+    long = attendance("09:00", "09:01", name="long", check_out_at=format_instant(at("33:01")))
+    good = [attendance(name=f"good {n}", volunteer_id=f"v{n}") for n in range(5)]
+    outcomes = service.deliver(*map(recorded, [*good[:2], wrong, *good[2:4], long, good[4]]))
+    assert [type(one) for one in outcomes] == [Done, Done, Poison, Done, Done, Poison, Done]
+    assert isinstance(outcomes[2], Poison)
+    assert "before the check-in" in outcomes[2].reason
+    assert service.recount().journals == 5
+
+
+def test_an_attendance_that_changes_hands_is_poison_alone(service: HoursService) -> None:
+    service.credit(attendance(name="mine"))
+    stolen = attendance(name="mine", volunteer_id="thief", revision=2)
+    outcomes = service.deliver(
+        *map(recorded, [attendance(name="a", volunteer_id="x"), stolen, attendance(name="b")])
+    )
+    assert [type(one) for one in outcomes] == [Done, Poison, Done]
+    assert service.minutes("thief") == 0
+    service.recount()
+
+
+def test_leaving_and_coming_back_is_one_attendance(service: HoursService) -> None:
+    service.credit(attendance("09:00", "10:00", name="1", shift_id="s"))
+    service.credit(attendance("10:30", "11:00", name="2", shift_id="s"))
+    [issued] = service.database["accounts"].find({"organisation_id": ORGANISATION})
+    assert (issued["minutes"], issued["attendances"]) == (-90, 1)
+    service.recount()
+
+
+def test_a_star_is_told_once_even_after_a_reversal(service: HoursService) -> None:
+    days = [attendance("09:00", "17:00", ("09:00", "17:00"), name=f"{n}", day=n) for n in range(13)]
+    service.credit(*days[:12])
+    assert service.events("star_reached") == []
+    service.credit(days[12])
+    [event] = service.events("star_reached")
+    assert (event["data"]["star"], event["data"]["minutes"]) == (1, 13 * 8 * 60)
+    service.credit({**days[12], "revision": 2, "void": True, "reason": "代签"})
+    service.credit({**days[12], "revision": 3, "reason": "查实"})
+    assert service.minutes(VOLUNTEER) == 13 * 8 * 60
+    assert len(service.events("star_reached")) == 1
+
+
+def test_several_stars_in_one_batch_are_each_told(service: HoursService) -> None:
+    service.credit(
+        *(attendance("09:00", "17:00", ("09:00", "17:00"), name=f"{n}", day=n) for n in range(38))
+    )
+    assert [event["data"]["star"] for event in service.events("star_reached")] == [1, 2]
+
+
+def test_the_events_of_a_batch_ride_on_its_page(service: HoursService) -> None:
+    service.credit(*(attendance(name=f"{n}", volunteer_id=f"v{n}") for n in range(120)))
+    [page] = service.database["journals"].find({"outbox": {"$exists": True}})
+    assert (page["kind"], page["count"], len(service.events())) == ("page", 120, 120)
+
+
+def test_the_new_year_begins_by_the_local_clock(service: HoursService) -> None:
+    days = (at("00:00") - at("00:00").replace(month=1, day=1)).days
+    service.credit(attendance("00:10", "02:10", ("00:10", "02:10"), day=-days))
+    [issued] = service.database["accounts"].find({"month": {"$exists": True}})
+    assert issued["month"] == "2026-01"

@@ -1,0 +1,208 @@
+"""What is over the daily limit waits for the parent organisation, and for the level above it."""
+
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+
+import pytest
+from flask.testing import FlaskClient
+from werkzeug.test import TestResponse
+
+from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
+from tests.integration.hours.service import HoursService, organisation, person
+from tests.unit.hours.attendances import attendance
+
+CITY, COUNTY, TOWN = "1" * 24, "2" * 24, "3" * 24
+PATHS = {CITY: f"/{CITY}/", COUNTY: f"/{CITY}/{COUNTY}/", TOWN: f"/{CITY}/{COUNTY}/{TOWN}/"}
+VOLUNTEER = "a" * 24
+Bearer = Callable[..., dict[str, str]]
+
+
+class ApprovalClient:
+    """Coordinators who decide about her day, 2026-05-03."""
+
+    def __init__(self, service: HoursService, api: FlaskClient, bearer: Bearer) -> None:
+        self.service, self.api, self.bearer = service, api, bearer
+
+    def serve(self, start: str, end: str, *, at: str = TOWN, **more: Any) -> None:
+        where = {"organisation_id": at, "organisation_path": PATHS[at]}
+        self.service.credit(
+            attendance(start, end, (start, end), volunteer_id=VOLUNTEER, **{**where, **more})
+        )
+
+    def decide(
+        self, who: str, at: str, decision: str = "approve", day: str = "2026-05-03", **more: Any
+    ) -> TestResponse:
+        headers = self.bearer(who * 24, [("coordinator", PATHS[at])], "en")
+        headers |= {"Idempotency-Key": more.pop("key")} if "key" in more else {}
+        body = {"decision": decision, "reason": "防汛值守", **more}
+        return self.api.post(f"/api/v1/approvals/{VOLUNTEER}/{day}", json=body, headers=headers)
+
+    def waiting(self, who: str, at: str) -> list[dict[str, Any]]:
+        headers = self.bearer(who * 24, [("coordinator", PATHS[at])])
+        answer = self.api.get("/api/v1/approvals", headers=headers)
+        assert answer.status_code == 200
+        return list(answer.get_json()["items"])
+
+    def minutes(self) -> int:
+        self.service.recount()
+        return self.service.minutes(VOLUNTEER)
+
+
+@pytest.fixture
+def approvals(service: HoursService, api: FlaskClient, bearer: Bearer) -> ApprovalClient:
+    tree = [organisation(name, path) for name, path in zip("市县镇", PATHS.values(), strict=True)]
+    service.replicate(OrganisationChanged, *tree)
+    service.replicate(VolunteerRegistered, person(VOLUNTEER, PATHS[TOWN]))
+    return ApprovalClient(service, api, bearer)
+
+
+def test_eight_hours_count_at_once(approvals: ApprovalClient) -> None:
+    approvals.serve("09:00", "17:00")
+    assert approvals.minutes() == 480
+    assert approvals.waiting("b", COUNTY) == []
+
+
+def test_more_waits_for_the_parent_organisation(approvals: ApprovalClient) -> None:
+    approvals.serve("08:00", "18:00")
+    assert approvals.minutes() == 480
+    [day] = approvals.waiting("b", COUNTY)
+    assert (day["date"], day["minutes"], day["held"], day["stage"]) == ("2026-05-03", 480, 120, 1)
+    assert (day["name"], day["ceiling"], day["claims"][0]["held"]) == ("王秀英", 720, 120)
+    assert approvals.waiting("b", TOWN) == []
+    assert approvals.decide("b", TOWN).status_code == 403
+    answer = approvals.decide("b", COUNTY)
+    assert answer.status_code == 200, answer.get_json()
+    assert (answer.get_json()["minutes"], answer.get_json()["held"]) == (600, 0)
+    assert approvals.minutes() == 600
+    assert approvals.waiting("c", COUNTY) == []
+    [event] = approvals.service.events("hours_corrected")
+    assert (event["data"]["minutes_before"], event["data"]["minutes"]) == (480, 600)
+    assert event["data"]["reason"] == "防汛值守"
+    assert [one["kind"] for one in approvals.service.journals()] == ["credit", "reversal", "credit"]
+
+
+def test_over_twelve_hours_need_the_level_above_too(approvals: ApprovalClient) -> None:
+    approvals.serve("06:00", "20:00")
+    assert approvals.decide("b", COUNTY, minutes_up_to=721).get_json()["errors"][0]["message"] == (
+        "Enter a daily total between 481 and 720 minutes. More needs higher-level approval."
+    )
+    assert approvals.decide("b", COUNTY).get_json()["stage"] == 2
+    assert approvals.minutes() == 720
+    assert approvals.decide("c", COUNTY).status_code == 403
+    assert [day["ceiling"] for day in approvals.waiting("c", CITY)] == [1440]
+    assert approvals.decide("c", CITY).status_code == 200
+    assert approvals.minutes() == 840
+
+
+def test_two_approvals_by_one_person_under_two_roles_are_refused(approvals: ApprovalClient) -> None:
+    approvals.serve("06:00", "20:00")
+    assert approvals.decide("b", CITY).status_code == 200, "whoever is above may act for the parent"
+    again = approvals.decide("b", CITY)
+    assert (again.status_code, again.get_json()["type"]) == (403, "/problems/same-person-twice")
+    assert approvals.minutes() == 720
+    assert approvals.waiting("b", CITY) == []
+    assert len(approvals.waiting("c", CITY)) == 1
+
+
+def test_where_nobody_is_above_two_persons_of_the_root_decide(approvals: ApprovalClient) -> None:
+    approvals.serve("06:00", "20:00", at=CITY)
+    assert approvals.decide("b", CITY).status_code == 200
+    assert approvals.decide("b", CITY).get_json()["type"] == "/problems/same-person-twice"
+    assert approvals.decide("c", CITY).status_code == 200
+    assert approvals.minutes() == 840
+
+
+def test_nobody_decides_about_her_own_day_or_what_she_recorded(approvals: ApprovalClient) -> None:
+    approvals.serve("08:00", "18:00", recorded_by="d" * 24)
+    assert approvals.decide("a", COUNTY).get_json()["type"] == "/problems/own-hours"
+    assert approvals.decide("d", COUNTY).get_json()["type"] == "/problems/own-record"
+    assert approvals.waiting("a", COUNTY) == approvals.waiting("d", COUNTY) == []
+    assert approvals.minutes() == 480
+
+
+def test_part_of_a_day_may_be_approved_and_more_of_it_later(approvals: ApprovalClient) -> None:
+    approvals.serve("08:00", "19:00")
+    assert approvals.decide("b", COUNTY, minutes_up_to=540).status_code == 200
+    assert (approvals.minutes(), approvals.waiting("b", COUNTY)) == (540, [])
+    for wrong in (540, 661, 0):
+        answer = approvals.decide("b", COUNTY, minutes_up_to=wrong)
+        assert answer.get_json()["type"] == "/problems/approval-out-of-range"
+    assert approvals.decide("b", COUNTY).status_code == 200
+    assert approvals.minutes() == 660
+
+
+def test_declined_hours_stay_uncounted_until_the_day_changes(
+    approvals: ApprovalClient, bearer: Bearer
+) -> None:
+    approvals.serve("08:00", "18:00")
+    assert approvals.decide("b", COUNTY, "decline").get_json()["waiting"] is False
+    assert (approvals.minutes(), approvals.waiting("c", COUNTY)) == (480, [])
+    mine = approvals.api.get("/api/v1/approvals/me", headers=bearer(VOLUNTEER)).get_json()["items"]
+    assert [one["decision"] for one in mine[0]["decisions"]] == ["declined"]
+    assert mine[0]["decisions"][0]["reason"] == "防汛值守"
+    approvals.serve("19:00", "20:00", name="2")
+    assert [day["held"] for day in approvals.waiting("c", COUNTY)] == [180]
+
+
+def test_the_day_is_hers_whoever_she_serves(approvals: ApprovalClient) -> None:
+    """The limit is of the person and the day: the later service waits, and its levels decide."""
+    approvals.serve("08:00", "14:00", name="1")
+    approvals.serve("15:00", "20:00", at=COUNTY, name="2")
+    assert approvals.minutes() == 480
+    [day] = approvals.waiting("b", CITY)
+    assert [(one["minutes"], one["held"]) for one in day["claims"]] == [(360, 0), (120, 180)]
+    assert approvals.decide("b", COUNTY).status_code == 403
+    assert approvals.decide("b", CITY).status_code == 200
+    assert approvals.minutes() == 660
+
+
+def test_a_correction_keeps_what_was_approved(approvals: ApprovalClient) -> None:
+    approvals.serve("08:00", "18:00")
+    approvals.decide("b", COUNTY)
+    approvals.serve("08:00", "19:00", revision=2, reason="更正")
+    assert approvals.minutes() == 600
+    assert [day["held"] for day in approvals.waiting("b", COUNTY)] == [60]
+    approvals.serve("08:00", "12:00", revision=3, reason="更正")
+    assert (approvals.minutes(), approvals.waiting("b", COUNTY)) == (240, [])
+    again = approvals.decide("b", COUNTY)
+    assert (again.status_code, again.get_json()["type"]) == (409, "/problems/nothing-waits")
+
+
+def test_of_many_at_once_one_decides(approvals: ApprovalClient) -> None:
+    approvals.serve("08:00", "18:00")
+    with ThreadPoolExecutor(6) as threads:
+        answers = list(threads.map(lambda who: approvals.decide(who, COUNTY).status_code, "bcdef0"))
+    assert sorted(answers) == [200] + [409] * 5
+    assert approvals.minutes() == 600
+
+
+@pytest.mark.parametrize("day", ["2026-05-04", "2026-13-01", "yesterday", "2026-05-03T00:00"])
+def test_a_day_that_is_not_long_is_not_found(approvals: ApprovalClient, day: str) -> None:
+    approvals.serve("08:00", "18:00")
+    assert approvals.decide("b", COUNTY, day=day).status_code == 404
+
+
+@pytest.mark.parametrize(
+    "wrong",
+    [
+        {"minutes_up_to": -1},
+        {"minutes_up_to": 500.5},
+        {"minutes_up_to": "500"},
+        {"reason": ""},
+        {"decision": "maybe"},
+    ],
+)
+def test_what_makes_no_sense_is_said(approvals: ApprovalClient, wrong: dict[str, Any]) -> None:
+    approvals.serve("08:00", "18:00")
+    answer = approvals.decide("b", COUNTY, **wrong)
+    assert answer.status_code == 422
+    assert answer.get_json()["errors"][0]["field"] == next(iter(wrong))
+    assert approvals.minutes() == 480
+
+
+def test_a_night_shift_belongs_to_the_day_she_came(approvals: ApprovalClient) -> None:
+    approvals.serve("20:00", "30:00", name="night")
+    approvals.serve("33:00", "40:00", name="day")
+    assert approvals.minutes() == 480 + 420
+    assert [day["date"] for day in approvals.waiting("b", COUNTY)] == ["2026-05-03"]

@@ -1,0 +1,84 @@
+"""Long days on pages: approved up to so much, never by whom it concerns, the next one offered."""
+
+from typing import Any
+
+import pytest
+
+from tests.integration.hours.access_matrix.callers import PATH, VOLUNTEER
+from tests.integration.hours.office_api import APPROVER, FILER
+from tests.integration.hours.office_site import SCRIPT, OfficeSite, find_form, submit, told
+
+DAY = f"/office/approvals/{VOLUNTEER}/2026-05-03"
+
+
+@pytest.fixture
+def long_day(office_site: OfficeSite) -> Any:
+    """She served ten hours, of which two wait."""
+    office_site.serve("08:00", "18:00", shift=("08:00", "18:00"), activity_title=SCRIPT)
+    return office_site.open().get("/office/approvals").click(href=DAY)
+
+
+def test_what_is_approved_counts_and_the_next_one_is_offered(
+    office_site: OfficeSite, long_day: Any
+) -> None:
+    more = {"day": 1, "name": "next"}
+    office_site.serve("08:00", "18:00", shift=("08:00", "18:00"), **more)
+    assert "8 h" in long_day.text
+    assert "2 h" in long_day.text
+    page = submit(find_form(long_day, "decision"), minutes_up_to="540", reason="防汛值守")
+    assert office_site.service.minutes(VOLUNTEER) == 540 + 480
+    assert told(page) == "Decision saved. The next item is shown below."
+    assert page.request.path.endswith("2026-05-04")
+    page = submit(find_form(page, "decision"), decision="decline", reason="没有必要")
+    assert told(page) == "Decision saved. There is nothing else to review."
+    assert office_site.service.minutes(VOLUNTEER) == 540 + 480
+
+
+def test_what_was_typed_stays_beside_what_is_wrong_with_it(long_day: Any) -> None:
+    page = submit(find_form(long_day, "decision"), minutes_up_to="900", reason="防汛值守")
+    assert page.status_int == 422
+    assert (
+        "Enter a daily total between 481 and 600 minutes"
+        in page.html.select_one("#e-minutes_up_to").text
+    )
+    assert find_form(page, "reason")["reason"].value == "防汛值守"
+    page = submit(find_form(page, "reason"), minutes_up_to="", reason="")
+    assert page.html.select_one("#e-reason").text == "Fill in this field."
+
+
+def test_stored_markup_is_text(long_day: Any) -> None:
+    assert SCRIPT not in long_day.text
+    assert SCRIPT in long_day.html.select_one("table").text
+
+
+def test_whom_it_concerns_is_told_beforehand_that_she_cannot_decide(
+    office_site: OfficeSite,
+) -> None:
+    office_site.serve("08:00", "18:00", shift=("08:00", "18:00"), recorded_by=FILER)
+    for who, why in ((VOLUNTEER, "your own"), (FILER, "You recorded this attendance.")):
+        page = office_site.open(who).get(DAY)
+        assert not page.html.select("textarea")
+        assert why in page.html.select_one("[role=note]").text
+    assert office_site.open().get(DAY).html.select("textarea")
+    office_site.open(APPROVER, [("coordinator", PATH)]).get(DAY, status=403)
+
+
+def test_forms_of_whom_it_concerns_are_refused(office_site: OfficeSite, long_day: Any) -> None:
+    browser = office_site.open(VOLUNTEER)
+    page = browser.get("/office/rules/change")
+    fields = {
+        "csrf": find_form(page, "csrf")["csrf"].value,
+        "decision": "approve",
+        "reason": "好的",
+    }
+    assert "your own" in browser.post(DAY, fields, status=403).text
+    assert office_site.service.minutes(VOLUNTEER) == 480
+
+
+@pytest.mark.parametrize(
+    "path", [f"/office/approvals/{VOLUNTEER}/2026-05-09", "/office/approvals/x/y"]
+)
+def test_a_day_without_anything_over_is_not_there(office_site: OfficeSite, path: str) -> None:
+    page = office_site.open().get(path, status=404)
+    assert "This volunteer has no extra hours on that day." in page.html.select_one("main").text
+    assert not page.html.select("main form")

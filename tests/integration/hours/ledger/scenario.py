@@ -1,0 +1,189 @@
+"""A season of the hour bank in which anything may happen in any order: the steps of the machine."""
+
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from datetime import datetime
+from typing import Any
+
+from services.hours.audit.operations import seal_books
+from services.hours.ledger.domain.journals import unreversed_claims
+from services.hours.ledger.operations.reversal import reverse_journal
+from services.hours.notices.operations import finalise_notices, open_new_notices
+from services.hours.store import Store
+from services.hours.time_credits.domain.journals import build_time_credit_journal
+from services.hours.time_credits.operations import (
+    donate_for_team,
+    donate_minutes,
+    expire_minutes,
+    transfer_minutes,
+)
+from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
+from shared.ids import id_from, new_id
+from shared.refusal import Conflict
+from shared.security.auth import Grant, Identity
+from shared.storage.mongo import Db, Document
+from tests.contexts import context_of
+from tests.integration.hours.service import HoursService, organisation, person
+from tests.integration.hours.time_credits.wallets import post
+from tests.shared_apps import emptied
+from tests.unit.hours.attendances import ZONE, attendance
+
+EAST, WEST = id_from("east"), id_from("west")
+TEAM = id_from("team")
+PEOPLE = {id_from(name): (f"V{place}", EAST) for place, name in enumerate(("li", "wang", "zhao"))}
+SHIFTS = [("09:00", "11:30"), ("10:00", "16:00"), ("22:00", "26:00")]
+_ROOT = Identity("auditor", "V9", (Grant("coordinator", "/"),))
+
+
+class Season:
+    """One past after another in the same two databases."""
+
+    def __init__(self, service: HoursService, activities: Db) -> None:
+        self.service = service
+        self.activities = activities
+        self.heard: list[dict[str, Any]] = []
+        self.purchases: list[tuple[str, str, int]] = []
+        for database in (service.database, activities):
+            emptied(database)
+        service.clock.now = datetime(2026, 6, 20, tzinfo=ZONE)
+        service.store = Store(service.database, {1: bytes(32)}, rules=service.settings.rules)
+        for key in (EAST, WEST):
+            service.replicate(OrganisationChanged, organisation(key, f"/{key}/"))
+        for who, (number, home) in PEOPLE.items():
+            told = person(who, f"/{home}/", number=number, team_ids=[TEAM])
+            service.replicate(VolunteerRegistered, told)
+        team = {"name": "队", "organisation_id": EAST, "organisation_path": f"/{EAST}/"}
+        leads = {"leader_ids": list(PEOPLE)[:1], "status": "active", "revision": 1}
+        service.store.copies.kept["teams"].keep([{"team_id": TEAM, **team, **leads}])
+
+    def come(self, name: int, times: tuple[int, int], day: int, void: bool) -> dict[str, Any]:
+        """Somebody comes to a shift, or that is corrected: the next revision of attendance
+        ``name``, and of the record the activities keep of it."""
+        key = id_from("attendance", f"{name}")
+        before = [one for one in self.heard if one["attendance_id"] == key]
+        clock = [f"{one // 60}:{one % 60:02d}" for one in times]
+        home = (EAST, WEST)[name % 2]
+        told = attendance(
+            clock[0], clock[1], SHIFTS[name % 3],
+            name=f"{name}", day=day, void=void, revision=len(before) + 1,
+            volunteer_id=list(PEOPLE)[name % 3], shift_id=f"shift {name % 4}",
+            organisation_id=home, organisation_path=f"/{home}/",
+        )  # fmt: skip
+        interval = {key: told[key] for key in ("attendance_id", "revision", "void")}
+        for key in ("check_in_at", "check_out_at"):
+            interval[key] = datetime.fromisoformat(told[key])
+        row = {"volunteer_id": told["volunteer_id"], "shift_id": told["shift_id"]}
+        self.activities["sign_ups"].replace_one(
+            {"_id": told["sign_up_id"]}, {**row, "intervals": [interval]}, upsert=True
+        )
+        self.heard.append(told)
+        return told
+
+    def reverse(self, place: int) -> None:
+        """A coordinator takes back one of the credits that stand."""
+        found = [one for one in unreversed_claims(self.service.journals()) if not one.void]
+        if found:
+            claim = found[place % len(found)]
+            reverse_journal(
+                f"{claim.attendance_id}-{claim.entry:03d}",
+                "不在现场",
+                by=_ROOT,
+                context=self.service.context,
+            )
+
+    def give_notice(self, days: int) -> None:
+        """Days pass; what was credited is listed, and what is over earns."""
+        store, clock = self.service.store, self.service.clock
+        while open_new_notices(context=context_of(store, clock, zone=ZONE)):
+            pass
+        clock.advance(days=days)
+        while finalise_notices(context=context_of(store, clock, zone=ZONE)):
+            pass
+        seal_books(context=context_of(store, clock, zone=ZONE))
+        expire_minutes(context=context_of(store, clock, zone=ZONE))
+
+    def spend(self, how: str, who: int, minutes: int) -> bool:
+        """One of the ways minutes go; False where a rule says no."""
+        with said_no() as refused:
+            self._spend(how, list(PEOPLE)[who % 3], minutes)
+        return not refused
+
+    def _spend(self, how: str, who: str, minutes: int) -> None:
+        by, store, clock = Identity(who, PEOPLE[who][0]), self.service.store, self.service.clock
+        if how in ("donate", "to team"):
+            team_id = TEAM if how == "to team" else None
+            donate_minutes(minutes, team_id, by=by, context=context_of(store, clock))
+        elif how == "team":
+            leader = Identity(next(iter(PEOPLE)), "V0")
+            donate_for_team(TEAM, minutes, by=leader, context=context_of(store, clock))
+        elif how == "transfer":
+            other = [number for key, (number, _) in PEOPLE.items() if key != who][minutes % 2]
+            transfer_minutes(other, minutes, by=by, context=context_of(store, clock, zone=ZONE))
+        else:
+            lines = {f"volunteer:{who}": -minutes, f"shop:{EAST}": minutes}
+            key = new_id()
+            post(
+                self.service,
+                build_time_credit_journal(f"redeem:{key}", "redeem", lines, at=clock()),
+            )
+            self.purchases.append((key, who, minutes))
+
+    def give_back(self, place: int) -> None:
+        """The shop gives back what somebody paid; asked again it gives nothing more."""
+        if self.purchases:
+            key, who, minutes = self.purchases[place % len(self.purchases)]
+            lines = {f"volunteer:{who}": minutes, f"shop:{EAST}": -minutes}
+            post(
+                self.service,
+                build_time_credit_journal(
+                    f"give_back:{key}", "give_back", lines, at=self.service.clock()
+                ),
+            )
+
+    def rush(self, who: int, amounts: list[int]) -> None:
+        """All at once out of one wallet: what goes out is never more than was in."""
+        ways = ("donate", "to team", "transfer", "redeem")
+        before = self.minutes(who)
+        with ThreadPoolExecutor(len(amounts)) as threads:
+            asked = [
+                threads.submit(self.spend, ways[place % 4], who, minutes)
+                for place, minutes in enumerate(amounts)
+            ]
+        gone = sum(minutes for one, minutes in zip(asked, amounts, strict=True) if one.result())
+        assert self.minutes(who) == before - gone
+        assert gone == 0 or gone <= before
+
+    def freeze(self, who: int, frozen: bool) -> None:
+        wallet = f"volunteer:{list(PEOPLE)[who % 3]}"
+        store, at = self.service.store, self.service.clock()
+        if frozen:
+            store.transaction(
+                lambda one: store.wallets.freeze(wallet, by="x", at=at, reason="核查", session=one)
+            )
+        else:
+            store.transaction(lambda one: store.wallets.unfreeze(wallet, one))
+
+    def set_rules(self, **values: Any) -> None:
+        """From now on an organisation has other rules, also for days that are past."""
+        row = {"_id": new_id(), "organisation_id": EAST, "path": f"/{EAST}/", "values": values}
+        more = {"from": "2026-05-01", "by": "x", "at": self.service.clock()}
+        self.service.store.rules.add({**row, **more})
+
+    def minutes(self, who: int) -> int:
+        return int(self.service.store.wallets.find(f"volunteer:{list(PEOPLE)[who % 3]}")["minutes"])
+
+    def state(self) -> dict[str, list[Document]]:
+        """All that is kept in both books."""
+        names = ("journals", "accounts", "currency_journals", "purses")
+        return {name: list(self.service.database[name].find().sort("_id", 1)) for name in names}
+
+
+@contextmanager
+def said_no() -> Iterator[list[Conflict]]:
+    """Collects a refusal by the state of a wallet."""
+    refused: list[Conflict] = []
+    try:
+        yield refused
+    except Conflict as no:
+        refused.append(no)

@@ -1,0 +1,158 @@
+"""The same attendances in any order, any number of times, in any batches, by any number of
+consumers: the same balances, no minute twice, and a ledger that sums to zero."""
+
+import random
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any, NamedTuple
+
+import pytest
+from hypothesis import HealthCheck, given, settings
+from hypothesis import strategies as st
+
+from services.hours.ledger.domain.allocation import count_all
+from services.hours.ledger.domain.claims import build_claim
+from services.hours.ledger.domain.daily_limits import DailyLimits
+from services.hours.ledger.domain.journals import unreversed_claims
+from services.hours.ledger.operations.reversal import reverse_journal
+from services.hours.ledger.store import accounts, journals
+from shared.security.auth import Grant, Identity
+from tests.integration.hours.service import HoursService
+from tests.suites import examples
+from tests.unit.hours.attendances import ZONE, attendance
+
+Data = dict[str, Any]
+ROOT = Identity("auditor", "V0", (Grant("coordinator", "/"),))
+SHIFTS = [("09:00", "11:30"), ("10:00", "16:00"), ("22:00", "26:00")]
+
+
+@st.composite
+def season(draw: st.DrawFn) -> list[Data]:
+    """Attendances of three people in two organisations over a month's end, with corrections."""
+    found = []
+    for name in range(draw(st.integers(2, 8))):
+        shift = draw(st.sampled_from(SHIFTS))
+        fixed = {
+            "shift_id": draw(st.sampled_from("xyz")),
+            "volunteer_id": draw(st.sampled_from(["li", "wang", "zhao"])),
+            "organisation_id": draw(st.sampled_from(["east", "west"])),
+        }
+        for revision in range(1, draw(st.sampled_from([1, 1, 2, 3])) + 1):
+            start = draw(st.integers(8 * 60, 26 * 60))
+            end = start + draw(st.integers(0, 5 * 60))
+            clock = [f"{one // 60}:{one % 60:02d}:{one % 59:02d}" for one in (start, end)]
+            day = draw(st.sampled_from([27, 28, 28, 35]))
+            void = draw(st.sampled_from([False, False, False, True]))
+            more = {**fixed, "revision": revision, "void": void}
+            found.append(attendance(*clock, shift, name=str(name), day=day, **more))
+    return found
+
+
+def standing_minutes(service: HoursService) -> dict[str, int]:
+    found = unreversed_claims(service.journals())
+    return {one.attendance_id: one.count.minutes for one in found}
+
+
+def expected_minutes(service: HoursService, told: list[Data]) -> dict[str, int]:
+    """Each person's latest revisions, counted at once."""
+    latest = {one["attendance_id"]: one for one in told}
+    people: dict[str, list[Data]] = {}
+    for one in latest.values():
+        people.setdefault(one["volunteer_id"], []).append(one)
+    rules = service.settings.rules
+    return {
+        key: count.minutes
+        for of_one in people.values()
+        for key, count in count_all(
+            [build_claim(one, rules, ZONE) for one in of_one], DailyLimits(rules, ZONE)
+        ).items()
+    }
+
+
+def empty(service: HoursService) -> None:
+    for name in (journals.COLLECTION, accounts.COLLECTION):
+        service.database[name].delete_many({})
+
+
+class Kept(NamedTuple):
+    """Minutes: of each attendance by its journals, in all volunteers' accounts, and of the whole
+    ledger."""
+
+    attendances: dict[str, int]
+    volunteers: int
+    ledger: int
+
+
+def kept(service: HoursService) -> Kept:
+    """Fails where an account is not the sum of its journals."""
+    rows = service.database["accounts"].find({"_id": {"$regex": "^volunteer:"}})
+    ledger = service.recount().ledger_minutes
+    return Kept(standing_minutes(service), sum(row["minutes"] for row in rows), ledger)
+
+
+@pytest.mark.sampled
+@settings(
+    **examples(60), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
+)
+@given(season(), st.data())
+def test_order_repeats_and_batches_do_not_matter(
+    service: HoursService, told: list[Data], data: st.DataObject
+) -> None:
+    empty(service)
+    repeats = data.draw(st.lists(st.sampled_from(told), max_size=6))
+    arriving = data.draw(st.permutations(told + repeats))
+    while arriving:
+        size = data.draw(st.integers(1, len(arriving)))
+        batch, arriving = arriving[:size], arriving[size:]
+        service.credit(*batch)
+    expected = expected_minutes(service, told)
+    assert kept(service) == Kept(expected, volunteers=sum(expected.values()), ledger=0)
+
+
+@pytest.mark.sampled
+@settings(
+    **examples(30), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
+)
+@given(season(), st.data())
+def test_reversals_between_deliveries_stay(
+    service: HoursService, told: list[Data], data: st.DataObject
+) -> None:
+    empty(service)
+    latest = list({one["attendance_id"]: one for one in told}.values())
+    late = data.draw(st.lists(st.sampled_from(told), max_size=4))
+    service.credit(*latest)
+    open_credits = [one["attendance_id"] for one in latest if not one["void"]]
+    gone = data.draw(st.lists(st.sampled_from(open_credits), unique=True)) if open_credits else []
+    for attendance_id in gone:
+        [claim] = [
+            one
+            for one in unreversed_claims(service.journals())
+            if one.attendance_id == attendance_id
+        ]
+        reverse_journal(
+            f"{attendance_id}-{claim.entry:03d}", "不在现场", by=ROOT, context=service.context
+        )
+    service.credit(*late)
+    left = [one for one in latest if one["attendance_id"] not in gone]
+    expected = expected_minutes(service, left)
+    assert kept(service) == Kept(expected, volunteers=sum(expected.values()), ledger=0)
+
+
+def test_parallel_consumers_agree(service: HoursService) -> None:
+    """Each batch goes to two consumers at once, and all batches meet the same few people."""
+    chance = random.Random(5)
+    told = []
+    for n in range(60):
+        start = chance.randrange(8 * 60, 15 * 60)
+        end = start + chance.randrange(0, 4 * 60)
+        clock = [f"{one // 60}:{one % 60:02d}" for one in (start, end)]
+        fixed = {"volunteer_id": f"v{n % 4}", "shift_id": f"s{n % 3}"}
+        told += [
+            attendance(*clock, ("09:00", "16:00"), name=f"{n}", revision=revision, **fixed)
+            for revision in range(1, 1 + chance.choice([1, 1, 2]))
+        ]
+    batches = [told[start : start + 5] for start in range(0, len(told), 5)] * 2
+    chance.shuffle(batches)
+    with ThreadPoolExecutor(6) as threads:
+        list(threads.map(lambda batch: service.credit(*batch), batches))
+    expected = expected_minutes(service, told)
+    assert kept(service) == Kept(expected, volunteers=sum(expected.values()), ledger=0)

@@ -1,0 +1,86 @@
+"""What a batch costs MongoDB, counted: at most 0.03 commands a credit; and a balance."""
+
+import pytest
+from pymongo import MongoClient
+
+from services.hours.ledger.views.balance import get_balance
+from services.hours.notices.operations import open_new_notices
+from shared.storage.mongo import Document
+from tests.conftest import SettableClock
+from tests.database_commands import Commands
+from tests.integration.hours.service import HoursService
+from tests.unit.hours.attendances import attendance
+
+
+@pytest.fixture
+def commands() -> Commands:
+    return Commands()
+
+
+@pytest.fixture
+def counted_service(
+    service: HoursService, mongo_uri: str, clock: SettableClock, commands: Commands
+) -> HoursService:
+    client: MongoClient[Document] = MongoClient(
+        mongo_uri, tz_aware=True, w="majority", event_listeners=[commands]
+    )
+    found = HoursService(client[service.database.name], service.settings, clock)
+    found.store.rules.book()  # one more round trip every few seconds, however many credits
+    return found
+
+
+ONE_ROUND = ["find", "find", "update", "insert", "commitTransaction"]
+
+
+def test_a_batch_of_200_takes_five_round_trips(
+    counted_service: HoursService, commands: Commands
+) -> None:
+    told = [attendance(name=f"{n}", volunteer_id=f"v{n}", day=n % 3) for n in range(200)]
+    commands.names.clear()
+    counted_service.credit(*told)
+    assert commands.names == ONE_ROUND
+    more = [
+        attendance(name=f"b{n}", volunteer_id=f"v{n}", day=10, shift_id="b") for n in range(198)
+    ]
+    commands.names.clear()
+    counted_service.credit(*more, *told[:2])
+    assert commands.names == ONE_ROUND, "repeats cost nothing more"
+    assert len(commands.names) / 198 <= 0.03
+
+
+def test_a_batch_of_repeats_only_reads(counted_service: HoursService, commands: Commands) -> None:
+    told = [attendance(name=f"{n}", volunteer_id=f"v{n}") for n in range(50)]
+    counted_service.credit(*told)
+    commands.names.clear()
+    counted_service.credit(*told)
+    assert commands.names == ["find", "commitTransaction"]
+
+
+def test_a_balance_takes_one(
+    counted_service: HoursService, commands: Commands, clock: SettableClock
+) -> None:
+    counted_service.credit(attendance(volunteer_id="v"))
+    commands.names.clear()
+    assert get_balance("v", clock().date(), store=counted_service.store)["attendances"] == 1
+    assert commands.names == ["find"]
+
+
+def test_corrections_and_overlaps_take_a_few_more(
+    counted_service: HoursService, commands: Commands
+) -> None:
+    told = [attendance(name=f"{n}", volunteer_id=f"v{n}") for n in range(200)]
+    counted_service.credit(*told)
+    commands.names.clear()
+    counted_service.credit(*({**one, "revision": 2} for one in told))
+    assert len(commands.names) == 8
+    counted_service.recount()
+
+
+def test_small_blocks_share_the_round_trips_of_opening_notices(counted_service, commands):
+    for number in range(12):
+        counted_service.credit(attendance(name=f"{number}", volunteer_id=f"v{number}"))
+    commands.names.clear()
+    assert open_new_notices(context=counted_service.context) == 12
+    assert len(commands.names) <= 10
+    assert counted_service.database["notices"].count_documents({}) == 12
+    assert open_new_notices(context=counted_service.context) == 0

@@ -1,0 +1,43 @@
+"""Run the jobs that open and finalise public notices."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from services.hours.notices.operations import finalise_notices, open_new_notices
+from services.hours.store import Store
+from services.hours.time_credits.domain.journals import volunteer_wallet
+from tests.contexts import context_of
+from tests.integration.hours.service import HoursService
+from tests.unit.hours.attendances import VOLUNTEER, ZONE
+
+PURSE = volunteer_wallet(VOLUNTEER)
+
+
+@dataclass
+class NoticeJobs:
+    """The bank with its jobs."""
+
+    service: HoursService
+    store: Store
+
+    def open_notices(self) -> None:
+        while open_new_notices(
+            context=context_of(store=self.store, clock=self.service.clock, zone=ZONE)
+        ):
+            pass
+
+    def finalise(self) -> None:
+        while finalise_notices(
+            context=context_of(store=self.store, clock=self.service.clock, zone=ZONE)
+        ):
+            pass
+
+    def wallet(self, name: str = PURSE) -> int:
+        return int(self.store.wallets.find(name)["minutes"])
+
+    def batches(self) -> list[dict[str, Any]]:
+        return list(self.service.database["notices"].find())
+
+    def set_time(self, year: int, month: int, day: int, hour: int = 0) -> None:
+        self.service.clock.now = datetime(year, month, day, hour, tzinfo=ZONE)

@@ -1,0 +1,194 @@
+"""Credits stand in public notice and then earn time currency, each once, whatever dies."""
+
+from datetime import date, datetime
+from typing import Any
+
+import pytest
+
+from services.hours.rules.domain.values import Rules
+from services.hours.settings import HoursSettings
+from services.hours.store import Store
+from services.hours.time_credits.domain.journals import pool_wallet
+from shared.replicas.office_calendar import Calendar
+from shared.storage.outbox import unpack_events
+from tests.integration.hours.notices.jobs import NoticeJobs
+from tests.unit.hours.attendances import ORGANISATION, ZONE, attendance
+
+
+def set_rules(jobs: NoticeJobs, **rules: Any) -> None:
+    jobs.service.settings = HoursSettings(rules=Rules(**rules))
+    jobs.store = Store(jobs.service.database, rules=jobs.service.settings.rules)
+
+
+def test_a_credit_becomes_final_after_three_working_days(jobs: NoticeJobs) -> None:
+    jobs.service.credit(attendance())
+    jobs.open_notices()
+    [batch] = jobs.batches()
+    assert batch["due"] == datetime(2026, 5, 13, tzinfo=ZONE), "Saturday, Monday and Tuesday"
+    jobs.set_time(2026, 5, 12, 23)
+    jobs.finalise()
+    assert jobs.wallet() == 0
+    jobs.set_time(2026, 5, 13)
+    jobs.finalise()
+    assert jobs.wallet() == 148
+    assert jobs.batches() == []
+    assert jobs.wallet(f"minted:{ORGANISATION}:2026-05") == -148
+
+
+def test_an_open_notice_follows_calendar_changes_but_not_rule_changes(jobs: NoticeJobs) -> None:
+    jobs.service.credit(attendance())
+    jobs.open_notices()
+    set_rules(jobs, notice_days=1)
+    monday = date(2026, 5, 11)
+    jobs.store.calendar.set_override(
+        monday, working=False, by="a", at=jobs.service.clock(), reason="台风"
+    )
+    jobs.set_time(2026, 5, 13)
+    jobs.finalise()
+    assert jobs.wallet() == 0
+    assert jobs.batches()[0]["due"] == datetime(2026, 5, 14, tzinfo=ZONE)
+    jobs.store.calendar.delete_override(monday)
+    jobs.finalise()
+    assert jobs.wallet() == 148
+
+
+def test_calendar_changes_reach_other_services_in_any_order(
+    jobs: NoticeJobs, make_database
+) -> None:
+    calendar, monday, tuesday = jobs.store.calendar, date(2026, 5, 11), date(2026, 5, 12)
+    for day in (monday, tuesday):
+        calendar.set_override(day, working=False, by="a", at=jobs.service.clock(), reason="台风")
+    jobs.finalise()
+    calendar.delete_override(monday)
+    jobs.finalise()
+    jobs.finalise()
+    outbox = calendar.replica.rows.find_one()["outbox"]
+    states = [event["data"] for event in unpack_events(outbox)]
+    assert len(states) == 2
+    elsewhere = Calendar(make_database("registers"))
+    elsewhere.replica.keep(reversed(states))
+    assert elsewhere.days().overrides == {tuesday: False}
+
+
+def test_a_notice_opened_without_the_2027_schedule_is_extended(jobs: NoticeJobs) -> None:
+    jobs.set_time(2027, 2, 4, 15)  # the last working day before the Spring Festival
+    jobs.service.credit(attendance())
+    jobs.open_notices()
+    as_released = {
+        "$set": {"due": datetime(2027, 2, 10, tzinfo=ZONE)},
+        "$unset": {"calendar": "", "notice_days": ""},
+    }
+    jobs.service.database["notices"].update_many({}, as_released)
+    jobs.set_time(2027, 2, 10)
+    jobs.finalise()
+    assert jobs.wallet() == 0
+    assert jobs.batches()[0]["due"] == datetime(2027, 2, 17, tzinfo=ZONE)
+
+
+def test_without_notice_it_is_final_at_once(jobs: NoticeJobs) -> None:
+    set_rules(jobs, notice_days=0)
+    jobs.service.credit(attendance())
+    jobs.open_notices()
+    jobs.finalise()
+    assert jobs.wallet() == 148
+
+
+def test_a_kind_has_its_weight_and_parts_of_a_minute_are_cut_off(jobs: NoticeJobs) -> None:
+    set_rules(jobs, notice_days=0, weights={"elderly": 150, "other": 10})
+    jobs.service.credit(attendance("09:00", "09:01"))
+    jobs.open_notices()
+    jobs.finalise()
+    assert jobs.wallet() == 1
+
+
+def test_what_passes_the_cap_is_donated(jobs: NoticeJobs) -> None:
+    set_rules(jobs, notice_days=0, cap_minutes=200)
+    jobs.service.credit(attendance(name="1"), attendance(name="2", day=1))
+    jobs.open_notices()
+    jobs.finalise()
+    assert jobs.wallet() == 200
+    assert jobs.wallet(pool_wallet(ORGANISATION)) == 96
+
+
+def test_a_reversal_during_the_notice_leaves_nothing(jobs: NoticeJobs) -> None:
+    jobs.service.credit(attendance())
+    jobs.open_notices()
+    jobs.service.credit(attendance(revision=2, void=True, reason="没有来"))
+    jobs.open_notices()
+    jobs.set_time(2026, 5, 20)
+    jobs.finalise()
+    assert jobs.wallet() == 0
+    assert jobs.batches() == []
+    assert jobs.service.database["currency_journals"].count_documents({}) == 0
+
+
+def test_a_reversal_that_was_not_seen_yet_earns_nothing(jobs: NoticeJobs) -> None:
+    """It may stand on another chain, whose blocks come later."""
+    jobs.service.credit(attendance())
+    jobs.open_notices()
+    jobs.service.credit(attendance(revision=2, void=True, reason="没有来"))
+    jobs.set_time(2026, 5, 20)
+    jobs.finalise()
+    assert jobs.wallet() == 0
+    jobs.open_notices()
+    assert jobs.wallet() == 0
+
+
+def test_a_reversal_afterwards_takes_back_what_was_earned_and_capped(jobs: NoticeJobs) -> None:
+    set_rules(jobs, notice_days=0, cap_minutes=100)
+    jobs.service.credit(attendance())
+    jobs.open_notices()
+    jobs.finalise()
+    assert jobs.wallet() == 100
+    jobs.service.credit(attendance(check_out="10:00", revision=2, reason="早退"))
+    jobs.open_notices()
+    jobs.finalise()
+    assert jobs.wallet() == 58
+    assert jobs.wallet(pool_wallet(ORGANISATION)) == 0
+    assert jobs.wallet(f"minted:{ORGANISATION}:2026-05") == -58
+
+
+@pytest.mark.parametrize("dies_after", ["open", "close", "follow"])
+def test_dying_anywhere_earns_once(jobs: NoticeJobs, dies_after: str) -> None:
+    """Each step is done again from where the last one that was noted ended."""
+    set_rules(jobs, notice_days=0)
+    jobs.service.credit(attendance(name="1"), attendance(name="2", day=1))
+    marks = list(jobs.service.database["followed"].find())
+    jobs.open_notices()
+    if dies_after != "open":
+        jobs.finalise()
+    jobs.service.database["followed"].delete_many({})  # the note of what was followed is lost
+    jobs.service.database["followed"].insert_many(marks) if marks else None
+    if dies_after == "follow":
+        jobs.service.credit(attendance(name="1", revision=2, void=True, reason="没有来"))
+    jobs.open_notices()
+    jobs.finalise()
+    jobs.open_notices()
+    jobs.finalise()
+    assert jobs.wallet() == (148 if dies_after == "follow" else 296)
+    assert jobs.batches() == []
+
+
+def test_a_line_under_objection_stays_until_it_is_decided(jobs: NoticeJobs) -> None:
+    jobs.service.credit(attendance(name="1"), attendance(name="2", day=1))
+    jobs.open_notices()
+    [batch] = jobs.batches()
+    held = batch["lines"][0]["journal_id"]
+    jobs.store.transaction(lambda session: jobs.store.notices.hold(held, 1, session))
+    jobs.set_time(2026, 5, 20)
+    jobs.finalise()
+    assert jobs.wallet() == 148
+    jobs.finalise()
+    jobs.store.transaction(lambda session: jobs.store.notices.hold(held, -1, session))
+    jobs.finalise()
+    assert jobs.wallet() == 296
+    assert jobs.batches() == []
+
+
+def test_a_restored_attendance_earns_its_currency_again(jobs: NoticeJobs) -> None:
+    for revision, is_void, balance in ((1, False, 148), (2, True, 0), (3, False, 148)):
+        jobs.service.credit(attendance(revision=revision, void=is_void))
+        jobs.open_notices()
+        jobs.service.clock.advance(days=9)
+        jobs.finalise()
+        assert jobs.wallet() == balance

@@ -1,0 +1,48 @@
+"""Objections on pages: decided by whoever is not concerned; nobody is shown who objects."""
+
+import pytest
+
+from tests.integration.hours.access_matrix.callers import VOLUNTEER
+from tests.integration.hours.office_api import CHECKER, FILER
+from tests.integration.hours.office_site import OfficeSite, find_form, submit, told
+
+
+@pytest.fixture
+def objection(office_site: OfficeSite) -> str:
+    """The address of an objection of CHECKER's to 148 minutes."""
+    body = {"journal_id": office_site.serve(recorded_by=FILER), "reason": "当天没有看到她"}
+    answer = office_site.request("POST", "objections", body, by=office_site.headers_for(CHECKER))
+    return f"/office/objections/{answer.json['objection_id']}"
+
+
+def test_an_upheld_one_reverses_the_hours(office_site: OfficeSite, objection: str) -> None:
+    browser = office_site.open()
+    page = browser.get("/office/objections").click(href=objection)
+    assert "当天没有看到她" in page.text
+    assert "148 minutes credited" in page.text
+    assert "赵干事" not in page.text, "who objects is not shown"
+    page = submit(find_form(page, "verdict"), verdict="upheld", reason="照片里没有她")
+    assert told(page) == "Decision saved. There are no more pending items."
+    assert office_site.service.minutes(VOLUNTEER) == 0
+    settled = browser.get(objection)
+    assert "Upheld" in settled.text
+    assert not settled.html.select("textarea")
+
+
+def test_a_reason_is_asked_for_and_the_choice_stays(
+    office_site: OfficeSite, objection: str
+) -> None:
+    page = submit(
+        find_form(office_site.open().get(objection), "verdict"), verdict="dismissed", reason=" "
+    )
+    assert page.status_int == 422
+    assert page.html.select_one("#e-reason")
+    assert find_form(page, "verdict")["verdict"].value == "dismissed"
+    assert office_site.service.minutes(VOLUNTEER) == 148
+
+
+@pytest.mark.parametrize("who", [VOLUNTEER, CHECKER, FILER])
+def test_nobody_concerned_decides(office_site: OfficeSite, objection: str, who: str) -> None:
+    page = office_site.open(who).get(objection)
+    assert "You cannot make this decision" in page.text
+    assert not page.html.select("textarea")

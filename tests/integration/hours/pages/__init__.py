@@ -1,1 +1,0 @@
-"""The pages of the hour bank, walked without a script."""

@@ -1,0 +1,95 @@
+"""Honours, trainings and evaluations on pages: recorded by number, revoked with a reason."""
+
+from typing import Any
+
+from tests.integration.hours.access_matrix.callers import VOLUNTEER
+from tests.integration.hours.office_api import ACTIVITY, FILER
+from tests.integration.hours.office_site import (
+    ORGANISERS,
+    SCRIPT,
+    OfficeSite,
+    find_form,
+    submit,
+    told,
+)
+
+RECORDS = "/office/records"
+
+
+def honour(office_site: OfficeSite, **values: str) -> Any:
+    page = office_site.open().get(f"{RECORDS}/new/honours?number=Vaaa").follow()
+    typed = {"title": "优秀志愿者", "date": "2026-05-01", **values}
+    return submit(find_form(page, "title"), **typed)
+
+
+def test_an_honour_is_recorded_shown_and_revoked(office_site: OfficeSite) -> None:
+    page = honour(office_site, title=SCRIPT)
+    assert told(page) == "Record saved."
+    assert SCRIPT not in page.text
+    assert SCRIPT in page.html.select_one("dl").text
+    page = submit(find_form(page, "reason"), reason="")
+    assert page.html.select_one("#e-reason")
+    page = submit(find_form(page, "reason"), reason="重复登记")
+    assert told(page) == "Status updated. The record has been kept."
+    assert "重复登记" in page.text
+    assert not page.html.select("textarea")
+
+
+def test_what_is_wrong_stands_beside_its_field(office_site: OfficeSite) -> None:
+    page = honour(office_site, volunteer_id="V000", date="2026-05-02")
+    assert page.html.select_one("#e-volunteer_id")
+    assert find_form(page, "title")["title"].value == "优秀志愿者"
+    page = honour(office_site, date="2030-01-01")
+    assert page.html.select_one("#e-date")
+    mine = office_site.open(VOLUNTEER).get(f"{RECORDS}/honours/new")
+    page = submit(find_form(mine, "title"), volunteer_id="Vaaa", title="优秀", date="2026-05-01")
+    assert page.status_int == 403
+    assert "your own records" in page.html.select_one("#e-volunteer_id").text
+
+
+def test_a_training_of_many_is_recorded_at_once(office_site: OfficeSite) -> None:
+    page = office_site.open(FILER, ORGANISERS).get(f"{RECORDS}/new/trainings")
+    typed = {"title": "急救培训", "content": "心肺复苏", "minutes": "180", "date": "2026-05-01"}
+    page = submit(find_form(page, "numbers"), **typed, numbers="Vaaa\nV999\n")
+    assert "Person 2: No one was found for “V999”" in page.html.select_one("#e-numbers").text
+    assert find_form(page, "numbers")["numbers"].value.split() == ["Vaaa", "V999"]
+    page = submit(find_form(page, "numbers"), numbers="Vaaa\nV333")
+    assert told(page) == "Training recorded."
+    assert len(page.html.select("ul.rows > li")) == 2
+
+
+def test_participants_pasted_by_name_are_previewed(office_site: OfficeSite) -> None:
+    people = office_site.service.store.copies.kept["people"].rows
+    people.update_one({"number": "Vaaa"}, {"$set": {"name": "钱桂花"}})
+    browser = office_site.open(FILER, ORGANISERS)
+    page = browser.get(f"{RECORDS}/new/trainings")
+    typed = {"title": "急救培训", "content": "心肺复苏", "minutes": "180", "date": "2026-05-01"}
+    page = submit(find_form(page, "numbers"), **typed, numbers="1. 桂花")
+    assert "钱桂花 Vaaa" in page.html.select_one("#e-numbers").text
+    page = submit(find_form(page, "numbers"), numbers="#接龙\n急救\n1. 钱桂花")
+    assert "Nothing is saved yet" in page.text
+    assert "急救培训" not in browser.get(f"{RECORDS}/trainings").text
+    assert told(submit(find_form(page, "numbers"))) == "Training recorded."
+
+
+def test_an_evaluation_says_who_said_so(office_site: OfficeSite) -> None:
+    office_site.serve(activity_id=ACTIVITY)
+    browser = office_site.open(FILER, ORGANISERS)
+    page = browser.get(f"{RECORDS}/new/evaluations?activity_id={ACTIVITY}").follow()
+    form = find_form(page, "score")
+    assert form["activity_id"].value == ACTIVITY
+    page = submit(form, volunteer_id="Vaaa", kind="served", score="5", text="很耐心")
+    assert page.html.select_one("#e-said_by")
+    page = submit(find_form(page, "score"), said_by="李奶奶", score="6")
+    assert page.html.select_one("#e-score")
+    page = submit(find_form(page, "score"), score="5")
+    assert told(page) == "Record saved."
+    facts = page.html.select_one("dl").text
+    assert all(said in facts for said in ("By a beneficiary", "李奶奶", "很耐心", "敬老院陪伴"))
+
+
+def test_nobody_revokes_her_own(office_site: OfficeSite) -> None:
+    honour(office_site)
+    page = office_site.open(VOLUNTEER).get(f"{RECORDS}/honours").click("View")
+    assert "You cannot make this decision" in page.text
+    office_site.open().get("/office/records/fame/x", status=404)

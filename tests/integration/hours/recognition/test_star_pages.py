@@ -1,0 +1,26 @@
+"""The office page for deciding star applications."""
+
+from tests.integration.hours.access_matrix.callers import COUNTY, VOLUNTEER
+from tests.integration.hours.office_site import OfficeSite, find_form, submit, told
+
+
+def test_a_star_is_granted_on_application(office_site: OfficeSite, fresh_rules: None) -> None:
+    row = {"organisation_id": COUNTY, "path": f"/{COUNTY}/", "from": "2020-01-01", "by": "x"}
+    values = {"stars": [60], "stars_on_application": True}
+    office_site.service.database["rules"].insert_one(
+        {"_id": "r", **row, "at": office_site.service.clock(), "values": values, "taken_back": None}
+    )
+    office_site.serve()
+    assert (
+        office_site.request("POST", "stars/applications", by=office_site.volunteer).status_code
+        == 201
+    )
+    page = office_site.open().get("/office/hours/stars").click("Review")
+    assert "2 h 28 min" in page.text
+    page = submit(find_form(page, "verdict"), verdict="declined")
+    assert page.html.select_one("#e-reason"), "declined only with a reason"
+    own = office_site.open(VOLUNTEER).get(page.request.path)
+    assert "cannot review your own" in own.text
+    page = submit(find_form(page, "verdict"), verdict="granted")
+    assert told(page) == "Decision saved. There are no more pending items."
+    assert office_site.service.store.star_applications.granted_star(VOLUNTEER) == 1

@@ -1,0 +1,122 @@
+"""What a release answers where somebody files and somebody decides, by role and state.
+
+``tests/releases/<release>/decisions.json.gz`` holds, by subject, records in every state as that
+release stored them, and what its routes answered, each on just these records:
+
+    now    the moment it was at
+    data   {collection: [documents as extended JSON]}
+    asked  [who, method, path, body, status, told, events]: ``told`` is the answer, of a refusal its
+           type and the fields it names; ``events`` are those it led to, as [type, subject, data]
+"""
+
+import gzip
+import json
+from collections.abc import Iterator
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+
+from bson import json_util
+from flask.testing import FlaskClient
+
+from services.hours.access.store.access_log import COLLECTION as ACCESS_LOG
+from services.hours.store.format import STEPS
+from shared.contracts.hours_mergers import SuccessorChanged
+from shared.ids import id_from
+from shared.pages import cookies
+from shared.storage.mongo import Db
+from shared.storage.outbox import unpack_events
+from tests.shared_apps import emptied, find_everywhere
+
+Plain = dict[str, Any]
+COUNTY, TOWN, ELSEWHERE = "c" * 24, "d" * 24, "e" * 24
+PATH = f"/{COUNTY}/{TOWN}/"
+CALLERS: dict[str, tuple[str, list[tuple[str, str]]]] = {
+    "she": ("a" * 24, []),
+    "she as coordinator": ("a" * 24, [("coordinator", f"/{COUNTY}/")]),
+    "another": ("b" * 24, []),
+    "organiser": ("1" * 24, [("organiser", PATH)]),
+    "another organiser": ("3" * 24, [("organiser", PATH)]),
+    "coordinator": ("2" * 24, [("coordinator", f"/{COUNTY}/")]),
+    "who took a step before": ("4" * 24, [("coordinator", f"/{COUNTY}/")]),
+    "coordinator elsewhere": ("6" * 24, [("coordinator", f"/{ELSEWHERE}/")]),
+    "administrator": ("5" * 24, [("administrator", "/")]),
+}
+
+
+class Released:
+    """One subject of a release, asked again."""
+
+    def __init__(self, subject: Plain, database: Db, api: FlaskClient, bearer: Any) -> None:
+        self.now = datetime.fromisoformat(subject["now"])
+        self._subject, self._database = subject, database
+        self._api, self._bearer = api, bearer
+
+    def differences(self) -> Iterator[str]:
+        """A line for each request that is answered otherwise. Where too little was asked for (422),
+        it may be enough by now."""
+        self.restore()
+        for who, method, path, body, *known in self._subject["asked"]:
+            found = self.answer(who, method, path, body)
+            enough = method == "GET" and (known[0], found[0]) == (422, 200)
+            if not enough and not kept(known, found):
+                yield f"{who}: {method} {path} {body or ''}\n   was {known}\n   is  {found}"
+
+    def restore(self) -> None:
+        """Load the release's records and migrate them, as an upgrade does."""
+        emptied(self._database)
+        for name, rows in self._subject["data"].items():
+            self._database[name].insert_many(json_util.loads(json.dumps(rows)))
+        for step in STEPS:
+            step.work(self._database, lambda *_: None)
+
+    def answer(self, who: str, method: str, path: str, body: Any) -> list[Any]:
+        """[status, told, events]; afterwards all is as it was."""
+        headers = self._bearer(*CALLERS[who], "en")
+        if method != "GET":
+            self._database[ACCESS_LOG].delete_many({})  # events of the reads before this command
+            headers |= {"Idempotency-Key": id_from("asked", json.dumps(body, sort_keys=True))}
+        if not path.startswith("/api/"):
+            browser = self._api.application.test_client()
+            browser.set_cookie(cookies.SESSION, headers["Authorization"].removeprefix("Bearer "))
+            return [browser.get(path, follow_redirects=True).status_code, None, []]
+        answer = self._api.open(path, method=method, json=body, headers=headers)
+        if answer.status_code >= 400:
+            fields = sorted({one["field"] for one in answer.json.get("errors", ())})
+            return [answer.status_code, [answer.json["type"], *fields], []]
+        events = []
+        if method != "GET":
+            events = json.loads(json.dumps(sorted(_events(self._database), key=json.dumps)))
+            self.restore()
+        return [answer.status_code, answer.json if answer.is_json else answer.text, events]
+
+
+def kept(known: Any, found: Any) -> bool:
+    """Whether all that was said is said; there may be more of it by now. Records come in any order,
+    as the release had some by id, which says nothing of their age; so any may be on a first page.
+    """
+    if isinstance(known, dict) and isinstance(found, dict):
+        if known.get("next_cursor"):
+            return len(known["items"]) == len(found["items"]) and bool(found["next_cursor"])
+        return all(name in found and kept(known[name], found[name]) for name in known)
+    if isinstance(known, list) and known and str(known[0]).startswith("/problems/"):
+        return bool(known[0] == found[0] and {*known} <= {*found})
+    if isinstance(known, list) and isinstance(found, list):
+        records = all(isinstance(one, dict) for one in known)
+        return len(known) == len(found) and all(
+            any(kept(one, other) for other in found) if records else kept(one, found[place])
+            for place, one in enumerate(known)
+        )
+    return bool(known == found)
+
+
+def _events(database: Db) -> Iterator[Any]:
+    for row in find_everywhere(database, {"$match": {"outbox.id": {"$exists": True}}}):
+        for event in unpack_events(row["outbox"]):
+            if event["type"] != SuccessorChanged.type:  # a newer type, which no old program binds
+                yield [event["type"], event["subject"], event["data"]]
+
+
+def released(release: Path) -> dict[str, Plain]:
+    found: dict[str, Plain] = json.loads(gzip.decompress(release.read_bytes()))
+    return found

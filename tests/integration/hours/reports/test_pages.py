@@ -1,0 +1,100 @@
+"""Reports on pages: the year's figures add up, and whoever takes records out is noted."""
+
+from datetime import datetime
+from io import BytesIO
+from zipfile import ZipFile
+from zoneinfo import ZoneInfo
+
+import pytest
+
+from services.hours.reports import operations as reports_operations
+from services.hours.reports.store import People
+from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, TOWN
+from tests.integration.hours.office_api import FILER
+from tests.integration.hours.office_site import ORGANISERS, OfficeSite, find_form, submit
+
+EXPORT = "/office/reports/export"
+
+
+def test_the_years_figures_with_their_tables(office_site: OfficeSite) -> None:
+    office_site.serve()
+    office_site.serve(day=31, name="june")
+    page = office_site.open().get("/office/reports", {"organisation_id": COUNTY, "year": "2026"})
+    said = {one.dt.text: one.dd.text for one in page.html.select(".figures > div")}
+    assert (said["Hours volunteered"], said["Attendances"]) == ("4 h 56 min", "2")
+    assert (said["Volunteers who served"], said["Registered volunteers"]) == ("1", "4")
+    tables = {one.caption.text: one for one in page.html.select("table")}
+    months = tables["By month"].select("tbody tr")
+    assert [one.td.text for one in months] == ["2026-05", "2026-06"]
+    assert "镇" in tables["By organisation"].text
+    assert (
+        "No hours or activities for this year yet"
+        in office_site.open().get("/office/reports?year=2025").text
+    )
+
+
+def test_an_organiser_reads_her_own_and_no_other(office_site: OfficeSite) -> None:
+    browser = office_site.open(FILER, ORGANISERS)
+    assert browser.get("/office/reports", {"organisation_id": TOWN}).status_int == 200
+    browser.get("/office/reports", {"organisation_id": ELSEWHERE}, status=403)
+
+
+def test_five_kinds_of_record_and_it_is_noted_who_took_them(office_site: OfficeSite) -> None:
+    office_site.serve()
+    browser = office_site.open()
+    form = find_form(browser.get(EXPORT), "format")
+    form["from"], form["to"], form["format"] = "2026-05-01", "2026-05-31", "csv"
+    answer = form.submit()
+    assert answer.headers["Content-Disposition"].endswith('.zip"')
+    assert answer.headers["Cache-Control"] == "no-store"
+    assert len(ZipFile(BytesIO(answer.body)).namelist()) == 5
+    form["format"] = "xlsx"
+    assert form.submit().body.startswith(b"PK")
+    noted = browser.get(EXPORT).html.select("main ul li")
+    assert len(noted) == 2
+    assert "陈书记" in noted[0].text
+    assert "Fri 1 May – Sun 31 May" in noted[0].text
+
+
+def test_whoever_waits_is_told_how_far_it_has_come(
+    office_site: OfficeSite, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Asked from another window, while the rows are written."""
+    office_site.serve()
+    monkeypatch.setattr(reports_operations, "PROGRESS_INTERVAL", 1)
+    browser, other, seen = office_site.open(), office_site.open(), []
+    written = People.set_export_progress
+
+    def write(people: People, key: str, rows: int) -> None:
+        written(people, key, rows)
+        seen.append(other.get(f"{EXPORT}/now").json)
+
+    monkeypatch.setattr(People, "set_export_progress", write)
+    assert other.get(f"{EXPORT}/now").json == {"rows": 0, "made": True}, "nothing is waited for"
+    form = find_form(browser.get(EXPORT), "format")
+    form["from"], form["to"] = "2026-05-01", "2026-05-31"
+    form.submit()
+    assert [one["rows"] for one in seen] == list(range(1, len(seen) + 1))
+    assert len(seen) >= 5, "four people and what one of them served"
+    assert not any(one["made"] for one in seen)
+    assert other.get(f"{EXPORT}/now").json["made"] is True
+    assert office_site.open("f" * 24, [("coordinator", "/")]).get(f"{EXPORT}/now").json["rows"] == 0
+
+
+def test_a_period_that_cannot_be_is_said(office_site: OfficeSite) -> None:
+    form = find_form(office_site.open().get(EXPORT), "format")
+    form["from"], form["to"] = "2020-01-01", "2026-05-31"
+    page = submit(form)
+    assert page.status_int == 422
+    assert find_form(page, "format")["from"].value == "2020-01-01"
+    assert office_site.service.database["exports"].count_documents({}) == 0
+
+
+def test_annual_statistics_open_on_the_year_just_ended_until_march(office_site, clock):
+    def heading(*day):
+        clock.now = datetime(*day, tzinfo=ZoneInfo("Asia/Shanghai"))
+        return office_site.open().get("/office/reports").html.main.h2.text
+
+    assert heading(2027, 1, 1).endswith("2026")
+    assert heading(2028, 2, 29).endswith("2027")
+    assert heading(2028, 3, 1).endswith("2028")

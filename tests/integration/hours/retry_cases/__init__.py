@@ -1,0 +1,1 @@
+"""A valid call of each command; test_retries.py sends each one twice."""

@@ -1,0 +1,54 @@
+"""The commands of the rules, as they are repeated."""
+
+from tests.integration.hours.access_matrix.callers import COUNTY, TOWN, VOLUNTEER
+from tests.integration.hours.access_matrix.rules import prepare
+from tests.integration.hours.retry_cases.calls import Call, Commands
+from tests.integration.hours.service import HoursService
+
+SCOPE = f"/{COUNTY}/"
+
+
+def set_rules(service: HoursService) -> Call:
+    day = prepare(service)["tomorrow"]
+    return Call("/rules", {"organisation_id": TOWN, "from": day, "values": {"step": 30}}, SCOPE)
+
+
+def confirm_rules(service: HoursService) -> Call:
+    return Call(f"/rules/{prepare(service)['row']}/confirm", None, SCOPE)
+
+
+def take_back_rules(service: HoursService) -> Call:
+    return Call(f"/rules/{prepare(service)['row']}", None, SCOPE)
+
+
+def approve(service: HoursService) -> Call:
+    prepare(service)
+    body = {"decision": "approve", "reason": "防汛值守"}
+    return Call(f"/approvals/{VOLUNTEER}/2026-05-03", body, SCOPE)
+
+
+def decline(service: HoursService) -> Call:
+    return approve(service)._replace(body={"decision": "decline", "reason": "未经安排"})
+
+
+def try_rules(service: HoursService) -> Call:
+    prepare(service)
+    body = {"organisation_id": TOWN, "from": "2026-05-01", "to": "2026-05-03"}
+    return Call("/rules/trials", {**body, "values": {"step": 30}}, SCOPE)
+
+
+def apply_rules(service: HoursService) -> Call:
+    return Call(f"/rules/trials/{prepare(service)['trial']}/apply", {"reason": "按新办法"}, SCOPE)
+
+
+COMMANDS: Commands = {
+    "POST /rules/trials": ("id", [try_rules]),
+    "POST /rules/trials/<trial_id>/apply": (
+        "itself: what is applied already is shown as it is",
+        [apply_rules],
+    ),
+    "POST /approvals/<volunteer_id>/<day>": ("mark", [approve, decline]),
+    "POST /rules": ("id", [set_rules]),
+    "POST /rules/<row_id>/confirm": ("itself: what is confirmed stays so", [confirm_rules]),
+    "DELETE /rules/<row_id>": ("itself: what is taken back stays so", [take_back_rules]),
+}

@@ -1,0 +1,106 @@
+"""The shop: what is on offer, reserving asked once, the code, and giving back."""
+
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+
+from tests.integration.hours.access_matrix.callers import OTHER, TOWN, VOLUNTEER
+from tests.integration.hours.time_credits.wallets import fill, wallets
+from tests.integration.hours.volunteer_site import COORDINATOR, VolunteerSite
+
+MINE = f"volunteer:{VOLUNTEER}"
+Offer = Callable[..., str]
+
+
+@pytest.fixture
+def offer(site: VolunteerSite, api: Any, bearer: Callable[..., dict[str, str]]) -> Offer:
+    """``offer(minutes=60, stock=1)`` by the town; she has 200 minutes and served long enough."""
+    site.serve()
+    served = {"$set": {"minutes": 7_000}}
+    site.service.database["accounts"].update_one({"_id": MINE}, served)
+    fill(site.service, **{f"volunteer__{VOLUNTEER}": 200})
+
+    def make(**more: Any) -> str:
+        body = {"organisation_id": TOWN, "title": "大米 5 公斤", "place": "湖镇超市"}
+        made = api.post(
+            "/api/v1/offers",
+            json={**body, "minutes": 60, "stock": 1, **more},
+            headers=bearer(OTHER, COORDINATOR),
+        )
+        assert made.status_code == 201, made.text
+        return str(made.get_json()["offer_id"])
+
+    return make
+
+
+def reserving(site: VolunteerSite) -> Any:
+    """The form that asks once."""
+    return next(one for one in site.open().get("/shop").forms.values() if "/reserve" in one.action)
+
+
+def test_an_empty_shop_says_so(site: VolunteerSite) -> None:
+    page = site.open().get("/shop")
+    assert "现在没有可以兑换的物品" in page.text
+    assert "还差" in page.text, "she has not served long enough"
+    assert "您还没有兑换过" in site.open().get("/shop/reservations").text
+
+
+def test_she_reserves_and_sees_the_code(site: VolunteerSite, offer: Offer) -> None:
+    offer()
+    page = site.open().get("/shop")
+    assert "大米 5 公斤" in page.text
+    assert "剩 1 件" in page.text
+    assert "用 1小时 时间币兑换“大米 5 公斤”" in page.html.select_one(".ask-once p").text
+    form = reserving(site)
+    done = form.submit().follow()
+    kept = site.service.database["reservations"].find_one() or {}
+    assert done.html.select_one(".big").text == kept["code"]
+    assert "湖镇超市" in done.text
+    assert form.submit().status_int == 303, "a second tap is the same reservation"
+    assert wallets(site.service)[MINE] == 140
+    assert kept["code"] in site.open().get("/shop").text
+    assert kept["code"] not in site.open(OTHER).get("/shop").text
+
+
+def test_she_gives_it_back_whole(site: VolunteerSite, offer: Offer) -> None:
+    offer()
+    page = reserving(site).submit().follow()
+    back = next(one for one in page.forms.values() if "give-back" in one.action)
+    assert "已退回" in back.submit().follow().text
+    assert wallets(site.service)[MINE] == 200
+    other = site.open(OTHER)
+    mark = other.get("/shop").html.select_one("meta[name=csrf]")["content"]
+    assert other.post(back.action, {"csrf": mark}, status="*").status_int == 403
+
+
+def test_the_last_piece_is_gone_and_the_page_says_so(site: VolunteerSite, offer: Offer) -> None:
+    key = offer()
+    form = reserving(site)
+    site.service.database["offers"].update_one({"_id": key}, {"$set": {"stock": 0}})
+    page = form.submit(status=409)
+    assert "库存不足" in page.html.select_one("[role=alert]").text
+    assert wallets(site.service)[MINE] == 200
+
+
+def test_another_price_than_was_shown_reserves_nothing(site: VolunteerSite, offer: Offer) -> None:
+    key = offer()
+    form = reserving(site)
+    site.service.database["offers"].update_one({"_id": key}, {"$set": {"minutes": 90}})
+    assert "价格已变为 90 分钟" in form.submit(status=409).text
+
+
+def test_what_she_cannot_pay_has_no_button_and_says_what_is_missing(
+    site: VolunteerSite, offer: Offer
+) -> None:
+    offer(minutes=260)
+    page = site.open().get("/shop")
+    assert "还差 1小时 时间币" in page.text
+    assert not page.html.select(".ask-once")
+
+
+def test_the_words_of_an_offer_are_text(site: VolunteerSite, offer: Offer) -> None:
+    offer(title="<script>alert(1)</script>", description="<b>x</b>")
+    text = site.open().get("/shop").text
+    assert "<script>alert" not in text
+    assert "<b>x" not in text

@@ -1,0 +1,131 @@
+"""Under whatever rules and approvals: the order in which attendances come does not matter."""
+
+from collections import Counter
+from datetime import date
+from typing import Any, NamedTuple
+
+import pytest
+from hypothesis import HealthCheck, given, settings
+from hypothesis import strategies as st
+
+from services.hours.extra_hours.store import day_key
+from services.hours.ledger.domain.allocation import count_all
+from services.hours.ledger.domain.claims import Count, build_claim
+from services.hours.ledger.domain.daily_limits import DailyLimits
+from services.hours.ledger.domain.journals import unreversed_claims
+from services.hours.rules.domain.book import Row, RuleBook
+from services.hours.rules.domain.values import Rules
+from services.hours.settings import HoursSettings
+from tests.integration.hours.service import HoursService
+from tests.suites import examples
+from tests.unit.hours.attendances import VOLUNTEER, ZONE, at, attendance
+from tests.unit.hours.strategies import APPROVED, Data, attendances, books
+
+
+def begin(service: HoursService, rules: RuleBook, approved: dict[date, int]) -> HoursService:
+    """A bank without a past in which these rules hold."""
+    for name in ("journals", "accounts", "rules", "approvals"):
+        service.database[name].delete_many({})
+    for row in rules.rows:
+        service.store.rules.add(
+            {
+                "_id": row.row_id,
+                "organisation_id": row.organisation_id,
+                "path": "/",
+                "from": row.first,
+                "values": dict(row.values),
+                "by": "b",
+                "at": row.at,
+            }
+        )
+    for day, limit in approved.items():
+        service.database["approvals"].insert_one(
+            {
+                "_id": day_key(VOLUNTEER, day),
+                "volunteer_id": VOLUNTEER,
+                "date": day.isoformat(),
+                "limit": limit,
+                "decisions": [],
+            }
+        )
+    own = HoursSettings(rules.defaults)
+    return HoursService(service.database, own, service.clock)
+
+
+class Books(NamedTuple):
+    """What counts of each attendance, and the minutes that wait for an approval, by their day."""
+
+    counts: dict[str, Count]
+    held: dict[str, int]
+
+
+def kept(service: HoursService) -> Books:
+    """As journals and approvals say; fails where an account is not the sum of its journals."""
+    service.recount()
+    noted = {row["date"]: row.get("held", 0) for row in service.database["approvals"].find()}
+    return Books(counts_of(service), {day: minutes for day, minutes in noted.items() if minutes})
+
+
+def counted_at_once(told: list[Data], days: DailyLimits) -> Books:
+    """As the last revisions say, had all of them come together."""
+    latest = {one["attendance_id"]: one for one in told}
+    claims = [build_claim(one, days.source, ZONE) for one in latest.values()]
+    counts = count_all(claims, days)
+    held: Counter[str] = Counter()
+    for claim in claims:
+        held[days.day_of(claim).isoformat()] += counts[claim.attendance_id].held
+    return Books(counts, {day: minutes for day, minutes in held.items() if minutes})
+
+
+def counts_of(service: HoursService) -> dict[str, Count]:
+    return {one.attendance_id: one.count for one in unreversed_claims(service.journals())}
+
+
+@pytest.mark.sampled
+@settings(
+    **examples(80), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
+)
+@given(attendances(10), books(), APPROVED, st.data())
+def test_order_repeats_and_batches_do_not_matter(
+    service: HoursService,
+    told: list[Data],
+    rules: RuleBook,
+    approved: dict[date, int],
+    data: st.DataObject,
+) -> None:
+    mine = begin(service, rules, approved)
+    repeats = data.draw(st.lists(st.sampled_from(told), max_size=4))
+    arriving = data.draw(st.permutations(told + repeats))
+    while arriving:
+        size = data.draw(st.integers(1, len(arriving)))
+        batch, arriving = arriving[:size], arriving[size:]
+        mine.credit(*batch)
+    assert kept(mine) == counted_at_once(told, DailyLimits(rules, ZONE, approved))
+
+
+def test_the_longest_way_a_change_goes(service: HoursService) -> None:
+    """One more visit to a shift makes another visit to it long enough; that takes the minute of a
+    third, so that the way to its shift counts for a fourth, which leaves less of its day to a
+    fifth, four days later."""
+    usual = Rules(grace_before=120, travel_minutes=30, day_limit=120)
+    strict = Row("1", "b", "2026-01-01", {"minimum_share": 100}, at("00:00"))
+    book = RuleBook([strict], usual)
+    mine = begin(service, book, {})
+    first, second = ("02:04", "50:03"), ("50:01", "80:00")
+    here: dict[str, Any] = {"shift_id": "first", "organisation_path": "/a/b/"}
+    there: dict[str, Any] = {"shift_id": "second", "organisation_path": "/a/"}
+    told = [
+        attendance("24:03", "48:02", first, name="another", **here),
+        attendance("48:01", "48:02", second, name="third", **there),
+        attendance("72:00", "72:30", second, name="fourth", **there),
+        attendance("95:59", "97:59", ("95:59", "97:59"), name="fifth", organisation_path="/a/"),
+    ]
+    fifth = told[-1]["attendance_id"]
+    for one in told:
+        mine.credit(one)
+    before = counts_of(mine)
+    told.append(attendance("00:04", "10:00", first, name="one", **here))
+    mine.credit(told[-1])
+    after = counts_of(mine)
+    assert kept(mine) == counted_at_once(told, DailyLimits(book, ZONE))
+    assert (before[fifth].minutes, after[fifth].minutes) == (90, 60)

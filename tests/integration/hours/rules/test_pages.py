@@ -1,0 +1,123 @@
+"""Rules on pages: in plain words, set by one from a day on, confirmed by another before it."""
+
+from typing import Any
+
+import pytest
+
+from tests.integration.hours.access_matrix.callers import COUNTY, TOWN
+from tests.integration.hours.office_api import FILER
+from tests.integration.hours.office_site import (
+    ORGANISERS,
+    SECOND,
+    OfficeSite,
+    find_form,
+    submit,
+    told,
+)
+
+pytestmark = pytest.mark.usefixtures("fresh_rules")
+CHANGE = f"/office/rules/change?organisation_id={COUNTY}"
+
+
+def change(office_site: OfficeSite, **values: str) -> Any:
+    """The page after somebody set rules of the county from 10 May on."""
+    form = find_form(office_site.open().get(CHANGE), "from")
+    form["from"] = "2026-05-10"
+    for name, value in values.items():
+        form[f"values.{name}"] = value
+    return submit(form)
+
+
+def test_each_rule_is_explained_with_where_it_comes_from(office_site: OfficeSite) -> None:
+    page = office_site.open(FILER, ORGANISERS).get("/office/rules")
+    assert "Time allowed before a shift" in page.text
+    assert "15 min" in page.text
+    assert page.text.count("Default") == 19
+    assert "Change rules" not in page.text
+    chinese = office_site.open(language="zh").get("/office/rules")
+    assert "提前到场准备的" in chinese.text
+
+
+def test_set_by_one_and_confirmed_by_another_they_hold_and_are_inherited(
+    office_site: OfficeSite,
+) -> None:
+    page = change(
+        office_site, grace_before="30", stars="50, 150", notice_days="5", cap_minutes="1000"
+    )
+    assert "Another coordinator must confirm it" in told(page)
+    assert "A second person must approve it" in page.html.select_one("[role=note]").text
+    path = page.request.path
+    assert "Confirm" not in [one.text for one in page.html.select("main button")]
+    assert "/office/rules/waiting" not in office_site.open().get("/office").text
+    other = office_site.open(SECOND)
+    assert "/office/rules/waiting" in other.get("/office").text
+    page = other.get("/office/rules/waiting").click(href=path)
+    page = submit(next(f for f in page.forms.values() if f["form"].value == "confirm"))
+    assert told(page) == "Rule change confirmed. There is nothing else to review."
+    [row] = office_site.service.database["rules"].find()
+    assert row["values"] == {
+        "grace_before": 30, "stars": [3000, 9000], "notice_days": 5, "cap_minutes": 60000
+    }  # fmt: skip
+    town = {"organisation_id": TOWN, "date": "2026-05-10"}
+    after = office_site.open().get("/office/rules", town)
+    assert "Inherited from 县" in after.text
+    assert "50, 150 h" in after.text
+    assert "50, 150 h" not in office_site.open().get(
+        "/office/rules", {**town, "date": "2026-05-09"}
+    )
+
+
+def test_a_row_is_taken_back_before_its_day(office_site: OfficeSite) -> None:
+    page = change(office_site, grace_before="30")
+    form = next(f for f in page.forms.values() if f["form"].value == "take_back")
+    page = submit(form)
+    assert told(page) == "Rule change withdrawn."
+    assert "will not take effect" in page.text
+    assert "Withdrawn" in office_site.open().get(f"/office/rules?organisation_id={COUNTY}").text
+
+
+@pytest.mark.parametrize(
+    ("values", "field"),
+    [
+        ({"grace_before": "-5"}, "values.grace_before"),
+        ({"grace_before": "2.5"}, "values.grace_before"),
+        ({"minimum_share": "²"}, "values.minimum_share"),
+        ({"stars": "100, fifty"}, "values.stars"),
+        ({"stars": "300, 100"}, "values.stars"),
+        ({"weights": "elderly: much"}, "values.weights"),
+        ({"day_limit": "600", "day_limit_parent": "500"}, "values.day_limit_parent"),
+        ({}, "values"),
+    ],
+)
+def test_what_makes_no_sense_is_said_and_stays(
+    office_site: OfficeSite, values: dict[str, str], field: str
+) -> None:
+    page = change(office_site, **values)
+    assert page.status_int == 422
+    assert page.html.select_one(f"#trouble a[href='#f-{field}']")
+    form = find_form(page, "from")
+    assert form["from"].value == "2026-05-10"
+    for name, value in values.items():
+        assert form[f"values.{name}"].value == value
+    assert office_site.service.database["rules"].count_documents({}) == 0
+
+
+def test_a_day_that_has_come_is_too_early(office_site: OfficeSite) -> None:
+    form = find_form(office_site.open().get(CHANGE + "&key=step"), "from", "values.step")
+    assert "values.grace_before" not in form.fields, "only the rule that was asked for"
+    form["from"], form["values.step"] = "2026-05-03", "15"
+    page = submit(form)
+    assert "cannot start before 2026-05-04" in page.html.select_one("#e-from").text
+
+
+def test_weights_yes_and_inheriting_again(office_site: OfficeSite) -> None:
+    form = find_form(office_site.open().get(CHANGE), "from")
+    form["from"] = "2026-05-10"
+    form["values.weights"] = "elderly = 150\n敬老：120%\n"
+    form["values.back_entry_allowed"] = "no"
+    form["inherit.step"] = True
+    submit(form)
+    [row] = office_site.service.database["rules"].find()
+    assert row["values"] == {
+        "weights": {"elderly": 150, "敬老": 120}, "back_entry_allowed": False, "step": None
+    }  # fmt: skip

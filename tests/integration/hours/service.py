@@ -1,0 +1,134 @@
+"""Drive the hours service in tests: deliver events to its consumers and read its database."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from typing import Any
+
+from services.hours.audit.store.reconciliation import Recount, recount
+from services.hours.consumers import handlers
+from services.hours.context import Context
+from services.hours.ledger.domain.journals import volunteer_account
+from services.hours.settings import HoursSettings
+from services.hours.store import Store
+from shared.contracts import volunteers
+from shared.contracts.catalogue import CONTRACTS
+from shared.contracts.envelope import Contract, Event, new_event
+from shared.ids import new_id
+from shared.messaging.batch import process_events
+from shared.messaging.outcomes import Done, Outcome
+from shared.storage.mongo import Db
+from shared.storage.outbox import unpack_events
+from tests.conftest import SettableClock
+from tests.contexts import context_of
+from tests.unit.hours.attendances import recorded
+
+AT = datetime(2026, 5, 1, tzinfo=UTC)
+SETTINGS = HoursSettings(master_keys={1: b"m" * 32})
+
+
+@dataclass
+class HoursService:
+    """What tests do to the hour bank and ask of it."""
+
+    database: Db
+    settings: HoursSettings
+    clock: SettableClock
+
+    def __post_init__(self) -> None:
+        self.store = Store(self.database, self.settings.master_keys, rules=self.settings.rules)
+        self.handlers = handlers(self.context)
+
+    @property
+    def context(self) -> Context:
+        """What operations work with; a test may have changed the settings."""
+        return context_of(self.store, self.clock, self.settings)
+
+    def deliver(self, *events: Event) -> list[Outcome]:
+        """Deliver one batch of attendances."""
+        name = "hours.credit_attendance"
+        return process_events(name, self.handlers[name], list(events))
+
+    def credit(self, *told: dict[str, Any]) -> None:
+        """Deliver one batch with these attendances; all are taken."""
+        outcomes = self.deliver(*(recorded(one) for one in told))
+        assert outcomes == [Done()] * len(told)
+
+    def replicate(self, contract: type[Contract], *told: dict[str, Any]) -> None:
+        """Deliver what volunteers tells of people and organisations."""
+        name = {
+            volunteers.OrganisationChanged: "hours.keep_organisation",
+            volunteers.VolunteerRegistered: "hours.keep_volunteer",
+        }[contract]
+        events = [
+            new_event(CONTRACTS[contract.type], "x", one, event_id=new_id(), at=AT, request_id="")
+            for one in told
+        ]
+        assert process_events(name, self.handlers[name], events) == [Done()] * len(told)
+
+    def minutes(self, volunteer_id: str) -> int:
+        row = self.database["accounts"].find_one({"_id": volunteer_account(volunteer_id)})
+        return int(row["minutes"]) if row else 0
+
+    def journals(self, **query: Any) -> list[dict[str, Any]]:
+        """The journals of the record, without the blocks they stand on."""
+        return list(self.database["journals"].find({"kind": {"$ne": "page"}, **query}).sort("_id"))
+
+    def events(self, kind: str = "") -> list[Event]:
+        """What waits to be published, each checked against its contract, as it was written."""
+        rows = self.database["journals"].find({"outbox": {"$exists": True}}).sort("at", 1)
+        found = [event for row in rows for event in unpack_events(row["outbox"])]
+        for event in found:
+            assert CONTRACTS[event["type"]].validate(event["data"]) == {}
+        return [event for event in found if event["type"].endswith(kind)]
+
+    def recount(self) -> Recount:
+        found = recount(self.database)
+        assert found.exact, found
+        return found
+
+
+def web_store(database: Db) -> Store:
+    """A store as a web process has it, without a past."""
+    store = Store(database, SETTINGS.master_keys, partition="web", rules=SETTINGS.rules)
+    store.rules.book(fresh=True)
+    return store
+
+
+def organisation(name: str, path: str, *, revision: int = 1, **more: Any) -> dict[str, Any]:
+    """The data of an ``organisation_changed``; its id is the last part of ``path``."""
+    parts: Sequence[str] = path.strip("/").split("/")
+    return {
+        "organisation_id": parts[-1],
+        "name": name,
+        "level": "town",
+        "code": None,
+        "parent_id": parts[-2] if len(parts) > 1 else None,
+        "path": path,
+        "status": "active",
+        "revision": revision,
+        **more,
+    }
+
+
+def person(volunteer_id: str, path: str, **more: Any) -> dict[str, Any]:
+    """The data of a ``volunteer_registered``."""
+    return {
+        "volunteer_id": volunteer_id,
+        "number": "V1",
+        "name": "王秀英",
+        "pinyin": ["wang xiu ying"],
+        "sex": "female",
+        "birth_date": "1970-05-05",
+        "phone": None,
+        "email": None,
+        "wants_email": False,
+        "language": "zh",
+        "status": "active",
+        "organisation_id": path.strip("/").split("/")[-1],
+        "organisation_path": path,
+        "team_ids": [],
+        "qualifications": [],
+        "revision": 1,
+        **more,
+    }

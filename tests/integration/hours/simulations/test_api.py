@@ -1,0 +1,280 @@
+"""A change of rules is tried dry on a past period, then applied by a second person."""
+
+from collections.abc import Callable
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import pytest
+from flask.testing import FlaskClient
+from werkzeug.test import TestResponse
+
+from services.hours.ledger.domain.journals import unreversed_claims
+from services.hours.simulations import operations as simulations_operations
+from services.hours.simulations.operations import PROPAGATION_DELAY, recount_by_rules
+from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
+from tests.integration.hours.service import HoursService, organisation, person
+from tests.tables import read_table
+from tests.unit.hours.attendances import attendance
+
+COUNTY, TOWN = "c" * 24, "d" * 24
+PATHS = {COUNTY: f"/{COUNTY}/", TOWN: f"/{COUNTY}/{TOWN}/"}
+FIRST, SECOND = "1" * 24, "2" * 24
+Bearer = Callable[..., dict[str, str]]
+
+
+class SimulationClient:
+    """Two coordinators of the county, and the worker that counts for them."""
+
+    def __init__(self, service: HoursService, api: FlaskClient, bearer: Bearer) -> None:
+        self.service, self.api = service, api
+        self.headers = {
+            one: bearer(one, [("coordinator", PATHS[COUNTY])], "en") for one in (FIRST, SECOND)
+        }
+
+    def start(self, values: Any, **more: Any) -> TestResponse:
+        body = {"organisation_id": TOWN, "from": "2026-05-01", "to": "2026-05-31", **more}
+        return self.api.post(
+            "/api/v1/rules/trials", json=body | {"values": values}, headers=self.headers[FIRST]
+        )
+
+    def simulate(self, values: Any, **more: Any) -> dict[str, Any]:
+        """A trial, counted."""
+        answer = self.start(values, **more)
+        assert answer.status_code == 202, answer.get_json()
+        self.run_worker()
+        return self.read(answer.get_json()["trial_id"])
+
+    def run_worker(self) -> None:
+        while recount_by_rules(context=self.service.context):
+            pass
+
+    def read(self, trial_id: str, more: str = "") -> Any:
+        answer = self.api.get(
+            f"/api/v1/rules/trials/{trial_id}{more}", headers=self.headers[SECOND]
+        )
+        assert answer.status_code == 200, answer.get_json()
+        return answer.get_json()
+
+    def lines(self, trial_id: str) -> dict[str, int]:
+        found = self.read(trial_id, "/lines")["items"]
+        return {one["volunteer_id"]: one["difference"] for one in found}
+
+    def apply(self, trial_id: str, who: str = SECOND) -> TestResponse:
+        return self.api.post(
+            f"/api/v1/rules/trials/{trial_id}/apply",
+            json={"reason": "按新办法重新计算"},
+            headers=self.headers[who],
+        )
+
+    def finish(self, trial_id: str) -> dict[str, Any]:
+        assert self.apply(trial_id).status_code == 202
+        self.service.clock.now += PROPAGATION_DELAY
+        self.run_worker()
+        found: dict[str, Any] = self.read(trial_id)
+        assert found["state"] == "applied"
+        return found
+
+
+@pytest.fixture
+def client(service: HoursService, api: FlaskClient, bearer: Bearer) -> SimulationClient:
+    tree = [organisation(name, path) for name, path in zip("县镇", PATHS.values(), strict=True)]
+    service.replicate(OrganisationChanged, *tree)
+    service.clock.now = datetime(2026, 6, 3, tzinfo=UTC)
+    return SimulationClient(service, api, bearer)
+
+
+def serve(service: HoursService, who: str, start: str, end: str, **more: Any) -> None:
+    where = {"organisation_id": TOWN, "organisation_path": PATHS[TOWN], "volunteer_id": who}
+    service.credit(attendance(start, end, **{"name": who + start, **where, **more}))
+
+
+def balances(service: HoursService) -> dict[str, int]:
+    rows = service.database["accounts"].find({"_id": {"$regex": "^volunteer:"}})
+    return {row["_id"].removeprefix("volunteer:"): row["minutes"] for row in rows}
+
+
+def credit_sample_hours(service: HoursService) -> None:
+    """Some come early, some stay long, some serve the county meanwhile, or outside the period."""
+    serve(service, "early", "08:20", "11:30")
+    serve(service, "late", "09:00", "12:10")
+    serve(service, "short", "09:00", "09:40")
+    serve(service, "both", "09:00", "11:50")
+    elsewhere = {"organisation_id": COUNTY, "organisation_path": PATHS[COUNTY]}
+    serve(service, "both", "11:40", "12:30", shift=("11:30", "12:30"), name="b", **elsewhere)
+    serve(service, "county", "09:00", "11:50", **elsewhere)
+    serve(service, "june", "09:00", "11:50", day=29)
+    serve(service, "april", "09:00", "11:50", day=-3)
+    for number in range(5):
+        serve(service, "often", "09:00", "11:40", day=number, name=f"often{number}")
+
+
+def test_a_trial_says_who_would_gain_and_lose_and_writes_nothing(client: SimulationClient) -> None:
+    credit_sample_hours(client.service)
+    before = client.service.journals()
+    trial = client.simulate({"grace_before": 0, "grace_after": 20, "minimum_share": 50})
+    assert trial["state"] == "counted"
+    assert client.lines(trial["trial_id"]) == {
+        "early": -15,
+        "late": 20,
+        "short": -40,
+        "both": 10,  # twenty minutes more here, ten of which the county has no more
+        "often": 50,
+    }
+    assert (trial["people"], trial["gained"], trial["lost"]) == (5, 80, 55)
+    assert (trial["done"], trial["total"]) == (8, 8)
+    assert client.service.journals() == before
+    assert client.service.store.rules.book(fresh=True).rows == ()
+
+
+def test_what_is_applied_is_what_was_shown(client: SimulationClient) -> None:
+    credit_sample_hours(client.service)
+    before, old = balances(client.service), client.service.journals()
+    trial = client.simulate({"grace_before": 0, "grace_after": 20, "minimum_share": 50})
+    done = client.finish(trial["trial_id"])["applied"]
+    found = balances(client.service)
+    moved = {who: found[who] - before[who] for who in found if found[who] != before[who]}
+    assert moved == client.lines(trial["trial_id"])
+    assert (done["people"], done["gained"], done["lost"]) == (5, 80, 55)
+    client.service.recount()
+    after = client.service.journals()
+    assert [one for one in after if one["_id"] in {row["_id"] for row in old}] == old
+    assert len(after) - len(old) == done["journals"]
+    reasons = {one["reason"] for one in after if one["kind"] == "reversal"}
+    assert "按新办法重新计算" in reasons
+    told = {one["data"]["volunteer_id"] for one in client.service.events("hours_corrected")}
+    assert told == set(moved)
+
+
+def test_later_arrivals_are_counted_by_what_was_applied(client: SimulationClient) -> None:
+    serve(client.service, "late", "09:00", "12:10")
+    client.finish(client.simulate({"grace_after": 20})["trial_id"])
+    serve(client.service, "later", "09:00", "12:10", revision=2)
+    serve(client.service, "june", "09:00", "12:10", day=29)
+    assert balances(client.service) == {"late": 170, "later": 170, "june": 150}
+
+
+def test_it_is_undone_by_a_trial_without_it(client: SimulationClient) -> None:
+    credit_sample_hours(client.service)
+    before = balances(client.service)
+    values = {"grace_before": 0, "grace_after": 20, "step": 15, "travel_minutes": 10}
+    first = client.simulate(values)
+    client.finish(first["trial_id"])
+    assert balances(client.service) != before
+    undo = client.simulate(dict.fromkeys(values))
+    assert (undo["gained"], undo["lost"]) == (first["lost"], first["gained"])
+    client.finish(undo["trial_id"])
+    assert balances(client.service) == before
+    client.service.recount()
+
+
+def test_a_day_limit_moves_what_others_left_of_the_day(client: SimulationClient) -> None:
+    serve(client.service, "long", "08:00", "13:00", shift=("08:00", "13:00"))
+    elsewhere = {"organisation_id": COUNTY, "organisation_path": PATHS[COUNTY]}
+    serve(client.service, "long", "14:00", "20:00", shift=("14:00", "20:00"), **elsewhere)
+    assert balances(client.service) == {"long": 480}
+    trial = client.simulate({"day_limit": 120})
+    assert client.lines(trial["trial_id"]) == {"long": 0}, "less here is more there"
+    client.finish(trial["trial_id"])
+    found = unreversed_claims(client.service.journals())
+    assert {one.record["organisation_id"]: one.simulate.minutes for one in found} == {
+        TOWN: 120,
+        COUNTY: 360,
+    }
+    [day] = client.service.database["approvals"].find()
+    assert (day["minutes"], day["held"]) == (480, 180)
+
+
+def test_a_second_person_applies_and_nobody_who_gains(
+    client: SimulationClient, bearer: Bearer
+) -> None:
+    serve(client.service, SECOND, "09:00", "12:10")
+    trial = client.simulate({"grace_after": 20})["trial_id"]
+    assert client.apply(trial, FIRST).get_json()["type"] == "/problems/same-person-twice"
+    assert client.apply(trial, SECOND).get_json()["type"] == "/problems/gains-by-it"
+    client.headers["3"] = bearer("3" * 24, [("coordinator", PATHS[COUNTY])])
+    assert client.apply(trial, "3").status_code == 202
+    again = client.apply(trial, "3")
+    assert (again.status_code, again.get_json()["state"]) == (202, "applying")
+
+
+def test_only_a_counted_and_recent_trial_is_applied(client: SimulationClient) -> None:
+    trial = client.start({"grace_after": 20}).get_json()["trial_id"]
+    assert client.apply(trial).get_json()["type"] == "/problems/trial-not-counted"
+    client.run_worker()
+    client.service.clock.now += timedelta(days=8)
+    assert client.apply(trial).get_json()["type"] == "/problems/trial-too-old"
+    assert client.apply("0" * 24).status_code == 404
+
+
+def test_nobody_is_counted_again_before_every_process_knows_the_row(
+    client: SimulationClient,
+) -> None:
+    serve(client.service, "late", "09:00", "12:10")
+    trial = client.simulate({"grace_after": 20})["trial_id"]
+    client.apply(trial)
+    client.run_worker()
+    assert balances(client.service) == {"late": 150}
+    client.service.clock.now += PROPAGATION_DELAY
+    client.run_worker()
+    assert balances(client.service) == {"late": 170}
+
+
+def test_the_result_is_a_table_and_has_pages(client: SimulationClient) -> None:
+    client.service.replicate(VolunteerRegistered, person("early", PATHS[TOWN]))
+    credit_sample_hours(client.service)
+    trial = client.simulate({"grace_before": 0, "grace_after": 20, "minimum_share": 50})["trial_id"]
+    page = client.read(trial, "/lines?limit=2")
+    assert [one["difference"] for one in page["items"]] == [-40, -15]
+    assert page["items"][1]["name"] == "王秀英"
+    rest = client.read(trial, f"/lines?limit=200&cursor={page['next_cursor']}")
+    assert [one["difference"] for one in rest["items"]] == [10, 20, 50]
+    for kind in ("csv", "xlsx"):
+        url = f"/api/v1/rules/trials/{trial}/table?format={kind}"
+        table = read_table(f"t.{kind}", client.api.get(url, headers=client.headers[FIRST]).data)
+        assert len(table.rows) == 5
+    listed = client.api.get(
+        f"/api/v1/rules/trials?organisation_id={TOWN}", headers=client.headers[FIRST]
+    )
+    assert [one["trial_id"] for one in listed.get_json()["items"]] == [trial]
+
+
+def test_it_goes_on_step_by_step(client: SimulationClient, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(simulations_operations, "JOURNALS_PER_STEP", 1)
+    monkeypatch.setattr(simulations_operations, "MAX_CHANGES_PER_STEP", 2)
+    credit_sample_hours(client.service)
+    before = balances(client.service)
+    trial = client.simulate({"grace_before": 0, "grace_after": 20, "minimum_share": 50})
+    assert (trial["done"], trial["gained"], trial["lost"]) == (8, 80, 55)
+    done = client.finish(trial["trial_id"])
+    assert (done["done"], done["applied"]["gained"], done["applied"]["lost"]) == (8, 80, 55)
+    found = balances(client.service)
+    assert {who: found[who] - before[who] for who in found if found[who] != before[who]} == (
+        client.lines(trial["trial_id"])
+    )
+    client.service.recount()
+
+
+@pytest.mark.parametrize(
+    ("more", "kind"),
+    [
+        ({"values": {"grace_after": -5}}, "rule-invalid"),
+        ({"values": {"grace_after": 2.5}}, "rule-invalid"),
+        ({"values": {"pay": 5}}, "rule-unknown"),
+        ({"values": {"notice_days": 5}}, "rule-not-for-the-past"),
+        ({"values": {}}, "rules-empty"),
+        ({"from": "2026-05-31", "to": "2026-05-01"}, "trial-period-invalid"),
+        ({"to": "2026-06-04"}, "trial-period-invalid"),
+        ({"from": "2010-01-01"}, "trial-period-invalid"),
+        ({"from": "1026-05-01"}, "trial-period-invalid"),
+        ({"from": "0001-01-01", "to": "1001-01-01"}, "trial-period-invalid"),
+        ({"from": "yesterday"}, "unprocessable-entity"),
+        ({"organisation_id": "e" * 24}, "no-such-organisation"),
+    ],
+)
+def test_what_makes_no_sense_is_said(
+    client: SimulationClient, more: dict[str, Any], kind: str
+) -> None:
+    values = more.pop("values", {"grace_after": 20})
+    answer = client.start(values, **more)
+    assert answer.get_json()["type"] == f"/problems/{kind}"
+    assert client.service.database["trials"].count_documents({}) == 0

@@ -1,0 +1,85 @@
+"""Trials of rules on pages: progress, who would gain or lose what, and applied by another."""
+
+from typing import Any
+
+from services.hours.simulations.operations import PROPAGATION_DELAY, recount_by_rules
+from tests.integration.hours.access_matrix.callers import TOWN, VOLUNTEER
+from tests.integration.hours.office_site import SECOND, OfficeSite, find_form, submit, told
+from tests.tables import read_table
+
+
+def work(office_site: OfficeSite) -> None:
+    """The worker's part."""
+    service = office_site.service
+    while recount_by_rules(context=service.context):
+        pass
+
+
+def begin(office_site: OfficeSite, **values: str) -> Any:
+    """The page after grace before the shift was tried away for the month so far."""
+    page = office_site.open().get(f"/office/rules/trials/new?organisation_id={TOWN}")
+    form = find_form(page, "from", "to")
+    for name, value in {"from": "2026-05-01", "to": "2026-05-03", **values}.items():
+        form[name] = value
+    return submit(form)
+
+
+def test_it_shows_its_progress_then_who_would_lose_what(office_site: OfficeSite) -> None:
+    office_site.serve("08:50", "11:30")
+    page = begin(office_site, **{"values.grace_before": "0"})
+    assert page.headers["Refresh"] == "3"
+    assert page.html.select_one("progress")
+    assert not page.html.select("main textarea"), "nothing to apply yet"
+    work(office_site)
+    page = office_site.open().get(page.request.path)
+    assert "Refresh" not in page.headers
+    [row] = page.html.select("table.table tbody tr")
+    assert "王秀英" in row.text
+    assert "-10 min" in row.text
+    assert [one.text for one in page.html.select(".figures dd")] == ["1", "+0 min", "−10 min"]
+    assert office_site.service.minutes(VOLUNTEER) == 160, "nothing was changed"
+    table = page.click("Download CSV")
+    assert len(read_table("t.csv", table.body).rows) == 1
+    listed = office_site.open().get(f"/office/rules/trials?organisation_id={TOWN}")
+    assert listed.html.select_one(f"a[href='{page.request.path}']")
+
+
+def test_a_second_person_applies_it(office_site: OfficeSite) -> None:
+    office_site.serve("08:50", "11:30")
+    path = begin(office_site, **{"values.grace_before": "0"}).request.path
+    work(office_site)
+    mine = office_site.open().get(path)
+    assert "A second person must approve it" in mine.html.select_one("[role=note]").text
+    assert not mine.html.select("main textarea")
+    page = office_site.open(SECOND).get(path)
+    page = submit(find_form(page, "reason"), reason="")
+    assert page.html.select_one("#e-reason")
+    page = submit(find_form(page, "reason"), reason="按新办法重新计算")
+    assert told(page) == "Applying the rules. Hours are being recalculated."
+    assert page.headers["Refresh"] == "3"
+    office_site.service.clock.now += PROPAGATION_DELAY
+    work(office_site)
+    assert office_site.service.minutes(VOLUNTEER) == 150
+    page = office_site.open().get(path)
+    assert "按新办法重新计算" in page.text
+    assert "Applied" in page.text
+
+
+def test_who_would_gain_does_not_apply_it(office_site: OfficeSite) -> None:
+    office_site.serve("09:00", "11:50", volunteer_id=SECOND, name="hers")
+    path = begin(office_site, **{"values.grace_after": "20"}).request.path
+    work(office_site)
+    page = office_site.open(SECOND).get(path)
+    assert "would increase your own hours" in page.text
+    assert not page.html.select("main textarea")
+
+
+def test_what_makes_no_sense_stays_to_be_mended(office_site: OfficeSite) -> None:
+    page = begin(office_site)
+    assert page.html.select_one("#trouble a[href='#f-values']")
+    page = begin(office_site, **{"values.step": "0"})
+    assert page.html.select_one("#e-values\\.step")
+    page = begin(office_site, **{"values.step": "15", "to": "2026-04-01"})
+    assert page.html.select_one("#e-to")
+    assert find_form(page, "from")["values.step"].value == "15"
+    assert office_site.service.database["trials"].count_documents({}) == 0

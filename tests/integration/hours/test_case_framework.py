@@ -1,0 +1,187 @@
+"""The mechanism of shared/cases on a small kind of its own: things an organisation lends."""
+
+from collections.abc import Callable, Iterator
+from typing import Any
+
+import pytest
+from flask import Flask
+from flask.testing import FlaskClient
+
+from services.hours.page_helpers.pages.office import OfficeContext
+from shared.cases import Case, Field, Kind, Step
+from shared.cases.pages import pages
+from shared.cases.routes import routes
+from shared.contracts.hours_people import TransferDecided
+from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
+from shared.pages import register_pages
+from shared.storage.outbox import unpack_events
+from shared.web import create_app
+from tests.integration.hours.access_matrix.callers import (
+    COUNTY,
+    ELSEWHERE,
+    OTHER,
+    PATH,
+    TOWN,
+    VOLUNTEER,
+)
+from tests.integration.hours.service import HoursService, organisation, person
+from tests.unit.hours.attendances import ZONE
+
+Ask = Callable[..., Any]
+THIRD = "8" * 24
+ORGANISER, COORDINATOR = ("organiser", PATH), ("coordinator", f"/{COUNTY}/")
+
+
+def tell_lent(case: Case) -> None:
+    case.record["lent_on"] = case.at
+    told = {"organisation": case.record["title"], "verdict": "accepted", "reason": "-"}
+    case.tell(TransferDecided, volunteer_id=case.record["by"], **told)
+
+
+WHY = Field(name="reason", zh="理由", en="reason", least=2, most=500)
+LOAN = Kind(
+    "loan",
+    ("物资借用", "Loans"),
+    "loans",
+    fields=(
+        Field(name="title", zh="物资", en="what", least=1, most=100),
+        Field(name="organisation_id", zh="借用单位", en="organisation", kind="organisation"),
+        Field(name="keeper_id", zh="保管人", en="keeper", kind="person", needed=False, blank=None),
+        Field(name="pieces", zh="数量", en="pieces", kind="number", least=1, most=1000),
+        Field(name="until", zh="归还日期", en="back by", kind="date"),
+        Field(
+            name="way", zh="领取方式", en="how", kind="choice",
+            choices={"fetch": ("自取", "fetched"), "send": ("配送", "sent")},
+        ),
+    ),
+    states={
+        "open": ("待审核", "Waiting"),
+        "lent": ("已借出", "Lent"),
+        "declined": ("未批准", "Declined"),
+        "back": ("已归还", "Back"),
+    },
+    steps=(
+        Step("lend", "批准", "Lend it", to="lent", then=tell_lent),
+        Step("decline", "不批准", "Decline", to="declined", asks=(WHY,)),
+        Step("return", "归还", "It is back", to="back", since=("lent",), role="organiser",
+             never={}),
+    ),
+    files="organiser",
+    reads="organiser",
+)  # fmt: skip
+ASKED = {
+    "title": "帐篷", "organisation_id": TOWN, "pieces": 3, "until": "2026-12-01", "way": "fetch"
+}  # fmt: skip
+
+
+@pytest.fixture
+def app(service: HoursService, shared_app: Any) -> Iterator[Flask]:
+    """An application with nothing but loans, on the bank's store."""
+    service.replicate(
+        OrganisationChanged, organisation("县", f"/{COUNTY}/"), organisation("湖镇", PATH)
+    )
+    people = (
+        person(who, PATH, number=f"V{who[0]}", name=who[0]) for who in (VOLUNTEER, OTHER, THIRD)
+    )
+    service.replicate(VolunteerRegistered, *people)
+    context = OfficeContext(
+        service.store, service.clock, service.settings, ZONE, "http://kindhours.test"
+    )
+    settings = shared_app.app.extensions["kindhours"].settings
+    made = routes(LOAN, context, "loans")
+    found = create_app(
+        settings, title="Loans", blueprints=[made], database=service.database, clock=service.clock
+    )
+    folder = shared_app.app.extensions["pages"][1]
+    register_pages(found, [pages(LOAN, context, "loans")], service="hours", folder=folder)
+    yield found
+    service.database["loans"].drop()
+
+
+@pytest.fixture
+def ask(app: Flask, api: FlaskClient, bearer: Callable[..., dict[str, str]]) -> Ask:
+    def asked(
+        path: str, body: Any = None, *, by: str = VOLUNTEER, grant: Any = ORGANISER, **h: str
+    ) -> Any:
+        headers = bearer(by, [grant] if grant else [], "en") | h
+        way = "GET" if body is None else "POST"
+        return api.open(f"/api/v1/loans{path}", method=way, json=body, headers=headers)
+
+    return asked
+
+
+@pytest.mark.usefixtures("answers_as_documented")
+def test_it_is_filed_decided_by_another_and_brought_back(ask: Ask, service: HoursService) -> None:
+    made = ask("", ASKED)
+    assert made.status_code == 201, made.text
+    assert made.json.items() >= {**ASKED, "status": "open", "lent": None, "keeper_id": None}.items()
+    key = made.json["loan_id"]
+    own = ask(f"/{key}/lend", {}, grant=COORDINATOR)
+    assert (own.status_code, own.json["type"]) == (403, "/problems/own-case")
+    assert ask(f"/{key}/lend", {}, by=OTHER).json["type"] == "/problems/role-missing"
+    away = ask(f"/{key}/lend", {}, by=OTHER, grant=("coordinator", f"/{ELSEWHERE}/"))
+    assert away.json["type"] == "/problems/out-of-scope"
+    assert ask(f"/{key}/return", {}).json["type"] == "/problems/step-taken"
+    lent = ask(f"/{key}/lend", {}, by=OTHER, grant=COORDINATOR)
+    assert (lent.json["status"], lent.json["lent"]["at"]) == ("lent", lent.json["at"])
+    [row] = service.database["loans"].find()
+    assert row["lent_on"] == row["at"]
+    assert [one["data"]["organisation"] for one in unpack_events(row["outbox"])] == ["帐篷"]
+    assert ask(f"/{key}/return", {}).json["status"] == "back"
+    assert [one["loan_id"] for one in ask("?status=back").json["items"]] == [key]
+    assert ask("").json["items"] == []
+
+
+def test_what_is_asked_must_be_said(ask: Ask) -> None:
+    for wrong in ({**ASKED, "way": "fly"}, {**ASKED, "until": "soon"}, {**ASKED, "pieces": 0}, {}):
+        assert ask("", wrong).status_code == 422
+    assert ask("", {**ASKED, "organisation_id": "9" * 24}).status_code == 404
+    assert ask("", {**ASKED, "organisation_id": COUNTY}).status_code == 403
+    key = ask("", ASKED).json["loan_id"]
+    assert ask(f"/{key}/decline", {}, by=OTHER, grant=COORDINATOR).status_code == 422
+    no = ask(f"/{key}/decline", {"reason": "没有了"}, by=OTHER, grant=COORDINATOR)
+    assert no.json["declined"]["reason"] == "没有了"
+    assert ask(f"/{'9' * 24}/lend", {}, by=OTHER, grant=COORDINATOR).status_code == 404
+
+
+def test_a_command_that_comes_again_gets_the_first_answer(ask: Ask, service: HoursService) -> None:
+    """Also where its process died before it could answer."""
+    said = {"Idempotency-Key": "once"}
+    first = ask("", ASKED, **said).json
+    step = f"/{first['loan_id']}/lend"
+    lent = ask(step, {}, by=OTHER, grant=COORDINATOR, **said).json
+    service.database["idempotency"].delete_many({})
+    service.clock.advance(minutes=1)
+    assert ask("", ASKED, **said).json["loan_id"] == first["loan_id"]
+    assert ask(step, {}, by=OTHER, grant=COORDINATOR, **said).json == lent
+    [row] = service.database["loans"].find()
+    assert len(row["outbox"]) == 1
+
+
+def test_its_pages_file_show_and_decide(app: Flask, visitor: Any) -> None:
+    mine = visitor(app, VOLUNTEER, [ORGANISER], language="en")
+    form = mine.get("/office/loans").click("Add loan").forms[0]
+    typed = {"title": "<b>帐篷</b>", "pieces": "3", "until": "2026-12-01"}
+    typed |= {"organisation_id": TOWN, "way": "fetch"}
+    for name, value in {**typed, "keeper_id": "V404"}.items():
+        form[name] = value
+    page = form.submit(status=422)
+    assert "No one was found for “V404”" in page.html.select_one("#e-keeper_id").text
+    form = page.forms[0]
+    form["keeper_id"] = "v8"
+    page = form.submit().follow()
+    facts = page.html.select_one("dl").text
+    for said in ("<b>帐篷</b>", "湖镇", "8 V8", "Tue 1 Dec", "fetched", "Waiting"):
+        assert said in facts
+    assert not page.html.select("main form"), "there is no step for an organiser"
+    own = visitor(app, VOLUNTEER, [COORDINATOR], language="en").get(page.request.path)
+    assert "You cannot make this decision" in own.text
+    other = visitor(app, OTHER, [COORDINATOR], language="en")
+    page = other.get("/office/loans").click("Review")
+    form = page.forms[0]
+    form["verdict"] = "declined"
+    form = form.submit(status=422).forms[0]
+    form["reason"] = "没有了"
+    done = form.submit().follow()
+    assert "Decision saved. There are no more pending items." in done.text
+    assert "没有了" in other.get(f"{page.request.path}").text

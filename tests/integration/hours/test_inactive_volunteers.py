@@ -1,0 +1,50 @@
+"""Hours of who is suspended, or has left, stay where they are: nothing would undo it."""
+
+from collections.abc import Callable
+
+import pytest
+from flask.testing import FlaskClient
+
+from services.hours.replicas.domain import NotActive
+from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
+from tests.integration.hours.access_matrix.callers import COUNTY, OTHER, PATH, TOWN, VOLUNTEER
+from tests.integration.hours.service import HoursService, organisation, person
+from tests.integration.hours.test_access_matrix import ROUTES, SUBJECTS
+from tests.unit.hours.attendances import attendance
+
+GIVING = (
+    "making certificates",
+    "donation",
+    "team's donation",
+    "transfer",
+    "reserving",
+    "asking for a transfer",
+)
+"""What herself may do that takes hours out of an account or certifies them."""
+OFFICE = ("handing over", "deciding a transfer")
+"""What others do for her to the same end."""
+
+
+@pytest.mark.usefixtures("fresh_rules")
+@pytest.mark.parametrize("status", ["suspended", "left"])
+@pytest.mark.parametrize("route", GIVING + OFFICE)
+def test_who_is_not_active_gives_nothing_away(
+    route: str,
+    status: str,
+    service: HoursService,
+    api: FlaskClient,
+    bearer: Callable[..., dict[str, str]],
+) -> None:
+    service.replicate(
+        OrganisationChanged, organisation("县", f"/{COUNTY}/"), organisation("镇", PATH)
+    )
+    service.replicate(VolunteerRegistered, person(VOLUNTEER, PATH))
+    service.credit(attendance(volunteer_id=VOLUNTEER, organisation_id=TOWN, organisation_path=PATH))
+    facts = next(one.prepare for one in SUBJECTS if route in one.ROUTES)(service)
+    path, body = ROUTES[route].filled(facts)
+    service.database["people"].update_one({"_id": VOLUNTEER}, {"$set": {"status": status}})
+    who = (OTHER, [("administrator", "/")]) if route in OFFICE else (VOLUNTEER,)
+    refused = api.open(path, method="POST", headers=bearer(*who, language="en"), json=body)
+    assert (refused.status_code, refused.get_json()["detail"]) == (403, NotActive.en)
+    service.database["people"].update_one({"_id": VOLUNTEER}, {"$set": {"status": "active"}})
+    assert api.open(path, method="POST", headers=bearer(*who), json=body).status_code < 300

@@ -1,0 +1,121 @@
+"""Copies of the worker, as `--scale hours-worker=2` starts them: each on its own partition."""
+
+import base64
+import os
+import signal
+import subprocess
+import sys
+from collections.abc import Callable, Iterator
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import pytest
+from kombu import Connection
+
+from deploy.local.service_environment import ROOT
+from deploy.verify import chain, ledger
+from deploy.verify.readers import Databases
+from shared.contracts.activities import AttendanceRecorded
+from shared.ids import id_from
+from shared.messaging import topology
+from shared.messaging.publisher import Publisher, encode
+from tests.integration.hours.service import HoursService
+from tests.integration.volunteers.test_worker import until
+from tests.unit.hours.attendances import attendance, recorded
+
+pytestmark = pytest.mark.system
+
+QUEUE = "hours.credit_attendance"
+MESSAGES, EACH = 30, 20
+Copy = subprocess.Popen[bytes]
+
+
+@pytest.fixture
+def bus(amqp_uri: str) -> Iterator[Connection]:
+    """A declared bus; nothing waits for the hour bank."""
+    with Connection(amqp_uri) as connection:
+        topology.declare(connection)
+        connection.default_channel.queue_purge(QUEUE)
+        yield connection
+
+
+@pytest.fixture
+def start(
+    service: HoursService, amqp_uri: str, mongo_uri: str, token_keys: tuple[str, str]
+) -> Iterator[Callable[[], Copy]]:
+    """Starts one copy more."""
+    environment = {
+        **os.environ,
+        "MONGO_URI": mongo_uri,
+        "MONGO_DATABASE": service.database.name,
+        "AMQP_URI": amqp_uri,
+        "TOKEN_PUBLIC_KEY": token_keys[1],
+        "HOURS_KEYS_MASTER": "1:" + base64.b64encode(b"m" * 32).decode(),
+        "BATCH_EVENTS": "40",
+    }
+    running: list[Copy] = []
+
+    def copy() -> Copy:
+        command = [sys.executable, "-m", "services.hours.worker"]
+        running.append(subprocess.Popen(command, cwd=ROOT, env=environment))
+        return running[-1]
+
+    yield copy
+    for one in running:
+        one.kill()
+        one.wait()
+
+
+def partitions(service: HoursService) -> dict[str, int]:
+    """Who has which: {"0": process id}."""
+    rows = service.database["leases"].find({"_id": {"$regex": "^shelf:"}})
+    return {row["_id"].partition(":")[2]: int(row["owner"].rpartition(":")[2]) for row in rows}
+
+
+def lease(service: HoursService, partition: str, **change: Any) -> None:
+    service.database["leases"].update_one({"_id": f"shelf:{partition}"}, {"$set": change})
+
+
+def tell(bus: Connection, first: int) -> None:
+    """Messages of attendances that nobody told before."""
+    bodies = [
+        encode([recorded(one) for one in _attendances(number)])
+        for number in range(first, first + MESSAGES)
+    ]
+    kind = AttendanceRecorded.type
+    Publisher(bus).publish([("activities.events", kind, body, {}) for body in bodies])
+
+
+def _attendances(message: int) -> Iterator[dict[str, Any]]:
+    for number in range(EACH):
+        name = f"{message}-{number}"
+        yield attendance(name=name, volunteer_id=id_from("volunteer", name))
+
+
+def test_each_copy_writes_on_its_own_shelf_and_a_dead_one_frees_it(
+    service: HoursService, bus: Connection, start: Callable[[], Copy]
+) -> None:
+    first, second = start(), start()
+    until(lambda: bus.default_channel.queue_declare(QUEUE, passive=True).consumer_count == 2)
+    assert sorted(partitions(service).values()) == sorted([first.pid, second.pid])
+
+    tell(bus, 0)
+    heads = {"_id": {"$regex": "^chain:record:"}}
+    until(lambda: service.database["accounts"].count_documents(heads) == 2)
+    tell(bus, MESSAGES)
+    first.kill()
+    until(lambda: len(service.journals()) >= 2 * MESSAGES * EACH)
+    assert len(service.journals()) == 2 * MESSAGES * EACH
+    databases = Databases(*[service.database] * 5)
+    assert [*chain.check_hash_chains(databases), *ledger.check_no_double_counting(databases)] == []
+
+    [freed] = [partition for partition, pid in partitions(service).items() if pid == first.pid]
+    lease(service, freed, until=datetime.now(UTC))  # instead of waiting 15 seconds
+    third = start()
+    until(lambda: partitions(service)[freed] == third.pid)
+
+    # Stopped for longer than its lease, it finds its partition taken: then it writes no more.
+    third.send_signal(signal.SIGSTOP)
+    lease(service, freed, owner="another:1", until=datetime.now(UTC) + timedelta(hours=1))
+    third.send_signal(signal.SIGCONT)
+    assert third.wait(timeout=30) == 1

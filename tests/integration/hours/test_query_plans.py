@@ -1,0 +1,154 @@
+"""Queries read only the documents they return, according to MongoDB's profiler."""
+
+from collections.abc import Callable
+from datetime import UTC, datetime
+from typing import Any
+
+import pytest
+
+from services.hours.deadlines.views import list_deadlines
+from services.hours.ledger.domain.claims import build_claim
+from services.hours.ledger.views.balance import Month, monthly_hours
+from services.hours.rules.domain.values import Rules
+from services.hours.statements.views import read_statement
+from services.hours.statistics.views import public_figures
+from shared.security.auth import Grant, Identity
+from shared.storage.mongo import Document
+from tests.integration.hours.service import HoursService
+from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, ZONE, attendance
+
+Read = Callable[[HoursService], object]
+
+
+@pytest.fixture
+def large_ledger(service: HoursService) -> HoursService:
+    """300 days of one person among 300 journals of others."""
+    for day in range(0, 300, 50):
+        service.credit(*(attendance(name=f"{n}", day=n) for n in range(day, day + 50)))
+    service.credit(*(attendance(name=f"o{n}", volunteer_id=f"v{n}") for n in range(300)))
+    service.database.command("profile", 2)
+    return service
+
+
+def profiled(service: HoursService, collection: str) -> list[Document]:
+    service.database.command("profile", 0)
+    found = list(
+        service.database["system.profile"].find({"ns": f"{service.database.name}.{collection}"})
+    )
+    service.database["system.profile"].drop()
+    return found
+
+
+def test_a_page_of_a_statement_reads_its_lines_only(large_ledger: HoursService) -> None:
+    cursor: Any = None
+    for _ in range(5):
+        page = read_statement(VOLUNTEER, cursor, 20, context=large_ledger.context, language="zh")
+        cursor = page["next_cursor"]
+    reads = profiled(large_ledger, "journals")
+    assert len(reads) == 6  # the first page also looks for imported hours
+    for read in reads:
+        assert read["docsExamined"] <= 22
+        assert not read.get("hasSortStage")
+
+
+def test_a_balance_reads_one_record(large_ledger: HoursService) -> None:
+    large_ledger.store.accounts.find_for_volunteer(VOLUNTEER)
+    [read] = profiled(large_ledger, "accounts")
+    assert (read["planSummary"], read["docsExamined"]) == ("EXPRESS_IXSCAN { _id: 1 }", 1)
+
+
+def test_totals_read_the_accounts_of_the_organisation_only(large_ledger: HoursService) -> None:
+    large_ledger.store.accounts.issued_totals([ORGANISATION], "2026-06", "2026-07", "month")
+    [read] = profiled(large_ledger, "accounts")
+    assert read["docsExamined"] == 2
+
+
+def test_crediting_reads_what_lies_near_only(large_ledger: HoursService) -> None:
+    new = build_claim(attendance("13:00", "14:00", ("13:00", "14:00"), day=100), Rules(), ZONE)
+    with large_ledger.database.client.start_session() as session:
+        seen = large_ledger.store.journals.nearby_summaries([new], session)
+    assert len(seen) == 3  # its own attendance is known; those of the day and the day after
+    [read] = profiled(large_ledger, "journals")
+    assert read["docsExamined"] <= 4
+
+
+def test_a_picture_of_her_months_reads_her_months_only(service: HoursService) -> None:
+    """400 days of one person among 200 journals of others."""
+    service.credit(*(attendance(name=f"{day}", day=day) for day in range(-400, 0)))
+    service.credit(*(attendance(name=f"o{n}", volunteer_id=f"v{n}", day=-9) for n in range(200)))
+    service.database.command("profile", 2)
+    found = monthly_hours(VOLUNTEER, Month(2026, 4), 12, context=service.context)
+    assert [str(one["month"]) for one in found][::11] == ["2025-05", "2026-04"]
+    assert {one["minutes"] for one in found} == {148 * days for days in (28, 30, 31)}
+    reads = profiled(service, "journals")
+    assert len(reads) == 2  # recorded and imported hours
+    assert sum(read["docsExamined"] for read in reads) <= 14 * 31
+    assert sum(read["keysExamined"] for read in reads) <= 15 * 31 + 30
+    service.database.command("profile", 2)
+    [row] = service.store.volunteer_totals.organisations(VOLUNTEER)
+    assert row["minutes"] == 400 * 148
+    [read] = profiled(service, "journals")
+    assert read["docsExamined"] == 400
+
+
+@pytest.mark.parametrize(
+    ("collection", "read"),
+    [
+        ("objections", lambda service: service.store.objections.objections_to(["x-000"])),
+        (
+            "corrections",
+            lambda service: service.store.corrections.list_for_attendance(VOLUNTEER, "x"),
+        ),
+        ("organisations", lambda service: service.store.copies.organisations_named("湖", 20)),
+        ("people", lambda service: service.store.figures.count_volunteers()),
+        (
+            "honours",
+            lambda service: service.store.figures.honours(["x"], "2025-01-01", "2026-01-01", 9),
+        ),
+    ],
+)
+def test_no_collection_is_scanned(service: HoursService, collection: str, read: Read) -> None:
+    service.database[collection].insert_one({"_id": "one"})
+    service.database.command("profile", 2)
+    read(service)
+    for one in profiled(service, collection):
+        assert "COLLSCAN" not in one["planSummary"]
+
+
+def test_the_public_figures_read_no_journal(service: HoursService) -> None:
+    service.database.command("profile", 2)
+    public_figures(datetime(2026, 5, 4, tzinfo=UTC), store=service.store)
+    assert profiled(service, "journals") == []
+
+
+@pytest.mark.parametrize("text", ["", "2026", "2026-00", "2026-13", "1800-01", "²026-01", "x-y"])
+def test_what_is_no_month_is_none(text: str) -> None:
+    assert Month.read(text) is None
+
+
+def test_months_are_counted_over_years() -> None:
+    assert str(Month(2026, 1).plus(-1)) == "2025-12"
+    assert str(Month(2026, 12).plus(1)) == "2027-01"
+    assert Month.read("2026-05") == Month(2026, 5)
+
+
+def test_nobody_is_asked_for_where_nobody_is_named(service: HoursService) -> None:
+    service.database.command("profile", 2)
+    assert service.store.copies.people([]) == {}
+    assert service.store.copies.teams([]) == {}
+    assert profiled(service, "people") == []
+
+
+def test_those_in_charge_of_what_is_due_are_read_at_once(service: HoursService) -> None:
+    ended = {"organisation_id": "o", "organisation_path": "/o/", "status": "ended"}
+    for number in range(5):
+        service.database["people"].insert_one({"_id": f"p{number}", "name": f"李{number}"})
+        mine = {"person_in_charge_id": f"p{number}", "title": "x", "end": service.clock.now}
+        service.database["activities"].insert_one({"_id": f"a{number}", **ended, **mine})
+    her = Identity("c" * 24, "1", (Grant("coordinator", "/o/"),))
+    service.database.command("profile", 2)
+    found = list_deadlines(
+        None, by=her, context=service.context, now=service.clock.now, language="zh"
+    )
+    assert {one["person"] for one in found["items"]} == {f"李{number}" for number in range(5)}
+    assert len(profiled(service, "people")) == 1

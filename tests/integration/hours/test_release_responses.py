@@ -1,0 +1,89 @@
+"""What people file and others decide is answered as the first release answered it."""
+
+from typing import Any
+
+import pytest
+from flask.testing import FlaskClient
+
+from tests.integration.hours.release_replay import Released, released
+from tests.integration.hours.service import HoursService
+from tests.releases.earlier import EARLIER
+
+pytestmark = pytest.mark.system
+
+DECISIONS = EARLIER[0] / "decisions.json.gz"
+_HELD_EN = "; 170 more are over the limit of 540 minutes a day and will count once approved"
+_HELD_ZH = "；另有 170 分钟超出每日 540 分钟的上限，经上级组织批准后计入"
+_APPROVERS = ("V222222", "V444444", "V555555")
+REWORDED = dict(
+    [
+        ("40 minutes taken back: 已核对", "40 minutes reversed: 已核对"),
+        ("撤销 40 分钟：已核对", "冲销 40 分钟：已核对"),
+        (
+            (
+                "At “敬老院陪伴” 1 people served 120 minutes in the night, 23:00 to 5:00. "
+                "Please find out whether the times are right."
+            ),
+            (
+                "“敬老院陪伴” has 120 minutes recorded at night, between 23:00 and 5:00 "
+                "(volunteers: 1). Check that the times are correct."
+            ),
+        ),
+        *(
+            (
+                f"06:00–17:50 of the shift 06:00–17:50, {minutes} minutes count{note}",
+                f"Attended 06:00–17:50 (shift 06:00–17:50), {minutes} minutes credited{note}",
+            )
+            for minutes, note in ((710, ""), (540, _HELD_EN))
+        ),
+        *(
+            (
+                f"06:00–17:50 的班次，06:00 签到、17:50 签退，计 {minutes} 分钟{note}",
+                f"06:00–17:50 的场次，06:00 签到、17:50 签退，计 {minutes} 分钟{note}",
+            )
+            for minutes, note in ((710, ""), (540, _HELD_ZH))
+        ),
+        *(
+            (
+                (
+                    "09:13–11:00 of the shift 09:00–12:00, 107 minutes count; "
+                    f"entered afterwards by V111111, approved by {by}"
+                ),
+                (
+                    "Attended 09:13–11:00 (shift 09:00–12:00), 107 minutes credited; "
+                    f"back-entered by V111111, approved by {by}"
+                ),
+            )
+            for by in _APPROVERS
+        ),
+        *(
+            (
+                f"09:00–12:00 的班次，补录 09:13–11:00，计 107 分钟；由 V111111 补录，{by} 批准",
+                f"09:00–12:00 的场次，补录 09:13–11:00，计 107 分钟；由 V111111 补录，{by} 批准",
+            )
+            for by in _APPROVERS
+        ),
+    ]
+)
+"""Whole sentences for people that were reworded since the release, old to new."""
+
+
+def reword(value: Any) -> Any:
+    if isinstance(value, dict):
+        return {key: reword(item) for key, item in value.items()}
+    if isinstance(value, list):
+        return [reword(item) for item in value]
+    return REWORDED.get(value, value)
+
+
+@pytest.mark.usefixtures("fresh_rules")
+@pytest.mark.parametrize("subject", released(DECISIONS))
+def test_answers_are_those_of_the_release(
+    subject: str, service: HoursService, api: FlaskClient, bearer: Any
+) -> None:
+    recorded = released(DECISIONS)[subject]
+    recorded["asked"] = [[*row[:5], *reword(row[5:])] for row in recorded["asked"]]
+    known = Released(recorded, service.database, api, bearer)
+    service.clock.now = known.now
+    known.restore()
+    assert "\n".join(known.differences()) == ""

@@ -1,0 +1,80 @@
+"""Every command of the hour bank, repeated after its process died before it could answer."""
+
+from collections.abc import Callable
+from types import ModuleType
+from typing import Any
+
+import pytest
+from flask.testing import FlaskClient
+
+from shared.contracts.volunteers import OrganisationChanged
+from shared.health import stored_secrets
+from shared.pages import Bilingual
+from tests.integration.hours.access_matrix.callers import COUNTY, PATH
+from tests.integration.hours.certificates.test_retries import COMMANDS as CERTIFICATES
+from tests.integration.hours.retry_cases import anomalies as findings
+from tests.integration.hours.retry_cases import corrections as late
+from tests.integration.hours.retry_cases import notices as notice
+from tests.integration.hours.retry_cases import rewards, rules
+from tests.integration.hours.retry_cases import time_credits as ledger
+from tests.integration.hours.retry_cases.calls import COORDINATOR, Call, Commands, Make
+from tests.integration.hours.service import HoursService, organisation
+from tests.integration.shared.repeating import commands_of, two_tries
+from tests.unit.hours.attendances import ORGANISATION, attendance
+
+SUBJECTS: tuple[ModuleType, ...] = (findings, late, ledger, rewards, rules, notice)
+
+
+def reverse(service: HoursService) -> Call:
+    service.credit(attendance())
+    path = f"/journals/{attendance()['attendance_id']}-000/reverse"
+    return Call(path, {"reason": "不在现场"}, f"/{ORGANISATION}/")
+
+
+def reverse_what_others_share(service: HoursService) -> Call:
+    """What it shared goes to the other claim, in journals of the same command."""
+    service.credit(attendance("09:00", "11:30", name="early"))
+    service.credit(attendance("10:00", "12:30", name="late"))
+    path = f"/journals/{attendance(name='early')['attendance_id']}-000/reverse"
+    return Call(path, {"reason": "不在现场"}, f"/{ORGANISATION}/")
+
+
+def confirm_secrets(service: HoursService) -> Call:
+    stored_secrets.remind(service.database, "digest", Bilingual("导出", "Export"), service.clock())
+    return Call("/health/secrets-confirmation", None, "/", "administrator")
+
+
+COMMANDS: Commands = {
+    "POST /health/secrets-confirmation": ("itself: the first one stands", [confirm_secrets]),
+    "POST /journals/<journal_id>/reverse": ("mark", [reverse, reverse_what_others_share]),
+}
+for subject in SUBJECTS:
+    COMMANDS |= subject.COMMANDS
+CASES = [(line, make) for line, (_, makes) in COMMANDS.items() for make in makes]
+
+
+@pytest.mark.usefixtures("fresh_rules")
+@pytest.mark.parametrize(("line", "make"), CASES, ids=[make.__name__ for _, make in CASES])
+def test_a_repeat_gets_the_first_answer(
+    line: str,
+    make: Make,
+    service: HoursService,
+    api: FlaskClient,
+    bearer: Callable[..., dict[str, str]],
+) -> None:
+    service.replicate(
+        OrganisationChanged, organisation("县", f"/{COUNTY}/"), organisation("镇", PATH)
+    )
+    call = make(service)
+    who, url = bearer(COORDINATOR, [(call.role, call.scope)]), f"/api/v1{call.path}"
+
+    def send(key: dict[str, str]) -> Any:
+        return api.open(url, method=line.split(" ")[0], json=call.body, headers=who | key)
+
+    first, again = two_tries(send, service.database, service.clock)
+    assert again == first
+    assert service.recount().exact
+
+
+def test_each_command_says_how_it_bears_a_repeat(api: FlaskClient) -> None:
+    assert commands_of(api.application) == {*COMMANDS, *CERTIFICATES}

@@ -1,0 +1,96 @@
+"""Minutes that nobody used in time expire, the oldest first, where a rule says so."""
+
+from datetime import UTC, date, datetime
+
+import pytest
+
+from services.hours.rules.domain.values import Rules
+from services.hours.store import Store
+from services.hours.time_credits.domain.journals import build_time_credit_journal
+from services.hours.time_credits.operations import expire_minutes, month_start_before
+from tests.conftest import SettableClock
+from tests.integration.hours.access_matrix.callers import OTHER, TOWN, VOLUNTEER
+from tests.integration.hours.service import HoursService
+from tests.integration.hours.time_credits.wallets import MINTED, open_office, post, wallets
+
+HERS, OTHERS, EXPIRED = f"volunteer:{VOLUNTEER}", f"volunteer:{OTHER}", f"expired:{TOWN}"
+
+
+@pytest.fixture
+def yearly(service: HoursService, clock: SettableClock) -> HoursService:
+    """A bank whose minutes are worth something for twelve months; it is 10 November 2026."""
+    open_office(service)
+    service.store = Store(service.database, rules=Rules(expire_months=12))
+    clock.now = datetime(2026, 11, 10, tzinfo=UTC)
+    return service
+
+
+def move(service: HoursService, key: str, kind: str, at: datetime, **lines: int) -> None:
+    named = {
+        {"hers": HERS, "others": OTHERS, "minted": MINTED}.get(name, f"{name}:{TOWN}"): minutes
+        for name, minutes in lines.items()
+    }
+    post(service, build_time_credit_journal(key, kind, named, at=at, refers="x-000"))
+
+
+def expire(service: HoursService) -> int:
+    return expire_minutes(context=service.context)
+
+
+OLD = datetime(2025, 10, 31, 15, 59, tzinfo=UTC)
+NEW = datetime(2025, 10, 31, 16, 0, tzinfo=UTC)
+
+
+def test_what_came_in_too_long_ago_expires_once(yearly: HoursService, clock: SettableClock) -> None:
+    move(yearly, "earn:1", "earn", OLD, hers=100, minted=-100)
+    move(yearly, "earn:2", "earn", NEW, hers=50, minted=-50)
+    assert expire(yearly) == 1
+    assert {name: wallets(yearly)[name] for name in (HERS, EXPIRED)} == {HERS: 50, EXPIRED: 100}
+    assert expire(yearly) == 0
+    clock.now = datetime(2026, 12, 1, tzinfo=UTC)
+    assert expire(yearly) == 1
+    assert wallets(yearly)[HERS] == 0
+    lines = yearly.store.time_credit_journals.statement(HERS, None, 10)
+    assert {one["refers"] for one in lines if one["kind"] == "expire"} == {"2025-11", "2025-12"}
+
+
+def test_the_oldest_minutes_are_spent_first(yearly: HoursService) -> None:
+    move(yearly, "earn:1", "earn", OLD, hers=100, minted=-100)
+    move(yearly, "earn:2", "earn", NEW, hers=50, minted=-50)
+    move(yearly, "donate:1", "donate", NEW, hers=-70, pool=70)
+    move(yearly, "redeem:1", "redeem", NEW, hers=-20, shop=20)
+    move(yearly, "give_back:1", "give_back", NEW, hers=20, shop=-20)
+    assert expire(yearly) == 1
+    assert wallets(yearly)[EXPIRED] == 30
+    assert wallets(yearly)[HERS] == 50
+
+
+def test_what_was_taken_back_does_not_expire_too(yearly: HoursService) -> None:
+    move(yearly, "earn:1", "earn", OLD, hers=100, minted=-100)
+    move(yearly, "earn_reversal:1", "earn_reversal", NEW, hers=-100, minted=100)
+    move(yearly, "earn:2", "earn", NEW, hers=30, minted=-30)
+    move(yearly, "transfer:1", "transfer", NEW, hers=-30, others=30)
+    assert expire(yearly) == 0
+    assert wallets(yearly)[OTHERS] == 30
+
+
+def test_a_frozen_wallet_waits(yearly: HoursService) -> None:
+    move(yearly, "earn:1", "earn", OLD, hers=100, minted=-100)
+    yearly.store.transaction(
+        lambda one: yearly.store.wallets.freeze(HERS, by="x", at=OLD, reason="核查", session=one)
+    )
+    assert expire(yearly) == 0
+    yearly.store.transaction(lambda one: yearly.store.wallets.unfreeze(HERS, one))
+    assert expire(yearly) == 1
+
+
+def test_without_such_a_rule_nothing_expires(service: HoursService) -> None:
+    open_office(service)
+    move(service, "earn:1", "earn", datetime(2001, 1, 1, tzinfo=UTC), hers=100, minted=-100)
+    assert expire(service) == 0
+
+
+def test_months_go_back_over_the_new_year() -> None:
+    assert month_start_before(date(2026, 1, 31), 12) == date(2025, 1, 1)
+    assert month_start_before(date(2026, 1, 31), 2) == date(2025, 11, 1)
+    assert month_start_before(date(2026, 11, 10), 11) == date(2025, 12, 1)

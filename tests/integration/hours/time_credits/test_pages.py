@@ -1,0 +1,99 @@
+"""The time currency on pages: each gift is asked once, with who would receive it."""
+
+from typing import Any
+
+from tests.integration.hours.access_matrix.callers import OTHER, TOWN, VOLUNTEER
+from tests.integration.hours.time_credits.wallets import NUMBERS, TEAM, THIRD, fill, wallets
+from tests.integration.hours.volunteer_site import VolunteerSite
+
+MINE, HERS = f"volunteer:{VOLUNTEER}", f"volunteer:{OTHER}"
+
+
+def giving(site: VolunteerSite, path: str, **typed: Any) -> Any:
+    """What comes after the form of a gift was sent; her wallet holds 100 minutes."""
+    if MINE not in wallets(site.service):
+        fill(site.service, **{f"volunteer__{VOLUNTEER}": 100})
+    form = site.open().get(f"/hours/currency/{path}").forms[0]
+    for name, value in typed.items():
+        form[name] = value
+    return form.submit(expect_errors=True)
+
+
+def test_the_wallet_says_what_it_holds_and_why(site: VolunteerSite) -> None:
+    fill(site.service, **{f"volunteer__{VOLUNTEER}": 100})
+    page = site.open().get("/hours/currency")
+    assert page.html.select_one(".big").text == "1小时40分"
+    assert len(page.html.select("ul.stack > li")) == 2, "a team and a line"
+    assert "还没有明细" in site.open(OTHER).get("/hours/currency").text
+
+
+def test_who_receives_is_shown_before_anything_moves(site: VolunteerSite) -> None:
+    page = giving(site, "transfer", number=NUMBERS[OTHER], minutes=30, reason="谢谢")
+    assert "王＊＊" in page.text
+    assert "王秀英" not in page.text
+    assert "V000002" in page.text
+    assert HERS not in wallets(site.service)
+    form = page.forms[0]
+    told = form.submit().follow()
+    assert "已送出" in told.text
+    assert form.submit().status_int == 303, "a second tap is the same command"
+    assert (wallets(site.service)[MINE], wallets(site.service)[HERS]) == (70, 30)
+
+
+def test_what_cannot_be_given_is_said_beside_its_field(site: VolunteerSite) -> None:
+    wrong = giving(site, "transfer", number="V999999", minutes=5)
+    assert wrong.status_int == 404
+    assert wrong.html.select_one("#e-number")
+    assert wrong.forms[0]["minutes"].value == "5"
+    assert giving(site, "transfer", number=NUMBERS[VOLUNTEER], minutes=5).status_int == 422
+    for amount in ("0", "-5", "1.5", "x", "²", "", "2天"):
+        page = giving(site, "transfer", number=NUMBERS[OTHER], minutes=amount)
+        assert (page.status_int, bool(page.html.select_one("#e-minutes"))) == (422, True)
+    much = giving(site, "transfer", number=NUMBERS[OTHER], minutes=101)
+    assert "时间币不足" in much.forms[0].submit(status=409).text
+    assert wallets(site.service)[MINE] == 100
+
+
+def test_two_hours_are_not_two_minutes(site: VolunteerSite) -> None:
+    """A number field of the browser would keep the 2 of “2小时” and drop the rest."""
+    giving(site, "transfer", number=NUMBERS[OTHER], minutes="1个半小时").forms[0].submit()
+    assert wallets(site.service)[HERS] == 90
+    fill(site.service, **{f"volunteer__{VOLUNTEER}": 100})
+    page = site.open().get("/hours/currency/transfer")
+    assert page.html.select_one("#f-minutes")["type"] == "text"
+
+
+def test_nobody_goes_through_the_numbers(site: VolunteerSite) -> None:
+    statuses = [
+        giving(site, "transfer", number=f"V9{number:05d}", minutes=1).status_int
+        for number in range(31)
+    ]
+    assert statuses == [404] * 30 + [429]
+
+
+def test_she_donates_to_her_organisation_or_her_team(site: VolunteerSite) -> None:
+    page = giving(site, "donate", minutes=10)
+    assert "湖镇" in page.text
+    page.forms[0].submit()
+    page = giving(site, "donate", minutes=20, team_id=TEAM)
+    assert "湖滨队" in page.text
+    page.forms[0].submit()
+    found = wallets(site.service)
+    assert (found[MINE], found[f"pool:{TOWN}"], found[f"team:{TEAM}"]) == (70, 10, 20)
+
+
+def test_a_leader_donates_what_her_team_was_given(site: VolunteerSite) -> None:
+    fill(site.service, **{f"team__{TEAM}": 50})
+    path = f"/hours/currency/teams/{TEAM}"
+    assert not site.open(THIRD).get(path).html.select("form")
+    site.open(OTHER).get(path, status=403)
+    page = giving(site, f"teams/{TEAM}", minutes=50)
+    assert "湖镇" in page.text
+    assert "已送出" in page.forms[0].submit().follow().text
+    assert wallets(site.service)[f"pool:{TOWN}"] == 50
+
+
+def test_the_wallet_in_english(site: VolunteerSite) -> None:
+    fill(site.service, **{f"volunteer__{VOLUNTEER}": 100})
+    page = site.open(language="en").get("/hours/currency?lang=en")
+    assert "Earned" in page.text

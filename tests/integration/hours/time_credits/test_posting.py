@@ -1,0 +1,160 @@
+"""The one road into the currency's book, over a real MongoDB."""
+
+import contextlib
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+
+import pytest
+from pymongo.client_session import ClientSession
+
+from services.hours.ledger.domain.blocks import block_journal_ids
+from services.hours.time_credits.domain.journals import TimeCreditJournal, build_time_credit_journal
+from services.hours.time_credits.domain.refusals import InsufficientBalance, WalletFrozen
+from services.hours.time_credits.operations import post_time_credits
+from tests.integration.hours.service import AT, HoursService
+
+LI, WANG, POOL, MINTED = "volunteer:li", "volunteer:wang", "pool:a", "minted:a:2026-05"
+
+
+def earn(key: str, minutes: int, wallet: str = LI) -> TimeCreditJournal:
+    return build_time_credit_journal(
+        f"earn:{key}", "earn", {wallet: minutes, MINTED: -minutes}, at=AT, refers=key
+    )
+
+
+def donate(key: str, minutes: int, wallet: str = LI) -> TimeCreditJournal:
+    return build_time_credit_journal(
+        f"donate:{key}", "donate", {wallet: -minutes, POOL: minutes}, at=AT
+    )
+
+
+def post(service: HoursService, *journals: TimeCreditJournal, **more: Any) -> list[str]:
+    def write(session: ClientSession) -> list[str]:
+        written = post_time_credits(journals, store=service.store, session=session, at=AT, **more)
+        return [one["_id"] for one in written]
+
+    return service.store.transaction(write)
+
+
+def freeze(service: HoursService) -> None:
+    def write(session: ClientSession) -> None:
+        service.store.wallets.freeze(LI, by="auditor", at=AT, reason="核查", session=session)
+
+    service.store.transaction(write)
+
+
+def minutes(service: HoursService) -> dict[str, int]:
+    rows = service.database["purses"].find({"minutes": {"$exists": True}})
+    return {row["_id"]: row["minutes"] for row in rows}
+
+
+def blocks(service: HoursService) -> list[dict[str, Any]]:
+    return list(service.database["currency_journals"].find({"kind": "page"}).sort("_id", 1))
+
+
+def test_journals_wallets_and_their_block_are_written_together(service: HoursService) -> None:
+    assert post(service, earn("1", 90), donate("1", 30)) == ["earn:1", "donate:1"]
+    assert minutes(service) == {LI: 60, POOL: 30, MINTED: -90}
+    wallet = service.store.wallets.find(LI)
+    assert (wallet["earned"], wallet["spent"], wallet["journals"]) == (90, 30, 2)
+    [block] = blocks(service)
+    assert (block_journal_ids(block), block["number"]) == (["earn:1", "donate:1"], 1)
+    head = service.database["purses"].find_one({"_id": "chain:currency:0"})
+    assert head == {"_id": "chain:currency:0", "number": 1, "digest": block["digest"]}
+
+
+def test_each_block_names_the_one_before(service: HoursService) -> None:
+    for number in range(3):
+        post(service, earn(f"{number}", 10))
+    found = blocks(service)
+    assert [one["number"] for one in found] == [1, 2, 3]
+    assert [one["previous"] for one in found[1:]] == [one["digest"] for one in found[:-1]]
+    assert found[0]["previous"] == bytes(32)
+
+
+def test_repeats_are_harmless(service: HoursService) -> None:
+    batch = [earn("1", 90), donate("1", 30), donate("1", 30)]
+    post(service, *batch)
+    assert post(service, *batch) == []
+    assert post(service, *batch, donate("2", 10)) == ["donate:2"]
+    assert minutes(service)[LI] == 50
+    assert len(blocks(service)) == 2
+    assert post(service) == []
+
+
+def test_a_refusal_leaves_nothing_half_done(service: HoursService) -> None:
+    post(service, earn("1", 90))
+    with pytest.raises(InsufficientBalance):
+        post(service, donate("1", 60), earn("9", 5, WANG), donate("2", 60))
+    assert minutes(service) == {LI: 90, MINTED: -90}
+    assert len(blocks(service)) == 1
+
+
+def test_a_frozen_wallet_gives_nothing_until_it_is_opened(service: HoursService) -> None:
+    post(service, earn("1", 90))
+    service.store.transaction(
+        lambda session: service.store.wallets.freeze(
+            LI, by="auditor", at=AT, reason="核查", session=session
+        )
+    )
+    with pytest.raises(WalletFrozen):
+        post(service, donate("1", 30))
+    post(service, earn("2", 10))
+    assert service.store.wallets.find(LI)["frozen"] == {"by": "auditor", "at": AT, "reason": "核查"}
+    service.store.transaction(lambda session: service.store.wallets.unfreeze(LI, session))
+    post(service, donate("1", 30))
+    assert minutes(service)[LI] == 70
+
+
+def test_a_wallet_may_be_frozen_before_anything_is_in_it(service: HoursService) -> None:
+    service.store.transaction(
+        lambda session: service.store.wallets.freeze(
+            LI, by="auditor", at=AT, reason="核查", session=session
+        )
+    )
+    post(service, earn("1", 90))
+    with pytest.raises(WalletFrozen):
+        post(service, donate("1", 30))
+
+
+def test_a_spend_never_overdraws(service: HoursService) -> None:
+    """60 at once, each for 30 of 600 minutes: exactly 20 are written, however they meet."""
+    post(service, earn("1", 600))
+
+    def spend(number: int) -> str:
+        try:
+            return f"written {post(service, donate(f'{number}', 30))}"
+        except InsufficientBalance:
+            return "too low"
+
+    with ThreadPoolExecutor(60) as threads:
+        answers = list(threads.map(spend, range(60)))
+    assert answers.count("too low") == 40
+    assert minutes(service) == {LI: 0, POOL: 600, MINTED: -600}
+    assert service.database["currency_journals"].count_documents({"kind": "donate"}) == 20
+
+
+def test_parallel_spends_of_different_sizes_repeats_and_a_freeze(service: HoursService) -> None:
+    """Each is sent twice at once, while the wallet is frozen in the middle."""
+    post(service, earn("1", 500))
+    amounts = [7, 11, 13, 40, 90]
+
+    def spend(number: int) -> None:
+        if number == 50:
+            freeze(service)
+        with contextlib.suppress(InsufficientBalance, WalletFrozen):
+            post(service, donate(f"{number % 60}", amounts[number % 5]))
+
+    with ThreadPoolExecutor(24) as threads:
+        list(threads.map(spend, range(120)))
+    kept = minutes(service)
+    written = service.database["currency_journals"].find({"kind": "donate"})
+    spent = sum(row["lines"][1]["minutes"] for row in written)
+    assert kept[LI] == 500 - spent >= 0
+    assert sum(kept.values()) == 0
+    names = [name for block in blocks(service) for name in block_journal_ids(block)]
+    assert (
+        len(names)
+        == len(set(names))
+        == service.database["currency_journals"].count_documents({"kind": {"$ne": "page"}})
+    )

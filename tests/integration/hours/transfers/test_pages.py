@@ -1,0 +1,62 @@
+"""Stars, transfers, successors, certificates and working days on the office's pages."""
+
+from services.hours.transfers.cases import TRANSFERS
+from shared.cases import file
+from shared.security.auth import Identity
+from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, TOWN, VOLUNTEER
+from tests.integration.hours.office_site import ABOVE, SECOND, OfficeSite, find_form, submit, told
+
+SUCCESSIONS = "/office/transfers/successions"
+
+
+def transfer(office_site: OfficeSite) -> str:
+    """Where she asks that the town certifies what the other county recorded."""
+    by = Identity(VOLUNTEER, "Vaaa")
+    service = office_site.service
+    row = file(TRANSFERS, {"from_id": ELSEWHERE, "to_id": TOWN}, by=by, context=service.context)
+    return f"/office/transfers/{row['_id']}"
+
+
+def test_a_transfer_is_answered(office_site: OfficeSite) -> None:
+    path = transfer(office_site)
+    page = office_site.open().get("/office/transfers").click(href=path)
+    assert "外县" in page.text
+    assert "镇" in page.text
+    page = submit(find_form(page, "verdict"), reason="")
+    assert page.html.select_one("#e-reason")
+    page = submit(find_form(page, "verdict"), verdict="accepted", reason="欢迎")
+    assert told(page) == "Decision saved. There are no more pending items."
+    assert office_site.service.store.custody.custodian(VOLUNTEER, ELSEWHERE) == TOWN
+
+
+def test_nobody_answers_her_own_transfer(office_site: OfficeSite) -> None:
+    path = transfer(office_site)
+    page = office_site.open(VOLUNTEER).get(path)
+    assert "You cannot make this decision" in page.text
+    assert not page.html.select("textarea")
+
+
+def test_an_administrator_names_a_successor(office_site: OfficeSite) -> None:
+    assert "Add merger" not in office_site.open().get(SUCCESSIONS).text
+    page = office_site.open(SECOND, ABOVE).get(SUCCESSIONS).click("Add merger")
+    form = find_form(page, "reason")
+    page = submit(form, from_organisation_id=TOWN, to_organisation_id=TOWN, reason="合并")
+    assert page.status_int in (409, 422)
+    assert page.html.select_one("#e-to_organisation_id")
+    page = submit(find_form(page, "reason"), to_organisation_id=COUNTY)
+    assert told(page) == "Record saved."
+    assert "合并" in page.html.select_one("dl").text
+    submit(find_form(page, "reason"), reason="选错了")
+    assert office_site.service.store.custody.successors() == {}
+
+
+def test_a_volunteer_requests_the_return_of_a_record(office_site: OfficeSite) -> None:
+    office_site.serve()
+    way = {"from_id": TOWN, "to_id": COUNTY}
+    file(TRANSFERS, way, by=Identity(VOLUNTEER, "Vaaa"), context=office_site.service.context)
+    office_site.service.database["custody"].update_one({}, {"$set": {"status": "accepted"}})
+    page = submit(
+        find_form(office_site.open(VOLUNTEER).get("/hours/transfer"), "to_organisation_id")
+    )
+    assert "Request transfer back" not in page.text
+    assert office_site.service.database["custody"].find_one({"status": "asked"})["to_id"] == TOWN

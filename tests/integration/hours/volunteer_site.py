@@ -1,0 +1,59 @@
+"""Browse the volunteer pages, and credit the hours that they show."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from flask import Flask
+
+from services.hours.notices.operations import open_new_notices
+from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER
+from tests.integration.hours.service import HoursService
+from tests.unit.hours.attendances import attendance
+
+COORDINATOR = [("coordinator", PATH)]
+
+
+@dataclass
+class VolunteerSite:
+    """``open()`` is a browser of hers, or of ``who``."""
+
+    service: HoursService
+    app: Flask
+    visitor: Callable[..., Any]
+
+    def open(
+        self,
+        who: str | None = VOLUNTEER,
+        grants: Sequence[tuple[str, str]] = (),
+        language: str = "zh",
+    ) -> Any:
+        return self.visitor(self.app, who, list(grants), language)
+
+    def serve(self, check_in: str = "09:02", check_out: str = "11:47", **more: Any) -> str:
+        """She served at a shift from 09:00 to 11:30; returns the id of the journal."""
+        data: Any = {
+            "volunteer_id": VOLUNTEER,
+            "organisation_id": TOWN,
+            "organisation_path": PATH,
+            **more,
+        }
+        told = attendance(check_in, check_out, **data)
+        self.service.credit(told)
+        self.publish()
+        chain = self.service.journals(attendance_id=told["attendance_id"])
+        return str(chain[-1]["_id"])
+
+    def serve_days(self, days: int) -> None:
+        """She served on so many days, the last one yesterday."""
+        place: Any = {"organisation_id": TOWN, "organisation_path": PATH}
+        told = (
+            attendance(name=str(day), day=-day, volunteer_id=VOLUNTEER, **place)
+            for day in range(days)
+        )
+        self.service.credit(*told)
+        self.publish()
+
+    def publish(self) -> None:
+        """What was credited is put in public notice."""
+        open_new_notices(context=self.service.context)

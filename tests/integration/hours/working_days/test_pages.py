@@ -1,0 +1,28 @@
+"""The office page of the working-day calendar."""
+
+from tests.integration.hours.office_api import FILER
+from tests.integration.hours.office_site import (
+    ABOVE,
+    ORGANISERS,
+    SECOND,
+    OfficeSite,
+    find_form,
+    submit,
+    told,
+)
+
+
+def test_an_administrator_of_all_says_whether_a_day_is_worked(office_site: OfficeSite) -> None:
+    path = "/office/hours/calendar"
+    assert "Thu 1 Oct" in office_site.open(FILER, ORGANISERS).get(path).text
+    assert not office_site.open().get(path).html.select("main input[name=working]")
+    form = find_form(office_site.open(SECOND, ABOVE).get(path), "working")
+    page = submit(form, day="2026-06-10", working="no", reason="")
+    assert page.html.select_one("#e-reason")
+    page = submit(find_form(page, "working"), reason="县政府停工通知")
+    assert told(page) == "Saved."
+    assert "县政府停工通知" in page.text
+    page = submit(next(f for f in page.forms.values() if f.action.endswith("/forget")))
+    assert told(page) == "Default restored."
+    assert "县政府停工通知" not in page.text
+    assert "has no schedule for 2035" in office_site.open().get(f"{path}?year=2035").text

@@ -1,0 +1,159 @@
+"""No minute counts twice, in whatever order, how often and in what lots attendances arrive."""
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from services.hours.crediting.domain import newer_claims, next_entry_numbers
+from services.hours.ledger.domain.allocation import allocate, count_all
+from services.hours.ledger.domain.claims import Claim, Count, Impossible, build_claim
+from services.hours.ledger.domain.daily_limits import DailyLimits
+from services.hours.ledger.domain.journal_types import Journal
+from services.hours.ledger.domain.journals import (
+    journals_for_posting,
+    minutes_of,
+    reversal_reason,
+    unreversed_claims,
+)
+from services.hours.rules.domain.book import RuleBook, Source
+from services.hours.rules.domain.values import Rules
+from tests.unit.hours.attendances import ZONE, at, attendance
+from tests.unit.hours.strategies import APPROVED, Data, attendances, books
+
+
+class Ledger:
+    """One person's journals in memory; ``approved``: what was approved of her long days."""
+
+    def __init__(self, rules: Source, approved: Mapping[date, int] | None = None) -> None:
+        self.rules = rules
+        self.days = DailyLimits(rules, ZONE, approved or {})
+        self.journals: list[Journal] = []
+        self.turnouts = 0
+
+    def credit(self, *lot: Data) -> None:
+        newest: dict[str, Claim] = {}
+        for claim in (build_claim(data, self.rules, ZONE) for data in lot):
+            rival = newest.get(claim.attendance_id)
+            if rival is None or claim.revision > rival.revision:
+                newest[claim.attendance_id] = claim
+        fresh = newer_claims(list(newest.values()), self.journals)
+        self._post({claim.attendance_id: claim for claim in fresh})
+
+    def take_back(self, attendance_id: str) -> None:
+        self._post({attendance_id: None})
+
+    def _post(self, changes: dict[str, Claim | None]) -> None:
+        stand = {one.attendance_id: one for one in unreversed_claims(self.journals)}
+        allocation = allocate(changes, stand, self.days)
+        free = next_entry_numbers(self.journals)
+        for posting in allocation.postings:
+            place = free.get(posting.attendance_id, 0)
+            self.journals += journals_for_posting(
+                posting, place, reversal_reason(posting), at("12:00")
+            )
+        self.turnouts += sum(allocation.attendance_deltas.values())
+
+    def counts(self) -> dict[str, Count]:
+        return {one.attendance_id: one.count for one in unreversed_claims(self.journals)}
+
+    def minutes(self) -> dict[str, int]:
+        return {one.attendance_id: one.count.minutes for one in unreversed_claims(self.journals)}
+
+
+def counted(
+    latest: Sequence[Data], rules: Source, approved: Mapping[date, int] | None = None
+) -> dict[str, Count]:
+    claims = [build_claim(data, rules, ZONE) for data in latest]
+    return count_all(claims, DailyLimits(rules, ZONE, approved or {}))
+
+
+@given(attendances(), books(), APPROVED, st.data())
+def test_the_outcome_depends_on_the_attendances_alone(
+    told: list[Data], rules: RuleBook, approved: dict[date, int], data: st.DataObject
+) -> None:
+    ledger = Ledger(rules, approved)
+    arriving = data.draw(st.permutations(told + data.draw(st.lists(st.sampled_from(told)))))
+    while arriving:
+        size = data.draw(st.integers(1, len(arriving)))
+        lot, arriving = arriving[:size], arriving[size:]
+        ledger.credit(*lot)
+    latest = {one["attendance_id"]: one for one in told}  # revisions rise within ``told``
+    expected = counted(list(latest.values()), rules, approved)
+    assert ledger.counts() == expected
+    assert ledger.minutes() == {key: count.minutes for key, count in expected.items()}
+    held = {build_claim(one, rules, ZONE).session for one in latest.values() if not one["void"]}
+    assert ledger.turnouts == len(held)
+    for journal in ledger.journals:
+        assert sum(line["minutes"] for line in journal["lines"]) == 0
+    assert sum(map(minutes_of, ledger.journals)) == sum(ledger.minutes().values())
+
+
+@given(attendances(), st.data())
+def test_a_credit_taken_back_leaves_its_minutes_to_the_others(
+    told: list[Data], data: st.DataObject
+) -> None:
+    ledger = Ledger(Rules())
+    latest = {one["attendance_id"]: one for one in told}
+    gone = data.draw(st.sampled_from(sorted(latest)))
+    ledger.credit(*latest.values())
+    ledger.take_back(gone)
+    rest = [one for key, one in latest.items() if key != gone]
+    assert ledger.minutes() == {key: count.minutes for key, count in counted(rest, Rules()).items()}
+    ledger.credit(latest[gone])
+    assert gone not in ledger.minutes(), "the same revision does not bring it back"
+
+
+@given(attendances())
+def test_together_the_claims_count_the_time_they_cover(told: list[Data]) -> None:
+    rules = Rules(day_limit=24 * 60)
+    latest = {one["attendance_id"]: one for one in told}
+    claims = [build_claim(one, rules, ZONE) for one in latest.values()]
+    covered = {minute for claim in claims for minute in range(claim.start, claim.end)}
+    counts = counted(list(latest.values()), rules).values()
+    assert sum(count.minutes + count.held for count in counts) == len(covered)
+
+
+def test_the_earlier_check_in_has_the_shared_minutes() -> None:
+    early = attendance("09:00", "11:30", name="early")
+    late = attendance("10:00", "12:00", ("10:00", "12:00"), name="late")
+    for order in ([early, late], [late, early]):
+        ledger = Ledger(Rules())
+        for one in order:
+            ledger.credit(one)
+        assert ledger.minutes() == {early["attendance_id"]: 150, late["attendance_id"]: 30}
+
+
+def test_a_repeat_writes_nothing() -> None:
+    ledger = Ledger(Rules())
+    ledger.credit(attendance(), attendance())
+    ledger.credit(attendance())
+    assert len(ledger.journals) == 1
+
+
+def test_a_neighbour_that_stays_the_same_is_left_alone() -> None:
+    ledger = Ledger(Rules())
+    ledger.credit(attendance("09:00", "11:30", name="first"))
+    ledger.credit(attendance("13:00", "15:00", ("13:00", "15:00"), name="second"))
+    ledger.credit(attendance("11:00", "12:00", ("11:00", "12:00"), name="third"))
+    assert [one["kind"] for one in ledger.journals] == ["credit"] * 3
+
+
+def test_leaving_and_coming_back_is_one_turn_out_with_one_minimum_share() -> None:
+    ledger = Ledger(Rules(minimum_share=60))
+    morning = attendance("09:00", "10:00", name="1", shift_id="s")
+    ledger.credit(morning)
+    assert sum(ledger.minutes().values()) == 0
+    ledger.credit(attendance("10:30", "11:30", name="2", shift_id="s"))
+    assert (sum(ledger.minutes().values()), ledger.turnouts) == (120, 1)
+    ledger.credit({**morning, "void": True, "revision": 2})
+    assert (sum(ledger.minutes().values()), ledger.turnouts) == (0, 1)
+
+
+def test_an_attendance_does_not_change_hands() -> None:
+    ledger = Ledger(Rules())
+    ledger.credit(attendance())
+    with pytest.raises(Impossible, match="another volunteer's"):
+        ledger.credit(attendance(volunteer_id="somebody else", revision=2))
