@@ -1,1 +1,1 @@
-"""Generate the event documentation, and check the code and tests that the manual cites."""
+"""Generate the event reference, build the manual's site and check the evidence that it cites."""
