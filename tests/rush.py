@@ -24,7 +24,7 @@ from datetime import datetime, timedelta
 from pathlib import Path
 from typing import TypeVar
 
-from deploy.demo.client import Client
+from deploy.county.client import Client
 from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.local.nginx import RELAXED_RATE_LIMITS
 from shared.json_types import JsonDict

@@ -3,8 +3,12 @@
 import click
 
 from deploy.example import manifest_file, saved_records
-from deploy.example.user_cases import count_user_cases
-from deploy.example.user_records import TREE, people_with_hours, select_user_records
+from deploy.example.user_records import (
+    TREE,
+    count_user_cases,
+    people_with_hours,
+    select_user_records,
+)
 from deploy.local.discovery import STATE
 from deploy.local.mongo_only import run_mongo_only
 from deploy.local.processes import StartFailed

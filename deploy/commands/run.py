@@ -18,9 +18,9 @@ from deploy.admin.own_office import (
     mark_own_office,
     new_setup_link,
 )
-from deploy.demo.client import RequestFailed
-from deploy.demo.start_option import start_option
-from deploy.demo.waiting import WaitTimeout
+from deploy.county.client import RequestFailed
+from deploy.county.clock import start_option
+from deploy.county.waiting import WaitTimeout
 from deploy.example.lifecycle import CLOCK_FILE, ExampleLifecycle
 from deploy.local import network, unused_settings
 from deploy.local.banner import print_addresses, print_banner

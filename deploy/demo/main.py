@@ -10,14 +10,12 @@ from typing import Any
 import click
 from rich.console import Console
 
+from deploy.county.client import RequestFailed
+from deploy.county.clock import start_option
+from deploy.county.waiting import WaitTimeout
 from deploy.demo import report
-from deploy.demo.client import RequestFailed
-from deploy.demo.memory import measure_memory
-from deploy.demo.results import print_results
 from deploy.demo.season import simulate_season
-from deploy.demo.start_option import start_option
 from deploy.demo.temporary_stack import DemoStack, open_demo_stack
-from deploy.demo.waiting import WaitTimeout
 from deploy.local.discovery import STATE
 from deploy.local.processes import StartFailed
 from deploy.verify.idle import verify_when_idle
@@ -71,7 +69,7 @@ def run(volunteers: int, console: Console, at: datetime | None = None) -> dict[s
     started = time.monotonic()
     with open_demo_stack(volunteers, console, begins=at, on_status=console.print) as demo:
         ready = time.monotonic()
-        simulate_season(demo.stage, demo.first("administrator"), demo.stack.run.amqp_uri)
+        simulate_season(demo.county)
         summary = _verify_and_summarise(demo, console)
         summary |= {"start_seconds": round(ready - started, 1)}
         summary |= {"seconds": round(time.monotonic() - started, 1)}
@@ -79,16 +77,16 @@ def run(volunteers: int, console: Console, at: datetime | None = None) -> dict[s
 
 
 def _verify_and_summarise(demo: DemoStack, console: Console) -> dict[str, Any]:
-    stage = demo.stage
-    evidence = Evidence(stage.log.check_outs, frozenset(stage.log.taken_back))
-    with stage.phases.phase("核对 verify", 7) as advance:
-        verdict, seconds = verify_when_idle(stage.databases, demo.stack.run.amqp_uri, evidence)
+    county = demo.county
+    evidence = Evidence(county.log.check_outs, frozenset(county.log.reversed_ids))
+    with county.phases.phase("核对 verify", 7) as advance:
+        verdict, seconds = verify_when_idle(county.databases, county.amqp_uri, evidence)
         advance(7)
-    memory = measure_memory(demo.stack)
-    stage.phases.end()
-    sums = print_results(stage, console)
+    memory = report.measure_memory(demo.stack)
+    county.phases.end()
+    sums = report.print_results(county, console)
     print_verdict(verdict, console)
-    summary = report.figures(stage, verdict, sums, memory)
+    summary = report.figures(county, verdict, sums, memory)
     summary["findings"] += _verify_ledgers(demo, console)
     summary["exact"] = not summary["findings"]
     return summary | {"seconds_to_rest": round(seconds, 2)}
@@ -97,7 +95,7 @@ def _verify_and_summarise(demo: DemoStack, console: Console) -> dict[str, Any]:
 def _verify_ledgers(demo: DemoStack, console: Console) -> list[str]:
     """Run the checks of ``kindhours ledger verify`` and return the faults."""
     faults: list[str] = []
-    with snapshot_of(demo.stage.databases) as databases:
+    with snapshot_of(demo.county.databases) as databases:
         for step in ledger_checks(databases):
             step_faults = [f"ledger {fault}" for fault in step.run(lambda _: None)]
             faults += step_faults

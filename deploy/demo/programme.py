@@ -2,30 +2,33 @@
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Any
 
-SHANGHAI_HOURS = 8
+from deploy.county.actions import build_shift
+from shared.json_types import JsonDict
+
 LAUNCH = "launch"
+QUALIFICATION = "急救员证"
+POINT = (29.45, 119.89)
 
 
 @dataclass(frozen=True, slots=True)
 class PlannedActivity:
     """An activity in the demo's programme.
 
-    day      days after the start of the season
-    town     index of the organising town; -1 for the county
-    share    places per hundred volunteers
-    shifts   (start hour, duration in hours); start hours beyond 24 fall on later days
-    special  the scenario it exercises, if any
+    day       days after the start of the season
+    branch    index of the organising town or workplace; -1 for the county
+    share     places per hundred volunteers
+    shifts    (start hour, duration in hours); start hours beyond 24 fall on later days
+    scenario  the special case it exercises, if any
     """
 
     title: str
     kind: str
     day: int
-    town: int
+    branch: int
     share: float
     shifts: tuple[tuple[float, float], ...]
-    special: str = ""
+    scenario: str = ""
     demand: float = 0.8
     """The ratio of sign-ups to places."""
 
@@ -73,13 +76,12 @@ PROGRAMME: tuple[PlannedActivity, ...] = (
     PlannedActivity("年度志愿者表彰大会", "大型活动", 240, -1, 12, ((14.0, 2.0),), "location"),
 )
 MIN_PLACES_FOR_LOCATION = 100
-_LATITUDE, _LONGITUDE = 29.45, 119.89
 
 
 def places_per_shift(planned: PlannedActivity, volunteers: int) -> int:
     """Return the number of places per shift."""
     places = max(4, round(planned.share * volunteers / 100))
-    return max(places, MIN_PLACES_FOR_LOCATION) if planned.special == "location" else places
+    return max(places, MIN_PLACES_FOR_LOCATION) if planned.scenario == "location" else places
 
 
 def sign_ups_per_shift(planned: PlannedActivity, volunteers: int) -> int:
@@ -94,50 +96,42 @@ def build_draft(
     organisation_id: str,
     volunteers: int,
     towns: list[str],
-) -> dict[str, Any]:
+) -> JsonDict:
     """Build the request body for a draft activity.
 
     ``first_day`` is midnight on the season's first day; ``towns`` name the launch event's roles.
     """
     places = places_per_shift(planned, volunteers)
     roles = [{"name": "志愿者", "places": places}]
-    if planned.special == LAUNCH:
+    if planned.scenario == LAUNCH:
         each = -(-places // len(towns)) + 2
         roles = [{"name": f"{town}方队", "places": each} for town in towns]
     midnight = first_day + timedelta(days=planned.day)
-    body: dict[str, Any] = {
+    body: JsonDict = {
         "title": planned.title,
         "kind": planned.kind,
         "description": f"{planned.title}：服务群众，奉献爱心。请提前十五分钟到场，听从负责人安排。",
         "risks": "户外活动注意防晒防滑；身体不适请及时告知负责人。",
-        "address": "溪南县体育场" if planned.town < 0 else "镇便民服务中心",
+        "address": "溪南县体育场" if planned.branch < 0 else "镇便民服务中心",
         "organisation_id": organisation_id,
         "shifts": [
-            {
-                "start": (midnight + timedelta(hours=hour)).isoformat(),
-                "end": (midnight + timedelta(hours=hour + hours)).isoformat(),
-                "roles": roles,
-            }
+            build_shift(midnight + timedelta(hours=hour), hours, roles)
             for hour, hours in planned.shifts
         ],
     }
     return body | _scenario_fields(planned)
 
 
-def _scenario_fields(planned: PlannedActivity) -> dict[str, Any]:
-    if planned.special == "choose":
+def _scenario_fields(planned: PlannedActivity) -> JsonDict:
+    if planned.scenario == "choose":
         return {"mode": "organiser_chooses"}
-    if planned.special == "location":
+    if planned.scenario == "location":
         return {
-            "point": {"latitude": _LATITUDE, "longitude": _LONGITUDE},
+            "point": {"latitude": POINT[0], "longitude": POINT[1]},
             "check_in": {"location": True, "radius": 300},
         }
-    if planned.special == "qualified":
+    if planned.scenario == "qualified":
         return {"qualifications": [QUALIFICATION]}
-    if planned.special == "night":
+    if planned.scenario == "night":
         return {"minimum_age": 18, "maximum_age": 65}
     return {}
-
-
-QUALIFICATION = "急救员证"
-POINT = (_LATITUDE, _LONGITUDE)

@@ -2,7 +2,7 @@
 
 import time
 from collections.abc import Callable, Iterable, Iterator
-from concurrent.futures import FIRST_EXCEPTION, ThreadPoolExecutor, wait
+from concurrent.futures import Executor
 from contextlib import contextmanager
 from typing import Any, TypeVar
 
@@ -21,16 +21,16 @@ Result = TypeVar("Result")
 
 
 class Phases:
-    """A thread pool that displays progress by phase.
+    """A display of the work done in a thread pool, by phase.
 
     ``seconds`` and ``counts`` accumulate by phase name, so a phase can be resumed.
     """
 
-    def __init__(self, console: Console, *, threads: int) -> None:
+    def __init__(self, console: Console, pool: Executor) -> None:
         self.console = console
         self.seconds: dict[str, float] = {}
         self.counts: dict[str, int] = {}
-        self._pool = ThreadPoolExecutor(threads, thread_name_prefix="phone")
+        self._pool = pool
         self._bars = Progress(
             TextColumn("{task.description}"),
             BarColumn(bar_width=28),
@@ -47,9 +47,7 @@ class Phases:
         return self
 
     def __exit__(self, *_: object) -> None:
-        """Cancel pending work, wait for running work and stop the bars."""
-        self._pool.shutdown(cancel_futures=True)
-        self._bars.stop()
+        self.end()
 
     @contextmanager
     def phase(self, name: str, total: int) -> Iterator[Callable[[int], None]]:
@@ -67,28 +65,20 @@ class Phases:
             self.seconds[name] = self.seconds.get(name, 0.0) + time.monotonic() - started
             self._print_progress(name)
 
-    def all(
-        self, name: str, items: Iterable[Item], work: Callable[[Item], Result], *, total: int = 0
-    ) -> list[Result]:
+    def map(self, name: str, items: Iterable[Item], work: Callable[[Item], Result]) -> list[Result]:
         """Apply ``work`` to the items concurrently and return the results in order.
 
         Raises the first exception and cancels pending work.
         """
         listed = list(items)
-        with self.phase(name, total or len(listed)) as advance:
+        with self.phase(name, len(listed)) as advance:
 
             def run_item(item: Item) -> Result:
                 result = work(item)
                 advance(1)
                 return result
 
-            running = [self._pool.submit(run_item, item) for item in listed]
-            try:
-                wait(running, return_when=FIRST_EXCEPTION)
-                return [task.result() for task in running]
-            finally:
-                for task in running:
-                    task.cancel()
+            return list(self._pool.map(run_item, listed))
 
     def end(self) -> None:
         """Stop the bars so that later output appears below them."""

@@ -1,44 +1,43 @@
 """Demo steps that redeem time credits for rewards, and issue and verify certificates."""
 
-from collections.abc import Callable
 from datetime import timedelta
+from functools import partial
+from itertools import islice
 
-from deploy.demo.client import RequestFailed
-from deploy.demo.hour_adjustments import list_credits
-from deploy.demo.state import Actor, DemoState
-from deploy.demo.waiting import LONG_TIMEOUT_SECONDS, wait_for
+from deploy.county import actions
+from deploy.county.client import RequestFailed
+from deploy.county.users import User
+from deploy.county.waiting import LONG_TIMEOUT_SECONDS, wait_for
+from deploy.demo.state import DemoCounty, Volunteer
 from shared.json_types import JsonDict
 
 _BUYERS, _HOLDERS, _PRICE = 3, 3, 30
 _NOTICE = timedelta(days=21)
 
 
-def lower_redemption_threshold(stage: DemoState) -> None:
+def lower_redemption_threshold(county: DemoCounty) -> None:
     """Lower the redemption threshold to one hour of service, because the season is short."""
-    tomorrow = (stage.clock.now() + timedelta(days=2)).date().isoformat()
-    values = {"redeem_from": 60}
-    body = {"organisation_id": stage.county_id, "from": tomorrow, "values": values}
-    path, token = "/api/v1/rules", stage.coordinator
-    row = stage.client.send_ok("POST", path, body, token=token, key="rules")
-    path += f"/{row['row_id']}/confirm"
-    stage.client.send_ok("POST", path, token=stage.administrator, key="rules")
+    day = (county.clock.now() + timedelta(days=2)).date().isoformat()
+    body = {"organisation_id": county.organisation_id, "from": day, "values": {"redeem_from": 60}}
+    rule = county.coordinator.post("rules", body)
+    county.administrator.post(f"rules/{rule['row_id']}/confirm")
 
 
-def end_notice(stage: DemoState) -> None:
+def end_notice(county: DemoCounty) -> None:
     """Advance past the public notice period, so that hours become final and earn time credits."""
-    stage.clock.move_to(stage.clock.now() + _NOTICE)
-    with stage.phases.phase("公示期满 notice ends", 1) as advance:
+    county.clock.move_to(county.clock.now() + _NOTICE)
+    with county.phases.phase("公示期满 notice ends", 1) as advance:
         wait_for(
-            lambda: not _in_notice(stage),
+            lambda: not _in_notice(county),
             "the end of the public notice",
             seconds=LONG_TIMEOUT_SECONDS,
         )
         advance(1)
 
 
-def _in_notice(stage: DemoState) -> int:
+def _in_notice(county: DemoCounty) -> int:
     """Count unprocessed ledger chains, plus one if any credit is still on public notice."""
-    hours = stage.databases.hours
+    hours = county.databases.hours
     heads = hours["accounts"].find({"_id": {"$gte": "chain:record:", "$lt": "chain:record;"}})
     followed = {row["_id"]: row["page"] for row in hours["followed"].find()}
     behind = sum(
@@ -47,94 +46,66 @@ def _in_notice(stage: DemoState) -> int:
     return behind + hours["notices"].count_documents({}, limit=1)
 
 
-def redeem(stage: DemoState) -> None:
+def redeem(county: DemoCounty) -> None:
     """Have volunteers redeem a reward; one cancels and is refunded."""
     body = {
-        "organisation_id": stage.county_id,
+        "organisation_id": county.organisation_id,
         "title": "晴雨伞",
         "place": "溪南县妇女之家",
         "minutes": _PRICE,
         "stock": _BUYERS,
     }
-    token = stage.coordinator
-    offer = stage.client.send_ok("POST", "/api/v1/offers", body, token=token, key="umbrella")
-    buyers = _pick_volunteers(stage, _BUYERS, lambda actor: _wallet(stage, actor) >= _PRICE)
-    reservations = stage.phases.all(
-        "兑换 redeem", buyers, lambda actor: _reserve(stage, offer, actor)
-    )
+    offer = county.coordinator.post("offers", body)
+    can_pay = (volunteer for volunteer in county.participants if _balance(volunteer) >= _PRICE)
+    buyers = list(islice(can_pay, _BUYERS))
+    reservations = county.phases.map("兑换 redeem", buyers, partial(_reserve, county, offer))
     for reservation in reservations[1:]:
-        path = f"/api/v1/reservations/{reservation['reservation_id']}/hand-over"
-        stage.client.send_ok("POST", path, {"code": reservation["code"]}, token=token, key=path)
-    for reservation, actor in zip(reservations[:1], buyers, strict=False):
-        before = _wallet(stage, actor)
-        path = f"/api/v1/reservations/{reservation['reservation_id']}/give-back"
-        stage.client.send_ok("POST", path, {}, token=actor.token, key=path)
-        stage.log.compare(path, before + _PRICE, _wallet(stage, actor))
+        path = f"reservations/{reservation['reservation_id']}/hand-over"
+        county.coordinator.post(path, {"code": reservation["code"]})
+    for reservation, buyer in zip(reservations[:1], buyers, strict=False):
+        before, path = _balance(buyer), f"reservations/{reservation['reservation_id']}/give-back"
+        buyer.post(path, {})
+        county.log.compare(path, before + _PRICE, _balance(buyer))
 
 
-def _reserve(stage: DemoState, offer: JsonDict, actor: Actor) -> JsonDict:
-    path, key = f"/api/v1/offers/{offer['offer_id']}/reservations", actor.volunteer_id
-    reservation = stage.client.send_ok(
-        "POST", path, {"minutes": _PRICE}, token=actor.token, key=key
-    )
-    again = stage.client.send_ok("POST", path, {"minutes": _PRICE}, token=actor.token, key=key)
-    stage.log.compare(path, reservation, again)
-    stage.log.count("redemptions")
+def _reserve(county: DemoCounty, offer: JsonDict, buyer: User) -> JsonDict:
+    path = f"offers/{offer['offer_id']}/reservations"
+    reservation = county.log.send_twice(path, partial(buyer.post, path, {"minutes": _PRICE}))
+    county.log.count("redemptions")
     return reservation
 
 
-def _wallet(stage: DemoState, actor: Actor) -> int:
-    return int(stage.client.get("/api/v1/currency/me", actor.token)["minutes"])
+def _balance(volunteer: User) -> int:
+    return int(volunteer.get("currency/me")["minutes"])
 
 
-def certify(stage: DemoState) -> None:
+def certify(county: DemoCounty) -> None:
     """Issue certificates to a few volunteers and verify them."""
-    issuer = {"responsible": "周敏", "handler": "何静", "contact": "0575-82012338"}
-    path = f"/api/v1/certificates/issuers/{stage.county_id}"
-    stage.client.send_ok("PUT", path, issuer, token=stage.coordinator, key="issuer")
-    holders = _pick_volunteers(stage, _HOLDERS, lambda actor: bool(list_credits(stage, actor)))
-    stage.phases.all("出具证明 certify", holders, lambda actor: _certify(stage, actor))
+    signatories = {"responsible": "周敏", "handler": "何静", "contact": "0575-82012338"}
+    county.coordinator.put(f"certificates/issuers/{county.organisation_id}", signatories)
+    holders = islice(filter(actions.list_credits, county.participants), _HOLDERS)
+    county.phases.map("出具证明 certify", holders, partial(_certify, county))
 
 
-def _certify(stage: DemoState, actor: Actor) -> None:
-    body = {
-        "from": stage.first_day.date().isoformat(),
-        "to": stage.clock.now().date().isoformat(),
-        "language": "en" if actor.person.index % 2 else "zh",
-    }
-    path, key = "/api/v1/certificates", actor.volunteer_id
-    certificates = stage.client.send_ok("POST", path, body, token=actor.token, key=key)["items"]
-    again = stage.client.send_ok("POST", path, body, token=actor.token, key=key)["items"]
-    stage.log.compare(f"{path} {key}", certificates, again)
-    for certificate in certificates:
-        _expect_state(stage, certificate, "stands")
-        pdf = stage.client.send("GET", f"{path}/{certificate['number']}.pdf", token=actor.token)
-        if not pdf.data[:4] == b"%PDF":
-            raise RequestFailed(f"certificate {certificate['number']} is not a PDF")
-        stage.log.certificates.append((actor.volunteer_id, certificate))
+def _certify(county: DemoCounty, holder: Volunteer) -> None:
+    language = "en" if holder.person.index % 2 else "zh"
+    period = (county.first_day, county.clock.now())
+    issue = partial(actions.issue_certificates, holder, *period, language)
+    for certificate in county.log.send_twice(f"certificates {holder.volunteer_id}", issue):
+        if (state := _verify(county, certificate)) != "stands":
+            raise RequestFailed(f"certificate {certificate['number']} is {state}, not stands")
+        actions.download_certificate(holder, certificate)
+        county.log.certificates.append((holder.volunteer_id, certificate))
 
 
-def count_superseded(stage: DemoState, volunteer_id: str) -> None:
+def count_superseded(county: DemoCounty, volunteer_id: str) -> None:
     """Count the volunteer's certificates that a reversal has superseded."""
-    for holder, certificate in stage.log.certificates:
-        if holder == volunteer_id:
-            path = f"/api/v1/certificates/{certificate['number']}/check?c={certificate['code']}"
-            if stage.client.get(path)["state"] == "superseded":
-                stage.log.count("superseded")
+    for holder_id, certificate in county.log.certificates:
+        if holder_id == volunteer_id and _verify(county, certificate) == "superseded":
+            county.log.count("superseded")
 
 
-def _expect_state(stage: DemoState, certificate: JsonDict, state: str) -> None:
-    path = f"/api/v1/certificates/{certificate['number']}/check?c={certificate['code']}"
-    actual = stage.client.get(path)["state"]
-    if actual != state:
-        raise RequestFailed(f"certificate {certificate['number']} is {actual}, not {state}")
-
-
-def _pick_volunteers(
-    stage: DemoState, limit: int, predicate: Callable[[Actor], bool]
-) -> list[Actor]:
-    actors: list[Actor] = []
-    for actor in stage.actors:
-        if len(actors) < limit and actor not in stage.organisers and predicate(actor):
-            actors.append(actor)
-    return actors
+def _verify(county: DemoCounty, certificate: JsonDict) -> str:
+    """Return the state that the public verification reports."""
+    path = f"certificates/{certificate['number']}/check?c={certificate['code']}"
+    return str(county.api.visitor.get(path)["state"])

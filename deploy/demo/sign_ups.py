@@ -1,7 +1,12 @@
-"""Demo steps that publish the activities and sign volunteers up."""
+"""Demo steps before the shifts: publication, sign-ups, selection, withdrawals and rescheduling."""
 
+from collections.abc import Callable
+from datetime import datetime, timedelta
+from functools import partial
 from typing import NamedTuple
 
+from deploy.county import actions
+from deploy.county.waiting import LONG_TIMEOUT_SECONDS, wait_for
 from deploy.demo.programme import (
     LAUNCH,
     PROGRAMME,
@@ -9,111 +14,156 @@ from deploy.demo.programme import (
     build_draft,
     sign_ups_per_shift,
 )
-from deploy.demo.state import Actor, DemoActivity, DemoState
-from deploy.demo.waiting import wait_for
-from deploy.verify.idle import are_replicas_current
+from deploy.demo.state import DemoActivity, DemoCounty, Volunteer
 from shared.json_types import JsonDict
 
-ACTIVITIES = "/api/v1/activities"
-_DUPLICATE_EVERY = 30
+_DUPLICATE_EVERY, _CANCEL_EVERY = 30, 25
+_ROLE_FIELDS = ("role_id", "name", "places")
 
 
 class PlannedSignUp(NamedTuple):
     """A volunteer's planned sign-up for a role in a shift."""
 
-    number: int
-    actor: Actor
+    volunteer: Volunteer
     shift_id: str
     role_id: str
+    is_sent_twice: bool
 
 
-def publish_programme(stage: DemoState) -> None:
-    """Draft and publish each activity as its town's organiser."""
-    wait_for(
-        lambda: are_replicas_current(stage.databases),
-        "the replicas of volunteers and organisations",
-    )
-    stage.activities = stage.phases.all(
-        "活动发布 publish", PROGRAMME, lambda planned: _publish(stage, planned)
-    )
+def publish_programme(county: DemoCounty) -> None:
+    """Draft and publish each activity as its branch's organiser."""
+    county.wait_for_replicas()
+    county.activities = county.phases.map("活动发布 publish", PROGRAMME, partial(_publish, county))
 
 
-def _publish(stage: DemoState, planned: PlannedActivity) -> DemoActivity:
-    places = [*stage.towns, stage.unit]
-    county = planned.town < 0
-    organiser = stage.organisers[-1] if county else stage.organisers[planned.town]
-    unit = stage.county_id if county else places[planned.town]["organisation_id"]
-    towns = [str(town["short"]) for town in stage.towns]
-    body = build_draft(planned, stage.first_day, unit, stage.volunteers, towns)
-    if planned.special == "team":
-        body["team_ids"] = [stage.teams[planned.town]["team_id"]]
-    draft = stage.client.send_ok(
-        "POST", ACTIVITIES, body, token=organiser.token, key=f"draft {planned.title}"
-    )
-    data = transition_activity(stage, draft["activity_id"], "publish", organiser.token)
-    return DemoActivity(planned, data, organiser)
+def _publish(county: DemoCounty, planned: PlannedActivity) -> DemoActivity:
+    organiser = county.organisers[planned.branch]
+    host = county if planned.branch < 0 else county.branches[planned.branch]
+    towns = [town.name for town in county.towns]
+    body = build_draft(planned, county.first_day, host.organisation_id, county.size, towns)
+    if planned.scenario == "team":
+        body["team_ids"] = [county.team_ids[planned.branch]]
+    return DemoActivity(planned, actions.publish(organiser, body), organiser)
 
 
-def transition_activity(
-    stage: DemoState, activity_id: str, step: str, token: str, body: JsonDict | None = None
-) -> JsonDict:
-    """Publish or cancel an activity and return its new state."""
-    path = f"{ACTIVITIES}/{activity_id}/{step}"
-    return stage.client.send_ok("POST", path, body, token=token, key=path)
-
-
-def sign_up_all(stage: DemoState) -> None:
+def sign_up_all(county: DemoCounty) -> None:
     """Sign up for the oversubscribed activities concurrently, then for the rest in random order."""
-    for staged in stage.activities:
-        if staged.planned.special == "oversubscribed":
-            sign_ups = _plan_sign_ups(stage, staged)
-            stage.phases.all("抢报 rush", sign_ups, lambda sign_up: _sign_up(stage, sign_up))
+    for activity in county.activities:
+        if activity.planned.scenario == "oversubscribed":
+            sign_ups = _plan_sign_ups(county, activity)
+            county.phases.map("抢报 rush", sign_ups, partial(_sign_up, county))
     remaining = [
         sign_up
-        for staged in stage.activities
-        if staged.planned.special != "oversubscribed"
-        for sign_up in _plan_sign_ups(stage, staged)
+        for activity in county.activities
+        if activity.planned.scenario != "oversubscribed"
+        for sign_up in _plan_sign_ups(county, activity)
     ]
-    stage.random.shuffle(remaining)
-    stage.phases.all("报名 sign up", remaining, lambda sign_up: _sign_up(stage, sign_up))
+    county.random.shuffle(remaining)
+    county.phases.map("报名 sign up", remaining, partial(_sign_up, county))
 
 
-def _plan_sign_ups(stage: DemoState, staged: DemoActivity) -> list[PlannedSignUp]:
-    planned = staged.planned
-    eligible = [actor for actor in stage.actors if actor is not staged.organiser]
-    if planned.special == "team":
-        eligible = [actor for actor in eligible if actor.town == planned.town]
-    crowd = stage.random.sample(
-        eligible, min(len(eligible), sign_ups_per_shift(planned, stage.volunteers))
+def _plan_sign_ups(county: DemoCounty, activity: DemoActivity) -> list[PlannedSignUp]:
+    planned = activity.planned
+    eligible = [volunteer for volunteer in county.volunteers if volunteer is not activity.organiser]
+    if planned.scenario == "team":
+        eligible = [volunteer for volunteer in eligible if volunteer.branch == planned.branch]
+    applicants = county.random.sample(
+        eligible, min(len(eligible), sign_ups_per_shift(planned, county.size))
     )
     sign_ups = []
-    for shift in staged.shifts:
+    for shift in activity.shifts:
         roles = shift["roles"]
-        for actor in crowd:
-            role = roles[actor.town % len(roles)] if planned.special == LAUNCH else roles[0]
-            number = stage.random.randrange(10**9)
-            sign_ups.append(PlannedSignUp(number, actor, shift["shift_id"], role["role_id"]))
+        for volunteer in applicants:
+            role = roles[volunteer.branch % len(roles)] if planned.scenario == LAUNCH else roles[0]
+            twice = county.random.randrange(10**9) % _DUPLICATE_EVERY == 0
+            sign_ups.append(PlannedSignUp(volunteer, shift["shift_id"], role["role_id"], twice))
     return sign_ups
 
 
-def _sign_up(stage: DemoState, sign_up: PlannedSignUp) -> None:
+def _sign_up(county: DemoCounty, sign_up: PlannedSignUp) -> None:
     """Submit a sign-up. Rejections for age, team or qualification are expected."""
-    path, body = f"/api/v1/shifts/{sign_up.shift_id}/sign-ups", {"role_id": sign_up.role_id}
-    key = f"{sign_up.shift_id} {sign_up.actor.volunteer_id}"
-    first = stage.client.send("POST", path, body, token=sign_up.actor.token, key=key)
-    if sign_up.number % _DUPLICATE_EVERY == 0:
-        again = stage.client.send("POST", path, body, token=sign_up.actor.token, key=key)
-        stage.log.compare(f"sign-up {key}", first.data, again.data)
+    path, volunteer = f"shifts/{sign_up.shift_id}/sign-ups", sign_up.volunteer
+    send = partial(volunteer.send, "POST", path, {"role_id": sign_up.role_id})
+    if sign_up.is_sent_twice:
+        county.log.send_twice(f"{path} {volunteer.volunteer_id}", lambda: send().data)
+    else:
+        send()
 
 
-def roster(stage: DemoState, staged: DemoActivity, shift_id: str, status: str) -> list[JsonDict]:
-    """Return a shift's roster rows with the given status, read as its organiser."""
-    path = f"/api/v1/rosters?shift_id={shift_id}&status={status}&limit=200"
-    rows: list[JsonDict] = []
-    cursor = ""
-    while True:
-        page = stage.client.get(path + cursor, staged.organiser.token)
-        rows += page["items"]
-        if page["next_cursor"] is None:
-            return rows
-        cursor = f"&cursor={page['next_cursor']}"
+def select_applicants(county: DemoCounty) -> None:
+    """Have organisers accept applicants while places last, and decline the rest."""
+    decisions = [
+        (activity.organiser, row["sign_up_id"], place < shift["roles"][0]["places"])
+        for activity in county.activities
+        if activity.planned.scenario == "choose"
+        for shift in activity.shifts
+        for place, row in enumerate(activity.roster(shift, "applied"))
+    ]
+
+    def decide(organiser: Volunteer, sign_up_id: str, has_place: bool) -> None:
+        if has_place:
+            organiser.post(f"sign-ups/{sign_up_id}/accept")
+        else:
+            organiser.post(f"sign-ups/{sign_up_id}/decline", {"reason": "名额已满"})
+
+    county.phases.map("录取 accept", decisions, lambda decision: decide(*decision))
+
+
+def cancel_some_sign_ups(county: DemoCounty) -> None:
+    """Cancel some sign-ups before the deadline, which promotes people from the waitlist."""
+    leaving = []
+    for activity in county.activities:
+        for shift in activity.shifts:
+            rows = activity.roster(shift, "accepted")
+            if activity.planned.scenario == "oversubscribed":
+                leaving += rows[: max(1, len(rows) // 4)]
+            elif activity.planned.scenario not in ("camp", LAUNCH):
+                leaving += rows[::_CANCEL_EVERY]
+
+    def withdraw(row: JsonDict) -> None:
+        county.by_id[row["volunteer_id"]].post(f"sign-ups/{row['sign_up_id']}/withdraw")
+
+    county.phases.map("取消报名 cancel sign-ups", leaving, withdraw)
+
+
+def change_and_cancel(county: DemoCounty) -> None:
+    """Move one activity to a later time and another location, and cancel a second one."""
+    for activity in county.activities:
+        if activity.planned.scenario == "changed":
+            _reschedule(activity)
+        elif activity.planned.scenario == "cancelled":
+            activity.data = actions.transition_activity(
+                activity.organiser, activity.data, "cancel", {"reason": "暴雨红色预警"}
+            )
+            activity.cancelled = True
+            _wait_for_sign_ups(activity, lambda rows: not rows)
+
+
+def _reschedule(activity: DemoActivity) -> None:
+    path = f"activities/{activity.data['activity_id']}"
+    current = activity.organiser.get(path)
+    shifts = [
+        {
+            "shift_id": shift["shift_id"],
+            **{name: _an_hour_later(shift[name]) for name in ("start", "end")},
+            "roles": [{name: role[name] for name in _ROLE_FIELDS} for role in shift["roles"]],
+        }
+        for shift in current["shifts"]
+    ]
+    body = {"shifts": shifts, "address": "镇文化礼堂"}
+    activity.data = activity.organiser.patch(path, body, {"If-Match": f'"{current["revision"]}"'})
+    start = activity.shifts[0]["start"]
+    _wait_for_sign_ups(activity, lambda rows: all(row["start"] == start for row in rows))
+
+
+def _an_hour_later(moment: str) -> str:
+    return (datetime.fromisoformat(moment) + timedelta(hours=1)).isoformat()
+
+
+def _wait_for_sign_ups(activity: DemoActivity, condition: Callable[[list[JsonDict]], bool]) -> None:
+    """Wait until every shift's accepted sign-ups satisfy the condition."""
+    wait_for(
+        lambda: all(condition(activity.roster(shift, "accepted")) for shift in activity.shifts),
+        f"the sign-ups of “{activity.planned.title}” to update",
+        seconds=LONG_TIMEOUT_SECONDS,
+    )

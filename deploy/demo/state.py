@@ -2,33 +2,45 @@
 
 import threading
 from collections import Counter
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from datetime import datetime
 from random import Random
+from typing import NamedTuple, TypeVar
+from zoneinfo import ZoneInfo
 
-from deploy.demo.client import Client
-from deploy.demo.people import FakePerson
+from rich.console import Console
+
+from deploy.county.actions import read_roster
+from deploy.county.clock import Clock, midnight
+from deploy.county.people import FakePerson
+from deploy.county.state import County
+from deploy.county.users import Api, User
 from deploy.demo.programme import PlannedActivity
 from deploy.demo.progress import Phases
-from deploy.demo.rehearsal_clock import RehearsalClock
-from deploy.verify.readers import Databases
+from deploy.local.banner import SignIn
+from deploy.local.stack import Stack
 from shared.json_types import JsonDict
 
+Result = TypeVar("Result")
 
-@dataclass(slots=True)
-class Actor:
-    """A registered, signed-in volunteer. ``town`` is an index into the demo's towns."""
+_THREADS = 24
+_ZONE = ZoneInfo("Asia/Shanghai")
 
-    person: FakePerson
-    volunteer_id: str
-    number: str
+
+class Volunteer(User):
+    """A generated person's account. ``branch`` is an index into the county's branches."""
+
+    def __init__(self, api: Api, person: FakePerson, branch: int) -> None:
+        super().__init__(api, person.phone, person.password)
+        self.person, self.branch = person, branch
+
+
+class Branch(NamedTuple):
+    """A town or workplace. ``homes`` are the organisations in which its volunteers register."""
+
+    name: str
     organisation_id: str
-    town: int
-    token: str = ""
-
-    @property
-    def name(self) -> str:
-        return self.person.name
+    homes: list[str]
 
 
 @dataclass(slots=True)
@@ -37,17 +49,16 @@ class DemoActivity:
 
     planned: PlannedActivity
     data: JsonDict
-    organiser: Actor
+    organiser: Volunteer
     cancelled: bool = False
-
-    @property
-    def activity_id(self) -> str:
-        return str(self.data["activity_id"])
 
     @property
     def shifts(self) -> list[JsonDict]:
         shifts: list[JsonDict] = self.data["shifts"]
         return shifts
+
+    def roster(self, shift: JsonDict, status: str) -> list[JsonDict]:
+        return read_roster(self.organiser, shift, status)
 
 
 @dataclass(slots=True)
@@ -63,9 +74,7 @@ class ResponseLog:
     check_outs: set[str] = field(default_factory=set)
     repeated: int = 0
     contradictions: list[str] = field(default_factory=list)
-    taken_back: set[str] = field(default_factory=set)  # attendances whose credit was reversed
-    corrected: int = 0
-    voided: int = 0
+    reversed_ids: set[str] = field(default_factory=set)  # attendances whose credit was reversed
     check_ins_per_second: float = 0.0
     counts: Counter[str] = field(default_factory=Counter)
     certificates: list[tuple[str, JsonDict]] = field(default_factory=list)
@@ -90,30 +99,51 @@ class ResponseLog:
             if first != again:
                 self.contradictions.append(f"{label}: {first} and then {again}")
 
+    def send_twice(self, label: str, request: Callable[[], Result]) -> Result:
+        """Send a request and its duplicate, compare the responses and return the first."""
+        first = request()
+        self.compare(label, first, request())
+        return first
 
-@dataclass(slots=True)
-class DemoState:
-    """The clients and data of a running demo.
 
-    ``towns`` and ``unit`` are organisations: {organisation_id, name, villages: [id]}.
-    ``administrator`` and ``coordinator`` are access tokens.
+class DemoCounty(County):
+    """The county of a running demo, with ``size`` volunteers once they have registered.
+
+    ``branches`` are the towns and then the workplace. ``organisers`` has one for each branch and
+    then the county's; ``team_ids`` has one for each town.
     """
 
-    client: Client
-    clock: RehearsalClock
-    databases: Databases
-    phases: Phases
-    volunteers: int
-    random: Random
-    first_day: datetime
-    log: ResponseLog = field(default_factory=ResponseLog)
-    county_id: str = ""
-    towns: list[JsonDict] = field(default_factory=list)
-    unit: JsonDict = field(default_factory=dict)
-    administrator: str = ""
-    coordinator: str = ""
-    actors: list[Actor] = field(default_factory=list)
-    organisers: list[Actor] = field(default_factory=list)
-    teams: list[JsonDict] = field(default_factory=list)
-    activities: list[DemoActivity] = field(default_factory=list)
-    by_id: dict[str, Actor] = field(default_factory=dict)
+    def __init__(
+        self,
+        stack: Stack,
+        accounts: Iterable[SignIn],
+        clock: Clock,
+        size: int,
+        console: Console,
+        patience: float,
+    ) -> None:
+        today = midnight(clock.now().astimezone(_ZONE))
+        super().__init__(stack, accounts, clock, today, threads=_THREADS, patience=patience)
+        self.size, self.random, self.first_day = size, Random(size), self.at(1)
+        self.phases, self.log = Phases(console, self.pool), ResponseLog()
+        self.organisation_id = ""
+        self.branches: list[Branch] = []
+        self.volunteers: list[Volunteer] = []
+        self.by_id: dict[str, Volunteer] = {}
+        self.organisers: list[Volunteer] = []
+        self.team_ids: list[str] = []
+        self.activities: list[DemoActivity] = []
+
+    @property
+    def towns(self) -> list[Branch]:
+        return self.branches[:-1]
+
+    @property
+    def participants(self) -> list[Volunteer]:
+        """The volunteers who are not organisers."""
+        return [volunteer for volunteer in self.volunteers if volunteer not in self.organisers]
+
+    @property
+    def held_activities(self) -> list[DemoActivity]:
+        """The activities that were not cancelled."""
+        return [activity for activity in self.activities if not activity.cancelled]

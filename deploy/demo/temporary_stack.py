@@ -2,27 +2,20 @@
 
 import tempfile
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import datetime
 from pathlib import Path
-from random import Random
-from zoneinfo import ZoneInfo
 
 from rich.console import Console
 
-from deploy.demo.client import Client
-from deploy.demo.progress import Phases
 from deploy.demo.rehearsal_clock import RehearsalClock
-from deploy.demo.state import DemoState
+from deploy.demo.state import DemoCounty
 from deploy.local.banner import SignIn
 from deploy.local.first_people import ensure_initial_accounts
 from deploy.local.nginx import RELAXED_RATE_LIMITS
 from deploy.local.stack import Stack
-from deploy.verify.readers import open_databases
 
-THREADS = 24
-_ZONE = ZoneInfo("Asia/Shanghai")
 # Tokens must outlast the season, because volunteers sign in only once.
 _SETTINGS = {
     "PASSWORD_PROFILE": "quick",
@@ -33,10 +26,10 @@ _SETTINGS = {
 
 @dataclass(frozen=True, slots=True)
 class DemoStack:
-    """A running stack with the demo's state and the initial accounts."""
+    """A running stack with the demo's county and the initial accounts."""
 
     stack: Stack
-    stage: DemoState
+    county: DemoCounty
     people: list[SignIn]
 
     def first(self, role: str) -> SignIn:
@@ -65,19 +58,6 @@ def open_demo_stack(
         environment = {**_SETTINGS, "KINDHOURS_CLOCK_FILE": str(clock.path), **(settings or {})}
         with Stack(folder, environment=environment, on_status=on_status) as stack:
             people = ensure_initial_accounts(stack)
-            today = clock.now().astimezone(_ZONE)
-            midnight = today.replace(hour=0, minute=0, second=0, microsecond=0)
-            with Phases(console, threads=THREADS) as phases:
-                stage = DemoState(
-                    client=Client(stack.url, connections=THREADS, patience=patience),
-                    clock=clock,
-                    databases=open_databases(stack.run.mongo_uri),
-                    phases=phases,
-                    volunteers=volunteers,
-                    random=Random(volunteers),
-                    first_day=midnight + timedelta(days=1),
-                )
-                try:
-                    yield DemoStack(stack, stage, people)
-                finally:
-                    stage.client.close()
+            county = DemoCounty(stack, people, clock, volunteers, console, patience)
+            with county.phases, closing(county):
+                yield DemoStack(stack, county, people)

@@ -89,7 +89,7 @@ RESIDENTS = (
 )
 FORMER = Resident("陆雅琴", _F, "1969-05-18", "桥头村妇联")
 """A volunteer who last served years ago, and who has two profiles."""
-IN_CHARGE = {COUNTY: "coordinator", TOWN: "organiser", STONE: "王佩芬", WILLOW: "叶淑芬"}
+ORGANISERS = {COUNTY: "coordinator", TOWN: "organiser", STONE: "王佩芬", WILLOW: "叶淑芬"}
 """Each organisation's organiser; initial accounts are named by role."""
 
 
@@ -125,9 +125,10 @@ OFFERS = (
 REPORTED = {"screened": 1286}
 """Indicators that the coordinator enters by hand."""
 
-TRY_FIRST = {
+SUGGESTIONS = {
     "administrator": "在“办公”中确认一条新的计时规则。",
     "coordinator": "在“办公”中处理待办事项；在“报告 > 工作总结”中下载 Word 文档。",
     "organiser": "在“办公”的“正在进行”中查看签到码和到场人员。",
     "volunteer": "在首页点“开始导览”，再到“我的时长”查看时长和星级。",
 }
+"""What to try first with each initial account."""

@@ -1,8 +1,6 @@
 """Create the example's home page news.
 
 Run ``python -m deploy.example.front_page`` with the activities service's environment.
-
-The example is the fictional sample data that a trial installation starts with.
 """
 
 import os

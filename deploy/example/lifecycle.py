@@ -97,4 +97,4 @@ class ExampleLifecycle:
         is_shift_running = (self._at or datetime.now(UTC)) < datetime.fromisoformat(
             manifest.on_until
         )
-        return translate(county.TRY_FIRST, self._language) if is_shift_running else {}
+        return translate(county.SUGGESTIONS, self._language) if is_shift_running else {}

@@ -30,9 +30,9 @@ def read(folder: Path) -> ExampleManifest | None:
     return ExampleManifest(**json.loads(path.read_text())) if path.exists() else None
 
 
-def write(folder: Path, note: ExampleManifest) -> None:
+def write(folder: Path, manifest: ExampleManifest) -> None:
     """Write the manifest atomically."""
-    write_private(folder / _NAME, json.dumps(asdict(note)))
+    write_private(folder / _NAME, json.dumps(asdict(manifest)))
 
 
 def remove(folder: Path) -> None:

@@ -1,15 +1,37 @@
 """Create the example's work plan, projects and venue, to which its activities are linked.
 
-The example is the fictional sample data that a trial installation starts with.
+The plan's months and targets fit the activities on any start date.
 """
 
-from deploy.demo.waiting import wait_for
-from deploy.example import county
-from deploy.example.api_client import ExampleClient
-from deploy.example.awards import publish_first_notice
-from deploy.example.plan_items import plan_items
-from deploy.example.report_records import log_talks, plan_talks
+from dataclasses import dataclass
+from datetime import date, timedelta
+from functools import partial
+from itertools import groupby
 
+from deploy.county.waiting import wait_for
+from deploy.example import county, programme
+from deploy.example.awards import publish_first_notice
+from deploy.example.programme import ExampleActivity
+from deploy.example.state import ExampleCounty
+from deploy.example.talks import TALK_KIND, TALKS, log_talk
+
+_CARE, _RIGHTS, _FAMILY = "关爱“一老一小”", "妇女权益与发展", "家庭文明建设"
+_ITEMS = {  # title, chapter and weight, by the kind of activity that counts towards the item
+    "关爱儿童": ("困境儿童关爱行动", _CARE, 25),
+    "助老": ("邻里助老服务", _CARE, 20),
+    "法律援助": ("反家暴普法宣传", _RIGHTS, 20),
+    "技能培训": ("妇女技能培训", _RIGHTS, 20),
+    "环境保护": ("美丽庭院创建", _FAMILY, 15),
+}
+_NEXT_YEAR = {
+    "关爱儿童": {"sessions": 50, "people": 600},
+    "助老": {"sessions": 24, "volunteers": 40},
+    "法律援助": {"sessions": 12, "people": 1_000},
+    "技能培训": {"courses": 6, "learners": 90},
+    "环境保护": {"sessions": 12},
+}
+_PLANNED_AHEAD = timedelta(days=60)
+_MAX_GROWTH = 2  # a few days of January say little about the pace of a quarter
 _PROJECT, _PROJECT_KIND = "暖心银龄项目", "助老"
 _CALL = {
     "title": "巾帼公益创投",
@@ -35,10 +57,74 @@ _APPLICATIONS = (
 _PLACE = "青禾村儿童之家"
 
 
-def create_plan(cast: ExampleClient) -> None:
+@dataclass(frozen=True, slots=True)
+class Target:
+    """A numeric goal and the progress made so far."""
+
+    reached: int
+    goal: int
+
+
+@dataclass(frozen=True, slots=True)
+class PlanItem:
+    """A work plan item: the targets for one activity category (``kind``) in one year."""
+
+    kind: str
+    title: str
+    chapter: str
+    weight: int
+    year: int
+    first_month: int
+    last_month: int
+    targets: dict[str, Target]
+
+
+def plan_items(today: date) -> list[PlanItem]:
+    """Return an item for each kind of activity in each year that has one, and for next year."""
+    schedule: dict[tuple[int, str], list[ExampleActivity]] = {}
+    courses = (programme.COURSE, programme.NEXT_COURSE)
+    for event in (
+        *programme.saturdays(today),
+        *programme.past(today),
+        *programme.UPCOMING,
+        *courses,
+    ):
+        if event.kind in _ITEMS:
+            year = (today + timedelta(days=event.day)).year
+            schedule.setdefault((year, event.kind), []).append(event)
+    items = [
+        _plan_item(year, kind, events, today)
+        for (year, kind), events in schedule.items()
+        if year <= today.year
+    ]
+    for kind, goals in _NEXT_YEAR.items():
+        targets = {name: Target(0, goal) for name, goal in goals.items()}
+        items.append(PlanItem(kind, *_ITEMS[kind], today.year + 1, 1, 12, targets))
+    return items
+
+
+def _plan_item(year: int, kind: str, events: list[ExampleActivity], today: date) -> PlanItem:
+    first = (today + timedelta(days=min(event.day for event in events))).replace(day=1)
+    last = min(today + _PLANNED_AHEAD, date(year, 12, 31))
+    elapsed = min(max((today - first).days, 1) / (last - first).days, 1)
+
+    def target(reached: int, scheduled: int, step: int = 1) -> Target:
+        at_this_pace = int(reached * min(1 / elapsed, _MAX_GROWTH)) // step * step
+        return Target(reached, max(at_this_pace, scheduled))
+
+    targets = {}
+    for name, gives in (("sessions", "service"), ("courses", "training")):
+        if days := [event.day for event in events if event.gives == gives]:
+            targets[name] = target(sum(day < 0 for day in days), len(days))
+    if guests := sum(event.guests for event in events if event.title in programme.CLOSED):
+        targets["people"] = target(guests, 0, step=10)
+    return PlanItem(kind, *_ITEMS[kind], year, first.month, last.month, targets)
+
+
+def create_plan(example: ExampleCounty) -> None:
     """Create the plan items, projects and venue, and wait for the activities service's replicas."""
-    scope = {"organisation_id": cast.units[county.COUNTY]}
-    for item in plan_items(cast.today.date()):
+    scope = {"organisation_id": example.county_id}
+    for item in plan_items(example.today.date()):
         fields = {
             "title": item.title,
             "chapter": item.chapter,
@@ -46,31 +132,31 @@ def create_plan(cast: ExampleClient) -> None:
             "year": item.year,
             "first_month": item.first_month,
             "last_month": item.last_month,
-            **{name: target.wanted for name, target in item.targets.items()},
+            **{name: target.goal for name, target in item.targets.items()},
         }
-        task = cast.send("tasks", scope | fields, "coordinator")
-        cast.plan_items[item.year, item.kind] = task["task_id"]
-    plan_talks(cast)
+        task = example.coordinator.post("tasks", scope | fields)
+        example.plan_items[item.year, item.kind] = task["task_id"]
+    _plan_talks(example)
     body = {
         "title": _PROJECT,
-        "starts": f"{cast.at(-86, 0):%Y-%m-%d}",
-        "ends": f"{cast.at(90, 0):%Y-%m-%d}",
+        "starts": f"{example.at(-86):%Y-%m-%d}",
+        "ends": f"{example.at(90):%Y-%m-%d}",
         "yuan": 50_000,
         "fund": "省级公益创投资金",
         "purpose": "让独居老人每月有人上门、有病有人陪、有难有人帮。",
     }
-    project = cast.send("projects", scope | body, "coordinator")["project_id"]
-    cast.projects[_PROJECT_KIND] = project
+    project = example.coordinator.post("projects", scope | body)["project_id"]
+    example.projects[_PROJECT_KIND] = project
     expense = {
         "reason": "购买血压计和理发工具",
         "yuan": 1_860,
         "day": body["starts"],
         "paper": "00317",
     }
-    cast.send("expenses", expense | {"project_id": project}, "coordinator")
-    _create_call(cast, {name: f"{body[name]}" for name in ("starts", "ends")})
+    example.coordinator.post("expenses", expense | {"project_id": project})
+    _create_call(example, {name: f"{body[name]}" for name in ("starts", "ends")})
     place = {
-        "organisation_id": cast.units["青禾村妇联"],
+        "organisation_id": example.organisations["青禾村妇联"],
         "title": _PLACE,
         "type": "children",
         "address": "青禾镇青禾村文化路12号",
@@ -79,29 +165,52 @@ def create_plan(cast: ExampleClient) -> None:
         "hours": "周二至周日 8:30–17:00",
         **dict.fromkeys(("sign", "room", "equipped", "posted", "regular"), True),
     }
-    cast.places[_PLACE] = cast.send("places", place, "organiser")["place_id"]
-    publish_first_notice(cast)
-    replicas, expected = cast.databases.activities["cases"], len(cast.plan_items) + 3
+    example.places[_PLACE] = example.organiser.post("places", place)["place_id"]
+    publish_first_notice(example)
+    replicas, expected = example.databases.activities["cases"], len(example.plan_items) + 3
     wait_for(lambda: replicas.count_documents({}) >= expected, "the replicas of the plan")
-    log_talks(cast)
+    _log_talks(example)
 
 
-def finish_last_year(cast: ExampleClient) -> None:
+def _plan_talks(example: ExampleCounty) -> None:
+    """Add each year's plan item for the talks, with a target that they miss by one."""
+    for year, group in groupby((example.at(talk.day) for talk in TALKS), lambda day: day.year):
+        months = [day.month for day in group]
+        body = {
+            "title": "家教巡回讲座",
+            "chapter": _FAMILY,
+            "organisation_id": example.county_id,
+            "year": year,
+            "first_month": months[0],
+            "last_month": months[-1],
+            "sessions": len(months) + 1,
+        }
+        example.plan_items[year, TALK_KIND] = example.coordinator.post("tasks", body)["task_id"]
+
+
+def _log_talks(example: ExampleCounty) -> None:
+    """Log the talks, and finish this year's item so that it is not listed as overdue."""
+    example.map(partial(log_talk, example), TALKS)
+    if task_id := example.plan_items.get((example.today.year, TALK_KIND)):
+        example.coordinator.post(f"tasks/{task_id}/finish", {})
+
+
+def finish_last_year(example: ExampleCounty) -> None:
     """Mark last year's items as done, so that they are not listed as overdue."""
-    for (year, _), task_id in cast.plan_items.items():
-        if year < cast.today.year:
-            cast.send(f"tasks/{task_id}/finish", {}, "coordinator")
+    for (year, _), task_id in example.plan_items.items():
+        if year < example.today.year:
+            example.coordinator.post(f"tasks/{task_id}/finish", {})
 
 
-def _create_call(cast: ExampleClient, days: dict[str, str]) -> None:
+def _create_call(example: ExampleCounty, days: dict[str, str]) -> None:
     """Create a call for projects and two applications from the town."""
-    scope = {"organisation_id": cast.units[county.COUNTY], "starts": days["starts"]}
-    until = {"apply_by": f"{cast.at(30, 0):%Y-%m-%d}"}
-    call = cast.send("calls", _CALL | scope | until, "coordinator")["call_id"]
-    scope = {"organisation_id": cast.units[county.TOWN], "call_id": call}
+    scope = {"organisation_id": example.county_id, "starts": days["starts"]}
+    until = {"apply_by": f"{example.at(30):%Y-%m-%d}"}
+    call = example.coordinator.post("calls", _CALL | scope | until)["call_id"]
+    scope = {"organisation_id": example.organisations[county.TOWN], "call_id": call}
     first, _ = [
-        cast.send("applications", application | days | scope, "organiser")["application_id"]
+        example.organiser.post("applications", application | days | scope)["application_id"]
         for application in _APPLICATIONS
     ]
-    cast.send(f"applications/{first}/judge", {"verdict": "judged"}, "coordinator")
-    cast.send(f"applications/{first}/sign", {"number": f"{cast.at(-86, 0).year}-01"}, "coordinator")
+    example.coordinator.post(f"applications/{first}/judge", {"verdict": "judged"})
+    example.coordinator.post(f"applications/{first}/sign", {"number": f"{example.at(-86).year}-01"})

@@ -1,130 +1,75 @@
-"""Create the example's organisations, volunteers, organisers and teams.
-
-The example is the fictional sample data that a trial installation starts with.
-"""
+"""Create the example's organisations, volunteers, organisers and teams."""
 
 import secrets
-from datetime import date
+from datetime import date, timedelta
+from functools import partial
 from random import Random
 
-from deploy.demo.people import identity_number
-from deploy.demo.waiting import wait_for
+from deploy.county import actions
+from deploy.county.people import build_profile, identity_number
+from deploy.county.users import User
+from deploy.county.waiting import wait_for
 from deploy.example import county
-from deploy.example.api_client import ExampleClient, Person
-from deploy.example.county import Resident, Team
-from deploy.example.language import translate
+from deploy.example.county import Resident
+from deploy.example.state import ExampleCounty
 from deploy.local.keys import FIRST_ROLES
-from deploy.verify.idle import are_replicas_current
 from shared.security.auth import Identity
+from shared.security.tokens import sign
 from shared.time.dates import year_in_review
 
 
-def populate_county(cast: ExampleClient) -> None:
+def populate_county(example: ExampleCounty) -> None:
     """Create them all and wait until every service has its replicas."""
-    cast.all(cast.token, cast.people)
+    users, ids = example.users, example.organisations
+    example.map(User.token, users.values())
     for role in FIRST_ROLES:
-        cast.send("volunteers/me", {"language": cast.language}, role, method="PATCH")
-    for organisation in cast.get("organisations?limit=100", "administrator")["items"]:
-        cast.units[organisation["name"]] = organisation["organisation_id"]
-    for unit in county.UNITS:
-        body = {
-            "name": unit.name,
-            "level": unit.level,
-            "parent_id": cast.units[unit.parent],
-            "code": unit.code,
-        }
-        created = cast.send("organisations", body, "administrator")
-        cast.units[unit.name] = created["organisation_id"]
-    consent = str(cast.client.get("/api/v1/volunteers/terms")["consent_version"])
-    numbered = enumerate(county.RESIDENTS)
-    people = cast.all(lambda pair: _register(cast, *pair, consent), numbered)
-    cast.people |= dict(zip((resident.name for resident in county.RESIDENTS), people, strict=True))
-    for unit_name, name in county.IN_CHARGE.items():
+        users[role].patch("volunteers/me", {"language": example.language})
+    for organisation in example.administrator.get("organisations?limit=100")["items"]:
+        ids[organisation["name"]] = organisation["organisation_id"]
+    for name, level, parent, code in county.UNITS:
+        ids[name] = actions.add_organisation(example.administrator, name, level, ids[parent], code)
+    residents = example.map(lambda pair: _register(example, *pair), enumerate(county.RESIDENTS))
+    users |= zip((resident.name for resident in county.RESIDENTS), residents, strict=True)
+    for unit, name in county.ORGANISERS.items():
         if name not in FIRST_ROLES:
-            _appoint_organiser(cast, unit_name, name)
+            actions.grant_role(example.coordinator, users[name], "organiser", ids[unit])
     for team in county.TEAMS:
-        _create_team(cast, team)
-    _wait_for_replicas(cast)
+        leader, members = users[team.leader], [users[name] for name in team.members]
+        team_id = actions.create_team(example.coordinator, team.name, ids[team.unit], leader)
+        example.map(partial(actions.add_member, leader, team_id), members)
+    example.wait_for_replicas()
 
 
-def add_former_volunteer(cast: ExampleClient) -> None:
+def add_former_volunteer(example: ExampleCounty) -> None:
     """Add an inactive volunteer with imported hours, and a duplicate of that profile."""
-    consent = str(cast.client.get("/api/v1/volunteers/terms")["consent_version"])
-    person = _register(cast, len(county.RESIDENTS), county.FORMER, consent)
-    _register(cast, len(county.RESIDENTS) + 1, county.FORMER, consent)
-    year = year_in_review(cast.today.date()) - 2  # not the year with which the report compares
-    rows = f"Name,Phone,Date,Hours\n{county.FORMER.name},{person.phone},{year},36\n"
-    job = cast.client.upload(
-        "/api/v1/imports/hours",
+    user = _register(example, len(county.RESIDENTS), county.FORMER)
+    _register(example, len(county.RESIDENTS) + 1, county.FORMER)
+    year = year_in_review(example.today.date()) - 2  # not the year with which the report compares
+    rows = f"Name,Phone,Date,Hours\n{county.FORMER.name},{user.phone},{year},36\n"
+    job = example.coordinator.upload(
+        "imports/hours",
         ("hours.csv", rows.encode(), "text/csv"),
-        token=cast.token("coordinator"),
-        key="earlier hours",
-        organisation_id=cast.units[county.TOWN],
-        source=translate("纸质台账", cast.language),
+        organisation_id=example.organisations[county.TOWN],
+        source="纸质台账",
     )
-    path = f"imports/hours/{job['id']}"
-    wait_for(lambda: cast.get(path, "coordinator")["state"] == "done", "the import of hours")
-    cast.send(f"{path}/approve", {}, "administrator")
-    wait_for(
-        lambda: cast.get(f"{path}/approval", "coordinator")["status"] == "approved", "its approval"
-    )
+    path, get = f"imports/hours/{job['id']}", example.coordinator.get
+    wait_for(lambda: get(path)["state"] == "done", "the import of hours")
+    example.administrator.post(f"{path}/approve", {})
+    wait_for(lambda: get(f"{path}/approval")["status"] == "approved", "its approval")
 
 
-def _wait_for_replicas(cast: ExampleClient) -> None:
-    """Wait until all replicas of volunteers and organisations are up to date."""
-    wait_for(
-        lambda: are_replicas_current(cast.databases), "the replicas of volunteers and organisations"
-    )
-
-
-def _register(cast: ExampleClient, number: int, resident: Resident, consent: str) -> Person:
+def _register(example: ExampleCounty, index: int, resident: Resident) -> User:
     """Register a resident with fixed data but a random password, so the account is not usable."""
-    rng = Random(number)
-    document = identity_number(
-        county.DISTRICT, date.fromisoformat(resident.born), resident.sex, rng
-    )
-    person = Person(f"138057501{number + 10:02}", secrets.token_urlsafe(12))
-    body = {
-        "name": resident.name,
-        "sex": resident.sex,
-        "birth_date": resident.born,
-        "identity": {"kind": "resident_card", "number": document},
-        "residence_code": county.DISTRICT,
-        "phone": person.phone,
-        "password": person.password,
-        "organisation_id": cast.units[resident.home],
-        "consent_version": consent,
-        "skills": rng.sample(("理发", "摄影", "驾驶", "护理", "手语"), number % 3),
-    }
-    registered = cast.send("volunteers", body, None)
-    person.volunteer_id = registered["volunteer_id"]
-    cast.issue_token(
-        person, Identity(person.volunteer_id, registered["number"], name=registered["name"])
-    )
-    return person
-
-
-def _appoint_organiser(cast: ExampleClient, unit: str, name: str) -> None:
-    person, organisation_id = cast.people[name], cast.units[unit]
-    body = {
-        "volunteer_id": person.volunteer_id,
-        "role": "organiser",
-        "organisation_id": organisation_id,
-    }
-    cast.send("grants", body, "coordinator")
-    person.expire_token()
-
-
-def _create_team(cast: ExampleClient, team: Team) -> None:
-    body = {
-        "name": team.name,
-        "organisation_id": cast.units[team.unit],
-        "leader_ids": [cast.people[team.leader].volunteer_id],
-    }
-    created = cast.send("teams", body, "coordinator")
-    path = f"teams/{created['team_id']}/members/"
-
-    def join(name: str) -> None:
-        cast.send(path + cast.people[name].volunteer_id, None, team.leader, method="PUT")
-
-    cast.all(join, team.members)
+    rng, birth_date = Random(index), date.fromisoformat(resident.born)
+    number = identity_number(county.DISTRICT, birth_date, resident.sex, rng)
+    profile = build_profile(resident.name, resident.sex, birth_date, number, county.DISTRICT)
+    profile["skills"] = rng.sample(("理发", "摄影", "驾驶", "护理", "手语"), index % 3)
+    user = User(example.api, f"138057501{index + 10:02}", secrets.token_urlsafe(12))
+    volunteer = actions.register(user, profile, example.organisations[resident.home])
+    # One token lasts for all the simulated months. Sessions would expire as the clock advances,
+    # and each sign-in hashes a password.
+    identity = Identity(user.volunteer_id, volunteer["number"], name=volunteer["name"])
+    now, expires_at = example.clock.now(), example.at(2, 1)
+    minutes = (expires_at - now) // timedelta(minutes=1)
+    user.use_token(sign(identity, example.token_key, at=now, minutes=minutes), expires_at)
+    return user

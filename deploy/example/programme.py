@@ -11,8 +11,9 @@ from deploy.example.county import COUNTY, STONE, TOWN, WILLOW
 
 
 class ExampleActivity(NamedTuple):
-    """An example activity. ``day`` is negative for the past. ``wanted`` is the number of sign-ups;
-    those beyond ``places`` join the waitlist.
+    """An example activity. ``day`` is negative for the past.
+
+    ``sign_ups`` beyond ``places`` join the waitlist.
     """
 
     title: str
@@ -23,25 +24,25 @@ class ExampleActivity(NamedTuple):
     hour: float  # start time
     hours: float  # duration
     places: int
-    wanted: int
+    sign_ups: int
     bring: str = ""  # what volunteers should bring
-    chosen: bool = False
+    has_selection: bool = False
     """Whether the organiser selects among the applicants."""
     gives: str = "service"  # what the hours count as, such as service or training
-    needs: str = ""
+    qualification: str = ""
     """The required qualification, if any."""
 
     @property
     def guests(self) -> int:
         """The number of people reached, as counted by the organiser."""
-        return self.places * 9 + self.wanted
+        return self.places * 9 + self.sign_ups
 
 
-_GREEN, _OLD, _CHILDREN, _SKILLS = "环境保护", "助老", "关爱儿童", "技能培训"
+_GREEN, _ELDERLY, _CHILDREN, _SKILLS = "环境保护", "助老", "关爱儿童", "技能培训"
 _LAW, _LARGE, _CULTURE, _SUPPORT = "法律援助", "大型活动", "文化体育", "便民服务"
 DESCRIPTIONS = {
     _GREEN: "分组清理垃圾、杂草和小广告，顺便向沿途居民讲讲垃圾分类。工具由主办单位准备。",
-    _OLD: "陪老人说说话、量量血压、理理发，搭把手做些家务，并留意他们还缺什么。",
+    _ELDERLY: "陪老人说说话、量量血压、理理发，搭把手做些家务，并留意他们还缺什么。",
     _CHILDREN: "陪孩子们读书、做手工、做游戏，照看他们的安全，直到家长来接。",
     _SKILLS: "协助老师签到和发放资料，一对一帮学员把当天的内容练会。",
     _LAW: "在现场发放宣传册，引导群众向律师咨询，并做好登记。涉及隐私的内容请保密。",
@@ -54,35 +55,54 @@ PAST = (
     ExampleActivity(
         "环溪清洁行动", _GREEN, TOWN, "青禾溪滨步道", -80, 9, 2.5, 12, 8, "手套、饮用水"
     ),
-    ExampleActivity("高龄老人入户探访", _OLD, STONE, "石桥村居家养老站", -74, 14, 2, 8, 6),
+    ExampleActivity("高龄老人入户探访", _ELDERLY, STONE, "石桥村居家养老站", -74, 14, 2, 8, 6),
     ExampleActivity("亲子绘本共读", _CHILDREN, WILLOW, "长塘村儿童之家", -68, 9.5, 2, 6, 5),
     ExampleActivity("反诈宣传进村口", _LAW, TOWN, "青禾镇农贸市场", -61, 18.5, 2, 8, 6),
     ExampleActivity("美丽庭院互评", _GREEN, STONE, "古井村文化礼堂", -55, 8.5, 3, 10, 7),
     ExampleActivity("急救知识培训日", _SKILLS, COUNTY, "柯桥区妇女之家", -48, 9, 3, 20, 12),
     ExampleActivity(
-        "独居老人理发日", _OLD, TOWN, "青禾村居家养老站", -41, 9, 3, 6, 6, "理发工具（有的话）"
+        "独居老人理发日", _ELDERLY, TOWN, "青禾村居家养老站", -41, 9, 3, 6, 6, "理发工具（有的话）"
     ),
     ExampleActivity("广场舞展演志愿服务", _CULTURE, WILLOW, "柳岸镇文化广场", -36, 18.5, 2.5, 8, 6),
     ExampleActivity("家风家训展讲解", _CULTURE, STONE, "白石镇文化礼堂", -31, 14, 3, 5, 5),
     ExampleActivity("乡村夜市秩序引导", _LARGE, TOWN, "青禾镇老街", -26, 18.5, 2, 12, 9, "红马甲"),
     ExampleActivity("留守儿童心愿行动", _CHILDREN, WILLOW, "南湖村儿童之家", -20, 9, 3.5, 8, 6),
     ExampleActivity(
-        "健康义诊引导", _OLD, COUNTY, "区人民医院门诊广场", -15, 8, 4, 12, 10, "红马甲"
+        "健康义诊引导", _ELDERLY, COUNTY, "区人民医院门诊广场", -15, 8, 4, 12, 10, "红马甲"
     ),
     ExampleActivity("垃圾分类劝导", _GREEN, STONE, "石桥村口", -11, 18, 2, 8, 6),
-    ExampleActivity("旧衣捐赠整理", _OLD, WILLOW, "柳岸镇便民服务中心", -7, 14, 3, 8, 6),
-    ExampleActivity("困境妇女入户慰问", _OLD, TOWN, "溪南村妇女之家", -4, 14, 2.5, 6, 5),
+    ExampleActivity("旧衣捐赠整理", _ELDERLY, WILLOW, "柳岸镇便民服务中心", -7, 14, 3, 8, 6),
+    ExampleActivity("困境妇女入户慰问", _ELDERLY, TOWN, "溪南村妇女之家", -4, 14, 2.5, 6, 5),
     ExampleActivity("乡村文化长廊讲解", _CULTURE, TOWN, "青禾镇文化长廊", -1, 14, 2.5, 8, 7),
 )
 CLOSED = {event.title for event in PAST if event.day < -5}
 """More recent activities still wait for their organisers to close them."""
+SUMMARIES = {
+    "环溪清洁行动": "志愿者分段清理溪岸垃圾和杂草，并向沿岸住户讲解垃圾分类方法。",
+    "美丽庭院互评": "各户对照整洁、绿化、家风等标准互看互评，现场交流庭院布置经验。",
+    "亲子绘本共读": "志愿者带领家长和孩子同读绘本，示范亲子阅读的方法。",
+    "留守儿童心愿行动": (
+        "志愿者逐户征集孩子们的微心愿，"
+        "将书包、台灯等礼物送到他们手中，并陪同与在外务工的父母视频通话。"
+    ),
+    "反诈宣传进村口": (
+        "志愿者结合身边案例，用方言讲解常见骗局，同时介绍反家庭暴力法和12338妇女维权热线。"
+    ),
+    "急救知识培训日": "医护人员现场示范心肺复苏和止血包扎，学员分组练习、逐一过关。",
+    "健康义诊引导": "志愿者为老年人提供挂号引导和陪诊服务，协助医生测量血压、血糖。",
+    "高龄老人入户探访": "志愿者上门了解老人的生活状况，帮助打扫卫生、排查用电隐患。",
+    "旧衣捐赠整理": "居民捐赠的衣物经分拣、消毒后，送往敬老院和困难家庭。",
+    "家风家训展讲解": "讲解员围绕本地家训和最美家庭事迹，为村民和学生讲述家风故事。",
+    "乡村夜市秩序引导": "志愿者在主要路口疏导人流、引导车辆停放，帮助走散的儿童找到家人。",
+}
+"""The organisers' summaries of past activities, which the work report quotes."""
 UPCOMING = (
     ExampleActivity("环溪清洁日", _GREEN, TOWN, "青禾溪滨步道", 1, 9, 2, 12, 11, "手套、饮用水"),
     ExampleActivity(
-        "家门口的健康义诊", _OLD, STONE, "石桥村居家养老站", 2, 8.5, 3, 10, 4, "红马甲"
+        "家门口的健康义诊", _ELDERLY, STONE, "石桥村居家养老站", 2, 8.5, 3, 10, 4, "红马甲"
     ),
     ExampleActivity(
-        "敬老院陪伴与理发", _OLD, TOWN, "青禾镇敬老院", 3, 14, 2, 8, 5, "理发工具（有的话）"
+        "敬老院陪伴与理发", _ELDERLY, TOWN, "青禾镇敬老院", 3, 14, 2, 8, 5, "理发工具（有的话）"
     ),
     ExampleActivity("广场舞展演志愿服务", _CULTURE, WILLOW, "柳岸镇文化广场", 4, 18.5, 2, 15, 6),
     ExampleActivity("儿童绘本共读", _CHILDREN, TOWN, "青禾村儿童之家", 5, 9.5, 1.5, 6, 8),
@@ -90,7 +110,7 @@ UPCOMING = (
         "邻里节志愿服务", _LARGE, COUNTY, "柯桥区市民广场", 6, 8, 4, 40, 12, "红马甲、饮用水"
     ),
     ExampleActivity(
-        "反家暴法律讲堂", _LAW, TOWN, "青禾镇便民服务中心", 8, 19, 1.5, 6, 4, chosen=True
+        "反家暴法律讲堂", _LAW, TOWN, "青禾镇便民服务中心", 8, 19, 1.5, 6, 4, has_selection=True
     ),
     ExampleActivity("长者手机课堂", _SKILLS, STONE, "古井村文化礼堂", 9, 14, 2, 8, 3),
     ExampleActivity("亲子运动会引导", _CHILDREN, WILLOW, "长塘村小学操场", 11, 8.5, 3, 16, 3),
@@ -108,7 +128,7 @@ NEXT_COURSE = ExampleActivity(
     "救护员培训班（第二期）", _SKILLS, COUNTY, "柯桥区妇女之家", 10, 19, 2, 16, 5, gives="training"
 )
 DUTY = ExampleActivity(
-    "邻里节急救点值守", _LARGE, COUNTY, "柯桥区市民广场", 6, 8, 4, 4, 1, needs=FIRST_AID
+    "邻里节急救点值守", _LARGE, COUNTY, "柯桥区市民广场", 6, 8, 4, 4, 1, qualification=FIRST_AID
 )
 
 # Every Saturday the same five look after the children: they are near their first star.

@@ -1,7 +1,4 @@
-"""Turn the guided tour on when the example is created, and off when it is removed.
-
-The example is the fictional sample data that a trial installation starts with.
-"""
+"""Turn the guided tour on when the example is created, and off when it is removed."""
 
 import os
 from collections.abc import Sequence

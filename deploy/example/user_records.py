@@ -1,23 +1,29 @@
-"""Select and restore the organisations, people, teams and settings that users added, so that they
-survive the example's removal.
+"""Find what users added to the example, so that its removal does not lose it.
 
-The example is the fictional sample data that a trial installation starts with.
+Organisations, people, teams and settings are saved and restored. Confidential cases would be
+deleted although they may be real, so they are counted.
 """
 
 from collections.abc import Collection, Iterator, Mapping
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from typing import Any, cast
 
+import services.registers.office.cases.catalogue  # noqa: F401 (registers the confidential types)
 from deploy.example import county
+from deploy.example.manifest_file import ExampleManifest
+from deploy.example.programme import LONGEST_DUTY_HOURS
 from deploy.example.saved_records import Records
 from deploy.verify.readers import JOURNALS_ONLY, Databases, Document
+from services.registers.figures.views.confidential_types import REGISTERED
 from services.volunteers.organisations.domain.tree import split_path
 from services.volunteers.organisations.store.tree import Organisations
 from services.volunteers.people.store.people import People
 from services.volunteers.records.domain.types import Organisation, Team, Volunteer
 from services.volunteers.site.store import DEFAULTS, SiteSettings
 from services.volunteers.teams.store import Teams
+from shared.cases.indexes import HISTORY
 from shared.replicas.site import COLLECTION as SITE
+from shared.storage.mongo import Db
 
 TREE, SETTINGS = ("organisations", "people", "teams"), ("rules", "issuers", "offers", "calendar")
 Ids = Mapping[str, Collection[str]]
@@ -112,3 +118,23 @@ def _referenced_organisations(records: Records) -> Iterator[str]:
         yield from (record["organisation_id"] for record in records[name])
     for record in records["people"]:
         yield from (grant["organisation_id"] for grant in record["grants"])
+
+
+def count_user_cases(registers: Db, manifest: ExampleManifest) -> dict[str, int]:
+    """Count the cases that somebody added or changed after the example's creation, by type.
+
+    Nothing shows whether such an entry was a trial, not even the account that made it.
+    """
+    # The example writes its cases on the evening before, and only then starts its current shift.
+    since = datetime.fromisoformat(manifest.on_until) - timedelta(hours=LONGEST_DUTY_HOURS)
+    by_user = {"$or": [{"at": {"$gte": since}, "by": {"$ne": "system"}}, {"by": "public"}]}
+    changed = {entry["_id"].split("/")[1] for entry in registers[HISTORY].find(by_user, ["_id"])}
+    # A case's creation is not in its history.
+    holds_user_text = {"$or": [by_user, {"_id": {"$in": [*changed]}}], "destroyed_at": None}
+    counts = {
+        case_type.title[1].lower(): registers[case_type.collection].count_documents(
+            {"$and": [case_type.discriminator, holds_user_text]}
+        )
+        for case_type, *_ in REGISTERED.values()
+    }
+    return {title: count for title, count in counts.items() if count}

@@ -10,32 +10,31 @@ from pathlib import Path
 import click
 
 from deploy.pictures.architecture import diagram
-from deploy.pictures.certificate_pictures import capture_certificate
 from deploy.pictures.diagram_labels import LABELS
-from deploy.pictures.pages import pages
 from deploy.pictures.scenes import scenes
+from deploy.pictures.screenshots import capture_certificate, capture_pages
 
 ROOT = Path(__file__).resolve().parents[2]
 PICTURES = ROOT / "docs" / "pictures"
-PAGES = ROOT / "services" / "activities" / "news" / "static"
+ILLUSTRATIONS = ROOT / "services" / "activities" / "news" / "static"
 
 
 def drawings() -> dict[Path, str]:
     """Return the SVG source of each drawing, by path."""
     parts = {PICTURES / f"parts.{name}.svg": diagram(labels) for name, labels in LABELS.items()}
-    return parts | {PAGES / name: svg for name, svg in scenes().items()}
+    return parts | {ILLUSTRATIONS / name: svg for name, svg in scenes().items()}
 
 
 @click.command()
-@click.option("--photographs", "photographed", is_flag=True, help="Also capture a certificate.")
-@click.option("--pages", "paged", is_flag=True, help="Also capture the main pages.")
-def main(photographed: bool, paged: bool) -> None:
+@click.option("--photographs", "with_certificate", is_flag=True, help="Also capture a certificate.")
+@click.option("--pages", "with_pages", is_flag=True, help="Also capture the main pages.")
+def main(with_certificate: bool, with_pages: bool) -> None:
     """Write the pictures."""
     files: dict[Path, str | bytes] = {**drawings()}
-    if photographed:
+    if with_certificate:
         files |= {PICTURES / name: png for name, png in capture_certificate().items()}
-    if paged:
-        files |= {PICTURES / name: png for name, png in pages().items()}
+    if with_pages:
+        files |= {PICTURES / name: png for name, png in capture_pages().items()}
     (PICTURES / "pages").mkdir(parents=True, exist_ok=True)
     for path, content in files.items():
         path.write_bytes(content.encode() if isinstance(content, str) else content)

@@ -20,8 +20,8 @@ from PIL import Image
 from rich.console import Console
 
 from deploy.commands.import_ import Client
+from deploy.county.waiting import wait_for
 from deploy.demo.temporary_stack import open_demo_stack
-from deploy.demo.waiting import wait_for
 from services.activities.closing.store import Photos
 from shared.ids import new_id
 from tests.benchmarks.features import is_missed, row
@@ -50,7 +50,7 @@ def populate(scene: Scene, size: int) -> int:
         scene.pass_by(minutes=31)
         scene.call(held, action, sign_ups)
     scene.post(f"activities/{held_id}/close", {}, scene.organiser)
-    database, images = scene.live_system.stage.databases.activities, [*map(_photo, range(_PHOTOS))]
+    database, images = scene.live_system.county.databases.activities, [*map(_photo, range(_PHOTOS))]
     activity = database.activities.find_one(held_id, {"outbox": 0})
     roster = [*database.sign_ups.find({"activity_id": held_id}, {"outbox": 0})]
     for index in range(size):

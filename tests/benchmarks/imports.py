@@ -61,7 +61,7 @@ class Move:
     def run(self, people: bytes, hours: bytes, size: int) -> float:
         """Return the seconds until every service has the imported hours."""
         scene, rows = self.scene, size * _ROWS_EACH
-        databases = scene.live_system.stage.databases
+        databases = scene.live_system.county.databases
         path = self._upload("volunteers", people)
         self._wait("people written", lambda: self._get(path)["written"], size)
         path = self._upload("hours", hours, source="志愿汇")
@@ -195,7 +195,7 @@ def main(people: int, kill: bool, publish: bool) -> None:
             move.finished.set()
         seconds = calls.result()
         verdict, _ = verify_when_idle(
-            demo.stage.databases, demo.stack.run.amqp_uri, Evidence(), patience=120
+            demo.county.databases, demo.stack.run.amqp_uri, Evidence(), patience=120
         )
         if not verdict.exact:
             raise click.ClickException(str(verdict.findings[:5]))

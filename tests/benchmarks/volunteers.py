@@ -8,7 +8,7 @@ from datetime import date, timedelta
 
 from pymongo import MongoClient
 
-from deploy.demo.waiting import wait_for
+from deploy.county.waiting import wait_for
 from shared.ids import new_id
 from shared.json_types import JsonDict
 from shared.parsing.identity_numbers import check_character

@@ -25,7 +25,7 @@ def is_similar_page(rule):
 def end_notice(scene, nomination_id):
     """Backdate a notice, because other tests share the scene's clock."""
     first = f"{scene.clock.now() - timedelta(days=30):%Y-%m-%d}"
-    nominations = scene.live_system.stage.databases.registers["nominations"]
+    nominations = scene.live_system.county.databases.registers["nominations"]
     nominations.update_one({"_id": nomination_id}, {"$set": {"notice_from": first}})
 
 

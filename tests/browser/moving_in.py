@@ -10,7 +10,7 @@ from zipfile import ZipFile
 from playwright.sync_api import expect
 from pypdf import PdfReader
 
-from deploy.demo.people import identity_number
+from deploy.county.people import identity_number
 from shared.tables import read_table, workbook
 from tests.browser import looking
 from tests.browser.scene import PASSWORD

@@ -18,10 +18,10 @@ import urllib3
 from rich.console import Console
 from rich.table import Table
 
+from deploy.demo.live_day import LiveDay, create_live_day
 from deploy.demo.season import simulate_season
 from deploy.demo.temporary_stack import DemoStack, open_demo_stack
-from deploy.pictures.pages import PAGES, PageSpec
-from deploy.pictures.today import Today, create_live_day
+from deploy.pictures.screenshots import PAGES, PageSpec
 from shared.ids import id_from
 from tests.moments import START
 
@@ -58,10 +58,8 @@ def main(volunteers: int, seconds: int) -> None:
     """Measure, and print a table."""
     console = Console(highlight=False)
     with open_demo_stack(volunteers, console, begins=START) as live_system:
-        simulate_season(
-            live_system.stage, live_system.first("administrator"), live_system.stack.run.amqp_uri
-        )
-        today = create_live_day(live_system.stage)
+        simulate_season(live_system.county)
+        today = create_live_day(live_system.county)
         wanted = [*PAGES, *_MORE]
         usual = {page: _measure(live_system, today, page, seconds) for page in wanted}
         _show(console, f"{_data(live_system)}; {RATE} requests a second for {seconds} s", usual)
@@ -75,9 +73,9 @@ def main(volunteers: int, seconds: int) -> None:
         )
 
 
-def crowd(live_system: DemoStack, today: Today) -> None:
+def crowd(live_system: DemoStack, today: LiveDay) -> None:
     """Write as many sign-ups of people nobody knows into the shift that is on now."""
-    rows = live_system.stage.databases.activities["sign_ups"]
+    rows = live_system.county.databases.activities["sign_ups"]
     one = rows.find_one({"_id": today.ids["sign_up"]})
     if one is None:
         raise click.ClickException("the sign-up is gone")
@@ -90,9 +88,9 @@ def crowd(live_system: DemoStack, today: Today) -> None:
     rows.insert_many(made, ordered=False)
 
 
-def _measure(live_system: DemoStack, today: Today, page: PageSpec, seconds: int) -> Took:
+def _measure(live_system: DemoStack, today: LiveDay, page: PageSpec, seconds: int) -> Took:
     """Requests at their times, whether those before them are answered or not."""
-    cookie = f"session={today.tokens[page.who]}" if page.who else ""
+    cookie = f"session={today.tokens[page.role]}" if page.role else ""
     headers = {"Cookie": cookie, "Accept": "text/html", "Accept-Encoding": "gzip"}
     url = live_system.stack.url + page.path.format(**today.ids)
     pool = urllib3.PoolManager(maxsize=RATE, retries=False)
@@ -117,7 +115,7 @@ def _measure(live_system: DemoStack, today: Today, page: PageSpec, seconds: int)
 
 def _data(live_system: DemoStack) -> str:
     """How much there is to look through."""
-    databases = live_system.stage.databases
+    databases = live_system.county.databases
     counted = (
         (databases.volunteers["people"], "volunteers"),
         (databases.activities["activities"], "activities"),

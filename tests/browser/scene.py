@@ -6,10 +6,10 @@ from random import Random
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from deploy.demo.client import Client
-from deploy.demo.people import identity_number
+from deploy.county.client import Client
+from deploy.county.people import identity_number
+from deploy.county.waiting import wait_for
 from deploy.demo.temporary_stack import DemoStack
-from deploy.demo.waiting import wait_for
 from deploy.verify.idle import are_replicas_current
 
 Plain = dict[str, Any]
@@ -37,8 +37,8 @@ class Scene:
 
     def __init__(self, live_system: DemoStack) -> None:
         self.live_system = live_system
-        self.client: Client = live_system.stage.client
-        self.clock = live_system.stage.clock
+        self.client: Client = live_system.county.client
+        self.clock = live_system.county.clock
         self.url = live_system.stack.url
         self.known: dict[str, str] = {}
         self.people = {one.role: self._known(one.phone, one.password) for one in live_system.people}
@@ -82,7 +82,7 @@ class Scene:
 
     def settle(self) -> None:
         """Wait until every service knows the people and places as they are now."""
-        wait_for(lambda: are_replicas_current(self.live_system.stage.databases), "the copies")
+        wait_for(lambda: are_replicas_current(self.live_system.county.databases), "the copies")
 
     def publish(self, title: str, *, begins: timedelta, lasts: timedelta, **more: Any) -> Plain:
         """An activity with one shift, known to the hour bank too; the organiser of the first
@@ -90,7 +90,7 @@ class Scene:
         start = self.clock.now() + begins
         activity_id = self.draft(title, start, start + lasts, **more)
         made = self.post(f"activities/{activity_id}/publish", None, self.organiser)
-        copies = self.live_system.stage.databases.hours["activities"]
+        copies = self.live_system.county.databases.hours["activities"]
         wait_for(lambda: copies.count_documents({"_id": activity_id}) == 1, "the bank's copy")
         return made
 

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import segno
 
-from deploy.demo.waiting import wait_for
+from deploy.county.waiting import wait_for
 from tests.browser.award_scene import play_awards
 from tests.browser.care_scene import add_care_records
 from tests.browser.scene import Plain, Scene

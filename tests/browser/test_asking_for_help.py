@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from deploy.demo.waiting import wait_for
+from deploy.county.waiting import wait_for
 from tests.browser import looking
 from tests.browser.effort import Effort
 from tests.chromium import how

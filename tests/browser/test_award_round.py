@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from deploy.demo.waiting import wait_for
+from deploy.county.waiting import wait_for
 from tests.browser.award_scene import end_notice
 from tests.browser.office import downloaded, enter, sheet
 from tests.browser.ways import EVERY

@@ -11,7 +11,7 @@ import requests
 from kombu import Connection, Queue, binding
 from pymongo import MongoClient
 
-from deploy.demo.waiting import wait_for
+from deploy.county.waiting import wait_for
 from services.registers.figures.views.confidential_types import REGISTERED
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.store import OUTBOXES
@@ -191,7 +191,7 @@ def files(folder):
 
 def test_confidential_text_is_found_nowhere(scene):
     stack, typist = scene.live_system.stack, Typist(scene)
-    registers = scene.live_system.stage.databases.registers
+    registers = scene.live_system.county.databases.registers
     with event_tap(stack.run.amqp_uri) as (broker, tap):
         earlier, receipt = open_desk_cases(typist), ask_online(typist)
         bodies = {name: create_case(typist, entry) for name, entry in REGISTERED.items()}

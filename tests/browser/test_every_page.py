@@ -48,7 +48,7 @@ def walk(visits: Visits) -> Any:
 def data(scene: Scene) -> list[str]:
     """What people have written and is shown as it is in both languages, the longest first."""
     found: set[str] = set()
-    databases = scene.live_system.stage.databases
+    databases = scene.live_system.county.databases
     for service in ("volunteers", "activities", "hours", "registers"):
         database = databases.of(service)
         for name in database.list_collection_names():

@@ -14,8 +14,8 @@ from random import Random
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from deploy.demo.people import identity_number
-from deploy.demo.waiting import wait_for
+from deploy.county.people import identity_number
+from deploy.county.waiting import wait_for
 from tests.browser.effort import Effort
 from tests.browser.moving_in import move_in, move_out
 from tests.browser.organising import held

@@ -6,8 +6,8 @@ from typing import Any
 
 from playwright.sync_api import FileChooser, Page, expect
 
-from deploy.demo.people import identity_number
-from deploy.demo.waiting import wait_for
+from deploy.county.people import identity_number
+from deploy.county.waiting import wait_for
 from tests.browser.keys import enter, leave_by, past_the_navigation, tab_to, write
 from tests.browser.scene import PASSWORD, Plain, Scene
 from tests.browser.visits import Visits

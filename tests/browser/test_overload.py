@@ -9,7 +9,7 @@ from datetime import timedelta
 import requests
 from playwright.sync_api import expect
 
-from deploy.demo.waiting import wait_for
+from deploy.county.waiting import wait_for
 from tests.browser.organising import held, seen_well
 
 

@@ -6,7 +6,7 @@ from cryptography.hazmat.primitives.hashes import SHA1
 from cryptography.hazmat.primitives.twofactor.totp import TOTP
 from playwright.sync_api import expect
 
-from deploy.demo.waiting import wait_for
+from deploy.county.waiting import wait_for
 from tests.browser import looking
 
 

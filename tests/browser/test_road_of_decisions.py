@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 from playwright.sync_api import Page, expect
 
-from deploy.demo.waiting import wait_for
+from deploy.county.waiting import wait_for
 from tests.browser import looking
 from tests.browser.office import said, send, start
 from tests.browser.scene import Person, Plain, Scene

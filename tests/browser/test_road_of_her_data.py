@@ -6,7 +6,7 @@ from random import Random
 
 from playwright.sync_api import Page, expect
 
-from deploy.demo.people import identity_number
+from deploy.county.people import identity_number
 from tests.browser import looking
 from tests.browser.scene import PASSWORD, Plain, Scene
 from tests.browser.visits import Visits, search
@@ -82,14 +82,14 @@ def sign_out(page: Page, way: Way) -> None:
 
 
 def one_with(scene: Scene, name: str) -> Plain:
-    found = scene.live_system.stage.databases.volunteers["people"].find_one({"name": name})
+    found = scene.live_system.county.databases.volunteers["people"].find_one({"name": name})
     assert found is not None
     return found
 
 
 def agreed_before(scene: Scene, her: Plain) -> None:
     """As if she had agreed to an earlier statement."""
-    people = scene.live_system.stage.databases.volunteers["people"]
+    people = scene.live_system.county.databases.volunteers["people"]
     people.update_one({"_id": her["_id"]}, {"$set": {"consents.0.version": "0"}})
 
 

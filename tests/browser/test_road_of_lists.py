@@ -8,8 +8,8 @@ from typing import Any
 
 from playwright.sync_api import Page, expect
 
-from deploy.demo.people import identity_number
-from deploy.demo.waiting import wait_for
+from deploy.county.people import identity_number
+from deploy.county.waiting import wait_for
 from tests.browser import looking
 from tests.browser.office import downloaded, enter, said, send, sheet
 from tests.browser.scene import Scene

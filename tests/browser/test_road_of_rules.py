@@ -7,7 +7,7 @@ import pytest
 from kombu import Connection
 from playwright.sync_api import Page, expect
 
-from deploy.demo.waiting import wait_for
+from deploy.county.waiting import wait_for
 from shared.health import bus_store
 from shared.messaging.dead_letters import publish_dead_letters
 from tests.browser import looking
@@ -115,7 +115,7 @@ def letters(scene: Scene, request: pytest.FixtureRequest) -> dict[Way, str]:
     publish_dead_letters(Connection(scene.live_system.stack.run.amqp_uri), HANDLER, dead)
 
     def seen() -> bool:
-        found = bus_store.load_snapshot(scene.live_system.stage.databases.hours)
+        found = bus_store.load_snapshot(scene.live_system.county.databases.hours)
         return any(one["dead"] for one in (found or {"queues": []})["queues"])
 
     wait_for(seen, "the watch")

@@ -8,7 +8,7 @@ import requests
 from icalendar import Calendar
 from playwright.sync_api import Page, expect
 
-from deploy.demo.waiting import wait_for
+from deploy.county.waiting import wait_for
 from tests.browser import looking
 from tests.browser.scene import Plain, Scene
 from tests.browser.visits import Visits, search, until

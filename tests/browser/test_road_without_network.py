@@ -86,7 +86,7 @@ def _look_at_conflicts(page: Page, way: Way, here: Person) -> None:
 def _each_counted_once(scene: Scene, shift_id: str, who: set[str]) -> None:
     roster = scene.get(f"rosters?shift_id={shift_id}", scene.organiser)["items"]
     assert {row["volunteer_id"] for row in roster if row["present"]} == who
-    found = scene.live_system.stage.databases.activities["sign_ups"].find({"shift_id": shift_id})
+    found = scene.live_system.county.databases.activities["sign_ups"].find({"shift_id": shift_id})
     inside: list[Plain] = list(found)
     assert len(inside) == len(who)
     assert all(not row["intervals"] for row in inside)

@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 
 from playwright.sync_api import Browser, BrowserContext, Page, StorageState, expect
 
-from deploy.demo.waiting import wait_for
+from deploy.county.waiting import wait_for
 from tests.browser.scene import Person, Scene
 from tests.browser.ways import DESK, PHONE, Way
 

@@ -24,9 +24,9 @@ from pathlib import Path
 
 import click
 
-from deploy.demo.client import Client, RequestFailed
+from deploy.county.client import Client, RequestFailed
+from deploy.county.waiting import wait_for
 from deploy.demo.rehearsal_clock import RehearsalClock
-from deploy.demo.waiting import wait_for
 from deploy.local.first_people import ensure_initial_accounts
 from deploy.local.processes import Process
 from deploy.local.service_environment import ROOT

@@ -10,8 +10,8 @@ from dataclasses import dataclass
 
 import psutil
 
-from deploy.demo.client import Client
-from deploy.demo.waiting import wait_for
+from deploy.county.client import Client
+from deploy.county.waiting import wait_for
 from deploy.local.stack import Stack
 
 

@@ -60,31 +60,29 @@ def test_a_season_heals_from_every_blow_and_from_its_whole_past_again() -> None:
     with open_demo_stack(
         VOLUNTEERS, Console(quiet=True), begins=START, patience=PATIENCE
     ) as live_system:
-        stage, stack = live_system.stage, live_system.stack
+        county, stack = live_system.county, live_system.stack
         amqp_uri = stack.run.amqp_uri
         with ThreadPoolExecutor(1) as load:
-            season = load.submit(
-                simulate_season, stage, live_system.first("administrator"), amqp_uri
-            )
-            struck = strike_all(rounds(), stack, stage.client, season, EVERY)
+            season = load.submit(simulate_season, county)
+            struck = strike_all(rounds(), stack, county.client, season, EVERY)
             season.result()
         assert {one.name for one in STRIKES} <= set(struck)
 
         assert _findings(live_system, {}) == []
-        assert stage.log.contradictions == []
+        assert county.log.contradictions == []
 
-        before = state_of(stage.databases)
-        poison = redeliver(stage.databases, amqp_uri, Random(7))
+        before = state_of(county.databases)
+        poison = redeliver(county.databases, amqp_uri, Random(7))
         for blow in (end("hours.worker"), kill("notifications.worker"), kill("activities.worker")):
             blow.strike(stack)
         assert _findings(live_system, poison) == []
-        assert state_of(stage.databases) == before
+        assert state_of(county.databases) == before
 
 
 def _findings(live_system: DemoStack, poison: dict[str, list[str]]) -> list[str]:
-    stage = live_system.stage
-    evidence = Evidence(stage.log.check_outs, frozenset(stage.log.taken_back), poison)
+    county = live_system.county
+    evidence = Evidence(county.log.check_outs, frozenset(county.log.reversed_ids), poison)
     verdict, _ = verify_when_idle(
-        stage.databases, live_system.stack.run.amqp_uri, evidence, patience=PATIENCE
+        county.databases, live_system.stack.run.amqp_uri, evidence, patience=PATIENCE
     )
     return [str(one) for one in verdict.findings]

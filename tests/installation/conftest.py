@@ -15,7 +15,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import sync_playwright
 
-from deploy.demo.waiting import wait_for
+from deploy.county.waiting import wait_for
 from deploy.local.service_environment import ROOT
 from tests.chromium import how
 from tests.installation.hosts import PATH, Host, Server, new_switch, run

@@ -6,8 +6,8 @@ from uuid import uuid4
 
 from playwright.sync_api import expect
 
-from deploy.demo.people import identity_number
-from deploy.demo.waiting import wait_for
+from deploy.county.people import identity_number
+from deploy.county.waiting import wait_for
 from tests.browser import lens
 from tests.browser.scene import PASSWORD
 from tests.browser.visits import until

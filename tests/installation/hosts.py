@@ -9,7 +9,7 @@ from pathlib import Path
 
 import psutil
 
-from deploy.demo.waiting import wait_for
+from deploy.county.waiting import wait_for
 
 PATH = "/usr/local/bin:/usr/bin:/usr/sbin:/bin:/sbin"
 _BOOT = Path(__file__).with_name("boot.sh")

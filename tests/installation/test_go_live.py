@@ -10,8 +10,8 @@ from datetime import timedelta
 
 import pytest
 
+from deploy.county.waiting import wait_for
 from deploy.demo.rehearsal_clock import RehearsalClock
-from deploy.demo.waiting import wait_for
 from shared.contracts.catalogue import SERVICES
 from shared.version import VERSION
 from tests.browser.visits import until

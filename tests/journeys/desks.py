@@ -3,7 +3,7 @@
 from datetime import datetime, timedelta
 from typing import Any
 
-from deploy.demo.client import Response
+from deploy.county.client import Response
 from deploy.demo.temporary_stack import DemoStack
 from shared.json_types import JsonDict
 from tests.browser.scene import ZONE, Person, Scene

@@ -4,8 +4,8 @@ from datetime import date, timedelta
 from random import Random
 from typing import Any
 
-from deploy.demo.client import Client
-from deploy.demo.people import identity_number
+from deploy.county.client import Client
+from deploy.county.people import identity_number
 from deploy.demo.temporary_stack import DemoStack
 
 Plain = dict[str, Any]
@@ -16,8 +16,8 @@ class Road:
     """One volunteer and one organiser of the first people; each step is one request."""
 
     def __init__(self, live_system: DemoStack, number: int) -> None:
-        self.client: Client = live_system.stage.client
-        self.clock = live_system.stage.clock
+        self.client: Client = live_system.county.client
+        self.clock = live_system.county.clock
         self.number = number
         first = live_system.first("organiser")
         _, self.organiser = self._sign_in(first.phone, first.password)

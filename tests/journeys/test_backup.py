@@ -54,10 +54,10 @@ def all_there(live_system: DemoStack) -> tuple[list[Road], str]:
     for road in roads:
         road.register()
         road.sign_up(shift_id)
-    live_system.stage.clock.move_to(live_system.stage.clock.now() + timedelta(hours=1))
+    live_system.county.clock.move_to(live_system.county.clock.now() + timedelta(hours=1))
     for road in roads:
         road.check_in(shift_id)
-    live_system.stage.clock.move_to(live_system.stage.clock.now() + timedelta(minutes=MINUTES))
+    live_system.county.clock.move_to(live_system.county.clock.now() + timedelta(minutes=MINUTES))
     return roads, shift_id
 
 
@@ -74,10 +74,13 @@ def standing_still(process: Process) -> Iterator[None]:
 @contextmanager
 def group_bot_configured(live_system: DemoStack) -> Iterator[None]:
     """Store a WeCom bot as the settings page does. The notifications worker must be paused."""
-    database = live_system.stage.databases.notifications
+    database = live_system.county.databases.notifications
     keys = secret_store.get_keys("SENDING_KEYS", secret_store.load_secrets())
     channels = ChannelSettings(database, NotificationSettings(keys=keys))
-    before, stamp = channels.get_record(GROUP), ChangeStamp("a" * 24, live_system.stage.clock.now())
+    before, stamp = (
+        channels.get_record(GROUP),
+        ChangeStamp("a" * 24, live_system.county.clock.now()),
+    )
     channels.save(before, {"language": "zh"}, {"key": ROBOT_KEY}, stamp)
     try:
         yield
@@ -88,7 +91,7 @@ def group_bot_configured(live_system: DemoStack) -> Iterator[None]:
 
 
 def back_up_as_watch_does(live_system: DemoStack, monkeypatch: pytest.MonkeyPatch) -> None:
-    database, schedule = live_system.stage.databases.hours, Schedule()
+    database, schedule = live_system.county.databases.hours, Schedule()
     with monkeypatch.context() as patch:
         patch.setenv("KINDHOURS_DATA", str(live_system.stack.folder))
         schedule.advance(database, system_clock())
@@ -118,7 +121,7 @@ def test_a_nightly_backup_is_rehearsed_silently_and_restored_on_a_new_machine(
         answered = {one.result()["attendance_id"] for one in leaving if one.done()}
         back_up_as_watch_does(live_system, monkeypatch)
     monkeypatch.setattr(restore, "Evidence", partial(Evidence, answered))
-    monkeypatch.setenv("KINDHOURS_CLOCK_FILE", str(live_system.stage.clock.path))
+    monkeypatch.setenv("KINDHOURS_CLOCK_FILE", str(live_system.county.clock.path))
     with vendors() as wecom:
         monkeypatch.setenv("GROUP_ADDRESS", f"{wecom.address}/cgi-bin/webhook/send")
         output = typed("restore", "--rehearse", GROUP_KEY=ROBOT_KEY)

@@ -14,9 +14,9 @@ import pytest
 import requests
 from rich.console import Console
 
-from deploy.demo.client import Client
+from deploy.county.client import Client
+from deploy.county.waiting import wait_for
 from deploy.demo.temporary_stack import open_demo_stack
-from deploy.demo.waiting import wait_for
 from deploy.local.stack import Stack
 from deploy.verify.idle import is_idle
 from deploy.verify.readers import open_databases
@@ -90,7 +90,7 @@ def receipt_in(response):
 
 
 def wait_until_idle(desks):
-    databases, amqp_uri = desks.live_system.stage.databases, desks.live_system.stack.run.amqp_uri
+    databases, amqp_uri = desks.live_system.county.databases, desks.live_system.stack.run.amqp_uri
     wait_for(lambda: is_idle(databases, amqp_uri), "all messages")
 
 

@@ -7,8 +7,8 @@ from functools import partial
 
 import pytest
 
+from deploy.county.waiting import wait_for
 from deploy.demo.temporary_stack import DemoStack
-from deploy.demo.waiting import wait_for
 from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
 from tests.journeys.road import MINUTES, Road
@@ -64,7 +64,7 @@ def test_hours_a_roster_line_and_a_message_follow_a_check_out(
     assert row["attendances"][0]["attendance_id"] == went["attendance_id"]
     evidence = Evidence([went["attendance_id"]])
     amqp_uri = live_system.stack.run.amqp_uri
-    verdict, _ = verify_when_idle(live_system.stage.databases, amqp_uri, evidence)
+    verdict, _ = verify_when_idle(live_system.county.databases, amqp_uri, evidence)
     assert verdict.findings == []
 
 

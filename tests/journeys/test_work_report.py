@@ -3,8 +3,8 @@
 from datetime import timedelta
 from typing import Any
 
+from deploy.county.waiting import wait_for
 from deploy.demo.temporary_stack import DemoStack
-from deploy.demo.waiting import wait_for
 from tests.journeys.road import MINUTES, Road
 
 Plain = dict[str, Any]
@@ -22,7 +22,7 @@ def test_it_follows_a_check_out_and_what_was_counted(live_system: DemoStack) -> 
     task = {"title": "环湖守护", "year": year, "first_month": 1, "last_month": 12}
     where = {"organisation_id": road.organisation_id}
     item = client.send_ok("POST", "/api/v1/tasks", task | where, token=token)["task_id"]
-    heard = live_system.stage.databases.activities["cases"]
+    heard = live_system.county.databases.activities["cases"]
     wait_for(lambda: heard.find_one({"_id": item}), "the item where activities are published")
 
     def lines(what: str, take: str = "rows") -> Plain:

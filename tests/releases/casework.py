@@ -1,6 +1,6 @@
 """Casework and a merged profile for a release's data, beyond what the browser's scene holds."""
 
-from deploy.demo.waiting import wait_for
+from deploy.county.waiting import wait_for
 from tests.browser.scene import Scene
 
 REASON = {"reason": "Registered twice"}

@@ -6,7 +6,7 @@ from importlib import import_module
 
 import requests
 
-from deploy.demo.waiting import wait_for
+from deploy.county.waiting import wait_for
 from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS

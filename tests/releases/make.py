@@ -38,11 +38,11 @@ def make(release: Path, console: Console) -> None:
         _VOLUNTEERS, console, settings={"HOURS_FINDINGS": _WATCHFUL}
     ) as live_system:
         amqp_uri = live_system.stack.run.amqp_uri
-        play_season(live_system.stage, live_system.first("administrator"), amqp_uri)
+        play_season(live_system.county)
         scene = Scene(live_system)
         play_scene(scene)
         add_casework(scene)
-        verdict, _ = verify_when_idle(live_system.stage.databases, amqp_uri, Evidence())
+        verdict, _ = verify_when_idle(live_system.county.databases, amqp_uri, Evidence())
         if not verdict.exact:
             raise SystemExit(f"not exact: {verdict.findings}")
         _keep(release, live_system)
@@ -53,7 +53,7 @@ def _keep(release: Path, live_system: DemoStack) -> None:
     of_data = {mark.partition(" ")[0] for mark in secret_store.fingerprints(known)}
     needed = [*sorted(of_data), "BACKUP_KEYS", *(f"FIRST_{one}" for one in keys.FIRST_ROLES)]
     secrets = {name: known[name] for name in needed}
-    about = {"now": live_system.stage.clock.now().isoformat(), "secrets": secrets}
+    about = {"now": live_system.county.clock.now().isoformat(), "secrets": secrets}
     (release / "set.json").write_text(json.dumps(about, indent=1) + "\n")
     with (
         MongoClient(live_system.stack.run.mongo_uri) as client,

@@ -3,7 +3,7 @@
 import time
 from collections.abc import Sequence
 
-from deploy.demo.client import Client
+from deploy.county.client import Client
 from tests.benchmarks.contenders import ephios_site
 from tests.benchmarks.contenders.ephios_site import Site
 from tests.benchmarks.load import Outcome, closed_loop, request

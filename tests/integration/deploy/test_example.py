@@ -19,12 +19,11 @@ import psutil
 import pytest
 from pymongo import MongoClient
 
-from deploy.demo.client import Client
-from deploy.demo.people import identity_number
+from deploy.county.client import Client
+from deploy.county.people import identity_number
 from deploy.example import county, manifest_file, programme, saved_records
-from deploy.example.annual_events import occurrences
 from deploy.example.lifecycle import ExampleLifecycle
-from deploy.example.report_records import TALKS
+from deploy.example.talks import TALKS, annual_events
 from deploy.example.user_records import people_with_hours
 from deploy.first_people import ACCOUNTS
 from deploy.local.service_environment import ROOT
@@ -133,7 +132,7 @@ def test_it_is_made_once_and_exact_though_workers_die(folder: Path) -> None:
                     one.kill()
             reached(run, "Start the tour")
             activities = [one["title"] for one in client.kindhours_activities.activities.find()]
-            logged = len(TALKS) + len(occurrences(START.date()))
+            logged = len(TALKS) + len(annual_events(START.date()))
             assert len(activities) == len(programme.PAST) + len(programme.UPCOMING) + logged + 6
             for activity in client.kindhours_activities.activities.find():
                 texts = [activity[name] for name in ("title", "kind", "description", "address")]

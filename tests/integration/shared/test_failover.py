@@ -13,8 +13,8 @@ from urllib.parse import urlsplit
 
 import pytest
 
+from deploy.county.waiting import wait_for
 from deploy.declare import declare, missing_queues
-from deploy.demo.waiting import wait_for
 from shared.messaging import connection, dead_letters
 from shared.messaging.connection import connection_to, node_uris
 from shared.messaging.consumer import BatchConsumer

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from kombu import Connection
 
-from deploy.demo.waiting import wait_for
+from deploy.county.waiting import wait_for
 from deploy.local.users import service
 from shared.context import command_key
 from shared.contracts import hours

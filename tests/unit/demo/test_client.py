@@ -1,4 +1,4 @@
-"""The demo's phones wait out trouble, repeat with the same key and take refusals for answers."""
+"""The client retries transient failures with the same key, and returns refusals."""
 
 import json
 import threading
@@ -7,9 +7,9 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 
-from deploy.demo.client import Client, RequestFailed
+from deploy.county.client import Client, RequestFailed
 
-OK, AWAY, NO = (201, {"ok": True}), (503, {}), (409, {"type": "/problems/wrong-status"})
+OK, UNAVAILABLE, REFUSED = (201, {"ok": True}), (503, {}), (409, {"type": "/problems/wrong-status"})
 RUNNING = (409, {"type": "/problems/still-running"})
 HANG_UP = (0, {})
 
@@ -47,43 +47,43 @@ class Server:
 
 @pytest.fixture
 def serve() -> Iterator[type[Server]]:
-    made: list[Server] = []
+    servers: list[Server] = []
 
-    class Kept(Server):
+    class TrackedServer(Server):
         def __init__(self, script: list[tuple[int, dict[str, object]]]) -> None:
             super().__init__(script)
-            made.append(self)
+            servers.append(self)
 
-    yield Kept
-    for server in made:
+    yield TrackedServer
+    for server in servers:
         server.client.close()
         server.server.shutdown()
         server.server.server_close()
 
 
-def test_trouble_is_waited_out_with_the_same_key(serve: type[Server]) -> None:
-    server = serve([AWAY, HANG_UP, RUNNING, OK])
+def test_transient_failures_are_retried_with_the_same_key(serve: type[Server]) -> None:
+    server = serve([UNAVAILABLE, HANG_UP, RUNNING, OK])
     assert server.client.send_ok("POST", "/x", {}, key="签到 1") == {"ok": True}
     assert len(server.keys) == 4
     assert len(set(server.keys)) == 1
-    assert server.client.repeats == 3
+    assert server.client.retries == 3
 
 
-def test_a_refusal_is_an_answer(serve: type[Server]) -> None:
-    server = serve([NO])
-    answer = server.client.send("POST", "/x", {})
-    assert (answer.status, answer.problem, answer.tries) == (409, "wrong-status", 1)
+def test_send_returns_a_refusal(serve: type[Server]) -> None:
+    server = serve([REFUSED])
+    response = server.client.send("POST", "/x", {})
+    assert (response.status, response.problem, response.tries) == (409, "wrong-status", 1)
     assert server.client.refusals == {"409 wrong-status": 1}
 
 
-def test_a_refusal_is_no_answer_to_what_must_be_done(serve: type[Server]) -> None:
-    server = serve([HANG_UP, NO])
+def test_send_ok_raises_on_a_refusal(serve: type[Server]) -> None:
+    server = serve([HANG_UP, REFUSED])
     with pytest.raises(RequestFailed, match="409"):
         server.client.send_ok("POST", "/x", {}, key="签到 1")
 
 
-def test_patience_ends(serve: type[Server]) -> None:
-    server = serve([AWAY] * 3)
+def test_a_closed_client_stops_retrying(serve: type[Server]) -> None:
+    server = serve([UNAVAILABLE] * 3)
     server.client.close()  # gives up at once
     with pytest.raises(RequestFailed, match="after 1 tries"):
         server.client.send("POST", "/x", {})

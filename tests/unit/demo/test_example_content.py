@@ -9,11 +9,12 @@ from pathlib import Path
 import click
 import pytest
 
+from deploy.county import actions
 from deploy.example import county, programme
-from deploy.example.annual_events import occurrences
 from deploy.example.language import choose_language, translate
 from deploy.example.office_work import last_reported_day
-from deploy.example.plan_items import plan_items
+from deploy.example.planning import plan_items
+from deploy.example.talks import annual_events
 from services.activities.programme.domain.payloads import summary_excerpt
 from services.registers.figures.domain.figures import period_of
 from services.registers.plans.domain import pro_rata_goal
@@ -44,10 +45,10 @@ def test_unknown_language_is_refused():
 
 def test_everything_but_names_has_a_translation():
     names = {person.name for person in county.RESIDENTS} | {*county.SIGNATORIES.values()}
-    names |= {person.home for person in county.RESIDENTS} | {*county.IN_CHARGE, county.FORMER.name}
+    names |= {person.home for person in county.RESIDENTS} | {*county.ORGANISERS, county.FORMER.name}
     texts = {
         translate(node.value, "en")
-        for source in Path(county.__file__).parent.glob("*.py")
+        for source in (*Path(county.__file__).parent.glob("*.py"), Path(actions.__file__))
         for node in ast.walk(ast.parse(source.read_text()))
         if isinstance(node, ast.Constant) and isinstance(node.value, str)
     }
@@ -79,14 +80,14 @@ def test_the_plan_is_roughly_on_schedule_on_every_day():
         for item in items:
             assert item.first_month <= item.last_month
             for target in item.targets.values():
-                assert pro_rata_goal(asdict(item), target.wanted, today) - target.reached <= 2
-                assert target.reached <= target.wanted * 1.2
+                assert pro_rata_goal(asdict(item), target.goal, today) - target.reached <= 2
+                assert target.reached <= target.goal * 1.2
 
 
 def test_the_default_report_has_twelve_annual_events_to_quote_on_every_day():
     for today in DAYS:
         year, _ = default_period(today)
-        held = {today + timedelta(days=row.talk.day): row.summary for row in occurrences(today)}
+        held = {today + timedelta(days=row.day): row.summary for row in annual_events(today)}
         assert max(held) < today
         quoted = [text for day, text in held.items() if day.year == year and day.month <= 6]
         assert len(quoted) == sum(day.year == year - 1 for day in held) == 12

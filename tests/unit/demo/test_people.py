@@ -1,45 +1,45 @@
-"""Made-up people are valid, distinct and the same each time."""
+"""Generated people are valid, distinct and the same each time."""
 
 from datetime import date
 from random import Random
 
-from deploy.demo.people import PopulationOptions, identity_number, make_people, phone_of
+from deploy.county.people import identity_number, make_people, phone_of
 from services.volunteers.people.domain.documents import check_matches_holder, parse_document
 from services.volunteers.records.domain.formats import parse_name
 from shared.parsing.phones import parse_phone
 
 TODAY = date(2026, 3, 1)
-WHERE = PopulationOptions(("330726", "330702"), "1", TODAY)
-PEOPLE = make_people(3_000, WHERE)
+DISTRICTS = ("330726", "330702")
+PEOPLE = make_people(3_000, DISTRICTS, TODAY)
 
 
-def test_every_document_says_what_its_holder_says() -> None:
+def test_id_numbers_match_their_holders() -> None:
     for person in PEOPLE:
-        given = person.registration
-        document = parse_document(given["identity"]["kind"], given["identity"]["number"])
-        check_matches_holder(document, date.fromisoformat(given["birth_date"]), given["sex"])
-        assert parse_name(person.name) == person.name
+        profile = person.profile
+        document = parse_document(profile["identity"]["kind"], profile["identity"]["number"])
+        check_matches_holder(document, date.fromisoformat(profile["birth_date"]), profile["sex"])
+        assert parse_name(profile["name"]) == profile["name"]
 
 
 def test_documents_and_phones_are_distinct_and_names_nearly_so() -> None:
-    assert len({one.registration["identity"]["number"] for one in PEOPLE}) == len(PEOPLE)
-    assert len({one.phone for one in PEOPLE}) == len(PEOPLE)
-    assert len({one.name for one in PEOPLE}) > 2_500
+    assert len({person.profile["identity"]["number"] for person in PEOPLE}) == len(PEOPLE)
+    assert len({person.phone for person in PEOPLE}) == len(PEOPLE)
+    assert len({person.profile["name"] for person in PEOPLE}) > 2_500
     assert len({phone_of(index) for index in range(100_000)}) == 100_000
 
 
-def test_phones_can_be_called() -> None:
-    assert all(parse_phone(one.phone, "CN") == f"+86{one.phone}" for one in PEOPLE[:200])
+def test_phone_numbers_are_valid() -> None:
+    assert all(parse_phone(person.phone, "CN") == f"+86{person.phone}" for person in PEOPLE[:200])
 
 
-def test_the_same_people_come_each_time() -> None:
-    assert make_people(50, WHERE) == PEOPLE[:50]
+def test_generation_is_reproducible() -> None:
+    assert make_people(50, DISTRICTS, TODAY) == PEOPLE[:50]
 
 
 def test_children_come_with_a_guardian() -> None:
-    children = [one for one in PEOPLE if one.birth_date > date(2012, 3, 1)]
+    children = [person for person in PEOPLE if person.profile["birth_date"] > "2012-03-01"]
     assert children
-    assert all(one.registration["guardian"]["accompanies"] for one in children)
+    assert all(person.profile["guardian"]["accompanies"] for person in children)
 
 
 def test_a_known_number_has_its_check_character() -> None:

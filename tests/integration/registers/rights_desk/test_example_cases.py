@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 
 from deploy.example.manifest_file import ExampleManifest
-from deploy.example.user_cases import count_user_cases
+from deploy.example.user_records import count_user_cases
 from services.registers.families.cases.families import FAMILIES
 from services.registers.store import Store
 from shared.cases import CaseRepository

@@ -1,19 +1,59 @@
-"""Events that the example office holds every January and February, without volunteers.
+"""Talks and annual events that the example office holds without volunteers, for its work report.
 
 The simulated three months can lie mostly outside the work report that opens by default. That report
-always covers a January and February that have passed, so these events always appear in it.
+always covers a January and February that have passed, so the annual events always appear in it.
 """
 
-from datetime import date
+from datetime import date, timedelta
 from typing import NamedTuple
 
-from deploy.example.api_client import ExampleClient
 from deploy.example.county import COUNTY, STONE, TOWN, WILLOW
-from deploy.example.report_records import Talk, log_talk
+from deploy.example.state import ExampleCounty
 from shared.time.dates import year_in_review
+
+TALK_KIND = "家庭教育"
+
+
+class Talk(NamedTuple):
+    """A talk or other event held without volunteers, ``day`` days from today."""
+
+    title: str
+    unit: str
+    address: str
+    day: int
+    guests: int
+    summary: str = ""
+    kind: str = TALK_KIND
+
+
+_SERIES = (
+    Talk(
+        "科学家教进乡村",
+        TOWN,
+        "青禾镇便民服务中心",
+        -150,
+        186,
+        "讲师围绕亲子沟通和习惯养成授课，并就孩子沉迷手机等问题为家长答疑。",
+    ),
+    Talk(
+        "家庭教育促进法宣讲",
+        STONE,
+        "白石镇文化礼堂",
+        -125,
+        142,
+        "律师以案释法，讲清父母的监护责任，引导家长依法带娃。",
+    ),
+    Talk("隔代教育课堂", WILLOW, "长塘村儿童之家", -100, 95),
+)
+TALKS = (
+    *(talk._replace(day=talk.day - 365, guests=talk.guests - 20) for talk in _SERIES),
+    *_SERIES,
+)
 
 
 class AnnualEvent(NamedTuple):
+    """An event held every January or February."""
+
     title: str
     unit: str
     address: str
@@ -143,26 +183,32 @@ _EVENTS_BY_KIND = {
 _YEARLY_GROWTH = 7  # in people reached per event
 
 
-class Occurrence(NamedTuple):
-    talk: Talk
-    kind: str
-    summary: str
-
-
-def occurrences(today: date) -> list[Occurrence]:
+def annual_events(today: date) -> list[Talk]:
     """Return the events held so far, from the year with which the default report compares."""
     held, first_year = [], year_in_review(today) - 1
     for kind, events in _EVENTS_BY_KIND.items():
-        for event in events:
+        for title, unit, address, month_and_day, guests, summary in events:
             for years_ago in range(today.year - first_year, -1, -1):
-                day = (date(today.year - years_ago, *event.month_and_day) - today).days
-                guests = event.guests - years_ago * _YEARLY_GROWTH
+                day = (date(today.year - years_ago, *month_and_day) - today).days
+                reached = guests - years_ago * _YEARLY_GROWTH
                 if day < 0:
-                    talk = Talk(event.title, event.unit, event.address, day, guests)
-                    held.append(Occurrence(talk, kind, event.summary))
+                    held.append(Talk(title, unit, address, day, reached, summary, kind))
     return held
 
 
-def log_annual_events(cast: ExampleClient) -> None:
-    """Log the events. The clock must have reached yesterday evening."""
-    cast.all(lambda held: log_talk(cast, *held), occurrences(cast.today.date()))
+def log_talk(example: ExampleCounty, talk: Talk) -> None:
+    """Log a talk, under the plan item for its kind if there is one."""
+    start = example.at(talk.day, 14)
+    task_id = example.plan_items.get((start.year, talk.kind))
+    body = {
+        "title": talk.title,
+        "kind": talk.kind,
+        "organisation_id": example.organisations[talk.unit],
+        "address": talk.address,
+        "belongs_to": [task_id] if task_id else [],
+        "start": start.isoformat(),
+        "end": (start + timedelta(hours=2)).isoformat(),
+        "results": {"guests": talk.guests},
+        "summary": talk.summary,
+    }
+    example.coordinator.post("activities/held", body)

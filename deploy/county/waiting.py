@@ -3,6 +3,7 @@
 import time
 from collections.abc import Callable
 
+TIMEOUT_SECONDS = 60
 LONG_TIMEOUT_SECONDS = 240
 """Timeout for work that spans several processes, which tests/faults may kill meanwhile. Kills there
 are triggered by the request count, so polling causes more of them.
@@ -13,7 +14,9 @@ class WaitTimeout(RuntimeError):
     """Raised when a condition did not come true in time."""
 
 
-def wait_for(condition: Callable[[], bool], what: str, *, seconds: float = 60) -> float:
+def wait_for(
+    condition: Callable[[], bool], what: str, *, seconds: float = TIMEOUT_SECONDS
+) -> float:
     """Poll until ``condition()`` is true and return the seconds elapsed. Raises WaitTimeout."""
     started, pause = time.monotonic(), 0.01
     while not condition():

@@ -1,4 +1,4 @@
-"""The demo's HTTP client, which retries as a volunteer's phone would.
+"""An HTTP client that retries as a volunteer's phone would.
 
 After a timeout or a 5xx, it resends the request with the same ``Idempotency-Key`` and relies on
 that response alone to learn the outcome. Check-in and check-out need no key.
@@ -45,12 +45,19 @@ class Response:
         kind = self.data.get("type", "") if isinstance(self.data, dict) else ""
         return str(kind).rpartition("/")[2]
 
+    def checked(self, request: str) -> JsonDict:
+        """Return the body of a 2xx response. Raises RequestFailed, naming ``request``."""
+        if not self.ok:
+            raise RequestFailed(f"{request}: {self.status} {self.data}")
+        data: JsonDict = self.data
+        return data
+
 
 class Client:
     """A thread-safe HTTP client with a shared connection pool.
 
-    ``refusals`` counts 4xx responses by problem type, ``repeats`` retries, and ``requests`` all
-    requests.
+    ``refusals`` counts 4xx responses by problem type, ``retries`` repeated attempts, and
+    ``requests`` all requests.
     """
 
     def __init__(self, url: str, *, connections: int, patience: float = 60) -> None:
@@ -67,7 +74,7 @@ class Client:
         self._lock = threading.Lock()
         self.refusals: Counter[str] = Counter()
         self.requests = 0
-        self.repeats = 0
+        self.retries = 0
 
     def close(self) -> None:
         """Close the pool and stop retrying, so that pending requests return soon."""
@@ -80,11 +87,7 @@ class Client:
 
     def send_ok(self, method: str, path: str, body: Any = None, **options: Any) -> JsonDict:
         """Return the body of a 2xx response. Raises RequestFailed otherwise."""
-        response = self.send(method, path, body, **options)
-        if not response.ok:
-            raise RequestFailed(f"{method} {path}: {response.status} {response.data}")
-        data: JsonDict = response.data
-        return data
+        return self.send(method, path, body, **options).checked(f"{method} {path}")
 
     def upload(
         self, path: str, file: tuple[str, bytes, str], *, token: str, key: str, **fields: str
@@ -143,7 +146,7 @@ class Client:
     def _count(self, response: Response, tries: int) -> None:
         with self._lock:
             self.requests += 1
-            self.repeats += tries - 1
+            self.retries += tries - 1
             if not response.ok:
                 self.refusals[f"{response.status} {response.problem}"] += 1
 

@@ -1,19 +1,34 @@
-"""Compose the overview picture: a desktop screenshot behind two phone screenshots."""
+"""Crop, encode and compose screenshots."""
 
+import io
 from collections.abc import Mapping
 
 from PIL import Image, ImageChops, ImageDraw, ImageFilter
 
-from deploy.pictures.certificate_pictures import small_png
-
+_COLOURS = 256
 _CANVAS_SIZE, _BACKGROUND = (1280, 800), "#f3e9e3"
 _DESKTOP = ("office", (40, 60), 900, 620)  # name, position, width, height
 _PHONES = (("front", (770, 110), 230, 500), ("screen", (1020, 190), 230, 500))
 _EDGE, _ROUND, _SHADOW = 7, 16, 14
 
 
+def small_png(image: Image.Image) -> bytes:
+    """Encode as a palette PNG, which suits text and is a quarter of the size."""
+    out = io.BytesIO()
+    image.convert("RGB").quantize(_COLOURS).save(out, "PNG", optimize=True)
+    return out.getvalue()
+
+
+def crop_bottom(page: Image.Image) -> Image.Image:
+    """Crop the blank space below the page."""
+    rgb = page.convert("RGB")
+    background = Image.new("RGB", rgb.size, rgb.getpixel((0, rgb.height - 1)))
+    bounds = ImageChops.difference(rgb, background).getbbox()
+    return rgb.crop((0, 0, rgb.width, min(rgb.height, bounds[3] + 24 if bounds else 1)))
+
+
 def compose_overview(pictures: Mapping[str, Image.Image]) -> bytes:
-    """Combine the named screenshots into one PNG."""
+    """Combine the named screenshots into one PNG: a desktop behind two phones."""
     canvas = Image.new("RGB", _CANVAS_SIZE, _BACKGROUND)
     for name, position, width, height in (_DESKTOP, *_PHONES):
         _paste_framed(canvas, _fit(pictures[name], width, height), position)

@@ -1,0 +1,193 @@
+"""Run the example's programme: three past months, the shift in progress and the next two weeks."""
+
+from collections.abc import Callable, Iterable, Sequence
+from datetime import datetime, timedelta
+from functools import partial
+from itertools import cycle, islice
+
+from deploy.county import actions
+from deploy.county.clock import Timeline
+from deploy.county.users import User
+from deploy.county.waiting import wait_for
+from deploy.example import county, programme
+from deploy.example.programme import ExampleActivity
+from deploy.example.state import ExampleCounty
+from shared.ids import id_from
+from shared.json_types import JsonDict
+
+_EARLY_MINUTES, _LESSONS, _CHECKED_IN = 10, 3, 4
+
+
+class Rota:
+    """A round-robin rota of volunteers that skips each activity's organiser."""
+
+    def __init__(self) -> None:
+        regular = {*programme.CARERS}
+        self._names = cycle(
+            resident.name for resident in county.RESIDENTS if resident.name not in regular
+        )
+
+    def take(self, event: ExampleActivity) -> list[str]:
+        """Return the next ``event.sign_ups`` volunteers."""
+        organiser = county.ORGANISERS[event.unit]
+        return list(islice((name for name in self._names if name != organiser), event.sign_ups))
+
+
+def simulate_history(
+    example: ExampleCounty, rota: Rota, on_progress: Callable[[datetime], None]
+) -> tuple[JsonDict, str]:
+    """Publish and fill the past activities, then run them in chronological order.
+
+    Returns the last shift, and the ID of a volunteer who did not check in there and needs a
+    back-entry.
+    """
+    timeline, event = Timeline(), programme.SATURDAYS
+    days = [week.day for week in programme.saturdays(example.today.date())]
+    activity = _publish(example, event, days)
+    for shift in activity["shifts"]:
+        _schedule_shift(example, timeline, event, shift, _sign_up(example, shift, programme.CARERS))
+    _schedule_closing(example, timeline, event, activity)
+    for event in programme.past(example.today.date()):
+        activity = _publish(example, event)
+        [shift] = activity["shifts"]
+        extra = ["volunteer"] if event.title in programme.VOLUNTEER_EVENINGS else []
+        rows = _sign_up(example, shift, [*rota.take(event), *extra])
+        absent = rows.pop(0) if event is programme.PAST[-1] else {}
+        _schedule_shift(example, timeline, event, shift, rows)
+        if event.title in programme.CLOSED:
+            record = partial(_record_results, _organiser(example, event), activity, event)
+            timeline.at(actions.times_of(shift)[1], record)
+            _schedule_closing(example, timeline, event, activity)
+    _schedule_course(example, timeline, rota)
+    timeline.run(example.clock, on_progress)
+    return shift, absent["volunteer_id"]
+
+
+def _schedule_shift(
+    example: ExampleCounty,
+    timeline: Timeline,
+    event: ExampleActivity,
+    shift: JsonDict,
+    sign_ups: Sequence[JsonDict],
+) -> None:
+    """Schedule a shift's roll calls; the last volunteer leaves a little early."""
+    roll_call = partial(actions.roll_call, _organiser(example, event), shift)
+    ids, (start, end) = [row["sign_up_id"] for row in sign_ups], actions.times_of(shift)
+    early = timedelta(minutes=programme.VOLUNTEER_EVENINGS.get(event.title, _EARLY_MINUTES))
+    timeline.at(start, partial(roll_call, "in", ids))
+    timeline.at(end - early, partial(roll_call, "out", ids[-1:]))
+    timeline.at(end, partial(roll_call, "out", ids[:-1]))
+    timeline.at(end, partial(_wait_for_credits, example, shift, len(ids)))
+
+
+def _wait_for_credits(example: ExampleCounty, shift: JsonDict, people: int) -> None:
+    """Wait for the shift's hours to be credited, so that they are dated before the clock moves."""
+    journals, query = example.databases.hours["journals"], {"shift_id": shift["shift_id"]}
+    wait_for(lambda: journals.count_documents(query) >= people, "the hours of a shift")
+
+
+def _record_results(organiser: User, activity: JsonDict, event: ExampleActivity) -> None:
+    """Record the activity's results and summary, which feed the work report."""
+    path = f"activities/{activity['activity_id']}"
+    results = {"guests": event.guests, "goods": {"宣传册": event.guests * 2}}
+    organiser.put(f"{path}/results", results)
+    if summary := programme.SUMMARIES.get(event.title):
+        organiser.put(f"{path}/summary", {"summary": summary})
+
+
+def _schedule_closing(
+    example: ExampleCounty, timeline: Timeline, event: ExampleActivity, activity: JsonDict
+) -> None:
+    close = partial(actions.transition_activity, _organiser(example, event), activity, "close")
+    timeline.at(actions.times_of(activity["shifts"][-1])[1], close)
+
+
+def _schedule_course(example: ExampleCounty, timeline: Timeline, rota: Rota) -> None:
+    """Schedule the completed course. One learner misses a lesson; another misses two and fails."""
+    event = programme.COURSE
+    activity = _publish(example, event, _lesson_days(event))
+    rows = _sign_up(example, activity["shifts"][0], ["volunteer", *rota.take(event)])
+    for lesson, shift in enumerate(activity["shifts"]):
+        roll_call = partial(actions.roll_call, _organiser(example, event), shift)
+        present, (start, end) = rows[: len(rows) - lesson], actions.times_of(shift)
+        ids = [id_from(shift["shift_id"], row["volunteer_id"]) for row in present]
+        timeline.at(start, partial(roll_call, "in", ids))
+        timeline.at(end - timedelta(minutes=1), partial(roll_call, "out", ids))
+    _schedule_closing(example, timeline, event, activity)
+
+
+def _lesson_days(course: ExampleActivity) -> list[int]:
+    return [course.day + 7 * week for week in range(_LESSONS)]
+
+
+def publish_upcoming(example: ExampleCounty, rota: Rota) -> None:
+    """Publish the next two weeks, with a course and a shift for those who passed the last one."""
+    for event in programme.UPCOMING:
+        _sign_up(example, _publish(example, event)["shifts"][0], rota.take(event))
+    course = programme.NEXT_COURSE
+    first_lesson = _publish(example, course, _lesson_days(course))["shifts"][0]
+    _sign_up(example, first_lesson, rota.take(course))
+    passed = {"earned": {"$elemMatch": {"activity_id": {"$exists": True}, "void": False}}}
+    people = example.databases.activities["people"]
+    wait_for(lambda: people.count_documents(passed) > 0, "the course qualifications")
+    actions.sign_up(example.volunteer, _publish(example, programme.DUTY)["shifts"][0])
+    draft = programme.DRAFT
+    _organiser(example, draft).post("activities", _build_draft(example, draft, [draft.day]))
+
+
+def start_current_shift(example: ExampleCounty, rota: Rota, now: datetime) -> JsonDict:
+    """Return a shift that is under way, with some people checked in.
+
+    The example's volunteer account is left out, to be free for the guided tour.
+    """
+    duty = programme.duty_at(now.hour)
+    shift: JsonDict = _publish(example, duty)["shifts"][0]
+    names = rota.take(duty)
+    _sign_up(example, shift, names)
+    example.clock.move_to(actions.times_of(shift)[0])
+    scan = {"token": _organiser(example, duty).get(f"shifts/{shift['shift_id']}/code")["url"]}
+    example.map(lambda name: example.users[name].post("check-ins", scan), names[:_CHECKED_IN])
+    return shift
+
+
+def _organiser(example: ExampleCounty, event: ExampleActivity) -> User:
+    return example.users[county.ORGANISERS[event.unit]]
+
+
+def _sign_up(example: ExampleCounty, shift: JsonDict, names: Iterable[str]) -> list[JsonDict]:
+    return example.map(lambda name: actions.sign_up(example.users[name], shift), names)
+
+
+def _publish(example: ExampleCounty, event: ExampleActivity, days: Sequence[int] = ()) -> JsonDict:
+    """Publish an activity with a shift on each of ``days``, by default on its own day."""
+    body = _build_draft(example, event, days or [event.day])
+    return actions.publish(_organiser(example, event), body)
+
+
+def _build_draft(example: ExampleCounty, event: ExampleActivity, days: Sequence[int]) -> JsonDict:
+    starts = [example.at(day, event.hour) for day in days]
+    is_course = event.gives == "training"
+    roles = [
+        {"name": "学员" if is_course else "志愿者", "places": event.places, "gives": event.gives}
+    ]
+    about = programme.ABOUT_COURSE if is_course else programme.DESCRIPTIONS[event.kind]
+    years = sorted({start.year for start in starts})
+    belongs_to = [example.plan_items.get((year, event.kind)) for year in years]
+    belongs_to.append(example.projects.get(event.kind))
+    return {
+        "title": event.title,
+        "kind": event.kind,
+        "description": f"{about}\n请提前十分钟到场，结束后记得签退。",
+        "risks": "注意交通安全和防滑；身体不适请及时告知负责人。",
+        "bring": event.bring,
+        "address": event.address,
+        "organisation_id": example.organisations[event.unit],
+        "belongs_to": list(filter(None, belongs_to)),
+        "place_id": example.places.get(event.address),
+        "qualifications": [event.qualification] if event.qualification else [],
+        "course": {"qualification": programme.FIRST_AID, "share": 60, "months": 24}
+        if is_course
+        else None,
+        "mode": "organiser_chooses" if event.has_selection else "first_come",
+        "shifts": [actions.build_shift(start, event.hours, roles) for start in starts],
+    }

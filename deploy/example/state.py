@@ -1,0 +1,54 @@
+"""The example county while it is being built."""
+
+from collections.abc import Iterable
+from datetime import datetime
+from functools import partial
+
+from deploy.county.clock import Clock
+from deploy.county.state import County
+from deploy.county.users import User
+from deploy.example.county import COUNTY
+from deploy.example.language import Language, translate
+from deploy.local.banner import SignIn
+from deploy.local.keys import load_or_generate
+from deploy.local.stack import Stack
+
+_THREADS = 8
+
+
+class ExampleCounty(County):
+    """A county whose requests are translated into ``language``, with its records' IDs.
+
+    organisations  by name
+    plan_items     by year and activity kind
+    projects       by activity kind
+    places         by address
+    """
+
+    def __init__(
+        self,
+        stack: Stack,
+        accounts: Iterable[SignIn],
+        clock: Clock,
+        today: datetime,
+        language: Language,
+    ) -> None:
+        super().__init__(stack, accounts, clock, today, threads=_THREADS)
+        self.language, self.api.translate = language, partial(translate, language=language)
+        self.token_key = load_or_generate(stack.folder)["TOKEN_PRIVATE_KEY"]
+        self.organisations: dict[str, str] = {}
+        self.plan_items: dict[tuple[int, str], str] = {}
+        self.projects: dict[str, str] = {}
+        self.places: dict[str, str] = {}
+
+    @property
+    def county_id(self) -> str:
+        return self.organisations[COUNTY]
+
+    @property
+    def organiser(self) -> User:
+        return self.users["organiser"]
+
+    @property
+    def volunteer(self) -> User:
+        return self.users["volunteer"]
