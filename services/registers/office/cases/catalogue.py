@@ -22,10 +22,11 @@ KINDS = {
 }
 """Each kind is served under /api/v1/<key> and /desk/<key>."""
 
-TIMED_TYPES = (*KINDS.values(), *(entry.case_type for entry in REGISTERED.values()))
-
 register(OBJECTIONS, url="/desk/award-objections", api="/api/v1/award-objections")
 register(HELP_REQUESTS, url="/desk/requests", api="/api/v1/help-requests", statistics=True)
 register(INCIDENTS, url="/desk/incidents", api="/api/v1/incidents", statistics=True)
 for _path, _case_type in CARE_TYPES.items():
     register(_case_type, url=f"/desk/{_path}", api=f"/api/v1/{_path}")
+
+# Only now does REGISTERED hold the confidential types.
+TIMED_TYPES = (*KINDS.values(), *(entry.case_type for entry in REGISTERED.values()))
