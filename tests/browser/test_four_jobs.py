@@ -20,7 +20,7 @@ from tests.browser.effort import Effort
 from tests.browser.moving_in import move_in, move_out
 from tests.browser.organising import held
 from tests.browser.scene import PASSWORD, Scene
-from tests.browser.test_road_of_a_volunteer import soon
+from tests.browser.test_volunteer_journey import soon
 from tests.browser.visits import Visits, until
 from tests.browser.ways import DESK
 from tests.moments import AT_START

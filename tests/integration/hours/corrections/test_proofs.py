@@ -14,7 +14,7 @@ from services.hours.corrections.store import Proofs
 from tests.contexts import context_of
 from tests.integration.hours.office_api import FILER, ORGANISER, PDF, PNG, OfficeApi
 from tests.integration.hours.service import SETTINGS
-from tests.unit.shared.test_pictures import picture
+from tests.unit.shared.pictures.test_photos import picture
 
 JPEG = b"\xff\xd8\xff\xe0\x00\x10JFIF" + b"a photograph" * 20
 PDF_TYPE, PNG_TYPE, JPEG_TYPE = "application/pdf", "image/png", "image/jpeg"

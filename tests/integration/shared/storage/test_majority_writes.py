@@ -20,7 +20,7 @@ from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db, Document
 from shared.time.clock import system_clock
 from tests.architecture.sources import files, name_of
-from tests.integration.shared.members import Members, three_members
+from tests.integration.shared.storage.replica_set import Members, three_members
 
 pytestmark = pytest.mark.system
 

@@ -77,19 +77,19 @@ def database(make_database: Callable[[str], Db]) -> Db:
 def worker(
     broker: str, database: Db, mongo_uri: str, token_keys: tuple[str, str]
 ) -> Iterator[Callable[[], subprocess.Popen[bytes]]]:
-    """Starts the small worker of tests/integration/shared/hearing.py in a process of its own."""
+    """Start recording_worker.py in a process of its own."""
     running = []
 
     def start() -> subprocess.Popen[bytes]:
         process = subprocess.Popen(
-            ["env", "WORKER_NAME=hearing", sys.executable, HERE / "hearing.py"],
+            ["env", "WORKER_NAME=hearing", sys.executable, HERE / "recording_worker.py"],
             env={
                 **os.environ,
                 "MONGO_URI": mongo_uri,
                 "MONGO_DATABASE": database.name,
                 "AMQP_URI": broker,
                 "TOKEN_PUBLIC_KEY": token_keys[1],
-                "PYTHONPATH": str(HERE.parents[2]),
+                "PYTHONPATH": str(HERE.parents[3]),
             },
         )
         running.append(process)
