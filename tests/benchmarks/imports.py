@@ -28,7 +28,7 @@ from tests.benchmarks import volunteers
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
 from tests.benchmarks.result import percentile
-from tests.browser.scene import Scene
+from tests.browser.sample_office import Scene
 from tests.moments import START
 
 _ROWS_EACH, _MINUTES, _PATIENCE = 10, 150, 900

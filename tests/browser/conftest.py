@@ -6,10 +6,10 @@ import pytest
 from playwright.sync_api import Browser
 
 from deploy.demo.temporary_stack import DemoStack
-from tests.browser.scene import Scene
-from tests.browser.scene_play import play
-from tests.browser.visits import Visits
-from tests.browser.ways import ways
+from tests.browser.browser_sessions import Visits
+from tests.browser.profiles import ways
+from tests.browser.sample_history import play
+from tests.browser.sample_office import Scene
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:

@@ -6,10 +6,10 @@ import pytest
 from docx import Document
 from playwright.sync_api import expect
 
-from tests.browser import looking
-from tests.browser.office import downloaded, enter, start
-from tests.browser.visits import Visits
-from tests.browser.ways import Way
+from tests.browser import page_checks
+from tests.browser.browser_sessions import Visits
+from tests.browser.office_steps import downloaded, enter, start
+from tests.browser.profiles import Way
 
 
 @pytest.mark.needs_script
@@ -21,7 +21,7 @@ def test_a_village_director_prints_a_register(visits: Visits, way: Way) -> None:
         page.locator(".ways .part[href='/desk/registers']").click()
         page.locator("main a[href='/desk/registers/activities']").click()
         expect(page.locator("main tbody")).to_contain_text("敬老院陪伴")
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         page.evaluate("window.print = () => { document.title = 'on paper' }")
         page.locator("#print").click()
         expect(page).to_have_title("on paper")
@@ -36,7 +36,7 @@ def test_a_coordinator_takes_the_plan_as_word(visits: Visits, way: Way) -> None:
         enter(page, "/desk/plan")
         item = page.locator("main li", has_text="家教巡回报告")
         expect(item.locator("progress").first).to_be_visible()
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         page.get_by_role("link", name=way.say("工作计划表", "View as table")).click()
         paper = Document(BytesIO(downloaded(page, page.get_by_role("link", name="Word"))))
         cells = [cell.text for cell in paper.tables[0].rows[1].cells]

@@ -7,12 +7,12 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from deploy.county.waiting import wait_for
-from tests.browser import looking
-from tests.browser.office import said, send, start
-from tests.browser.scene import Person, Plain, Scene
-from tests.browser.scene_play import in_notice, picture
-from tests.browser.visits import Visits
-from tests.browser.ways import Way, walks_with
+from tests.browser import page_checks
+from tests.browser.browser_sessions import Visits
+from tests.browser.office_steps import said, send, start
+from tests.browser.profiles import Way, walks_with
+from tests.browser.sample_history import in_notice, picture
+from tests.browser.sample_office import Person, Plain, Scene
 
 REASON = "已逐项核对，情况属实。"
 LONG = "approvals"
@@ -39,7 +39,7 @@ def matters(scene: Scene, request: pytest.FixtureRequest) -> dict[Way, Matters]:
         scene.call(activity, "out", rows)
     lines = {way: _line(scene, her) for way, (_, _, her) in held.items()}
     entries = {way: _late_record(scene, her) for way, (_, _, her) in held.items()}
-    scene.live_system.stack.run_module("hours", "tests.browser.look_now")
+    scene.live_system.stack.run_module("hours", "tests.browser.run_detectors")
     found = scene.get("findings?limit=200", scene.coordinator)["items"]
     return {
         way: Matters(
@@ -112,7 +112,7 @@ def to_one(page: Page, kind: str, key: str) -> None:
     page.wait_for_url(f"**/office/{kind}**")
     if f"/office/{kind}/" not in page.url:
         page.locator(f"main li a[href^='/office/{kind}/{key}']").click()
-    assert looking.layout(page) == []
+    assert page_checks.layout(page) == []
 
 
 def is_decided(page: Page, kind: str, before: int) -> None:
@@ -139,7 +139,7 @@ def test_a_late_record_and_then_the_long_day_it_makes(
     with visits.by(way, "coordinator") as page:
         page.goto("/")
         start(page)
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         late, counted, long = waiting(page, "back-entries"), attendances(page), waiting(page, LONG)
         to_one(page, "back-entries", mine.back_entry_id)
         expect(page.locator("main")).to_contain_text("全天陪伴，忘记签到")

@@ -3,7 +3,7 @@
 from playwright.sync_api import expect
 
 from deploy.county.waiting import wait_for
-from tests.browser import looking
+from tests.browser import page_checks
 from tests.browser.effort import Effort
 from tests.chromium import how
 
@@ -37,7 +37,7 @@ def test_woman_exits_then_asks_and_reads_the_reply(visits, scene, way):
         page.locator("[name=phone]").fill("")
         page.locator("#request button").click()
         receipt = page.locator("#receipt").inner_text()
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
 
         key = scene.get("help-requests", scene.coordinator)["items"][0]["help_request_id"]
         scene.post(f"help-requests/{key}/reply", {"text": "Come on Monday"}, scene.coordinator)
@@ -50,7 +50,7 @@ def test_woman_exits_then_asks_and_reads_the_reply(visits, scene, way):
         expect(page.locator(".alert-success")).to_be_visible()
         assert STORY not in page.content()
         assert page.url == f"{scene.url}/help"
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
 
 
 def test_back_forward_cache_does_not_restore_the_text_without_javascript(visits, scene):
@@ -102,13 +102,13 @@ def test_director_reports_in_four_taps_and_sees_the_acknowledgement(visits, way)
         expect(page.locator("main dd").first).to_contain_text(way.say("尚未确认", "Not yet"))
         assert "beaten" not in page.content()
         assert sum(effort.sum) == 4
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
 
         desk.goto("/office")
         desk.locator("nav a[href='/desk/incidents']").click()
         desk.locator(".alert-danger a").first.click()
         expect(desk.locator("main")).to_contain_text("A child was beaten")
-        assert looking.layout(desk) == []
+        assert page_checks.layout(desk) == []
         desk.get_by_role("button", name=way.say("已知悉", "Acknowledge"), exact=True).click()
         desk.locator("main a[href$='/report']").click()
         desk.locator("[name=reason]").fill("For the city")

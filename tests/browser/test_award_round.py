@@ -3,9 +3,9 @@
 from playwright.sync_api import expect
 
 from deploy.county.waiting import wait_for
-from tests.browser.award_scene import end_notice
-from tests.browser.office import downloaded, enter, sheet
-from tests.browser.ways import EVERY
+from tests.browser.office_steps import downloaded, enter, sheet
+from tests.browser.profiles import EVERY
+from tests.browser.sample_awards import end_notice
 
 
 def follow(page, ending):

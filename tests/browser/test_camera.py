@@ -8,11 +8,11 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from tests.browser import looking
-from tests.browser.lens import pictured, read, teach
-from tests.browser.scene import Person, Plain, Scene
-from tests.browser.visits import Visits
-from tests.browser.ways import DESK, Way
+from tests.browser import page_checks
+from tests.browser.browser_sessions import Visits
+from tests.browser.camera_frames import pictured, read, teach
+from tests.browser.profiles import DESK, Way
+from tests.browser.sample_office import Person, Plain, Scene
 from tests.chromium import with_camera
 
 
@@ -62,7 +62,7 @@ def test_a_phone_reads_the_screen_and_a_sent_picture_is_refused(
         assert answer.status == 409
         expect(page.get_by_role("alert")).to_be_visible()
         assert page.locator("main").get_by_role("button").count() == 0
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         expect(page.locator("main a[href='/c']")).to_be_visible()
 
 
@@ -73,7 +73,7 @@ def own_code(visits: Visits, person: Person, way: Way) -> bytes:
         page.get_by_role("navigation").locator("a[href='/c']").first.click()
         page.locator("main a[href='/my/code']").click()
         expect(page.locator("main")).to_contain_text(person.number)
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         return pictured(page.locator("main img.code"))
 
 
@@ -91,7 +91,7 @@ def send(page: Page, scene: Scene, activity: Plain, person: Person, way: Way) ->
     """One scan waits; with network it goes, and she is there."""
     expect(page.locator("[data-scanned]")).to_contain_text(person.name)
     expect(page.locator("[data-count]")).to_contain_text("1")
-    assert looking.layout(page) == []
+    assert page_checks.layout(page) == []
     page.context.set_offline(False)
     expect(page.locator("[data-count]")).to_have_text(
         way.say("全部已发送。", "All records have been sent.")

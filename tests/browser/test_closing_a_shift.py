@@ -6,10 +6,10 @@ from typing import Any
 from PIL import Image
 from playwright.sync_api import Page, expect
 
-from tests.browser.organising import entry, held, open_desk, seen_well
-from tests.browser.scene import Scene
-from tests.browser.visits import Visits
-from tests.browser.ways import Way
+from tests.browser.browser_sessions import Visits
+from tests.browser.organiser_steps import entry, held, open_desk, seen_well
+from tests.browser.profiles import Way
+from tests.browser.sample_office import Scene
 
 
 def test_the_evening_closes_the_activity(visits: Visits, scene: Scene, way: Way) -> None:

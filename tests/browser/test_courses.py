@@ -6,10 +6,10 @@ from typing import Any
 from playwright.sync_api import expect
 
 from shared.ids import id_from
-from tests.browser.organising import entry, open_desk, seen_well
-from tests.browser.scene import Person, Plain, Scene
-from tests.browser.visits import Visits, until
-from tests.browser.ways import Way
+from tests.browser.browser_sessions import Visits, until
+from tests.browser.organiser_steps import entry, open_desk, seen_well
+from tests.browser.profiles import Way
+from tests.browser.sample_office import Person, Plain, Scene
 
 
 def course(scene: Scene, title: str) -> Plain:

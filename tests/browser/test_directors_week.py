@@ -4,9 +4,9 @@ import re
 
 from playwright.sync_api import expect
 
-from tests.browser import looking
-from tests.browser.office import downloaded, enter, sheet
-from tests.browser.visits import until
+from tests.browser import page_checks
+from tests.browser.browser_sessions import until
+from tests.browser.office_steps import downloaded, enter, sheet
 
 
 def test_the_directors_week(visits, way):
@@ -17,7 +17,7 @@ def test_the_directors_week(visits, way):
         main = page.locator("main")
 
         def tap(zh, en, role="link"):
-            assert looking.layout(page) == []
+            assert page_checks.layout(page) == []
             main.get_by_role(role, name=way.say(zh, en), exact=True).click()
 
         enter(page, "/desk/families")

@@ -4,8 +4,8 @@ from datetime import timedelta
 
 from playwright.sync_api import expect
 
-from tests.browser import looking
-from tests.browser.visits import until
+from tests.browser import page_checks
+from tests.browser.browser_sessions import until
 
 
 def test_a_directory_result_is_messaged_and_invited(visits, scene):
@@ -15,7 +15,7 @@ def test_a_directory_result_is_messaged_and_invited(visits, scene):
     scene.settle()
     with visits.opened("coordinator") as page:
         page.goto(f"/office/people?q={number}&period=this_year")
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         page.get_by_role("button", name="发消息").click()
         page.get_by_label("标题").fill("Welcome")
         page.get_by_label("内容").fill("An invitation will follow.")
@@ -24,13 +24,13 @@ def test_a_directory_result_is_messaged_and_invited(visits, scene):
         page.get_by_role("checkbox").check()
         page.get_by_role("button", name="邀请参加活动").click()
         page.get_by_role("button", name="河道巡护").click()
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         page.get_by_role("button", name="发出邀请").click()
         expect(page.get_by_role("status").first).to_contain_text("已邀请1人")
     with visits.opened(volunteer) as page:
         until(page, "/messages", "通知：Welcome")
         until(page, "/messages", "活动邀请：河道巡护")
         page.get_by_role("link", name="活动邀请：河道巡护").click()
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         page.get_by_role("button", name="接受邀请").click()
         expect(page.locator("main .badge").first).to_have_text("已录取")

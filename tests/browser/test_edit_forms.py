@@ -7,7 +7,8 @@ import pytest
 import requests
 from bs4 import BeautifulSoup
 
-from tests.browser.addresses import SERVICES, pages_of
+from shared.contracts.catalogue import SERVICES
+from tests.browser.page_urls import pages_of
 from tests.pages import fields_of
 
 # Pages whose forms are prefilled with defaults for a new record or a decision. A decision is

@@ -6,12 +6,13 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, Response
 
-from tests.browser import focus, looking
-from tests.browser.addresses import SERVICES, Address, pages_of
-from tests.browser.scene import Scene
-from tests.browser.scene_play import TABLES
-from tests.browser.visits import Heard, Visits, listen, speak
-from tests.browser.ways import DESK, PHONE
+from shared.contracts.catalogue import SERVICES
+from tests.browser import focus, page_checks
+from tests.browser.browser_sessions import Heard, Visits, listen, speak
+from tests.browser.page_urls import Address, pages_of
+from tests.browser.profiles import DESK, PHONE
+from tests.browser.sample_history import TABLES
+from tests.browser.sample_office import Scene
 
 _TALL = 900
 _LARGE = "document.documentElement.classList.toggle('large', {})"
@@ -62,7 +63,7 @@ def data(scene: Scene) -> list[str]:
 
 def _texts(value: Any) -> Iterable[str]:
     if isinstance(value, str):
-        if looking.is_chinese(value):
+        if page_checks.is_chinese(value):
             yield value
     elif isinstance(value, dict):
         for key, one in value.items():
@@ -95,29 +96,31 @@ def _open(page: Page, address: Address, language: str, width: int, scene: Scene)
     assert answer is not None
     if answer.status != 200:
         return [f"answers {answer.status}"]
-    return [*looking.headers(answer.headers), *looking.frame(page, language)]
+    return [*page_checks.headers(answer.headers), *page_checks.frame(page, language)]
 
 
 def _in_chinese(page: Page, address: Address, scene: Scene) -> list[str]:
     found = _open(page, address, "zh", PHONE, scene)
-    found += [f"(phone) {line}" for line in looking.layout(page)]
+    found += [f"(phone) {line}" for line in page_checks.layout(page)]
     page.evaluate(_LARGE.format("true"))
-    looking.mark_checked_links(page)
-    found += [f"(phone, large) {line}" for line in [*looking.layout(page), *looking.axe(page)]]
+    page_checks.mark_checked_links(page)
+    found += [
+        f"(phone, large) {line}" for line in [*page_checks.layout(page), *page_checks.axe(page)]
+    ]
     page.set_viewport_size({"width": DESK, "height": _TALL})
-    found += [f"(desk, large) {line}" for line in looking.layout(page)]
+    found += [f"(desk, large) {line}" for line in page_checks.layout(page)]
     page.evaluate(_LARGE.format("false"))
-    return found + [f"(desk) {line}" for line in looking.layout(page)]
+    return found + [f"(desk) {line}" for line in page_checks.layout(page)]
 
 
 def _in_english(page: Page, address: Address, scene: Scene, data: list[str]) -> list[str]:
     found = _open(page, address, "en", DESK, scene)
-    found += looking.chinese(page, data)
-    looking.mark_checked_links(page)
-    found += [f"(desk) {line}" for line in [*looking.layout(page), *looking.axe(page)]]
+    found += page_checks.chinese(page, data)
+    page_checks.mark_checked_links(page)
+    found += [f"(desk) {line}" for line in [*page_checks.layout(page), *page_checks.axe(page)]]
     found += [f"(by keyboard) {line}" for line in focus.by_keyboard(page)]
     page.set_viewport_size({"width": PHONE, "height": _TALL})
-    return [f"(en) {line}" for line in [*found, *looking.layout(page)]]
+    return [f"(en) {line}" for line in [*found, *page_checks.layout(page)]]
 
 
 def test_each_choice_is_kept_from_page_to_page(visits: Visits) -> None:
@@ -141,8 +144,8 @@ def test_a_page_that_is_not_there_and_one_that_is_not_ours_say_so(visits: Visits
             answer = page.goto(path)
             assert answer is not None
             assert answer.status == status
-            assert looking.frame(page, "zh") == []
-            assert looking.axe(page) == []
+            assert page_checks.frame(page, "zh") == []
+            assert page_checks.axe(page) == []
 
 
 def test_what_nginx_says_itself_is_a_page_as_the_others(visits: Visits) -> None:
@@ -153,6 +156,6 @@ def test_what_nginx_says_itself_is_a_page_as_the_others(visits: Visits) -> None:
             answer = page.goto("/there/is/no/such/page")
             assert answer is not None
             assert answer.status == 404
-            seen = [*looking.headers(answer.headers), *looking.frame(page, "zh")]
-            assert [*seen, *looking.axe(page), *looking.layout(page)] == []
+            seen = [*page_checks.headers(answer.headers), *page_checks.frame(page, "zh")]
+            assert [*seen, *page_checks.axe(page), *page_checks.layout(page)] == []
             assert page.evaluate("parseFloat(getComputedStyle(document.body).fontSize)") >= 20

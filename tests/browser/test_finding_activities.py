@@ -7,10 +7,10 @@ from urllib.parse import quote
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser import looking
-from tests.browser.scene import ZONE, Scene
-from tests.browser.visits import Visits, search
-from tests.browser.ways import DESK, Way
+from tests.browser import page_checks
+from tests.browser.browser_sessions import Visits, search
+from tests.browser.profiles import DESK, Way
+from tests.browser.sample_office import ZONE, Scene
 
 _KIND = "健步走"
 _LATER = timedelta(days=17)
@@ -74,7 +74,7 @@ def test_what_is_on_is_found_from_the_front_page(
             page.goto("/")
             page.locator(f"main nav a[href='/activities?{door}']").click()
             assert narrowed(page, programme) == wanted, door
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         page.locator("main a[href='/activities']", has_text=way.say("清除", "Clear")).click()
         for typed in ("桂花巷清扫", "guihuaxiangqingsao", "ghxqs"):
             search(page, typed)
@@ -86,7 +86,7 @@ def test_what_is_on_is_found_from_the_front_page(
         facts = page.locator("main dl.facts").first
         expect(facts).to_contain_text("湖边路滑，请穿防滑鞋。")
         expect(facts).to_contain_text("手套、饮用水")
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
 
 
 def same_week(one: datetime, other: datetime) -> bool:
@@ -106,7 +106,7 @@ def month(page: Page, programme: Programme, way: Way) -> None:
     after = page.locator("main nav a[rel=next]")
     if wanted in str(after.get_attribute("href")):
         after.click()
-    assert looking.layout(page) == []
+    assert page_checks.layout(page) == []
     assert page.locator("main table.month").is_visible() == (way.width == DESK)
     page.locator(f"main a[href='/activities/{programme.ids[LATER]}']:visible").first.click()
     expect(page.locator("h1")).to_have_text(LATER)

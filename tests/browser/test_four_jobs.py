@@ -16,13 +16,13 @@ from playwright.sync_api import Browser, Page, expect
 
 from deploy.county.people import identity_number
 from deploy.county.waiting import wait_for
+from tests.browser.browser_sessions import Visits, until
 from tests.browser.effort import Effort
-from tests.browser.moving_in import move_in, move_out
-from tests.browser.organising import held
-from tests.browser.scene import PASSWORD, Scene
+from tests.browser.migration_steps import move_in, move_out
+from tests.browser.organiser_steps import held
+from tests.browser.profiles import DESK
+from tests.browser.sample_office import PASSWORD, Scene
 from tests.browser.test_volunteer_journey import soon
-from tests.browser.visits import Visits, until
-from tests.browser.ways import DESK
 from tests.moments import AT_START
 
 

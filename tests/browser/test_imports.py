@@ -10,11 +10,11 @@ from playwright.sync_api import Page, expect
 
 from deploy.county.people import identity_number
 from deploy.county.waiting import wait_for
-from tests.browser import looking
-from tests.browser.office import downloaded, enter, said, send, sheet
-from tests.browser.scene import Scene
-from tests.browser.visits import Visits
-from tests.browser.ways import EVERY, Way
+from tests.browser import page_checks
+from tests.browser.browser_sessions import Visits
+from tests.browser.office_steps import downloaded, enter, said, send, sheet
+from tests.browser.profiles import EVERY, Way
+from tests.browser.sample_office import Scene
 
 PEOPLE, ACTIVITIES = "/office/people/import", "/office/activities/import"
 
@@ -69,7 +69,7 @@ def brought_in(
     upload(page, table(template(page, here), rows, way))
     examined(page)
     expect(page.locator("main .alert-warning")).to_be_visible()
-    assert looking.layout(page) == []
+    assert page_checks.layout(page) == []
     mistakes = downloaded(page, page.locator("main a[href$='/problems.xlsx']"))
     assert "某天" in sheet(mistakes)
     page.locator("main details.ask-once summary").click()

@@ -8,10 +8,10 @@ from playwright.sync_api import FileChooser, Page, expect
 
 from deploy.county.people import identity_number
 from deploy.county.waiting import wait_for
-from tests.browser.keys import enter, leave_by, past_the_navigation, tab_to, write
-from tests.browser.scene import PASSWORD, Plain, Scene
-from tests.browser.visits import Visits
-from tests.browser.ways import DESK, EVERY, PHONE, Way
+from tests.browser.browser_sessions import Visits
+from tests.browser.keyboard_user import enter, leave_by, past_the_navigation, tab_to, write
+from tests.browser.profiles import DESK, EVERY, PHONE, Way
+from tests.browser.sample_office import PASSWORD, Plain, Scene
 
 
 def running(scene: Scene, title: str, people: int = 1) -> tuple[Plain, list[Any], list[Plain]]:

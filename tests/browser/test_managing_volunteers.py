@@ -2,11 +2,11 @@
 
 from playwright.sync_api import Page, expect
 
-from tests.browser import looking
-from tests.browser.office import enter, said, send
-from tests.browser.scene import Scene
-from tests.browser.visits import Visits
-from tests.browser.ways import Way
+from tests.browser import page_checks
+from tests.browser.browser_sessions import Visits
+from tests.browser.office_steps import enter, said, send
+from tests.browser.profiles import Way
+from tests.browser.sample_office import Scene
 
 
 def test_somebody_is_found_and_her_whole_record_opens(
@@ -26,7 +26,7 @@ def test_somebody_is_found_and_her_whole_record_opens(
         for about in (helper.number, "文明劝导", "敬老院陪伴", "优秀志愿者"):
             expect(record).to_contain_text(about)
         assert page.locator("table.bars").count() == 1
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         page.locator(f"main a[href='/hours/people/{helper.volunteer_id}']").click()
         expect(page.locator("main")).to_contain_text("敬老院陪伴")
 
@@ -50,7 +50,7 @@ def test_a_team_is_founded_led_and_dissolved(visits: Visits, scene: Scene, way: 
         said(page)
         send(page.locator("main form[action$='/leaders']"))
         expect(page.locator("main tbody .badge")).to_be_visible()
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         page.locator("main a[href$='/rename']").click()
         page.locator("#f-name").fill(f"{name} 2")
         send(page.locator("main form[method=post]"))
@@ -71,7 +71,7 @@ def test_the_tree_is_walked_and_grows(visits: Visits, scene: Scene, way: Way) ->
         expect(page.locator("h1")).to_have_text("青禾镇妇联")
         expect(page.get_by_role("link", name="青禾村妇联")).to_be_visible()
         assert page.locator("main a[href$='/add']").count() == 0
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
     with visits.by(way, "administrator") as page:
         enter(page, "/office/organisations")
         search_tree(page, "青禾镇")

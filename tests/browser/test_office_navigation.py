@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from shared.pages.navigation import MENU
-from tests.browser.visits import Visits
+from tests.browser.browser_sessions import Visits
 
 GROUP = "/office/records"
 """Honours, trainings and evaluations: each of the three is called as it is."""

@@ -10,11 +10,11 @@ from playwright.sync_api import Page, expect
 from deploy.county.waiting import wait_for
 from shared.health import bus_store
 from shared.messaging.dead_letters import publish_dead_letters
-from tests.browser import looking
-from tests.browser.office import enter, said, send, start
-from tests.browser.scene import Scene
-from tests.browser.visits import Visits
-from tests.browser.ways import EVERY, Way, walks_with
+from tests.browser import page_checks
+from tests.browser.browser_sessions import Visits
+from tests.browser.office_steps import enter, said, send, start
+from tests.browser.profiles import EVERY, Way, walks_with
+from tests.browser.sample_office import Scene
 
 RULES, HANDLER = "/office/rules", "hours.keep_team"
 
@@ -32,7 +32,7 @@ def test_rules_are_tried_dry_set_confirmed_and_taken_back(
         enter(page, RULES)
         try_dry(page, scene)
         expect(page.locator("main [role=note]")).to_be_visible()
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         enter(page, RULES)
         page.locator(f"main a[href^='{RULES}/change'].btn-primary").click()
         page.locator("#f-organisation_id").select_option(scene.coordinator.organisation_id)
@@ -88,7 +88,7 @@ def test_a_working_day_is_said_and_who_signs(visits: Visits, scene: Scene, way: 
         written = way.say(f"{day.year}年{day.month}月{day.day}日", f"{day.day} {day:%b} {day.year}")
         listed = page.locator("main li", has_text=written)
         expect(listed).to_contain_text("市政府通知")
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         send(listed)
         expect(page.locator("main li", has_text="市政府通知")).to_have_count(0)
     with visits.by(way, "coordinator") as page:
@@ -134,7 +134,7 @@ def test_a_dead_letter_is_told_in_words_and_set_aside(
             well = page.locator(f"section[aria-labelledby={name}]")
             expect(well).to_contain_text(way.say("没有等待的消息", "No messages are waiting"))
         assert hours.locator("form").count() == 0
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
     with visits.by(way, "administrator") as page:
         enter(page, "/office/health")
         letter = page.locator("section[aria-labelledby=hours] li", has_text=letters[way])

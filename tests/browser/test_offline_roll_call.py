@@ -8,10 +8,10 @@ from playwright.sync_api import Locator, Page, Route, expect
 
 from deploy.local.keys import load_or_generate
 from services.activities.offline_roll_call.domain.personal_codes import PersonalCodes
-from tests.browser.organising import go_on_site, held, seen_well
-from tests.browser.scene import Person, Plain, Scene
-from tests.browser.visits import Visits
-from tests.browser.ways import Way
+from tests.browser.browser_sessions import Visits
+from tests.browser.organiser_steps import go_on_site, held, seen_well
+from tests.browser.profiles import Way
+from tests.browser.sample_office import Person, Plain, Scene
 
 _ZONE = ZoneInfo("Asia/Shanghai")
 

@@ -6,10 +6,10 @@ from datetime import timedelta
 from playwright.sync_api import Page, expect
 from pypinyin import lazy_pinyin
 
-from tests.browser.organising import go_on_site, held, seen_well
-from tests.browser.scene import Scene
-from tests.browser.visits import Visits
-from tests.browser.ways import Way
+from tests.browser.browser_sessions import Visits
+from tests.browser.organiser_steps import go_on_site, held, seen_well
+from tests.browser.profiles import Way
+from tests.browser.sample_office import Scene
 
 _LIFE = 30  # seconds a code lives
 

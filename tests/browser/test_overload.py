@@ -10,7 +10,7 @@ import requests
 from playwright.sync_api import expect
 
 from deploy.county.waiting import wait_for
-from tests.browser.organising import held, seen_well
+from tests.browser.organiser_steps import held, seen_well
 
 
 @contextmanager

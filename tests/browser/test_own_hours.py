@@ -6,10 +6,10 @@ from io import BytesIO
 from playwright.sync_api import Page, expect
 from pypdf import PdfReader
 
-from tests.browser import looking
-from tests.browser.scene import Scene
-from tests.browser.visits import Visits
-from tests.browser.ways import Way
+from tests.browser import page_checks
+from tests.browser.browser_sessions import Visits
+from tests.browser.profiles import Way
+from tests.browser.sample_office import Scene
 
 
 def test_from_the_pass_book_to_a_checked_certificate(
@@ -28,7 +28,7 @@ def test_from_the_pass_book_to_a_checked_certificate(
         page.goto(check)
         expect(page.locator("main")).to_contain_text(her.name)
         expect(page.get_by_role("status")).to_be_visible()
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         wrong = page.goto(re.sub(r"c=.*", "c=WRONG-CODE", check))
         assert wrong is not None
         assert wrong.status == 404
@@ -50,10 +50,10 @@ def look_at_the_book(page: Page, scene: Scene, way: Way) -> None:
     goal = page.locator("main progress").first
     expect(goal).to_be_visible()
     expect(page.locator("main").get_by_text(way.say("再服务", "more for a"))).to_be_visible()
-    assert looking.layout(page) == []
+    assert page_checks.layout(page) == []
     page.locator("main a[href='/stars']").first.click()
     expect(page.locator("main table tbody tr")).to_have_count(5)
-    assert looking.layout(page) == []
+    assert page_checks.layout(page) == []
     page.go_back()
 
 
@@ -64,18 +64,18 @@ def look_at_a_line(page: Page, scene: Scene, way: Way) -> None:
     step = page.locator("main ol.stack > li").last
     expect(step).to_contain_text(way.say("分钟", "min"))
     expect(page.locator("main dl.facts")).to_contain_text(way.say("点名", "roll call"))
-    assert looking.layout(page) == []
+    assert page_checks.layout(page) == []
     page.locator(".way-back a").click()
 
 
 def make_certificate(page: Page, way: Way) -> str:
     """The address that stands on it."""
     page.locator("main a[href='/my/certificates/new']").click()
-    assert looking.layout(page) == []
+    assert page_checks.layout(page) == []
     page.locator(f"main input[name=language][value={way.language}]").check()
     page.locator("main form[method=post] button[type=submit]").last.click()
     expect(page.get_by_role("status")).to_be_visible()
-    assert looking.layout(page) == []
+    assert page_checks.layout(page) == []
     made = page.locator("main ul.stack > li").first
     paper = page.request.get(str(made.locator("a[href$='.pdf']").get_attribute("href")))
     text = "".join(one.extract_text() for one in PdfReader(BytesIO(paper.body())).pages)

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, Page
 
-from tests.browser import focus, looking
+from tests.browser import focus, page_checks
 
 _WRONG = """<!doctype html><html lang="fr"><head><title>?</title>
 <style>.wide { width: 900px } button { padding: 0; font-size: 12px } p { color: #ccc }</style>
@@ -18,8 +18,8 @@ _WRONG = """<!doctype html><html lang="fr"><head><title>?</title>
 def test_everything_that_is_wrong_is_found(chromium: Browser) -> None:
     page = chromium.new_page(viewport={"width": 390, "height": 800})
     page.set_content(_WRONG)
-    seen = [*looking.layout(page), *looking.frame(page, "en"), *looking.axe(page)]
-    seen += [*looking.chinese(page, ["王小梅"]), *looking.headers({})]
+    seen = [*page_checks.layout(page), *page_checks.frame(page, "en"), *page_checks.axe(page)]
+    seen += [*page_checks.chinese(page, ["王小梅"]), *page_checks.headers({})]
     text = "\n".join(seen)
     for fault in (
         "scrolls sideways: 90",

@@ -1,7 +1,7 @@
 """What stands above every page, before anybody has signed in."""
 
-from tests.browser.visits import Visits
-from tests.browser.ways import Way
+from tests.browser.browser_sessions import Visits
+from tests.browser.profiles import Way
 
 _LINES = """() => {
   const tops = (list) => new Set(

@@ -5,8 +5,8 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page
 
-from tests.browser.scene import Scene
-from tests.browser.visits import Visits
+from tests.browser.browser_sessions import Visits
+from tests.browser.sample_office import Scene
 
 FIRST, AGAIN = 80 * 1024, 20 * 1024
 PAGES = ("/", "/activities", "/my/shifts", "/c", "/hours", "/messages", "/me", "{activity}")

@@ -6,10 +6,10 @@ from io import BytesIO
 from playwright.sync_api import Page, expect
 from pypdf import PdfReader
 
-from tests.browser.organising import go_on_site, held, seen_well
-from tests.browser.scene import Scene
-from tests.browser.visits import Visits
-from tests.browser.ways import PHONE, Way
+from tests.browser.browser_sessions import Visits
+from tests.browser.organiser_steps import go_on_site, held, seen_well
+from tests.browser.profiles import PHONE, Way
+from tests.browser.sample_office import Scene
 
 
 def test_five_people_on_paper(visits: Visits, scene: Scene, way: Way) -> None:

@@ -7,10 +7,10 @@ from random import Random
 from playwright.sync_api import Page, expect
 
 from deploy.county.people import identity_number
-from tests.browser import looking
-from tests.browser.scene import PASSWORD, Plain, Scene
-from tests.browser.visits import Visits, search
-from tests.browser.ways import EVERY, Way
+from tests.browser import page_checks
+from tests.browser.browser_sessions import Visits, search
+from tests.browser.profiles import EVERY, Way
+from tests.browser.sample_office import PASSWORD, Plain, Scene
 
 _ROAD = ("/activities", "/my/shifts", "/c", "/hours", "/messages", "/me")
 
@@ -46,7 +46,7 @@ def register(page: Page, name: str, phone: str) -> None:
     page.locator("#f-phone").fill(phone)
     page.locator("#f-organisation_id").select_option(index=3)
     page.locator("#f-consent_version").check()
-    assert looking.layout(page) == []
+    assert page_checks.layout(page) == []
     secrets(page, phone, "something else")
     expect(page.locator("#e-password_again")).to_be_visible()
     expect(page.locator("#f-name")).to_have_value(name)
@@ -67,7 +67,7 @@ def enlarge(page: Page, way: Way) -> None:
     for path in _ROAD:
         page.goto(path)
         expect(page.locator("html")).to_have_class(re.compile(r"\blarge\b"))
-        assert looking.layout(page) == [], path
+        assert page_checks.layout(page) == [], path
     [kept] = [one for one in page.context.cookies() if one["name"] == "size"]
     assert kept["value"] == "large"
     assert kept["expires"] > 0  # remembered when the browser is closed
@@ -110,7 +110,7 @@ def come_back(page: Page, scene: Scene, phone: str) -> None:
     expect(page.locator("main [name=phone]")).to_have_value(phone)
     sign_in(page, phone)
     expect(page).to_have_url(re.compile(rf"/me/consent\?next={address}$"))
-    assert looking.layout(page) == []
+    assert page_checks.layout(page) == []
     page.get_by_role("checkbox").check()
     page.locator("main form button").click()
     expect(page).to_have_url(re.compile(f"{address}$"))
@@ -123,14 +123,14 @@ def who_looked(page: Page, scene: Scene, her: Plain) -> None:
     expect(page.locator("#consents + ul > li")).to_have_count(2)
     page.locator("main a[href='/me/accesses']").click()
     expect(page.locator("main table tbody tr").first).to_contain_text(scene.coordinator.name)
-    assert looking.layout(page) == []
+    assert page_checks.layout(page) == []
     page.locator(".way-back a").click()
 
 
 def leave(page: Page) -> None:
     """What follows stands there before the button."""
     page.locator("main a[href='/me/leave']").click()
-    assert looking.layout(page) == []
+    assert page_checks.layout(page) == []
     expect(page.locator("main a[href='/my/certificates']")).to_be_visible()
     page.locator("main form button.btn-danger").click()
     page.goto("/me")

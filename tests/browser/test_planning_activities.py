@@ -7,10 +7,10 @@ from zoneinfo import ZoneInfo
 
 from playwright.sync_api import Page, expect
 
-from tests.browser.organising import entry, open_desk, seen_well
-from tests.browser.scene import Person, Scene
-from tests.browser.visits import Visits, until
-from tests.browser.ways import Way
+from tests.browser.browser_sessions import Visits, until
+from tests.browser.organiser_steps import entry, open_desk, seen_well
+from tests.browser.profiles import Way
+from tests.browser.sample_office import Person, Scene
 
 _ZONE = ZoneInfo("Asia/Shanghai")
 # The sheet offers her latest activities to copy: each walk's lies behind all before.

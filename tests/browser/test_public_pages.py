@@ -4,11 +4,11 @@ from datetime import timedelta
 
 from playwright.sync_api import Page, expect
 
-from tests.browser import looking
-from tests.browser.office import send
-from tests.browser.scene import Scene
-from tests.browser.visits import Visits, search
-from tests.browser.ways import EVERY, Way
+from tests.browser import page_checks
+from tests.browser.browser_sessions import Visits, search
+from tests.browser.office_steps import send
+from tests.browser.profiles import EVERY, Way
+from tests.browser.sample_office import Scene
 
 
 def test_what_is_on_and_what_was_done(visits: Visits, scene: Scene, way: Way) -> None:
@@ -53,7 +53,7 @@ def nothing_personal(page: Page, scene: Scene) -> None:
     assert not [one.name for one in people if one.name in text], page.url
     assert not [one.name for one in scene.people.values() if one.number in text], page.url
     assert not [one.name for one in scene.people.values() if one.phone in text], page.url
-    assert looking.layout(page) == []
+    assert page_checks.layout(page) == []
 
 
 def test_a_certificate_is_checked_by_what_is_printed_on_it(
@@ -70,11 +70,11 @@ def test_a_certificate_is_checked_by_what_is_printed_on_it(
             way.say("查无此证明", "Certificate not found")
         )
         assert holder.name not in page.content()
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         typed(page, number.lower(), code.lower())
         expect(page.locator("main .alert-success")).to_contain_text(way.say("有效", "Valid"))
         expect(page.locator("main dl.facts")).to_contain_text(holder.name)
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
 
 
 def typed(page: Page, number: str, code: str) -> None:

@@ -8,7 +8,7 @@ import segno
 from PIL import Image
 from playwright.sync_api import Browser, Page
 
-from tests.browser.lens import View, read, seen, teach
+from tests.browser.camera_frames import View, read, seen, teach
 
 _PERSONAL = "KH1-x6JdQ0a9-_3Vh2Lw8TzYkR1mNf5cBpSuE7oG"
 _SCREEN = "https://kindhours.example.cn/c/AQIDBAUGBwgJCgsMDQ4PEBESExQVFhcYGRobHB0eHyA"

@@ -7,7 +7,7 @@ from cryptography.hazmat.primitives.twofactor.totp import TOTP
 from playwright.sync_api import expect
 
 from deploy.county.waiting import wait_for
-from tests.browser import looking
+from tests.browser import page_checks
 
 
 def test_a_member_records_a_call_in_four_taps_and_closes_a_case(visits, way):
@@ -19,7 +19,7 @@ def test_a_member_records_a_call_in_four_taps_and_closes_a_case(visits, way):
         def take_step(zh, en, fill=lambda: None):
             tap("link", zh, en)
             fill()
-            assert looking.layout(page) == []
+            assert page_checks.layout(page) == []
             tap("button", zh, en)
 
         def fill_safety_plan():
@@ -53,7 +53,7 @@ def test_a_member_records_a_call_in_four_taps_and_closes_a_case(visits, way):
         page.locator("[name=reason]").fill("Protection order")
         tap("button", "查看并打印", "View and print")
         expect(page.locator("main")).to_contain_text("He threatens me")
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
 
 
 def turn_on_second_factor(scene, person):

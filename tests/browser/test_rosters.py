@@ -4,11 +4,11 @@ from datetime import timedelta
 
 from playwright.sync_api import Page, expect
 
-from tests.browser import looking
-from tests.browser.office import downloaded, enter, said, send, sheet
-from tests.browser.scene import Person, Plain, Scene
-from tests.browser.visits import Visits
-from tests.browser.ways import Way
+from tests.browser import page_checks
+from tests.browser.browser_sessions import Visits
+from tests.browser.office_steps import downloaded, enter, said, send, sheet
+from tests.browser.profiles import Way
+from tests.browser.sample_office import Person, Plain, Scene
 
 HERE = "/office/rosters"
 
@@ -20,7 +20,7 @@ def test_a_roster_is_filtered_kept_and_exported(visits: Visits, scene: Scene, wa
         enter(page, HERE)
         assert page.locator("main table").count() == 0
         ask_for_who_is_there(page, scene, activity, her)
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         [row] = page.locator("main tbody tr").all()
         expect(row).to_contain_text(her.number)
         expect(row).to_contain_text(activity["title"])

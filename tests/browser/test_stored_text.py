@@ -3,8 +3,8 @@
 from datetime import timedelta
 from urllib.parse import urlencode
 
-from tests.browser.scene import Scene
-from tests.browser.visits import Visits
+from tests.browser.browser_sessions import Visits
+from tests.browser.sample_office import Scene
 
 
 def test_a_stored_script_is_text(visits: Visits, scene: Scene) -> None:

@@ -5,10 +5,10 @@ from datetime import timedelta
 
 from playwright.sync_api import Page, expect
 
-from tests.browser import looking
-from tests.browser.scene import Plain, Scene
-from tests.browser.visits import Visits, until
-from tests.browser.ways import EVERY, Way
+from tests.browser import page_checks
+from tests.browser.browser_sessions import Visits, until
+from tests.browser.profiles import EVERY, Way
+from tests.browser.sample_office import Plain, Scene
 
 WORDS = {
     "zh": {
@@ -53,7 +53,7 @@ def test_from_the_front_page_to_the_hours(visits: Visits, scene: Scene, way: Way
         page.goto("/")
         sign_up(page, activity["title"], words)
         expect(page.locator("main dl.facts")).to_contain_text("手套、饮用水")
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         page.get_by_role("link", name=words["shifts"]).first.click()
         expect(page.get_by_role("link", name=activity["title"])).to_be_visible()
         page.goto(scene.code(shift_id)["url"])  # the camera opens it
@@ -72,7 +72,7 @@ def sign_up(page: Page, title: str, words: dict[str, str]) -> None:
     """Tap the activity, tap the button: two of the three taps that are promised."""
     page.get_by_role("link", name=title).click()
     expect(page.locator("main dl.facts").first).to_contain_text("湖边路滑，请穿防滑鞋。")
-    assert looking.layout(page) == []
+    assert page_checks.layout(page) == []
     page.get_by_role("button", name=re.compile(f"^{words['sign up']}")).click()
     expect(page.locator("h1")).to_have_text(title)
     expect(page).to_have_url(re.compile("/my/shifts/"))

@@ -7,8 +7,8 @@ from io import BytesIO
 from playwright.sync_api import expect
 from pypdf import PdfReader
 
-from tests.browser import looking
-from tests.browser.visits import until
+from tests.browser import page_checks
+from tests.browser.browser_sessions import until
 
 
 def test_a_visit_earns_hours_and_reveals_no_family(visits, scene, way):
@@ -20,7 +20,7 @@ def test_a_visit_earns_hours_and_reveals_no_family(visits, scene, way):
     scene.post("pairings", link | {"volunteer_id": volunteer.volunteer_id}, coordinator)
 
     def tap(page, zh, en, role="button"):
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         page.locator("main").get_by_role(role, name=way.say(zh, en)).first.click()
 
     with visits.by(way, volunteer) as phone, visits.by(way, "coordinator") as office:

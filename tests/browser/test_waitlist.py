@@ -9,10 +9,10 @@ from icalendar import Calendar
 from playwright.sync_api import Page, expect
 
 from deploy.county.waiting import wait_for
-from tests.browser import looking
-from tests.browser.scene import Plain, Scene
-from tests.browser.visits import Visits, search, until
-from tests.browser.ways import EVERY, Way
+from tests.browser import page_checks
+from tests.browser.browser_sessions import Visits, search, until
+from tests.browser.profiles import EVERY, Way
+from tests.browser.sample_office import Plain, Scene
 
 
 def full(scene: Scene, way: Way) -> Plain:
@@ -39,7 +39,7 @@ def test_who_waits_moves_up_and_may_give_it_back(visits: Visits, scene: Scene, w
         badge = page.locator("main .badge").first
         expect(badge).to_have_text(way.say("候补中", "On the waitlist"))
         expect(page.locator("main")).to_contain_text(way.say("第 1 位", "number 1 on"))
-        assert looking.layout(page) == []
+        assert page_checks.layout(page) == []
         shift_page = page.url
         feed = subscribe(page)
         assert event(feed, activity)["STATUS"] == "TENTATIVE"
@@ -66,7 +66,7 @@ def subscribe(page: Page) -> str:
     """The address of her calendar, as she copies it."""
     page.get_by_role("navigation").locator("a[href='/my/shifts']").first.click()
     page.locator("main a[href='/my/shifts/calendar']").click()
-    assert looking.layout(page) == []
+    assert page_checks.layout(page) == []
     address = page.locator("textarea#address").input_value()
     link = page.locator("main a[href^='webcal:']").get_attribute("href")
     assert str(link).partition(":")[2] == address.partition(":")[2]
@@ -108,7 +108,7 @@ def read_about(page: Page, activity: Plain, way: Way) -> None:
     """The message is new, is counted, leads to her shift, and is read then."""
     moved_up = way.say("候补成功：", "Accepted from the waitlist: ")
     until(page, "/messages", f"{moved_up}{activity['title']}")
-    assert looking.layout(page) == []
+    assert page_checks.layout(page) == []
     page.goto("/messages?unread=true")
     messages = page.locator("main ul.stack > li")
     before = messages.count()

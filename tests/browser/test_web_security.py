@@ -6,9 +6,9 @@ from urllib.parse import urlsplit
 import requests
 from requests.adapters import HTTPAdapter
 
-from tests.browser import looking
-from tests.browser.scene import Person, Scene
-from tests.browser.visits import Visits
+from tests.browser import page_checks
+from tests.browser.browser_sessions import Visits
+from tests.browser.sample_office import Person, Scene
 
 _GUESSES = 8
 
@@ -63,7 +63,7 @@ def test_a_form_from_elsewhere_changes_nothing(visits: Visits, scene: Scene) -> 
         for form, origin in forged:
             answer = ask.post(scene.url + path, form=form, headers={"Origin": origin})
             assert answer.status == 403, (form, origin)
-            assert looking.headers(answer.headers) == []
+            assert page_checks.headers(answer.headers) == []
 
 
 def test_who_guesses_has_to_wait_and_the_owner_does_not(visits: Visits, scene: Scene) -> None:

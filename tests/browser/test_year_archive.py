@@ -8,8 +8,8 @@ from playwright.sync_api import expect
 
 from deploy.commands.archive import command
 from tests.archives import catalogue, item_text, pdf_text, unpack
-from tests.browser.office import downloaded, enter
-from tests.browser.ways import DESK, Way
+from tests.browser.office_steps import downloaded, enter
+from tests.browser.profiles import DESK, Way
 
 
 def test_filing_a_year(visits, scene, tmp_path):

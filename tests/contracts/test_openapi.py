@@ -6,7 +6,7 @@ import pytest
 from openapi_spec_validator import OpenAPIV31SpecValidator
 
 from shared.contracts.catalogue import SERVICES
-from tests.releases.promises import openapi
+from tests.releases.interfaces import openapi
 
 Plain = dict[str, Any]
 

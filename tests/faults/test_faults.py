@@ -11,8 +11,7 @@ from deploy.demo.season import simulate_season
 from deploy.demo.temporary_stack import DemoStack, open_demo_stack
 from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
-from tests.faults.redelivery import redeliver, state_of
-from tests.faults.strikes import (
+from tests.faults.injection import (
     Strike,
     end,
     freeze,
@@ -22,6 +21,7 @@ from tests.faults.strikes import (
     kill_unanswered,
     strike_all,
 )
+from tests.faults.redelivery import redeliver, state_of
 from tests.moments import START
 
 # ``make faults`` asks for the long one: a larger season, struck again and again at random.

@@ -8,9 +8,9 @@ from playwright.sync_api import expect
 
 from deploy.county.people import identity_number
 from deploy.county.waiting import wait_for
-from tests.browser import lens
-from tests.browser.scene import PASSWORD
-from tests.browser.visits import until
+from tests.browser import camera_frames
+from tests.browser.browser_sessions import until
+from tests.browser.sample_office import PASSWORD
 
 TITLE = "敬老院包粽子"
 ADMINISTRATOR, VOLUNTEER = "13857300001", "13857300002"
@@ -112,8 +112,8 @@ def scan(page, screen, shift_id, action):
     """Photograph the QR code on the organiser's screen, open it and press ``action``."""
     screen.goto(f"/onsite/{shift_id}/screen")
     camera = new_page(page.context.browser, None)
-    lens.teach(camera)
-    address = lens.read(camera, lens.pictured(screen.locator("[data-picture]")))
+    camera_frames.teach(camera)
+    address = camera_frames.read(camera, camera_frames.pictured(screen.locator("[data-picture]")))
     camera.context.close()
     page.goto(address)
     page.locator("main").get_by_role("button", name=action).click()

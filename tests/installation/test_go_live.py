@@ -14,7 +14,7 @@ from deploy.county.waiting import wait_for
 from deploy.demo.rehearsal_clock import RehearsalClock
 from shared.contracts.catalogue import SERVICES
 from shared.version import VERSION
-from tests.browser.visits import until
+from tests.browser.browser_sessions import until
 from tests.installation import first_day, releases
 from tests.installation.conftest import DOMAIN, SERVER, SPARE
 from tests.installation.hosts import PATH, run

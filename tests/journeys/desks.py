@@ -6,8 +6,8 @@ from typing import Any
 from deploy.county.client import Response
 from deploy.demo.temporary_stack import DemoStack
 from shared.json_types import JsonDict
-from tests.browser.scene import ZONE, Person, Scene
-from tests.browser.scene_desk import set_up_desk
+from tests.browser.sample_office import ZONE, Person, Scene
+from tests.browser.sample_rights_desk import set_up_desk
 
 STORY = "he-broke-the-door"
 REQUEST = {"channel": "visit", "category": "property", "story": STORY}

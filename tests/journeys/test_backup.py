@@ -26,7 +26,7 @@ from services.notifications.channels.store.configuration import ChangeStamp, Cha
 from services.notifications.settings import NotificationSettings
 from shared.time.clock import system_clock
 from tests.integration.notifications.vendors import ROBOT_KEY, vendors
-from tests.journeys.road import MINUTES, Road
+from tests.journeys.api_walkthrough import MINUTES, Road
 
 PEOPLE = 20
 FIRST = 9_000

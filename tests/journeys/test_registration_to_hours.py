@@ -11,7 +11,7 @@ from deploy.county.waiting import wait_for
 from deploy.demo.temporary_stack import DemoStack
 from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
-from tests.journeys.road import MINUTES, Road
+from tests.journeys.api_walkthrough import MINUTES, Road
 
 LONGEST_SECONDS = 10  # a busy machine; the aim is one second, and the time is reported
 

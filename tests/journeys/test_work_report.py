@@ -5,7 +5,7 @@ from typing import Any
 
 from deploy.county.waiting import wait_for
 from deploy.demo.temporary_stack import DemoStack
-from tests.journeys.road import MINUTES, Road
+from tests.journeys.api_walkthrough import MINUTES, Road
 
 Plain = dict[str, Any]
 

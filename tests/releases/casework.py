@@ -1,7 +1,7 @@
 """Casework and a merged profile for a release's data, beyond what the browser's scene holds."""
 
 from deploy.county.waiting import wait_for
-from tests.browser.scene import Scene
+from tests.browser.sample_office import Scene
 
 REASON = {"reason": "Registered twice"}
 

@@ -15,7 +15,7 @@ from shared.health.bus_store import set_aside
 from shared.messaging import dead_letters
 from shared.messaging.connection import connection_to
 from shared.storage import outbox
-from tests.faults.strikes import kill
+from tests.faults.injection import kill
 
 DEAD_HANDLER = "hours.keep_volunteer"
 ANSWER = "对花粉过敏"

@@ -20,10 +20,10 @@ from deploy.local import keys
 from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
 from shared.settings import parse_keys
-from tests.browser.scene import Scene
-from tests.browser.scene_play import play as play_scene
+from tests.browser.sample_history import play as play_scene
+from tests.browser.sample_office import Scene
 from tests.releases.casework import add_casework
-from tests.releases.promises import today
+from tests.releases.interfaces import today
 
 _VOLUNTEERS = 120
 _WATCHFUL = '{"night_from": 0, "night_until": 23, "night_minutes": 1}'

@@ -10,10 +10,10 @@ from deploy.county.waiting import wait_for
 from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES
+from tests.releases.crawl import Walk
 from tests.releases.earlier import EARLIER, promises
 from tests.releases.erasure import check_download_and_erasure
 from tests.releases.installation import ROLES, Installation, opened
-from tests.releases.walk import Walk
 
 pytestmark = pytest.mark.timeout(600)
 

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from tests.releases.earlier import EARLIER, promises
-from tests.releases.promises import broken, today
+from tests.releases.interfaces import broken, today
 
 Plain = dict[str, Any]
 

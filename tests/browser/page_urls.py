@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from shared.contracts.catalogue import SERVICES
-from tests.browser import award_scene
-from tests.browser.scene import Scene
+from tests.browser import sample_awards
+from tests.browser.sample_office import Scene
 
 _PART = re.compile(r"<(?:[^<>]*:)?(\w+)>")
 
@@ -27,7 +27,7 @@ _WHO = (
 
 # What the part of an address is, by the page; after these the names of the scene hold.
 _PARTS = {
-    **award_scene.PARTS,
+    **sample_awards.PARTS,
     "/organise/<string:activity_id>/archive": {"activity_id": "over_id"},
     "/organise/<string:activity_id>/close": {"activity_id": "over_id"},
     "/organise/<string:activity_id>": {"activity_id": "chosen_id"},
@@ -153,7 +153,7 @@ def pages_of(scene: Scene, service: str) -> Iterator[Address]:
             continue
         if rule.startswith(tuple(_CASES)) and rule not in _PARTS:
             continue
-        if award_scene.is_similar_page(rule):
+        if sample_awards.is_similar_page(rule):
             continue
         who = next((role for start, role in _WHO if rule.startswith(start)), one["role"])
         who = one["role"] if one["role"] == "administrator" else who
@@ -168,7 +168,7 @@ def _filled(rule: str, scene: Scene) -> str:
         if name == "token":
             return str(scene.code(scene.known["shift_id"])["url"]).rpartition("/")[2]
         if name not in scene.known:
-            raise LookupError(f"{rule}: the scene has no {name}; see tests/browser/addresses.py")
+            raise LookupError(f"{rule}: the scene has no {name}; see tests/browser/page_urls.py")
         return scene.known[name]
 
     return _PART.sub(fill, rule) + _QUERIES.get(rule, "").format(**scene.known)

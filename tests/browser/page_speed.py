@@ -1,4 +1,4 @@
-"""``python -m tests.browser.quickness``: how long each page takes at 20 requests a second.
+"""``python -m tests.browser.page_speed``: how long each page takes at 20 requests a second.
 
 On the demo's data, with a day after its season going on; then the pages of one activity again with
 10,000 more sign-ups on it. From the request to the last byte of the answer, at the one address

@@ -7,10 +7,10 @@ from datetime import timedelta
 import segno
 
 from deploy.county.waiting import wait_for
-from tests.browser.award_scene import play_awards
-from tests.browser.care_scene import add_care_records
-from tests.browser.scene import Plain, Scene
-from tests.browser.scene_desk import set_up_desk
+from tests.browser.sample_awards import play_awards
+from tests.browser.sample_care import add_care_records
+from tests.browser.sample_office import Plain, Scene
+from tests.browser.sample_rights_desk import set_up_desk
 
 HOUR = timedelta(hours=1)
 _DAWN = 6  # local hour: eleven hours later, when the browser opens, it is still the same day
@@ -127,7 +127,7 @@ def _requests(scene: Scene, over: Plain) -> None:
 
 def _finding(scene: Scene) -> None:
     """What the detectors say of the nine hours by this run's strict limits; a frozen wallet."""
-    scene.live_system.stack.run_module("hours", "tests.browser.look_now")
+    scene.live_system.stack.run_module("hours", "tests.browser.run_detectors")
     found = scene.get("findings", scene.coordinator)["items"]
     scene.known["finding_id"] = found[0]["finding_id"]
     path = f"hours/volunteers/{scene.people['late'].volunteer_id}/freeze"

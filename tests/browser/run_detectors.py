@@ -1,4 +1,4 @@
-"""``python -m tests.browser.look_now`` in the surroundings of the hour bank: its detectors look at
+"""``python -m tests.browser.run_detectors`` in the surroundings of the hour bank: its detectors look at
 once, instead of once a day."""
 
 from zoneinfo import ZoneInfo

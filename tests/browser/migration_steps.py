@@ -12,9 +12,9 @@ from pypdf import PdfReader
 
 from deploy.county.people import identity_number
 from shared.tables import read_table, workbook
-from tests.browser import looking
-from tests.browser.scene import PASSWORD
-from tests.browser.visits import until
+from tests.browser import page_checks
+from tests.browser.browser_sessions import until
+from tests.browser.sample_office import PASSWORD
 
 VETERAN, ELDER, COLLEAGUE = (
     identity_number("330481", date(year, 5, 4), "female", Random(year))
@@ -68,7 +68,7 @@ def move_in(office, url, chromium):
         office.get_by_label("队员").select_option("name")
         office.select_option("#f-all_consent", "yes")
         assert VETERAN not in office.content()
-        assert looking.layout(office) == []
+        assert page_checks.layout(office) == []
         _submit(office)
         _confirm(office, "导入完成")
 

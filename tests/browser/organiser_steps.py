@@ -7,8 +7,8 @@ from typing import Any
 
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser import looking
-from tests.browser.scene import Person, Plain, Scene
+from tests.browser import page_checks
+from tests.browser.sample_office import Person, Plain, Scene
 
 
 def held(
@@ -44,4 +44,4 @@ def go_on_site(page: Page, title: str) -> None:
 
 def seen_well(page: Page) -> None:
     """Nothing scrolls sideways, no target is too small."""
-    assert looking.layout(page) == [], page.url
+    assert page_checks.layout(page) == [], page.url

@@ -9,8 +9,8 @@ from urllib.parse import urlsplit
 from playwright.sync_api import Browser, BrowserContext, Page, StorageState, expect
 
 from deploy.county.waiting import wait_for
-from tests.browser.scene import Person, Scene
-from tests.browser.ways import DESK, PHONE, Way
+from tests.browser.profiles import DESK, PHONE, Way
+from tests.browser.sample_office import Person, Scene
 
 _HEIGHT = {PHONE: 844, DESK: 900}
 _BUSY = 20_000  # milliseconds: the machine may be loaded
