@@ -1,5 +1,4 @@
-"""``python -m tests.browser.run_detectors`` in the surroundings of the hour bank: its detectors look at
-once, instead of once a day."""
+"""Run the anomaly detectors now. Needs the environment variables of the hours service."""
 
 from zoneinfo import ZoneInfo
 

@@ -22,7 +22,7 @@ from tests.browser.migration_steps import move_in, move_out
 from tests.browser.organiser_steps import held
 from tests.browser.profiles import DESK
 from tests.browser.sample_office import PASSWORD, Scene
-from tests.browser.test_volunteer_journey import soon
+from tests.browser.test_scenario_check_in_and_out import soon
 from tests.moments import AT_START
 
 

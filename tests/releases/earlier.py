@@ -2,7 +2,7 @@
 
 data.kindhours     a small installation's data: a backup
 set.json           {now: the moment it was at, secrets: those it needs, and its people's passwords}
-promises.json.gz   what outside programs stand on: see promises.py
+promises.json.gz   what outside programs stand on: see interfaces.py
 """
 
 import gzip
