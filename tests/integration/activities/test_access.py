@@ -247,7 +247,7 @@ BODIES: dict[str, Callable[[Office], Any]] = {
 
 @pytest.mark.usefixtures("answers_as_documented")
 @pytest.mark.parametrize("line", TABLE)
-def test_each_route_lets_in_whom_it_should(office: Office, line: str) -> None:
+def test_route_admits_only_the_listed_callers(office: Office, line: str) -> None:
     scene = Scene(office)
     found = "".join(outcome(scene.ask(line, caller)) for caller in CALLERS)
     assert found == TABLE[line]
@@ -257,7 +257,7 @@ def outcome(status: int) -> str:
     return {401: "-", 403: "x", 404: "x"}.get(status, "o")
 
 
-def test_no_route_is_left_out_of_the_table(office: Office) -> None:
+def test_access_table_lists_every_route(office: Office) -> None:
     def shape(method: str, path: str) -> str:
         return f"{method} {re.sub(r'<[^>]+>|{[^}]+}', '*', path.removeprefix('/api/v1'))}"
 
@@ -270,7 +270,7 @@ def test_no_route_is_left_out_of_the_table(office: Office) -> None:
     assert {shape(*line.split(" ")) for line in TABLE} == routes
 
 
-def test_a_person_in_charge_without_a_role_chooses(office: Office) -> None:
+def test_person_in_charge_can_accept_applicants_without_a_role(office: Office) -> None:
     shift_id, _ = ids(office.published(mode="organiser_chooses"))
     row = office.sign_up(shift_id, office.volunteer()).json["sign_up_id"]
     assert office.ask("POST", f"/sign-ups/{row}/accept", by=ORGANISER).status_code == 200

@@ -1,4 +1,4 @@
-"""Queries, ids, headers and small bodies that are not right: refused, never with a 500."""
+"""Invalid queries, ids, headers and bodies are refused, never with a 500."""
 
 import base64
 import json
@@ -35,7 +35,7 @@ def cursor(values: Any) -> str:
         "sort=$natural",
     ],
 )
-def test_lists(office: Office, path: str, query: str) -> None:
+def test_invalid_paging_parameters_are_refused(office: Office, path: str, query: str) -> None:
     answer = office.ask("GET", f"{path}?{query}", by=office.volunteer())
     assert (answer.status_code, answer.mimetype) == (422, "application/problem+json")
 
@@ -57,13 +57,13 @@ def test_lists(office: Office, path: str, query: str) -> None:
         "q[$ne]=x",
     ],
 )
-def test_filters(office: Office, query: str) -> None:
+def test_invalid_filters_are_refused(office: Office, query: str) -> None:
     answer = office.ask("GET", f"/activities?{query}")
     assert (answer.status_code, answer.mimetype) == (422, "application/problem+json")
 
 
 @pytest.mark.parametrize("q", ["%5B", "(((", "\\", "$ne", ".*.*.*", "%00"])
-def test_a_search_word_is_no_pattern(office: Office, q: str) -> None:
+def test_search_text_is_not_treated_as_a_regex(office: Office, q: str) -> None:
     office.published()
     answer = office.ask("GET", f"/activities?q={q}")
     assert answer.status_code in (200, 422)
@@ -71,7 +71,7 @@ def test_a_search_word_is_no_pattern(office: Office, q: str) -> None:
 
 
 @pytest.mark.parametrize("bad", ["x", "00" * 12, "%00", "%24ne", "%ed%a0%80", "a" * 5000])
-def test_ids_in_paths(office: Office, bad: str) -> None:
+def test_unknown_or_malformed_id_gives_404(office: Office, bad: str) -> None:
     by = office.organiser()
     for method, path, body in (
         ("GET", f"/activities/{bad}", None),
@@ -98,7 +98,7 @@ def test_ids_in_paths(office: Office, bad: str) -> None:
         ({"walk_in": True}, "walk_in"),
     ],
 )
-def test_sign_ups(office: Office, body: dict[str, Any], field: str) -> None:
+def test_invalid_sign_up_body_names_the_field(office: Office, body: dict[str, Any], field: str) -> None:
     shift_id, _ = ids(office.published(shifts=[shift_fields(office)]))
     path = f"/shifts/{shift_id}/sign-ups"
     answer = office.ask("POST", path, body, by=office.volunteer())
@@ -107,14 +107,14 @@ def test_sign_ups(office: Office, body: dict[str, Any], field: str) -> None:
 
 
 @pytest.mark.parametrize("seen", ['"x"', "*", '"' + "9" * 40 + '"', '"²"', '"1", "2"', ""])
-def test_if_match(office: Office, seen: str) -> None:
+def test_invalid_if_match_header_is_refused(office: Office, seen: str) -> None:
     path = f"/activities/{office.draft()['activity_id']}"
     headers = {"If-Match": seen}
     answer = office.ask("PATCH", path, {"title": "新"}, by=office.organiser(), **headers)
     assert answer.status_code == 422
 
 
-def test_the_database_away_is_503_and_no_fault(
+def test_database_outage_gives_503(
     office: Office, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def away(*_: Any, **__: Any) -> Any:

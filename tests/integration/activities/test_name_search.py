@@ -1,4 +1,4 @@
-"""Names, titles and places are found as people write them."""
+"""Search ignores case, accents, spaces and punctuation in names, titles and addresses."""
 
 from urllib.parse import quote
 
@@ -43,7 +43,7 @@ def site(office: Office) -> Site:
     return made
 
 
-def test_people_are_found_on_rosters_and_on_site(site: Site) -> None:
+def test_volunteers_are_found_on_rosters_and_in_walk_in_search(site: Site) -> None:
     for name, typed in TYPED:
         path = f"/rosters?shift_id={site.shift_id}&q={quote(typed)}"
         answer = site.office.ask("GET", path, by=site.chief())
@@ -55,7 +55,7 @@ def test_people_are_found_on_rosters_and_on_site(site: Site) -> None:
 @pytest.mark.parametrize(
     "typed", ["世界读书日•朗读", "世界读书日朗读", "cafe", "CAFÉ", "新昌 路8号"]
 )
-def test_activities_are_found_by_title_and_place(office: Office, typed: str) -> None:
+def test_activities_are_found_by_title_and_address(office: Office, typed: str) -> None:
     fields = {"title": "“世界读书日”·朗读（Café）", "address": "新昌路 8 号"}
     made = office.published(**fields, shifts=[shift_fields(office)])
     office.published(title="义诊")

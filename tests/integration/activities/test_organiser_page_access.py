@@ -1,4 +1,4 @@
-"""Every organiser's page against every kind of reader; and addresses nobody meant."""
+"""Access to the organiser's pages for each kind of user, and malformed requests to them."""
 
 from collections.abc import Callable
 from typing import Any
@@ -40,7 +40,7 @@ PAGES = {
 
 
 @pytest.mark.parametrize("page", PAGES)
-def test_each_page_lets_in_whom_it_should(office: Office, page: str) -> None:
+def test_page_admits_only_the_listed_users(office: Office, page: str) -> None:
     address = page.format(id=office.published()["activity_id"])
     found = ""
     for make in READERS.values():
@@ -50,7 +50,7 @@ def test_each_page_lets_in_whom_it_should(office: Office, page: str) -> None:
 
 
 @pytest.mark.parametrize("step", ["publish", "cancel", "decide", "close", "summary", "check-out"])
-def test_a_step_of_somebody_else_is_refused(office: Office, step: str) -> None:
+def test_action_by_another_organisation_is_refused(office: Office, step: str) -> None:
     key = office.published()["activity_id"]
     other = browser(office, "0f" * 12, [("administrator", PATHS[OTHER])])
     csrf = other.get("/organise/new").forms["sheet"]["csrf"].value
@@ -71,7 +71,7 @@ def test_on_now_lists_running_shifts_within_scope(office: Office) -> None:
     assert not organiser(office).get(path).text.strip()
 
 
-def test_a_form_of_another_site_is_refused(office: Office) -> None:
+def test_form_without_a_csrf_token_is_refused(office: Office) -> None:
     key = office.published()["activity_id"]
     hers = organiser(office)
     hers.get(f"/organise/{key}")
@@ -83,7 +83,7 @@ def test_a_form_of_another_site_is_refused(office: Office) -> None:
     ("query", "status"),
     [("status=nonsense", 422), ("shift_id=abc", 422), ("cursor=zzz", 422), ("q=" + "x" * 41, 422)],
 )
-def test_filters_that_mean_nothing_are_said_on_the_page(
+def test_invalid_filter_shows_an_error(
     office: Office, query: str, status: int
 ) -> None:
     key = office.published()["activity_id"]
@@ -99,7 +99,7 @@ def test_an_unknown_activity_is_not_found(office: Office) -> None:
         assert not page.html.select("main form"), address
 
 
-def test_a_cancellation_without_a_reason_says_so_and_cancels_nothing(office: Office) -> None:
+def test_cancellation_without_a_reason_is_refused(office: Office) -> None:
     key = office.published()["activity_id"]
     hers = organiser(office)
     page = hers.get(f"/organise/{key}")
@@ -114,7 +114,7 @@ def test_a_cancellation_without_a_reason_says_so_and_cancels_nothing(office: Off
     [("²", "台风"), ("五", "台风"), ("٣", "还没有结项的活动")],
     ids=["no number", "no digit", "a three: beyond the last page"],
 )
-def test_a_digit_of_another_script_is_no_fault_of_ours(
+def test_non_ascii_digits_cause_no_server_error(
     office: Office, digit: str, listed: str
 ) -> None:
     hers = organiser(office)
@@ -128,7 +128,7 @@ def test_a_digit_of_another_script_is_no_fault_of_ours(
     assert listed in words(done)
 
 
-def test_rows_without_number_are_not_worked_through(office: Office) -> None:
+def test_number_of_form_rows_is_limited(office: Office) -> None:
     hers = organiser(office)
     form = hers.get("/organise/new").forms["sheet"].submit_fields()
     rows = [(f"shifts.{number}.roles.{number}.name", "x") for number in range(1, 3000)]

@@ -1,4 +1,4 @@
-"""With 10,000 sign-ups on one activity a page reads as little as with ten: no scan, by an index."""
+"""With 10,000 sign-ups, pages still use indexes and read few documents."""
 
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime, timedelta
@@ -83,7 +83,7 @@ def watched(office: Office) -> Iterator[Any]:
     database.drop_collection("system.profile")
 
 
-def test_every_page_stays_as_quick(crowd: Site, watched: Any) -> None:
+def test_volunteer_pages_read_few_documents(crowd: Site, watched: Any) -> None:
     code = crowd.code()["url"].removeprefix("http://kindhours.test")
     browser = reader(crowd.office, crowd.people[0])
     for path in PAGES:
@@ -98,7 +98,7 @@ def test_every_page_stays_as_quick(crowd: Site, watched: Any) -> None:
         assert sum(one.get("docsExamined", 0) for one in done) <= _MOST_EXAMINED, path
 
 
-def test_an_organisers_page_reads_no_more_than_it_shows(crowd: Site, watched: Any) -> None:
+def test_organiser_pages_read_few_documents(crowd: Site, watched: Any) -> None:
     """Once the counts stand: the first look has made them."""
     browser = organiser(crowd.office)
     for path in ORGANISER_PAGES:
@@ -113,7 +113,7 @@ def test_an_organisers_page_reads_no_more_than_it_shows(crowd: Site, watched: An
             assert sum(one.get("keysExamined", 0) for one in done) <= _MOST_KEYS, path
 
 
-def test_the_place_in_a_long_queue_is_counted_only_so_far(crowd: Site, watched: Any) -> None:
+def test_waitlist_position_is_counted_only_up_to_1000(crowd: Site, watched: Any) -> None:
     last = id_from("crowd", str(_MANY - 1))
     watched()
     page = reader(crowd.office, last).get("/my/shifts")
@@ -121,7 +121,7 @@ def test_the_place_in_a_long_queue_is_counted_only_so_far(crowd: Site, watched: 
     assert sum(one.get("docsExamined", 0) for one in watched()) <= 1100
 
 
-def test_the_counts_of_many_stand_for_a_moment(crowd: Site, watched: Any) -> None:
+def test_large_counts_are_cached_briefly(crowd: Site, watched: Any) -> None:
     """However many look at them, the rows are counted once in so many seconds."""
     moment = datetime(2026, 11, 22, tzinfo=UTC)
     store = Store(crowd.office.store.database, lambda: moment)
@@ -149,7 +149,7 @@ def test_the_counts_of_many_stand_for_a_moment(crowd: Site, watched: Any) -> Non
         assert len(watched()) == 1
 
 
-def test_the_counts_of_few_are_made_each_time(office: Office, watched: Any) -> None:
+def test_small_counts_are_not_cached(office: Office, watched: Any) -> None:
     site = Site(office)
     for _ in range(2):
         watched()

@@ -1,4 +1,4 @@
-"""Every command of the service, repeated after its process died before it could answer."""
+"""Every command is retried after its process crashed before responding."""
 
 import io
 from collections.abc import Callable
@@ -138,7 +138,7 @@ CASES = [(line, make) for line, (_, makes) in COMMANDS.items() for make in makes
 
 
 @pytest.mark.parametrize(("line", "make"), CASES, ids=[make.__name__ for _, make in CASES])
-def test_a_repeat_gets_the_first_answer(
+def test_retry_gets_the_first_response(
     office: Office, line: str, make: Callable[[Office], Call]
 ) -> None:
     call, method = make(office), line.split(" ")[0]
@@ -162,12 +162,12 @@ def picture() -> bytes:
     return written.getvalue()
 
 
-def test_each_command_says_how_it_bears_a_repeat(office: Office) -> None:
+def test_retry_table_lists_every_command(office: Office) -> None:
     app = create(office.settings, clock=office.clock, own=office.own)
     assert commands_of(app) == set(COMMANDS)
 
 
-def test_a_repeat_checks_nobody_in_again_whom_an_organiser_has_let_go(office: Office) -> None:
+def test_retry_does_not_check_in_a_volunteer_who_was_checked_out(office: Office) -> None:
     site = Site(office)
     her, body = site.people[0], {"token": site.code()["url"]}
     first = office.ask("POST", "/check-ins", body, by=her, **KEY)
@@ -181,14 +181,14 @@ def test_a_repeat_checks_nobody_in_again_whom_an_organiser_has_let_go(office: Of
     assert state(office.store.database) == before
 
 
-def test_another_key_is_another_command(office: Office) -> None:
+def test_different_key_is_a_different_command(office: Office) -> None:
     call = publish(office)
     assert office.ask("POST", call.path, by=call.by, **KEY).status_code == 200
     other = {"Idempotency-Key": "another"}
     assert office.ask("POST", call.path, by=call.by, **other).status_code == 409
 
 
-def test_who_has_lost_her_rights_is_told_nothing_by_her_key(office: Office) -> None:
+def test_retry_after_losing_the_role_is_refused(office: Office) -> None:
     call = publish(office)
     assert office.ask("POST", call.path, by=call.by, **KEY).status_code == 200
     die_unanswered(office.store.database, office.clock)
@@ -196,7 +196,7 @@ def test_who_has_lost_her_rights_is_told_nothing_by_her_key(office: Office) -> N
     assert office.ask("POST", call.path, by=elsewhere, **KEY).status_code == 403
 
 
-def test_a_repeat_does_not_undo_what_was_corrected_since(office: Office) -> None:
+def test_retry_does_not_undo_a_later_correction(office: Office) -> None:
     call = correct(office)
     call.body.pop("revision")
     voided = office.ask("POST", call.path, call.body, by=call.by, **KEY).json
@@ -211,7 +211,7 @@ def test_a_repeat_does_not_undo_what_was_corrected_since(office: Office) -> None
 
 
 @pytest.mark.parametrize("make", [publish, sign_up, withdraw, accept])
-def test_a_first_try_that_lives_after_all_meets_its_repeats(
+def test_concurrent_retries_run_the_command_once(
     office: Office, make: Callable[[Office], Call], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Each thinks that those before it have died."""

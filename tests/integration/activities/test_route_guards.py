@@ -23,13 +23,13 @@ OPEN = {
 }
 
 
-def test_no_other_command_is_open(
+def test_provisional_session_reaches_only_the_listed_commands(
     office: Office, token_keys: tuple[str, str], clock: SettableClock
 ) -> None:
     assert open_commands(office.client.application, provisional(token_keys[0], clock)) == OPEN
 
 
-def test_nobody_is_let_in_without_the_role_or_after_her_dismissal(
+def test_routes_refuse_callers_without_the_role_or_after_dismissal(
     office: Office, token_keys: tuple[str, str], clock: SettableClock
 ) -> None:
     [counted] = strays(office.client.application, token_keys[0], clock)

@@ -1,4 +1,4 @@
-"""What volunteers tells of ended access holds here: at the check-in, in the API and on pages."""
+"""Access tokens that the volunteers service revokes are refused here."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -25,7 +25,7 @@ def end(office: Office, volunteer_id: str, **earlier: float) -> None:
     office.deliver(AccessEnded, told)
 
 
-def test_check_ins_a_second_before_and_after_a_suspension(office: Office) -> None:
+def test_check_in_is_refused_right_after_revocation(office: Office) -> None:
     site = Site(office)
     first, second = site.people[:2]
     tokens = {one: office.bearer(one) for one in (first, second)}
@@ -40,7 +40,7 @@ def test_check_ins_a_second_before_and_after_a_suspension(office: Office) -> Non
     assert office.ask("GET", "/sign-ups/mine", by=tokens[first]).status_code == 200
 
 
-def test_the_latest_end_holds_whatever_comes_later(office: Office, visitor: Any) -> None:
+def test_older_revocation_does_not_override_a_newer_one(office: Office, visitor: Any) -> None:
     her = Site(office).people[0]
     office.clock.now += timedelta(minutes=5)
     old = office.bearer(her)
@@ -52,7 +52,7 @@ def test_the_latest_end_holds_whatever_comes_later(office: Office, visitor: Any)
     assert office.ask("GET", "/sign-ups/mine", by=office.bearer(her)).status_code == 200
 
 
-def test_a_check_in_costs_no_read_of_its_own(
+def test_check_ins_use_the_cached_revocations(
     office: Office, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     site = Site(office, 20)

@@ -1,4 +1,4 @@
-"""An organiser enters people: by name, phone or number, several at once, and by name alone."""
+"""An organiser adds people to a shift by name, phone or number, and registers new ones."""
 
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
@@ -38,7 +38,7 @@ def outcomes(rows: list[Any]) -> list[str]:
     return [row["outcome"] for row in rows]
 
 
-def test_several_at_once_each_found_by_what_is_known(site: Site) -> None:
+def test_volunteers_are_matched_by_name_phone_or_number(site: Site) -> None:
     rows = enter(site, "李春", "138 0000 0004", "100000000001", "王芳", "陈陌生")
     assert outcomes(rows) == ["done", "done", "done", "choose", "unknown"]
     assert [one["phone"] for one in rows[3]["found"]] == ["138****0001", "138****0002"]
@@ -59,7 +59,7 @@ def test_a_volunteer_from_elsewhere_is_found_by_name_once_on_the_roster(site):
     assert len(site.office.rows()) == 1
 
 
-def test_somebody_without_phone_or_papers_by_her_name(site: Site) -> None:
+def test_new_person_is_registered_by_name_and_checked_in(site: Site) -> None:
     office = site.office
     office.clock.now = site.office.at(hours=49)
     [row] = enter(site, "王桂花 女 62岁", here=True)
@@ -81,12 +81,12 @@ def test_somebody_without_phone_or_papers_by_her_name(site: Site) -> None:
     assert outcomes(again) == ["repeated"], "she is known now"
 
 
-def test_who_is_none_of_those_found_is_entered_anew(site: Site) -> None:
+def test_organiser_can_register_a_namesake_as_new(site: Site) -> None:
     assert outcomes(enter(site, "王芳 女 30")) == ["choose"]
     assert outcomes(enter(site, {"written": "王芳 女 30", "new": True})) == ["done"]
 
 
-def test_a_full_shift_and_one_that_is_over_say_so(site: Site) -> None:
+def test_full_or_finished_shift_refuses_entries(site: Site) -> None:
     site.office.store.places.rows.update_many({}, {"$set": {"places": 1}})
     rows = enter(site, "李春", "赵一")
     assert [row["problem"] for row in rows] == [None, "shift-full"]
@@ -95,7 +95,7 @@ def test_a_full_shift_and_one_that_is_over_say_so(site: Site) -> None:
     assert enter(site, "100000000001")[0]["problem"] in ("shift-over", "not-open")
 
 
-def test_a_repeated_command_enters_nobody_twice(site: Site) -> None:
+def test_retry_adds_nobody_twice(site: Site) -> None:
     key = {"Idempotency-Key": "0b2f9a0e-2f5b-4c1b-8f39-3d1a4a0cfe11"}
     body = {"people": [{"written": "王桂花 女 62岁"}], "word": "当面同意"}
     for _ in range(2):
@@ -111,7 +111,7 @@ def stored(site: Site) -> list[Any]:
     return [list(site.office.store.database[name].find()) for name in names]
 
 
-def test_a_detail_that_disagrees_asks_for_a_choice(site: Site) -> None:
+def test_conflicting_detail_requires_a_choice(site: Site) -> None:
     lines = (
         "小雨 女 15 13800000003",
         "李春 13900000009",
@@ -126,7 +126,7 @@ def test_a_detail_that_disagrees_asks_for_a_choice(site: Site) -> None:
     assert outcomes(enter(site, "13800000003", "王芳 13800000002")) == ["choose", "done"]
 
 
-def test_a_refused_line_leaves_nothing_behind(site: Site) -> None:
+def test_refused_line_writes_nothing(site: Site) -> None:
     site.office.volunteer(name="钱停", status="suspended")
     before = stored(site)
     rows = enter(site, "豆豆 女 4", "钱停 女 1980", "孙兰 女 60 带孙子")

@@ -1,4 +1,4 @@
-"""The pages by which an organiser enters people and moves them."""
+"""The pages on which an organiser adds people and moves them."""
 
 from tests.integration.activities.browsers import organiser, words
 from tests.integration.activities.harness import Office
@@ -6,7 +6,7 @@ from tests.integration.activities.samples import shift_fields
 from tests.integration.activities.scenario import Site
 
 
-def test_five_at_once_and_one_more_word_about_one(office: Office) -> None:
+def test_incomplete_line_can_be_completed_after_the_others_are_added(office: Office) -> None:
     site = Site(office, people=0, places=9)
     office.volunteer(name="李春", pinyin=["lichun"], phone="+8613800000003", number="100000000003")
     browser = organiser(office)
@@ -41,13 +41,13 @@ def test_a_wechat_list_is_previewed_then_entered_as_chosen(office: Office) -> No
     assert sorted(row["name"] for row in office.rows()) == ["小雨", "李春", "杨梅"]
 
 
-def test_nobody_written_is_asked_for(office: Office) -> None:
+def test_empty_list_shows_an_error(office: Office) -> None:
     site = Site(office, people=0, places=1)
     form = organiser(office).get(f"/onsite/{site.shift_id}/enter").forms["people"]
     assert "每行一位" in words(form.submit(status=422))
 
 
-def test_somebody_is_moved_by_two_taps(office: Office) -> None:
+def test_organiser_moves_a_volunteer_to_a_full_role_after_confirming(office: Office) -> None:
     roles = [{"name": "引导", "places": 1}, {"name": "打扫", "places": 1}]
     site = Site(office, people=0, shifts=[shift_fields(office) | {"roles": roles}])
     guide, cleaner = (role["role_id"] for role in site.activity["shifts"][0]["roles"])
@@ -65,7 +65,7 @@ def test_somebody_is_moved_by_two_taps(office: Office) -> None:
     assert office.row(row)["role"] == "打扫"
 
 
-def test_phone_notes_companions_and_duplicates(office: Office) -> None:
+def test_list_with_phone_notes_companions_and_duplicates_is_parsed(office: Office) -> None:
     site = Site(office, people=0, places=9)
     mother = office.volunteer(name="戴丽萍", phone="+8613805750004")
     form = organiser(office).get(f"/onsite/{site.shift_id}/enter").forms["people"]

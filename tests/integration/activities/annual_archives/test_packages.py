@@ -1,4 +1,4 @@
-"""The activities package, and with it the shared writer."""
+"""The annual archive package of activities, including the shared package writer."""
 
 import hashlib
 import io
@@ -202,7 +202,7 @@ def test_erasure_deletes_packages_and_restarts_builds(archivist, office):
     assert (archivist.get(archivist.path).json["state"], archivist.stored_files()) == ("erased", 0)
 
 
-def test_simultaneous_and_invalid_requests(archivist):
+def test_concurrent_requests_share_a_package_and_invalid_ones_are_refused(archivist):
     with ThreadPoolExecutor(4) as pool:
         assert len({*pool.map(lambda _: archivist.request().json["archive_id"], range(4))}) == 1
     for changes, expected in (
@@ -219,7 +219,7 @@ def test_simultaneous_and_invalid_requests(archivist):
     assert second["next_cursor"] is None
 
 
-def test_access_and_retries(archivist, office):
+def test_archive_routes_check_access_and_are_idempotent(archivist, office):
     callers = archivist.headers(), office.organiser(), archivist.headers(OTHER)
     check_access_and_retries(office.client, URL, REQUEST, archivist.database, *callers)
 

@@ -1,4 +1,4 @@
-"""Who signed up: choosing several at once, taking a place away, the waitlist, and who may look."""
+"""The organiser's list of applicants: decisions, removal and access."""
 
 from typing import Any
 
@@ -24,7 +24,7 @@ def tick(form: Any, *at: int) -> Any:
     return form
 
 
-def test_applications_wait_on_the_list_and_come_first_on_the_page(office: Office) -> None:
+def test_pending_applications_are_linked_and_listed(office: Office) -> None:
     activity = applied(office, 2)
     mine = organiser(office).get("/organise")
     page = mine.click("2 份申请待审核")
@@ -33,7 +33,7 @@ def test_applications_wait_on_the_list_and_come_first_on_the_page(office: Office
     assert words(plain).count("李00") >= 2
 
 
-def test_several_are_accepted_and_who_finds_no_place_is_named(office: Office) -> None:
+def test_bulk_accept_names_the_applicant_who_gets_no_place(office: Office) -> None:
     activity = applied(office, 3, places=2)
     page = organiser(office).get(f"/organise/{activity['activity_id']}")
     form = tick(form_to(page, "/decide"), 0, 1, 2)
@@ -44,7 +44,7 @@ def test_several_are_accepted_and_who_finds_no_place_is_named(office: Office) ->
     assert sorted(row["status"] for row in office.rows()) == ["accepted", "accepted", "applied"]
 
 
-def test_a_decision_sent_twice_is_one(office: Office) -> None:
+def test_decision_submitted_twice_applies_once(office: Office) -> None:
     activity = applied(office, 2, places=2)
     page = organiser(office).get(f"/organise/{activity['activity_id']}")
     form = tick(form_to(page, "/decide"), 0)
@@ -53,7 +53,7 @@ def test_a_decision_sent_twice_is_one(office: Office) -> None:
     assert sorted(row["status"] for row in office.rows()) == ["accepted", "applied"]
 
 
-def test_a_place_taken_away_goes_to_who_waits_and_the_reason_is_kept(office: Office) -> None:
+def test_removal_keeps_the_reason_and_promotes_the_waitlist(office: Office) -> None:
     activity = office.published()
     for person in office.volunteers(2):
         office.sign_up(ids(activity)[0], person)
@@ -66,7 +66,7 @@ def test_a_place_taken_away_goes_to_who_waits_and_the_reason_is_kept(office: Off
     assert rows["李001"]["status"] == "accepted"
 
 
-def test_who_called_is_given_back_and_not_refused(office: Office) -> None:
+def test_organiser_withdraws_on_behalf_of_a_volunteer(office: Office) -> None:
     activity = office.published()
     office.sign_up(ids(activity)[0], office.volunteer())
     page = organiser(office).get(f"/organise/{activity['activity_id']}?status=accepted")
@@ -76,14 +76,14 @@ def test_who_called_is_given_back_and_not_refused(office: Office) -> None:
     assert office.rows()[0]["status"] == "withdrawn"
 
 
-def test_nobody_ticked_is_said_beside_the_list(office: Office) -> None:
+def test_empty_selection_shows_an_error(office: Office) -> None:
     activity = applied(office, 1)
     page = organiser(office).get(f"/organise/{activity['activity_id']}")
     wrong = form_to(page, "/decide").submit("verdict", value="accept", status=422)
     assert "请先勾选人员" in words(wrong)
 
 
-def test_a_person_in_charge_without_a_role_chooses_others_do_not(office: Office) -> None:
+def test_person_in_charge_can_decide_and_outsiders_cannot(office: Office) -> None:
     activity = applied(office, 1)
     address = f"/organise/{activity['activity_id']}"
     in_charge = browser(office, ORGANISER)
@@ -96,7 +96,7 @@ def test_a_person_in_charge_without_a_role_chooses_others_do_not(office: Office)
     browser(office, office.volunteer(), [("administrator", PATHS[OTHER])]).get(address, status=403)
 
 
-def test_another_activitys_people_cannot_be_decided_here(office: Office) -> None:
+def test_sign_up_of_another_activity_cannot_be_decided(office: Office) -> None:
     activity, other = applied(office, 1), office.draft(title="讲座")
     row = office.rows()[0]["_id"]
     page = organiser(office).get(f"/organise/{activity['activity_id']}")
@@ -106,7 +106,7 @@ def test_another_activitys_people_cannot_be_decided_here(office: Office) -> None
     assert office.row(row)["status"] == "applied"
 
 
-def test_a_look_at_the_list_is_noted(office: Office) -> None:
+def test_viewing_the_list_is_logged(office: Office) -> None:
     activity = applied(office, 2)
     organiser(office).get(f"/organise/{activity['activity_id']}")
     looks = list(office.store.database["looks"].find())

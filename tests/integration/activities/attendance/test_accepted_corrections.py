@@ -1,4 +1,4 @@
-"""A request for correction that two persons accepted in the hour bank corrects the attendance."""
+"""A correction request approved in the hours service corrects the attendance."""
 
 from typing import Any
 
@@ -58,7 +58,7 @@ def hear(site: Site, *events: Event) -> list[Outcome]:
     return process_events(NAME, handler, list(events))
 
 
-def test_it_makes_a_new_revision_that_names_who_decided(site: Site) -> None:
+def test_correction_creates_a_revision_that_names_the_approver(site: Site) -> None:
     site.recorded()
     assert hear(site, correction(site)) == [Done()]
     [event] = site.recorded()
@@ -69,7 +69,7 @@ def test_it_makes_a_new_revision_that_names_who_decided(site: Site) -> None:
     assert (kept["corrections"], kept["history"][0]["revision"]) == (["1" * 24], 1)
 
 
-def test_a_repeat_changes_nothing_also_after_another_correction(site: Site) -> None:
+def test_redelivery_changes_nothing_even_after_a_later_correction(site: Site) -> None:
     first = correction(site)
     second = correction(site, "2", check_out_at="2026-11-23T11:30:00+08:00")
     assert hear(site, first, first, second, first) == [Done()] * 4
@@ -79,7 +79,7 @@ def test_a_repeat_changes_nothing_also_after_another_correction(site: Site) -> N
     assert site.row() == before
 
 
-def test_a_void_attendance_comes_back(site: Site) -> None:
+def test_correction_restores_a_voided_attendance(site: Site) -> None:
     office, key = site.office, site.row()["intervals"][0]["attendance_id"]
     body = {"void": True, "reason": "认错人了"}
     office.ask("POST", f"/attendances/{key}/correct", body, by=site.chief())
@@ -97,7 +97,7 @@ def test_a_void_attendance_comes_back(site: Site) -> None:
         ({"decided_by": "own"}, "your own attendance"),
     ],
 )  # fmt: skip
-def test_what_cannot_be_is_poison_with_its_reason_and_the_others_are_taken(
+def test_invalid_correction_is_poison_and_does_not_block_the_batch(
     site: Site, more: dict[str, str], told: str
 ) -> None:
     if more.get("decided_by"):
@@ -110,7 +110,7 @@ def test_what_cannot_be_is_poison_with_its_reason_and_the_others_are_taken(
     assert len(site.recorded()) == 1
 
 
-def test_the_hours_follow_by_themselves(site: Site, make_database: Any) -> None:
+def test_hours_service_credits_the_corrected_attendance(site: Site, make_database: Any) -> None:
     """The whole way back: the bank credits the new revision, and says why it changed."""
     database = make_database("hours")
     store = HoursStore(database)

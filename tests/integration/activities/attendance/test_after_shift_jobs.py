@@ -1,4 +1,4 @@
-"""What closes and marks itself: forgotten check-outs and those who never came."""
+"""The jobs that close forgotten check-outs and mark no-shows."""
 
 from typing import Any
 
@@ -18,7 +18,7 @@ def jobs(office: Office, **more: Any) -> tuple[int, int]:
     return close_forgotten_check_ins(**parts), mark_no_shows(**parts)
 
 
-def test_forgotten_ones_close_at_the_shift_s_end_and_absentees_are_marked(office: Office) -> None:
+def test_jobs_close_forgotten_check_outs_and_mark_no_shows(office: Office) -> None:
     site = Site(office, people=5)
     for at in (0, 1, 2):
         site.come(site.people[at])
@@ -45,7 +45,7 @@ def test_forgotten_ones_close_at_the_shift_s_end_and_absentees_are_marked(office
     assert problem(site.scan("check-ins", site.people[4])) == "too-late"
 
 
-def test_only_the_accepted_are_no_shows(office: Office) -> None:
+def test_only_accepted_volunteers_become_no_shows(office: Office) -> None:
     site = Site(office, people=4)
     for at, status in enumerate(("waitlisted", "withdrawn", "cancelled")):
         change = {"$set": {"status": status}}
@@ -54,7 +54,7 @@ def test_only_the_accepted_are_no_shows(office: Office) -> None:
     assert jobs(office) == (0, 1)
 
 
-def test_two_workers_and_late_check_outs_beside_them_record_everybody_once(office: Office) -> None:
+def test_concurrent_workers_record_each_volunteer_once(office: Office) -> None:
     site = Site(office, people=30)
     for volunteer_id in site.people[:20]:
         site.come(volunteer_id)
@@ -67,7 +67,7 @@ def test_two_workers_and_late_check_outs_beside_them_record_everybody_once(offic
     assert len({event["subject"] for event in events}) == 30
 
 
-def test_a_forgotten_one_can_be_corrected(office: Office) -> None:
+def test_automatic_check_out_can_be_corrected(office: Office) -> None:
     site = Site(office, people=1)
     site.come(site.people[0])
     site.later(hours=4)
@@ -81,6 +81,6 @@ def test_a_forgotten_one_can_be_corrected(office: Office) -> None:
 
 
 @pytest.mark.parametrize("index", ["open", "never_came"])
-def test_the_chores_read_by_their_indexes(office: Office, index: str) -> None:
+def test_job_indexes_exist(office: Office, index: str) -> None:
     names = office.store.sign_ups.rows.index_information()
     assert index in names

@@ -1,4 +1,4 @@
-"""Check-in: one write, the same answer when repeated, and a clear no for everything else."""
+"""Check-in writes once, is idempotent, and gives a reason for each refusal."""
 
 from datetime import timedelta
 from typing import Any
@@ -17,7 +17,7 @@ from tests.integration.activities.scenario import Site, at_once
 from tests.unit.activities.sign_up_rows import RULES, START, opened, row
 
 
-def test_scanning_the_code_checks_in_once_with_one_answer(office: Office) -> None:
+def test_scanning_twice_checks_in_once(office: Office) -> None:
     site = Site(office)
     her = site.people[0]
     first = site.come(her)
@@ -30,7 +30,7 @@ def test_scanning_the_code_checks_in_once_with_one_answer(office: Office) -> Non
     assert site.recorded() == []
 
 
-def test_six_digits_do_as_well_even_in_full_width(office: Office) -> None:
+def test_full_width_digits_are_accepted(office: Office) -> None:
     site = Site(office)
     digits = site.code()["digits"].translate({48 + n: 0xFF10 + n for n in range(10)})
     body = {"shift_id": site.shift_id, "digits": f"{digits[:3]} {digits[3:]}"}
@@ -39,7 +39,7 @@ def test_six_digits_do_as_well_even_in_full_width(office: Office) -> None:
     assert answer.json["checked_in_by"] == "code"
 
 
-def test_a_screenshot_sent_later_is_refused(office: Office) -> None:
+def test_expired_code_is_refused(office: Office) -> None:
     site = Site(office)
     shown = site.code()
     site.later(seconds=61)
@@ -51,7 +51,7 @@ def test_a_screenshot_sent_later_is_refused(office: Office) -> None:
     assert site.row()["open"] is None
 
 
-def test_guessing_digits_is_stopped_for_the_guesser_alone(office: Office) -> None:
+def test_lockout_affects_only_the_volunteer_who_guessed(office: Office) -> None:
     site = Site(office)
     guesser, other = site.people[:2]
     good = site.code()["digits"]
@@ -68,7 +68,7 @@ def test_guessing_digits_is_stopped_for_the_guesser_alone(office: Office) -> Non
     assert office.ask("POST", "/check-ins", right, by=guesser).status_code == 200
 
 
-def test_a_stranger_s_wrong_digits_leave_nothing_behind(office: Office) -> None:
+def test_volunteer_without_a_sign_up_cannot_probe_digits(office: Office) -> None:
     site = Site(office)
     body = {"shift_id": site.shift_id, "digits": "000000"}
     good = site.code()["digits"]
@@ -80,7 +80,7 @@ def test_a_stranger_s_wrong_digits_leave_nothing_behind(office: Office) -> None:
     assert problem(office.ask("POST", "/check-ins", body, by=new_id())) == "not-signed-up"
 
 
-def test_each_no_says_why(office: Office) -> None:
+def test_each_refusal_has_its_problem_type(office: Office) -> None:
     site = Site(office, people=6)
     rows = office.store.sign_ups.rows
     states: list[tuple[dict[str, Any], str]] = [
@@ -99,7 +99,7 @@ def test_each_no_says_why(office: Office) -> None:
     assert problem(site.scan("check-ins", stranger)) == "not-signed-up"
 
 
-def test_whoever_shows_the_code_cannot_use_it(office: Office) -> None:
+def test_volunteer_who_displays_the_code_cannot_use_it(office: Office) -> None:
     site = Site(office)
     her = site.people[0]
     role = office.bearer(her, [("organiser", "/" + "c0" * 12 + "/")])
@@ -109,7 +109,7 @@ def test_whoever_shows_the_code_cannot_use_it(office: Office) -> None:
     assert site.call({"volunteer_id": her, "action": "in"}).json["done"] == 1
 
 
-def test_the_code_is_for_those_who_run_the_activity(office: Office) -> None:
+def test_only_the_activitys_organisers_can_get_the_code(office: Office) -> None:
     site = Site(office)
     path = f"/shifts/{site.shift_id}/code"
     assert office.ask("GET", path).status_code == 401
@@ -123,7 +123,7 @@ def test_the_code_is_for_those_who_run_the_activity(office: Office) -> None:
     assert shown["url"].startswith("http://kindhours.test/c/")
 
 
-def test_by_location_only_where_allowed_and_near(office: Office) -> None:
+def test_location_check_in_must_be_enabled_and_nearby(office: Office) -> None:
     point = {"latitude": 38.0428, "longitude": 114.5149}
     plain = Site(office)
     body = {"shift_id": plain.shift_id, **point}
@@ -153,7 +153,7 @@ def test_by_location_only_where_allowed_and_near(office: Office) -> None:
     assert office.ask("POST", "/check-ins", body, by=plain.people[0]).status_code == 404
 
 
-def test_two_phones_of_one_person_open_one_interval(office: Office) -> None:
+def test_concurrent_check_ins_open_one_interval(office: Office) -> None:
     site = Site(office, people=1)
     token = site.code()["url"]
     app = office.client.application
@@ -168,7 +168,7 @@ def test_two_phones_of_one_person_open_one_interval(office: Office) -> None:
     assert sum(site.row()["pairs"].values()) == 1
 
 
-def test_three_times_a_day_and_again_after_midnight(office: Office) -> None:
+def test_daily_limit_of_three_check_ins_resets_at_midnight(office: Office) -> None:
     site = Site(office, people=1, hours=49 + 12, length=4)  # 22:00 to 02:00
     her = site.people[0]
     for _ in range(3):
@@ -181,7 +181,7 @@ def test_three_times_a_day_and_again_after_midnight(office: Office) -> None:
     assert site.row()["pairs"] == {"2026-11-23": 3, "2026-11-24": 1}
 
 
-def test_the_day_s_pairs_count_over_all_shifts_of_an_activity(office: Office) -> None:
+def test_daily_limit_counts_all_shifts_of_an_activity(office: Office) -> None:
     shifts = [shift_fields(office, 49, 1, 1), shift_fields(office, 50, 1, 1)]
     site = Site(office, people=1, shifts=shifts)
     her, second = site.people[0], site.activity["shifts"][1]["shift_id"]
@@ -205,7 +205,7 @@ def test_the_day_s_pairs_count_over_all_shifts_of_an_activity(office: Office) ->
     assert sum(sum(pairs.values()) for pairs in counted) == 3
 
 
-def test_an_idempotency_key_gives_the_first_answer_after_a_check_out_too(office: Office) -> None:
+def test_retry_after_check_out_replays_the_first_response(office: Office) -> None:
     site = Site(office, people=1)
     her, body = site.people[0], {"token": site.code()["url"]}
     key = {"Idempotency-Key": "phone-1"}
@@ -244,7 +244,7 @@ def test_an_idempotency_key_gives_the_first_answer_after_a_check_out_too(office:
     ],
 )
 @pytest.mark.parametrize("road", ["check-ins", "check-outs"])
-def test_bad_input_is_told_with_its_field(office: Office, road: str, body: Any) -> None:
+def test_invalid_body_gives_field_errors(office: Office, road: str, body: Any) -> None:
     answer = office.ask("POST", f"/{road}", body, by="1" * 24)
     assert answer.status_code == 422, answer.json
     assert answer.mimetype == "application/problem+json"
@@ -265,7 +265,7 @@ ROWS = st.builds(
     max_examples=150, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
 )
 @given(found=ROWS, minute=st.integers(-6, 6))
-def test_the_write_allows_what_the_rules_allow(office: Office, found: Any, minute: int) -> None:
+def test_database_condition_agrees_with_the_domain_rules(office: Office, found: Any, minute: int) -> None:
     """The condition of the write and the explanation of its no are the same rule."""
     now = START + timedelta(minutes=minute)
     office.store.sign_ups.rows.replace_one({"_id": found["_id"]}, found, upsert=True)

@@ -1,4 +1,4 @@
-"""By scanning and by six digits, in and out; looking changes nothing."""
+"""The volunteer's check-in pages: QR code, six digits and location."""
 
 from datetime import timedelta
 from typing import Any
@@ -14,7 +14,7 @@ def scan(site: Site, browser: Any) -> Any:
     return browser.get(site.code()["url"].removeprefix("http://kindhours.test"))
 
 
-def test_scan_in_and_out_and_see_what_was_given(office: Office) -> None:
+def test_volunteer_scans_in_and_out_and_sees_the_minutes(office: Office) -> None:
     site = Site(office)
     browser = reader(office, site.people[0])
     page = scan(site, browser)
@@ -35,7 +35,7 @@ def test_scan_in_and_out_and_see_what_was_given(office: Office) -> None:
     assert "合计 1小时35分" in words(past)
 
 
-def test_the_phone_s_mark_goes_along_where_there_is_one(office: Office) -> None:
+def test_form_sends_the_device_id_when_there_is_one(office: Office) -> None:
     site = Site(office)
     marked, plain = (reader(office, one) for one in site.people[:2])
     form = form_to(scan(site, marked), "/in")
@@ -47,13 +47,13 @@ def test_the_phone_s_mark_goes_along_where_there_is_one(office: Office) -> None:
     assert "device.js" in scan(site, plain).text
 
 
-def test_not_signed_in_signs_in_and_comes_back_to_the_code(office: Office) -> None:
+def test_anonymous_scan_redirects_to_sign_in_and_back(office: Office) -> None:
     site = Site(office)
     path = site.code()["url"].removeprefix("http://kindhours.test")
     assert reader(office).get(path).location.endswith(f"/sign-in?next={path}")
 
 
-def test_an_old_code_says_to_ask_for_the_new_one(office: Office) -> None:
+def test_expired_code_asks_for_a_new_scan(office: Office) -> None:
     site = Site(office)
     browser = reader(office, site.people[0])
     path = site.code()["url"].removeprefix("http://kindhours.test")
@@ -68,7 +68,7 @@ def test_an_old_code_says_to_ask_for_the_new_one(office: Office) -> None:
     assert "这不是有效的签到码" in words(browser.get("/c/" + "x" * 39, status=409))
 
 
-def test_six_digits_find_the_shift_by_themselves(office: Office) -> None:
+def test_digits_check_in_without_choosing_a_shift(office: Office) -> None:
     site = Site(office)
     browser = reader(office, site.people[0])
     page = browser.get("/c")
@@ -85,7 +85,7 @@ def test_six_digits_find_the_shift_by_themselves(office: Office) -> None:
     assert "1小时" in words(out.submit().follow())
 
 
-def test_wrong_digits_are_told_beside_the_field_and_stop_a_guesser(office: Office) -> None:
+def test_wrong_digits_show_an_error_and_lead_to_a_lockout(office: Office) -> None:
     site = Site(office)
     browser = reader(office, site.people[0])
     wrong = f"{(int(site.code()['digits']) + 1) % 10**6:06}"
@@ -113,7 +113,7 @@ def test_the_page_names_the_next_shift_rather_than_the_one_already_left(office: 
     assert "下一场" in words(reader(office, site.people[0]).get("/c"))
 
 
-def test_of_two_shifts_the_digits_say_which_and_bar_both_when_guessed(office: Office) -> None:
+def test_digits_select_between_two_shifts_and_the_lockout_covers_both(office: Office) -> None:
     shifts = [shift_fields(office, 49, 2, 3), shift_fields(office, 51, 2, 3)]
     site = Site(office, shifts=shifts)
     later = site.activity["shifts"][1]["shift_id"]
@@ -136,7 +136,7 @@ def test_of_two_shifts_the_digits_say_which_and_bar_both_when_guessed(office: Of
     assert form.submit(expect_errors=True).status_int == 429
 
 
-def test_every_no_is_told_before_a_button_is_pressed(office: Office) -> None:
+def test_page_shows_the_refusal_instead_of_a_button(office: Office) -> None:
     site = Site(office)
     stranger = scan(site, reader(office, office.volunteer()))
     assert "您没有报名这个场次" in words(stranger)
@@ -148,7 +148,7 @@ def test_every_no_is_told_before_a_button_is_pressed(office: Office) -> None:
     assert waiting.forms == {}
 
 
-def test_without_a_shift_now_the_page_says_which_is_next(office: Office) -> None:
+def test_page_names_the_next_shift_when_none_is_open(office: Office) -> None:
     site = Site(office)
     office.clock.now -= timedelta(hours=5)
     page = reader(office, site.people[0]).get("/c")
@@ -162,7 +162,7 @@ def test_without_a_shift_now_the_page_says_which_is_next(office: Office) -> None
     reader(office, site.people[0]).get(f"/c/attendances/{site.sign_up_ids[0]}", status=409)
 
 
-def test_a_shift_that_is_over_gives_way_to_the_next(office: Office) -> None:
+def test_finished_shift_is_replaced_by_the_next(office: Office) -> None:
     shifts = [shift_fields(office, 49, 2, 3), shift_fields(office, 51, 2, 3)]
     site = Site(office, shifts=shifts)
     site.later(hours=2, minutes=5)
@@ -171,7 +171,7 @@ def test_a_shift_that_is_over_gives_way_to_the_next(office: Office) -> None:
     assert form_to(page, "/c/in")
 
 
-def test_only_a_form_of_ours_checks_anybody_in(office: Office) -> None:
+def test_cross_site_form_cannot_check_in(office: Office) -> None:
     site = Site(office)
     browser = reader(office, site.people[0])
     path = site.code()["url"].removeprefix("http://kindhours.test")

@@ -1,4 +1,4 @@
-"""What a phone gets for a check-in that cannot be taken, and for one it sends twice."""
+"""HTTP behaviour of check-in: malformed bodies, languages, outages and retries."""
 
 from typing import Any
 
@@ -24,13 +24,13 @@ def ask(site: Site, body: Any, **headers: str) -> TestResponse:
 @pytest.mark.parametrize(
     "body", [b"", b"{", b"[" * 20_000, b"\xff", b"[]", b'{"token": 5}', b"x" * (1024 * 1024 + 1)]
 )
-def test_a_bad_body_is_a_problem_of_the_sender(office: Office, body: bytes) -> None:
+def test_malformed_body_gives_a_client_error(office: Office, body: bytes) -> None:
     answer = ask(Site(office, people=1), body)
     assert answer.mimetype == "application/problem+json"
     assert 400 <= answer.status_code < 500
 
 
-def test_a_refusal_is_told_in_her_language(office: Office) -> None:
+def test_refusal_uses_the_volunteers_language(office: Office) -> None:
     site = Site(office, people=1)
     wrong = {"shift_id": site.shift_id, "digits": f"{(int(site.code()['digits']) + 1) % 10**6:06}"}
     english = office.bearer(site.people[0], language="en")
@@ -39,7 +39,7 @@ def test_a_refusal_is_told_in_her_language(office: Office) -> None:
     assert ask(site, wrong, Authorization="Bearer no").status_code == 401
 
 
-def test_a_database_that_is_away_is_asked_once_and_told(
+def test_database_outage_gives_503_after_one_attempt(
     office: Office, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     site = Site(office, people=1)
@@ -55,7 +55,7 @@ def test_a_database_that_is_away_is_asked_once_and_told(
     assert asked == [1]
 
 
-def test_a_key_is_heeded_and_the_request_counted(office: Office) -> None:
+def test_retry_is_replayed_and_requests_are_counted_in_metrics(office: Office) -> None:
     site = Site(office, people=1)
     body = {"token": site.code()["url"]}
     first, second = (ask(site, body, **{"Idempotency-Key": "k"}) for _ in range(2))

@@ -1,4 +1,4 @@
-"""Check-out: the interval closes, and its fact goes out once, in the same write."""
+"""Check-out closes the interval and publishes one event in the same write."""
 
 from datetime import timedelta
 from typing import Any
@@ -27,7 +27,7 @@ def test_a_check_out_records_the_attendance_once(office: Office) -> None:
     assert site.row()["open"] is None
 
 
-def test_over_midnight_the_minutes_are_the_minutes(office: Office) -> None:
+def test_interval_across_midnight_keeps_its_length(office: Office) -> None:
     site = Site(office, people=1, hours=49 + 12, length=4)  # 22:00 to 02:00
     site.come(site.people[0])
     site.later(hours=3, minutes=59)
@@ -38,7 +38,7 @@ def test_over_midnight_the_minutes_are_the_minutes(office: Office) -> None:
     assert kept["check_out_at"].astimezone(office.own.zone).day == 24
 
 
-def test_checking_out_twice_at_once_makes_one_event(office: Office) -> None:
+def test_concurrent_check_outs_publish_one_event(office: Office) -> None:
     site = Site(office, people=1)
     site.come(site.people[0])
     body, headers = {"token": site.code()["url"]}, office.bearer(site.people[0])
@@ -54,7 +54,7 @@ def test_checking_out_twice_at_once_makes_one_event(office: Office) -> None:
     assert len(site.row()["intervals"]) == 1
 
 
-def test_in_and_out_in_turns_makes_an_event_for_each_pair(office: Office) -> None:
+def test_each_check_in_and_check_out_pair_publishes_an_event(office: Office) -> None:
     site = Site(office, people=1)
     for _ in range(3):
         site.come(site.people[0])
@@ -65,7 +65,7 @@ def test_in_and_out_in_turns_makes_an_event_for_each_pair(office: Office) -> Non
     assert len(site.row()["intervals"]) == 3
 
 
-def test_each_no_says_why(office: Office) -> None:
+def test_each_refusal_has_its_problem_type(office: Office) -> None:
     site = Site(office)
     assert problem(site.scan("check-outs", site.people[0])) == "not-checked-in"
     assert problem(site.scan("check-outs", office.volunteer())) == "not-signed-up"
@@ -80,14 +80,14 @@ def test_each_no_says_why(office: Office) -> None:
     assert site.recorded() == []
 
 
-def test_late_but_within_the_grace_is_the_real_time(office: Office) -> None:
+def test_check_out_within_the_grace_period_keeps_the_real_time(office: Office) -> None:
     site = Site(office, people=1)
     site.come(site.people[0])
     site.later(hours=3)
     assert site.go(site.people[0])["check_out_at"].startswith("2026-11-23T05:00")
 
 
-def test_the_locked_guesser_and_the_shower_cannot_check_out_by_digits(office: Office) -> None:
+def test_lockout_and_own_code_rules_apply_to_check_out(office: Office) -> None:
     site = Site(office)
     her, shower = site.people[:2]
     site.come(her)

@@ -1,4 +1,4 @@
-"""Many phones at once: each is told what became of her own."""
+"""Concurrent check-ins and check-outs each get their own result."""
 
 from collections import Counter
 from typing import Any
@@ -17,7 +17,7 @@ def ask_all(site: Site, road: str, phones: int = PHONES) -> list[Any]:
     )
 
 
-def test_a_crowd_comes_and_goes_once_each_whatever_stands_beside_them(office: Office) -> None:
+def test_concurrent_valid_duplicate_and_refused_requests_record_once(office: Office) -> None:
     """In the same round: those who may, their second phones, and those who may not."""
     site = Site(office, people=PHONES // 2)
     barred = site.sign_up_ids[:3]

@@ -1,4 +1,4 @@
-"""Somebody's time is put right by typing it; the hour bank hears of it and counts anew."""
+"""The organiser's page for correcting an attendance."""
 
 from typing import Any
 
@@ -33,7 +33,7 @@ def form_of(page: Any) -> Any:
     return next(one for one in page.forms.values() if "check_in_at" in one.fields)
 
 
-def test_the_right_time_is_typed(site: Site) -> None:
+def test_organiser_corrects_the_check_out_time(site: Site) -> None:
     page = opened(site)
     assert "30分钟" in words(page)
     form = form_of(page)
@@ -51,14 +51,14 @@ def test_the_right_time_is_typed(site: Site) -> None:
     assert event["data"]["reason"] == "负责人看到"
 
 
-def test_nothing_typed_changes_nothing(site: Site) -> None:
+def test_unchanged_times_are_refused(site: Site) -> None:
     form = form_of(opened(site))
     form["reason"] = "看看"
     form.submit(status=422)
     assert site.recorded() == []
 
 
-def test_who_was_not_there_has_no_time_until_it_is_put_right(site: Site) -> None:
+def test_organiser_voids_and_restores_an_attendance(site: Site) -> None:
     form = form_of(opened(site))
     form["reason"] = "认错人了"
     page = form.submit("void", value="on").follow()
@@ -69,5 +69,5 @@ def test_who_was_not_there_has_no_time_until_it_is_put_right(site: Site) -> None
     assert [one["data"]["void"] for one in site.recorded()] == [True, False]
 
 
-def test_only_for_who_runs_the_activity(site: Site) -> None:
+def test_volunteer_cannot_open_the_page(site: Site) -> None:
     assert opened(site, site.people[0]).status_int == 403

@@ -1,4 +1,4 @@
-"""Corrections: by another, with a reason, a revision each; what was stays readable."""
+"""An organiser corrects an attendance with a reason; earlier revisions are kept."""
 
 from typing import Any
 
@@ -29,7 +29,7 @@ def correct(site: Site, body: Any, by: Any = None, attendance_id: str | None = N
 TIMES = {"check_out_at": "2026-11-23T11:00:00+08:00", "reason": "手机没电 负责人证明到11点"}
 
 
-def test_other_times_make_a_new_revision_with_its_event(site: Site) -> None:
+def test_new_times_create_a_revision_and_an_event(site: Site) -> None:
     answer = correct(site, TIMES)
     assert answer.status_code == 200, answer.json
     assert (answer.json["revision"], answer.json["checked_out_by"]) == (2, "correction")
@@ -45,14 +45,14 @@ def test_other_times_make_a_new_revision_with_its_event(site: Site) -> None:
     assert site.recorded() == []
 
 
-def test_void_and_back(site: Site) -> None:
+def test_voided_attendance_can_be_restored(site: Site) -> None:
     assert correct(site, {"void": True, "reason": "认错人了"}).json["void"] is True
     assert correct(site, TIMES).json["void"] is False
     assert [event["data"]["void"] for event in site.recorded()] == [True, False]
     assert site.row()["intervals"][0]["revision"] == 3
 
 
-def test_not_ones_own_and_not_without_the_right(site: Site) -> None:
+def test_own_or_unauthorised_correction_is_refused(site: Site) -> None:
     her = site.office.bearer(site.people[0], [("organiser", f"/{COUNTY}/")])
     assert problem(correct(site, TIMES, by=her)) == "own-attendance"
     assert correct(site, TIMES, by=site.people[1]).status_code == 403
@@ -69,7 +69,7 @@ def test_not_ones_own_and_not_without_the_right(site: Site) -> None:
         ({"check_out_at": "2026-11-23T11:00:00+08:00", "revision": 9}, "changed", 412),
     ],
 )
-def test_what_cannot_be(site: Site, body: Any, told: str, status: int) -> None:
+def test_impossible_times_and_stale_revisions_are_refused(site: Site, body: Any, told: str, status: int) -> None:
     answer = correct(site, {"reason": "更正", **body})
     assert (problem(answer), answer.status_code) == (told, status)
     assert site.recorded() == []
@@ -91,13 +91,13 @@ def test_what_cannot_be(site: Site, body: Any, told: str, status: int) -> None:
         {"void": True, "reason": "长" * 501},
     ],
 )
-def test_bad_input(site: Site, body: Any) -> None:
+def test_invalid_body_is_refused(site: Site, body: Any) -> None:
     answer = correct(site, body)
     assert answer.status_code == 422, answer.json
     assert answer.json["errors"]
 
 
-def test_two_correctors_at_once_make_two_revisions_or_one_is_told(site: Site) -> None:
+def test_concurrent_corrections_get_consecutive_revisions_or_412(site: Site) -> None:
     app, chief = site.office.client.application, site.chief()
     attendance_id = site.row()["intervals"][0]["attendance_id"]
 

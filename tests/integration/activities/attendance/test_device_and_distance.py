@@ -1,4 +1,4 @@
-"""What a phone tells at check-in, and what of it is told on: a keyed hash and a distance, once."""
+"""Attendance events carry a keyed hash of the device and the check-in distance."""
 
 from typing import Any
 
@@ -21,7 +21,7 @@ def told(site: Site) -> dict[str, dict[str, Any]]:
     return {event["data"]["volunteer_id"]: event["data"] for event in site.recorded()}
 
 
-def test_a_mark_becomes_a_hash_that_is_told_once_and_forgotten(office: Office) -> None:
+def test_device_id_is_hashed_published_once_and_not_kept(office: Office) -> None:
     site = Site(office)
     for who, mark in zip(site.people, (MINE, MINE, HERS), strict=True):
         assert come(site, who, device=mark).status_code == 200
@@ -37,7 +37,7 @@ def test_a_mark_becomes_a_hash_that_is_told_once_and_forgotten(office: Office) -
     assert first not in repr(row), "the row keeps nothing of the phone"
 
 
-def test_without_a_mark_nothing_is_kept_and_nothing_told(office: Office) -> None:
+def test_check_in_without_a_device_id_records_none(office: Office) -> None:
     site = Site(office, 1)
     assert come(site, site.people[0]).status_code == 200
     assert set(site.row()["open"]) == {"attendance_id", "at", "by", "recorded_by"}
@@ -47,12 +47,12 @@ def test_without_a_mark_nothing_is_kept_and_nothing_told(office: Office) -> None
 
 
 @pytest.mark.parametrize("mark", ["short", "x" * 65, 12345678, None, ["a" * 10]])
-def test_a_mark_that_is_none_is_refused(office: Office, mark: Any) -> None:
+def test_invalid_device_id_is_refused(office: Office, mark: Any) -> None:
     site = Site(office, 1)
     assert come(site, site.people[0], device=mark).status_code == 422
 
 
-def test_by_location_the_distance_is_told(office: Office) -> None:
+def test_location_check_in_publishes_the_distance(office: Office) -> None:
     site = Site(office, 1, places=150, point=HERE, check_in={"location": True, "radius": 200})
     near = {"shift_id": site.shift_id, "latitude": 29.4508, "longitude": 119.8855, "accuracy": 9}
     answer = office.ask("POST", "/check-ins", {**near, "device": MINE}, by=site.people[0])
@@ -63,7 +63,7 @@ def test_by_location_the_distance_is_told(office: Office) -> None:
     assert "device" in data
 
 
-def test_an_activity_tells_where_it_is(office: Office) -> None:
+def test_activity_event_has_its_location(office: Office) -> None:
     office.publish_events()
     office.published(point=HERE, check_in={"location": False, "radius": 200})
     office.published()

@@ -1,4 +1,4 @@
-"""Moving a running shift's end gives nobody hours: who forgets to check out has those she knew."""
+"""Extending a running shift adds no hours for a volunteer who forgets to check out."""
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -87,7 +87,7 @@ def test_a_real_check_out_counts_to_the_new_end(site: Moving) -> None:
     assert site.hours_until(site.go(site.her)["check_out_at"]) == 6
 
 
-def test_another_one_s_roll_call_counts_to_the_new_end(site: Moving) -> None:
+def test_check_out_by_roll_call_counts_to_the_new_end(site: Moving) -> None:
     site.come(site.her)
     site.move(6)
     site.later(hours=5)
@@ -95,13 +95,13 @@ def test_another_one_s_roll_call_counts_to_the_new_end(site: Moving) -> None:
     assert site.hours_until(site.recorded()[0]["data"]["check_out_at"]) == 5
 
 
-def test_whoever_checks_in_after_the_move_knew_the_new_end(site: Moving) -> None:
+def test_check_in_after_the_edit_uses_the_new_end(site: Moving) -> None:
     site.move(6)
     site.come(site.her)
     assert site.hours_until(site.forget()["check_out_at"]) == 6
 
 
-def test_each_check_in_has_the_end_of_its_own_time(site: Moving) -> None:
+def test_each_check_in_uses_the_end_that_applied_at_its_time(site: Moving) -> None:
     site.come(site.her)
     site.later(minutes=10)
     site.move(4)
@@ -112,7 +112,7 @@ def test_each_check_in_has_the_end_of_its_own_time(site: Moving) -> None:
     assert site.hours_until(site.forget()["check_out_at"]) == 4
 
 
-def test_a_check_in_while_the_rows_follow_keeps_the_end_it_saw(
+def test_check_in_during_propagation_keeps_the_old_end(
     site: Moving, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     follow = SignUps.save_many
@@ -127,7 +127,7 @@ def test_a_check_in_while_the_rows_follow_keeps_the_end_it_saw(
     assert site.hours_until(site.forget()["check_out_at"]) == 2
 
 
-def test_an_early_bird_of_a_shift_that_is_put_off_goes_home_and_has_nothing_in_it(
+def test_postponing_a_shift_checks_out_early_arrivals(
     site: Moving,
 ) -> None:
     site.later(minutes=-30)
@@ -143,7 +143,7 @@ def test_an_early_bird_of_a_shift_that_is_put_off_goes_home_and_has_nothing_in_i
     assert site.office.ask("POST", path, by=site.her).status_code == 200, "nor is she bound to it"
 
 
-def test_what_was_recorded_before_the_shift_moved_away_can_be_corrected(site: Moving) -> None:
+def test_attendance_from_before_a_postponement_can_be_corrected(site: Moving) -> None:
     site.later(minutes=-30)
     site.come(site.her)
     site.later(minutes=10)

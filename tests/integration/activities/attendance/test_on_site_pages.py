@@ -1,4 +1,4 @@
-"""In the square, without a script: the screen, the roll, walk-ins, the personal code."""
+"""The on-site pages without JavaScript: code screen, roll call, walk-ins and personal codes."""
 
 from datetime import timedelta
 from typing import Any
@@ -43,7 +43,7 @@ def tap(page: Any, sign_up_id: str, label: str) -> Any:
 
 
 @pytest.mark.parametrize("road", ROADS)
-def test_those_who_run_it_see_it_and_nobody_else(office: Office, road: str) -> None:
+def test_only_the_activitys_organisers_can_open_the_page(office: Office, road: str) -> None:
     site = Site(office, people=1)
     assert chief(office).get(at(site, road)).status_int == 200
     assert reader(office, ORGANISER).get(at(site, road)).status_int == 200  # in charge, no role
@@ -56,7 +56,7 @@ def test_those_who_run_it_see_it_and_nobody_else(office: Office, road: str) -> N
     assert chief(office).get(f"/onsite/{'0' * 24}{road}", status=404)
 
 
-def test_the_square_counts_who_is_there(office: Office) -> None:
+def test_dashboard_counts_expected_present_and_departed_volunteers(office: Office) -> None:
     site = Site(office, people=3)
     site.come(site.people[0])
     site.come(site.people[1])
@@ -69,7 +69,7 @@ def test_the_square_counts_who_is_there(office: Office) -> None:
     }
 
 
-def test_the_screen_changes_by_itself_and_by_the_servers_time(office: Office) -> None:
+def test_screen_rotates_the_code_by_server_time(office: Office) -> None:
     site = Site(office, people=1)
     page = chief(office).get(at(site, "/screen"))
     digits = page.html.find(class_="digits").get_text().replace(" ", "")
@@ -89,7 +89,7 @@ def test_the_screen_changes_by_itself_and_by_the_servers_time(office: Office) ->
     assert office.ask("POST", "/check-ins", body, by=site.people[0]).status_code == 200
 
 
-def test_a_tap_in_a_tap_out_and_each_taken_back(office: Office) -> None:
+def test_organiser_can_undo_a_check_in_and_a_check_out(office: Office) -> None:
     site = Site(office, people=2)
     her, browser = site.sign_up_ids[0], chief(office)
     page = tap(browser.get(at(site, "/roll")), her, "签到").follow()
@@ -114,7 +114,7 @@ def test_a_tap_in_a_tap_out_and_each_taken_back(office: Office) -> None:
     assert site.row(1)["open"] is None
 
 
-def test_what_a_volunteer_did_herself_is_not_undone(office: Office) -> None:
+def test_undo_is_limited_to_the_organisers_own_recent_taps(office: Office) -> None:
     site = Site(office, people=2)
     site.come(site.people[0])
     page = chief(office).get(at(site, "/roll"))
@@ -127,7 +127,7 @@ def test_what_a_volunteer_did_herself_is_not_undone(office: Office) -> None:
     assert site.row(1)["open"]
 
 
-def test_a_refused_tap_says_why_at_her_line(office: Office) -> None:
+def test_refused_tap_shows_the_reason_on_the_volunteers_row(office: Office) -> None:
     site = Site(office, people=2)
     page = chief(office).get(at(site, "/roll"))
     site.later(hours=-2)
@@ -143,7 +143,7 @@ def test_a_refused_tap_says_why_at_her_line(office: Office) -> None:
     assert site.row()["open"] is None
 
 
-def test_the_script_gets_one_line(office: Office) -> None:
+def test_partial_request_returns_only_the_rows(office: Office) -> None:
     site = Site(office, people=3)
     browser = chief(office)
     page = browser.get(at(site, "/roll"))
@@ -162,14 +162,14 @@ def test_the_script_gets_one_line(office: Office) -> None:
     ("asked", "found"),
     [("李001", 1), ("李", 3), ("lichun", 3), ("8000", 3), ("9999", 0), ("KH", 0), ("<script>", 0)],
 )
-def test_people_are_found_by_any_of_their_names(office: Office, asked: str, found: int) -> None:
+def test_roll_is_searched_by_name_pinyin_or_phone(office: Office, asked: str, found: int) -> None:
     site = Site(office, people=3)
     page = chief(office).get(at(site, "/roll"), {"q": asked})
     assert len(page.html.find_all(class_="person")) == found
     assert "<script>" not in page.html.find("main").decode()
 
 
-def test_a_walk_in_is_found_entered_and_there(office: Office) -> None:
+def test_walk_in_is_found_signed_up_and_checked_in(office: Office) -> None:
     site = Site(office, people=1, places=2)
     her = office.volunteer(name="赵来了", number="KHWALKIN", pinyin=["zhaolaile"])
     browser = chief(office)
@@ -186,7 +186,7 @@ def test_a_walk_in_is_found_entered_and_there(office: Office) -> None:
     assert "在场" in words(again)
 
 
-def test_beyond_the_places_it_asks_once(office: Office) -> None:
+def test_walk_in_over_capacity_needs_confirmation(office: Office) -> None:
     site = Site(office, people=1)
     office.volunteer(name="赵来了", number="KHWALKIN")
     page = chief(office).get(at(site, "/walk-in"), {"q": "khwalkin"})
@@ -211,7 +211,7 @@ def test_beyond_the_places_it_asks_once(office: Office) -> None:
         (".*", 200, False),
     ],
 )
-def test_names_and_phones_are_looked_for_at_home(
+def test_name_and_phone_search_stays_within_the_organisers_scope(
     office: Office, asked: str, status: int, found: bool
 ) -> None:
     site = Site(office, people=1)
@@ -226,7 +226,7 @@ def test_names_and_phones_are_looked_for_at_home(
     assert len(looks) == (status == 200)
 
 
-def test_my_code_names_me_today_and_is_on_the_roster(office: Office) -> None:
+def test_personal_code_is_valid_for_today_and_matches_the_roster(office: Office) -> None:
     site = Site(office, people=1)
     her = reader(office, site.people[0])
     page = her.get("/my/code")
@@ -245,7 +245,7 @@ def test_my_code_names_me_today_and_is_on_the_roster(office: Office) -> None:
 
 
 @pytest.mark.parametrize("road", ["", "/screen", "/roll", "/walk-in?q=KH", "/kept"])
-def test_stored_text_shows_as_text_in_both_languages(office: Office, road: str) -> None:
+def test_stored_text_is_escaped_in_both_languages(office: Office, road: str) -> None:
     evil = "<script>alert(1)</script>"
     site = Site(office, people=1, title=evil, address=evil)
     state = volunteer_state(site.people[0], name=evil, revision=2)

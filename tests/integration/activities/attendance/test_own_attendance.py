@@ -92,7 +92,7 @@ ROADS: dict[Road, str] = {
 
 
 @pytest.mark.parametrize("road", ROADS, ids=lambda road: road.__name__)
-def test_nobody_records_herself(road: Road, office: Office) -> None:
+def test_administrator_cannot_record_their_own_attendance(road: Road, office: Office) -> None:
     where: dict[str, Any] = {"point": POINT, "check_in": {"location": True, "radius": 200}}
     site = Site(office, 2, places=150, **where)
     her = office.bearer(site.people[0], [("administrator", "/")])
@@ -100,7 +100,7 @@ def test_nobody_records_herself(road: Road, office: Office) -> None:
     assert road(site, her) == ROADS[road]
 
 
-def test_whoever_showed_the_code_before_she_signed_up_cannot_use_it(office: Office) -> None:
+def test_code_displayed_before_signing_up_cannot_be_used(office: Office) -> None:
     site = Site(office, people=1, places=3)
     office.clock.advance(minutes=-10)  # check-in is open, and sign-up is still
     her = office.volunteer()
@@ -112,7 +112,7 @@ def test_whoever_showed_the_code_before_she_signed_up_cannot_use_it(office: Offi
     assert site.call({"volunteer_id": her, "action": "in"}).json["done"] == 1
 
 
-def test_a_locked_guesser_does_not_hear_of_the_right_digits(office: Office) -> None:
+def test_lockout_does_not_reveal_the_correct_digits(office: Office) -> None:
     site = Site(office, people=2)
     waiting, here = site.people
     office.store.sign_ups.rows.update_one(

@@ -1,4 +1,4 @@
-"""The roll call: many at once, each with her outcome, nobody twice and nobody herself."""
+"""Roll call records many volunteers at once, with an outcome for each and no duplicates."""
 
 from typing import Any
 
@@ -22,7 +22,7 @@ def words(answer: Any) -> list[str]:
     return [one["problem"] or one["outcome"] for one in found]
 
 
-def test_in_out_and_each_again(office: Office) -> None:
+def test_repeated_check_in_and_check_out_record_once(office: Office) -> None:
     site = Site(office, people=5)
     first = site.call(*rows(site, "in"))
     assert words(first) == ["done"] * 5
@@ -41,7 +41,7 @@ def test_in_out_and_each_again(office: Office) -> None:
     assert {event["data"]["checked_in_by"] for event in events} == {"roll_call"}
 
 
-def test_500_people_take_one_write(office: Office) -> None:
+def test_500_volunteers_are_checked_in_with_one_write(office: Office) -> None:
     site = Site(office, people=1, places=600)
     template = office.store.sign_ups.rows.find_one({}) or {}
     copies = [
@@ -73,7 +73,7 @@ def test_500_people_take_one_write(office: Office) -> None:
     assert Writes.seen == [500]
 
 
-def test_some_are_refused_and_the_others_are_not(office: Office) -> None:
+def test_refused_rows_do_not_block_the_other_rows(office: Office) -> None:
     site = Site(office, people=4)
     update = office.store.sign_ups.rows.update_one
     update({"_id": site.sign_up_ids[1]}, {"$set": {"status": "waitlisted"}})
@@ -98,7 +98,7 @@ def test_some_are_refused_and_the_others_are_not(office: Office) -> None:
     assert elsewhere.row()["open"] is None
 
 
-def test_nobody_records_herself(office: Office) -> None:
+def test_organiser_cannot_record_their_own_attendance(office: Office) -> None:
     site = Site(office, people=2)
     her = site.people[0]
     role = office.bearer(her, [("organiser", f"/{COUNTY}/")])
@@ -116,7 +116,7 @@ def test_nobody_records_herself(office: Office) -> None:
     assert office.store.sign_ups.rows.count_documents({"volunteer_id": CHIEF}) == 0
 
 
-def test_a_walk_in_takes_a_free_place_or_one_the_organiser_adds(office: Office) -> None:
+def test_walk_in_needs_a_free_place_or_the_organisers_override(office: Office) -> None:
     site = Site(office, people=1, places=2)
     numbers = [office.store.people.rows.find_one({"_id": office.volunteer()})["number"]
                for _ in range(3)]  # fmt: skip
@@ -133,7 +133,7 @@ def test_a_walk_in_takes_a_free_place_or_one_the_organiser_adds(office: Office) 
     assert entered["signed_up_by"] == CHIEF
 
 
-def test_who_waits_and_turns_up_is_called_as_a_walk_in(office: Office) -> None:
+def test_waitlisted_volunteer_can_be_checked_in_as_a_walk_in(office: Office) -> None:
     site = Site(office, people=5, places=2)
     place = f"{site.shift_id}:{site.role_id}"
     first, second, third = site.people[2:]
@@ -164,7 +164,7 @@ def test_who_waits_and_turns_up_is_called_as_a_walk_in(office: Office) -> None:
     assert first == site.row(2)["volunteer_id"]
 
 
-def test_an_applicant_who_turns_up_is_called_as_a_walk_in(office: Office) -> None:
+def test_applicant_can_be_checked_in_as_a_walk_in(office: Office) -> None:
     site = Site(office, people=2, mode="organiser_chooses")
     call = {"volunteer_id": site.people[0], "action": "in", "walk_in": True}
     assert words(site.call(call)) == ["done"]
@@ -172,7 +172,7 @@ def test_an_applicant_who_turns_up_is_called_as_a_walk_in(office: Office) -> Non
     assert [counter[name] for name in ("taken", "applied")] == [1, 1]
 
 
-def test_before_check_in_opens_nobody_walks_in(office: Office) -> None:
+def test_walk_in_is_refused_before_check_in_opens(office: Office) -> None:
     site = Site(office, people=3, places=2)
     site.later(hours=-24)
     call = {"volunteer_id": site.people[2], "action": "in", "walk_in": True, "over_places": True}
@@ -180,7 +180,7 @@ def test_before_check_in_opens_nobody_walks_in(office: Office) -> None:
     assert site.row(2)["status"] == "waitlisted"
 
 
-def test_a_roll_beside_the_volunteers_own_check_ins_records_everybody_once(office: Office) -> None:
+def test_concurrent_roll_call_and_self_check_ins_record_each_volunteer_once(office: Office) -> None:
     site = Site(office, people=20)
     token = site.code()["url"]
     app = office.client.application
@@ -202,7 +202,7 @@ def test_a_roll_beside_the_volunteers_own_check_ins_records_everybody_once(offic
     assert len(site.recorded()) == 20
 
 
-def test_the_day_s_pairs_count_over_all_shifts(office: Office) -> None:
+def test_daily_check_in_limit_counts_all_shifts(office: Office) -> None:
     shifts = [shift_fields(office, 49, 1, 1), shift_fields(office, 50, 1, 1)]
     site = Site(office, people=1, shifts=shifts)
     second = site.activity["shifts"][1]["shift_id"]
@@ -214,7 +214,7 @@ def test_the_day_s_pairs_count_over_all_shifts(office: Office) -> None:
         assert words(site.call({**row, "action": "in"}, shift_id=shift_id)) == ["pairs-used"]
 
 
-def test_for_those_who_run_the_activity(office: Office) -> None:
+def test_only_the_activitys_organisers_can_call_the_roll(office: Office) -> None:
     site = Site(office)
     row = {"sign_up_id": site.sign_up_ids[0], "action": "in"}
     assert site.call(row, by=site.people[1]).status_code == 403
@@ -244,7 +244,7 @@ def test_for_those_who_run_the_activity(office: Office) -> None:
         {"rows": [{"sign_up_id": f"{n:024x}", "action": "in"} for n in range(501)]},
     ],
 )
-def test_bad_input_is_refused_as_a_whole(office: Office, body: Any) -> None:
+def test_invalid_body_is_refused(office: Office, body: Any) -> None:
     answer = office.ask("POST", f"/shifts/{'b' * 24}/roll-call", body, by="1" * 24)
     assert answer.status_code == 422, answer.json
     assert answer.json["errors"]

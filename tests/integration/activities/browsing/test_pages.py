@@ -1,4 +1,4 @@
-"""What people find: the front page, the list with its filters, the month."""
+"""The public pages: home page, filtered list, monthly calendar and activity details."""
 
 from datetime import datetime, timedelta
 from urllib.parse import quote
@@ -64,11 +64,11 @@ def three(office: Office) -> Office:
         ("kind=" + "x" * 500, ""),
     ],
 )
-def test_the_list_finds(three: Office, query: str, expected: str) -> None:
+def test_filters_select_the_matching_activities(three: Office, query: str, expected: str) -> None:
     assert "".join(titles(reader(three).get(f"/activities?{quote(query, safe=SAFE)}"))) == expected
 
 
-def test_near_me_is_my_town(three: Office) -> None:
+def test_near_me_filters_by_the_volunteers_town(three: Office) -> None:
     here = three.volunteer()
     elsewhere = three.volunteer(organisation_path="/" + "c2" * 12 + "/")
     assert titles(reader(three, here).get("/activities?near=1")) == ["A", "B", "C"]
@@ -77,7 +77,7 @@ def test_near_me_is_my_town(three: Office) -> None:
     assert "没有符合条件的活动" in words(nothing)
 
 
-def test_what_was_chosen_stays_chosen_and_can_be_cleared(three: Office) -> None:
+def test_filters_stay_in_the_form_and_can_be_cleared(three: Office) -> None:
     query = quote("q=义诊&kind=健康&free=1&when=2026-11-22", safe=SAFE)
     page = reader(three).get(f"/activities?{query}")
     form = page.forms[0]
@@ -86,7 +86,7 @@ def test_what_was_chosen_stays_chosen_and_can_be_cleared(three: Office) -> None:
     assert page.html.find("a", href="/activities", string="清除条件")
 
 
-def test_the_list_goes_on_page_by_page_with_its_filters(office: Office) -> None:
+def test_list_pages_keep_the_filters(office: Office) -> None:
     for number in range(23):
         shift = shift_fields(office, 30 + number)
         office.published(title=f"活动{chr(97 + number)}", shifts=[shift])
@@ -100,7 +100,7 @@ def test_the_list_goes_on_page_by_page_with_its_filters(office: Office) -> None:
     assert browser.get("/activities?cursor=xx", status=422).html.find("h1")
 
 
-def test_the_front_page_shows_what_has_places_the_next_first(three: Office) -> None:
+def test_home_page_lists_activities_with_free_places_by_date(three: Office) -> None:
     page = reader(three).get("/")
     assert titles(page) == ["B", "C"]
     assert "11月22日 周日 10:00" in words(page)
@@ -110,7 +110,7 @@ def test_the_front_page_shows_what_has_places_the_next_first(three: Office) -> N
     assert "我的下一个场次" not in words(page)
 
 
-def test_an_empty_front_page_says_what_comes_next(office: Office) -> None:
+def test_empty_home_page_suggests_a_next_step(office: Office) -> None:
     guest, her = reader(office).get("/"), reader(office, office.volunteer()).get("/")
     assert "现在没有安排活动" in words(guest)
     assert guest.html.select_one(".empty a")["href"] == "/register"
@@ -121,7 +121,7 @@ def test_an_empty_front_page_says_what_comes_next(office: Office) -> None:
     assert "这个月没有活动" in words(reader(office).get("/calendar"))
 
 
-def test_the_front_page_says_why_there_is_no_place(office: Office) -> None:
+def test_home_page_explains_why_no_place_is_free(office: Office) -> None:
     activity = office.published()
     for _ in range(activity["shifts"][0]["roles"][0]["places"]):
         office.sign_up(ids(activity)[0], office.volunteer())
@@ -130,7 +130,7 @@ def test_the_front_page_says_why_there_is_no_place(office: Office) -> None:
     assert "现在不能报名" in words(reader(office).get("/"))
 
 
-def test_my_next_shift_stands_on_top_with_a_button_when_it_is_time(office: Office) -> None:
+def test_home_page_shows_my_next_shift_and_a_timely_check_in_link(office: Office) -> None:
     activity = office.published()
     her = office.volunteer()
     office.sign_up(ids(activity)[0], her)
@@ -140,7 +140,7 @@ def test_my_next_shift_stands_on_top_with_a_button_when_it_is_time(office: Offic
     assert reader(office, her).get("/").html.find("main").find("a", href="/c")
 
 
-def test_the_month_is_a_table_and_a_list(three: Office) -> None:
+def test_calendar_has_a_table_and_a_list(three: Office) -> None:
     page = reader(three).get("/calendar?month=2026-11")
     table = page.html.find("table")
     assert table.find("th").get_text() == "周一"
@@ -164,19 +164,19 @@ def test_the_month_is_a_table_and_a_list(three: Office) -> None:
     assert "这个月没有活动" in words(december)
 
 
-def test_list_and_month_lead_to_each_other(three: Office) -> None:
+def test_list_and_calendar_link_to_each_other(three: Office) -> None:
     listed = reader(three).get("/activities")
     month = listed.click("按月查看")
     assert titles(month.click("按列表查看")) == titles(listed)
 
 
-def test_a_card_of_a_night_says_both_days(office: Office) -> None:
+def test_overnight_card_shows_both_dates(office: Office) -> None:
     office.published(shifts=[shift_fields(office, 60, 14)])
     page = reader(office).get("/activities")
     assert "11月23日 周一 21:00 –11月24日 周二 11:00" in words(page)
 
 
-def test_many_on_one_day_are_shown_by_the_day(office: Office) -> None:
+def test_crowded_calendar_day_links_to_its_list(office: Office) -> None:
     for number in range(6):
         office.published(title=f"活动{number}", shifts=[shift_fields(office, 49 + number / 4)])
     page = reader(office, language="en").get("/calendar")
@@ -186,11 +186,11 @@ def test_many_on_one_day_are_shown_by_the_day(office: Office) -> None:
 
 
 @pytest.mark.parametrize("month", ["", "x", "2026-13", "0001-01", "9999-12", "2026-11-01"])
-def test_a_month_that_is_none_is_this_one(office: Office, month: str) -> None:
+def test_invalid_month_shows_the_current_month(office: Office, month: str) -> None:
     assert "2026年11月" in words(reader(office).get(f"/calendar?month={month}"))
 
 
-def test_an_activity_says_what_one_must_know(office: Office) -> None:
+def test_details_page_shows_risks_requirements_and_location(office: Office) -> None:
     activity = office.published(
         bodily_risk=True,
         insurance="人保财险，保单 PICC-2026-081",
@@ -206,7 +206,7 @@ def test_an_activity_says_what_one_must_know(office: Office) -> None:
     assert page.html.find("h1").get_text() == activity["title"]
 
 
-def test_a_draft_is_seen_by_its_organisers_alone(office: Office) -> None:
+def test_draft_is_visible_only_to_its_organisers(office: Office) -> None:
     draft = office.draft()
     path = f"/activities/{draft['activity_id']}"
     reader(office).get(path, status=404)
@@ -214,7 +214,7 @@ def test_a_draft_is_seen_by_its_organisers_alone(office: Office) -> None:
     assert "这是草稿" in words(organiser.get(path))
 
 
-def test_a_cancelled_activity_says_why_and_takes_nobody(office: Office) -> None:
+def test_cancelled_activity_shows_the_reason_and_no_sign_up_form(office: Office) -> None:
     activity = office.published()
     office.step(activity, "cancel", {"reason": "台风预警"})
     page = reader(office, office.volunteer()).get(f"/activities/{activity['activity_id']}")

@@ -1,4 +1,4 @@
-"""A series stands on one card, and its other dates on the page of each."""
+"""A weekly series has one card, and each week's page links to the other dates."""
 
 from tests.integration.activities.browsers import reader, words
 from tests.integration.activities.harness import Office
@@ -12,7 +12,7 @@ def series(office: Office, times: int) -> list[str]:
     return [first["activity_id"], *(one["activity_id"] for one in made["items"])]
 
 
-def test_one_card_for_eight_weeks(office: Office) -> None:
+def test_series_of_eight_weeks_has_one_card(office: Office) -> None:
     weeks = series(office, 7)
     office.published(title="义诊")
     for path in ("/activities", "/"):

@@ -1,4 +1,4 @@
-"""The calendar feed: the right zone, changes and cancellations, one person's, by her key alone."""
+"""A volunteer's calendar feed: time zone, updates, cancellations and its secret URL."""
 
 from datetime import datetime
 from typing import Any
@@ -34,7 +34,7 @@ def events(office: Office, path: str) -> list[Any]:
     return list(Calendar.from_ical(feed(office, path).body).walk("VEVENT"))
 
 
-def test_the_feed_needs_no_sign_in_and_is_in_the_office_s_zone(office: Office) -> None:
+def test_feed_needs_no_sign_in_and_uses_the_local_time_zone(office: Office) -> None:
     her, other = office.volunteer(), office.volunteer()
     activity = office.published(shifts=[shift_fields(office, places=2)])
     for one in (her, other):
@@ -70,7 +70,7 @@ def test_a_change_arrives_under_the_same_uid_with_a_higher_sequence(office: Offi
     assert after["DTEND"].dt.hour == 13
 
 
-def test_what_is_cancelled_or_given_back_arrives_as_cancelled(office: Office) -> None:
+def test_cancelled_or_withdrawn_shift_is_marked_cancelled(office: Office) -> None:
     her = office.volunteer()
     shifts = [shift_fields(office, hours) for hours in (49, 52)]
     kinds = [office.published(shifts=[shift]) for shift in shifts]
@@ -87,7 +87,7 @@ def test_what_is_cancelled_or_given_back_arrives_as_cancelled(office: Office) ->
     assert "台风" in found[0]["DESCRIPTION"]
 
 
-def test_who_waits_has_it_as_tentative(office: Office) -> None:
+def test_waitlisted_shift_is_tentative(office: Office) -> None:
     activity = office.published()
     office.sign_up(ids(activity)[0], office.volunteer())
     her = office.volunteer()
@@ -99,7 +99,7 @@ def test_who_waits_has_it_as_tentative(office: Office) -> None:
     assert english["SUMMARY"].startswith("Waitlist: ")
 
 
-def test_unchanged_is_not_sent_again(office: Office) -> None:
+def test_unchanged_feed_gives_304(office: Office) -> None:
     her = office.volunteer()
     path = address(office, her)
     first = feed(office, path)
@@ -107,7 +107,7 @@ def test_unchanged_is_not_sent_again(office: Office) -> None:
     assert (again.status_int, again.body) == (304, b"")
 
 
-def test_a_renewed_address_leaves_the_old_one_dead(office: Office) -> None:
+def test_renewing_the_url_disables_the_old_one(office: Office) -> None:
     her = office.volunteer()
     old = address(office, her)
     form_to(reader(office, her).get("/my/shifts/calendar"), "/renew").submit()
@@ -117,7 +117,7 @@ def test_a_renewed_address_leaves_the_old_one_dead(office: Office) -> None:
     assert feed(office, new).status_int == 200
 
 
-def test_a_guessed_key_and_one_of_somebody_who_left_open_nothing(office: Office) -> None:
+def test_wrong_key_or_departed_volunteer_gives_404(office: Office) -> None:
     her = office.volunteer()
     activity = office.published()
     office.sign_up(ids(activity)[0], her)

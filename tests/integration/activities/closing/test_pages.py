@@ -1,4 +1,4 @@
-"""Closing in the evening: check-outs, who did not come, photos, summary; then the archive."""
+"""The closing page (check-outs, no-shows, photos, summary) and the activity's archive."""
 
 import io
 from typing import Any
@@ -56,7 +56,7 @@ def evening(office: Office) -> Evening:
     return Evening(office)
 
 
-def test_the_page_says_who_is_left_and_the_list_leads_to_it(evening: Evening) -> None:
+def test_page_counts_open_check_ins_and_no_shows(evening: Evening) -> None:
     text = words(evening.page())
     assert "未签退 (1)" in text
     assert "缺席 (1)" in text
@@ -66,7 +66,7 @@ def test_the_page_says_who_is_left_and_the_list_leads_to_it(evening: Evening) ->
     assert "1 人未签退" in words(mine.click("1 人未签退").html and mine)
 
 
-def test_who_is_still_in_is_checked_out_by_the_roll(evening: Evening) -> None:
+def test_organiser_checks_out_the_remaining_volunteers(evening: Evening) -> None:
     told = form_to(evening.page(), "/check-out").submit().follow()
     assert "已签退1人" in words(told)
     row = evening.site.row(0)
@@ -74,7 +74,7 @@ def test_who_is_still_in_is_checked_out_by_the_roll(evening: Evening) -> None:
     assert row["intervals"][0]["checked_out_by"] == "roll_call"
 
 
-def test_nobody_checks_herself_out(evening: Evening) -> None:
+def test_organiser_cannot_check_themselves_out(evening: Evening) -> None:
     her = browser(evening.office, evening.site.people[0], [("organiser", PATHS[COUNTY])])
     page = her.get(f"{evening.base}/close")
     assert "不能为本人签退" in words(page)
@@ -99,7 +99,7 @@ def test_a_forgotten_check_out_is_corrected_with_a_reason(evening: Evening) -> N
     assert "忘记签退，请核对时间 (0)" in words(evening.page())
 
 
-def test_an_interval_that_does_not_count_is_voided(evening: Evening) -> None:
+def test_organiser_voids_a_wrong_interval(evening: Evening) -> None:
     evening.site.later(hours=2)
     close_forgotten_check_ins(context=evening.office.context)
     form = form_to(evening.page(), evening.site.row(0)["intervals"][0]["attendance_id"])
@@ -108,7 +108,7 @@ def test_an_interval_that_does_not_count_is_voided(evening: Evening) -> None:
     assert evening.site.row(0)["intervals"][0]["void"] is True
 
 
-def test_a_photo_is_made_small_upright_and_says_nothing_of_the_phone(evening: Evening) -> None:
+def test_photo_is_resized_rotated_and_stripped_of_metadata(evening: Evening) -> None:
     assert "照片已添加" in words(evening.upload(picture(), about="大家在包饺子").follow())
     page = evening.page()
     shown = page.html.find("ul", class_="photos").find("img")
@@ -128,7 +128,7 @@ def test_a_photo_is_made_small_upright_and_says_nothing_of_the_phone(evening: Ev
     other.get(shown["src"], status=403)
 
 
-def test_the_same_photo_twice_is_one_and_a_png_will_do(evening: Evening) -> None:
+def test_duplicate_photo_is_stored_once_and_can_be_removed(evening: Evening) -> None:
     data = picture("PNG", (40, 30))
     for _ in range(2):
         evening.upload(data, "a.png").follow()
@@ -139,7 +139,7 @@ def test_the_same_photo_twice_is_one_and_a_png_will_do(evening: Evening) -> None
     assert evening.office.store.database["photo_files.chunks"].count_documents({}) == 0
 
 
-def test_several_photos_come_at_once_and_it_is_said_which_will_not_do(evening: Evening) -> None:
+def test_multiple_upload_names_the_rejected_file(evening: Evening) -> None:
     form = form_to(evening.page(), "/photos")
     form["photo"] = [(name, picture("PNG", size)) for name, size in _TWO]
     told = form.submit().follow()
@@ -165,7 +165,7 @@ def test_several_photos_come_at_once_and_it_is_said_which_will_not_do(evening: E
         ("a.jpg", b"", 422),
     ],
 )
-def test_what_is_no_photo_is_refused_beside_the_field(
+def test_file_that_is_not_a_photo_is_refused(
     evening: Evening, name: str, data: bytes, status: int
 ) -> None:
     wrong = evening.upload(data, name, status=status)
@@ -173,14 +173,14 @@ def test_what_is_no_photo_is_refused_beside_the_field(
     assert evening.office.store.database["photos"].count_documents({}) == 0
 
 
-def test_a_picture_of_too_many_pixels_is_not_opened(
+def test_photo_over_the_pixel_limit_is_refused(
     evening: Evening, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setitem(pictures.MEGAPIXELS, "JPEG", 1)
     assert "100万像素" in words(evening.upload(picture(), status=413))
 
 
-def test_an_activity_has_only_so_many_photos(evening: Evening) -> None:
+def test_photo_count_is_limited(evening: Evening) -> None:
     office, key = evening.office, evening.site.activity_id
     for place in range(office.own.photos):
         file = {"activity_id": key, "place": place, "digest": str(place), "about": ""}
@@ -189,7 +189,7 @@ def test_an_activity_has_only_so_many_photos(evening: Evening) -> None:
     assert "最多20张" in words(evening.upload(picture(), status=409))
 
 
-def test_with_summary_and_photos_it_is_closed_and_the_archive_shows_it_all(
+def test_closed_activity_shows_summary_and_photos_in_its_archive(
     evening: Evening,
 ) -> None:
     evening.upload(picture(), about="大家在包饺子").follow()
@@ -212,7 +212,7 @@ def test_with_summary_and_photos_it_is_closed_and_the_archive_shows_it_all(
     assert "重阳节敬老" in words(done)
 
 
-def test_a_summary_that_was_not_saved_goes_along(evening: Evening) -> None:
+def test_closing_form_also_saves_the_summary(evening: Evening) -> None:
     """The page's script adds it: once the activity is closed it could not be written any more."""
     form = form_to(evening.page(), f"{evening.base}/close")
     kept = evening.office.store.activities.require
@@ -225,7 +225,7 @@ def test_a_summary_that_was_not_saved_goes_along(evening: Evening) -> None:
     assert kept(evening.site.activity_id)["status"] == "closed"
 
 
-def test_it_is_not_closed_before_it_is_over(office: Office) -> None:
+def test_activity_cannot_be_closed_before_it_ends(office: Office) -> None:
     site = Site(office)
     chief = browser(office, CHIEF, [("organiser", PATHS[COUNTY])])
     page = chief.get(f"/organise/{site.activity_id}/close")

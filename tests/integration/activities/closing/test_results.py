@@ -1,4 +1,4 @@
-"""What an activity came to: three numbers at closing, prefilled, and put right afterwards."""
+"""An activity's results (people reached, goods and money) are entered and corrected."""
 
 from typing import Any
 
@@ -24,7 +24,7 @@ def put(site: Site, body: Any) -> Any:
     return site.office.ask("PUT", road, body, by=site.chief())
 
 
-def test_they_are_told_at_closing_and_again_when_put_right(over: Site) -> None:
+def test_results_are_published_at_closing_and_after_a_correction(over: Site) -> None:
     assert put(over, CAME_TO).json["results"] == CAME_TO
     assert over.office.publish_events() == [], "the others hear of it when it is closed"
     assert over.office.step(over.activity, "close").json["results"] == CAME_TO
@@ -36,7 +36,7 @@ def test_they_are_told_at_closing_and_again_when_put_right(over: Site) -> None:
     assert told[0]["data"]["revision"] < told[1]["data"]["revision"]
 
 
-def test_what_is_no_number_or_comes_too_early_is_refused(office: Office) -> None:
+def test_invalid_or_early_results_are_refused(office: Office) -> None:
     site = Site(office)
     for wrong in ({"guests": "120"}, {"guests": -1}, {"fen": 0.5}, {"goods": {"": 3}}, {"x": 1}):
         assert put(site, wrong).status_code == 422, wrong
@@ -45,7 +45,7 @@ def test_what_is_no_number_or_comes_too_early_is_refused(office: Office) -> None
     assert early.status_code == 409
 
 
-def test_the_closing_sheet_saves_them_and_the_next_one_starts_empty(over: Site) -> None:
+def test_closing_form_saves_results_and_starts_empty_next_time(over: Site) -> None:
     chief = browser(over.office, CHIEF, [("organiser", PATHS[COUNTY])])
     road = f"/organise/{over.activity_id}/close"
     form = form_to(chief.get(road), "/close")
@@ -70,7 +70,7 @@ def test_the_closing_sheet_saves_them_and_the_next_one_starts_empty(over: Site) 
         ("goods.0.number", "3.5", "请填写整数，例如 800。"),
     ],
 )
-def test_a_bad_number_gets_a_clear_sentence(over: Site, field: str, typed: str, said: str) -> None:
+def test_invalid_number_shows_a_field_error(over: Site, field: str, typed: str, said: str) -> None:
     chief = browser(over.office, CHIEF, [("organiser", PATHS[COUNTY])])
     form = form_to(chief.get(f"/organise/{over.activity_id}/close"), "/close")
     form["goods.0.name"], form[field] = "雨伞", typed
@@ -80,7 +80,7 @@ def test_a_bad_number_gets_a_clear_sentence(over: Site, field: str, typed: str, 
     assert over.office.store.activities.require(over.activity_id)["status"] != "closed"
 
 
-def test_who_writes_just_when_the_worker_ends_it_is_not_sent_back(
+def test_write_succeeds_when_the_worker_ends_the_activity_concurrently(
     over: Site, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     activities = over.office.store.activities
@@ -100,7 +100,7 @@ def test_who_writes_just_when_the_worker_ends_it_is_not_sent_back(
         assert answer.status_code == 200, (body, answer.text)
 
 
-def test_the_second_of_two_who_write_at_once_sees_what_the_first_wrote(over: Site) -> None:
+def test_second_editor_sees_the_conflicting_values(over: Site) -> None:
     """Programs that do not say what they have read write as ever."""
     grants = [("organiser", PATHS[COUNTY])]
     one, other = (browser(over.office, who, grants) for who in (CHIEF, "e1" * 12))

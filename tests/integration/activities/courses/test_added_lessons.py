@@ -1,4 +1,4 @@
-"""A lesson is added to a course in which people learn already."""
+"""Adding a lesson to a course that already has learners."""
 
 from typing import Any
 
@@ -35,7 +35,7 @@ def standing(office: Office, her: str) -> list[str]:
     return [row["status"] for row in rows if row["volunteer_id"] == her]
 
 
-def test_learners_are_in_it_and_told_once(office: Office) -> None:
+def test_learners_join_the_added_lessons_and_are_notified_once(office: Office) -> None:
     made = course(office)
     one, other, waits = office.volunteers(3)
     for her in (one, other, waits):
@@ -55,7 +55,7 @@ def test_learners_are_in_it_and_told_once(office: Office) -> None:
 
 
 @pytest.mark.parametrize("over", [False, True])
-def test_one_that_replaces_the_last_one(office: Office, over: bool) -> None:
+def test_learners_join_a_lesson_that_replaces_the_last_one(office: Office, over: bool) -> None:
     """Also where the others are over by then."""
     made, her = course(office, lessons=2), office.volunteer()
     office.sign_up(ids(made)[0], her)
@@ -69,7 +69,7 @@ def test_one_that_replaces_the_last_one(office: Office, over: bool) -> None:
     assert standing(office, her) == ["accepted", "cancelled", "accepted"]
 
 
-def test_who_left_or_only_dropped_in_stays_out(office: Office) -> None:
+def test_withdrawn_learners_and_walk_ins_are_not_added(office: Office) -> None:
     made = course(office)
     left, excused = office.volunteers(2)
     for her in (left, excused):
@@ -89,7 +89,7 @@ def test_who_left_or_only_dropped_in_stays_out(office: Office) -> None:
     assert standing(office, passing) == ["accepted"]
 
 
-def test_who_was_suspended_then_is_in_it_when_she_returns(office: Office) -> None:
+def test_suspended_learner_joins_the_added_lesson_on_return(office: Office) -> None:
     made, her = course(office), office.volunteer()
     office.sign_up(ids(made)[0], her)
     office.volunteer(her, status="suspended", change="suspended", revision=2)
@@ -100,7 +100,7 @@ def test_who_was_suspended_then_is_in_it_when_she_returns(office: Office) -> Non
     assert standing(office, her) == ["accepted"] * 4
 
 
-def test_it_may_be_when_she_has_something_else(office: Office) -> None:
+def test_clashing_added_lesson_keeps_both_sign_ups(office: Office) -> None:
     """She keeps both and chooses, as when a shift is moved."""
     made, her = course(office), office.volunteer()
     office.sign_up(ids(made)[0], her)
@@ -114,7 +114,7 @@ def test_it_may_be_when_she_has_something_else(office: Office) -> None:
     assert office.row(id_from(ids(made, 3)[0], her))["status"] == "accepted"
 
 
-def test_a_slip_can_be_taken_back(office: Office) -> None:
+def test_undoing_an_added_lesson_cancels_its_sign_ups(office: Office) -> None:
     """Though people are in the new lesson by then: they hear of it."""
     made, her = course(office), office.volunteer()
     office.sign_up(ids(made)[0], her)

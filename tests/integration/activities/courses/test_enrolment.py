@@ -24,7 +24,7 @@ def accept(office: Office, shift_id: str, her: str) -> None:
     assert office.ask("POST", path, by=office.organiser()).json["status"] == "accepted"
 
 
-def test_one_sign_up_takes_a_place_in_each_lesson(office: Office) -> None:
+def test_one_sign_up_enrols_in_every_lesson(office: Office) -> None:
     made, her = course(office), office.volunteer()
     assert office.sign_up(ids(made)[0], her).json["status"] == "accepted"
     assert [row["status"] for row in office.rows()] == ["accepted"] * 3
@@ -33,7 +33,7 @@ def test_one_sign_up_takes_a_place_in_each_lesson(office: Office) -> None:
     assert len(office.store.people.require(her)["busy"]) == 3
 
 
-def test_none_or_all(office: Office) -> None:
+def test_clash_with_one_lesson_refuses_the_whole_course(office: Office) -> None:
     made, her = course(office), office.volunteer()
     clash = office.published(shifts=[shift_fields(office, 49 + 24)])
     assert office.sign_up(ids(clash)[0], her).status_code == 201
@@ -42,7 +42,7 @@ def test_none_or_all(office: Office) -> None:
     assert len(office.rows()) == 1
 
 
-def test_who_gives_one_lesson_back_keeps_the_others_and_may_return(office: Office) -> None:
+def test_learner_can_withdraw_from_one_lesson_and_rejoin_it(office: Office) -> None:
     made, her = course(office), office.volunteer()
     office.sign_up(ids(made)[0], her)
     second = id_from(ids(made, 1)[0], her)
@@ -53,14 +53,14 @@ def test_who_gives_one_lesson_back_keeps_the_others_and_may_return(office: Offic
     assert problem(office.sign_up(ids(made)[0], her)) == "already-signed-up"
 
 
-def test_who_comes_later_has_the_lessons_ahead(office: Office) -> None:
+def test_late_learner_gets_the_remaining_lessons(office: Office) -> None:
     made = course(office)
     office.clock.now = office.at(hours=52)
     assert office.sign_up(ids(made, 1)[0], office.volunteer()).status_code == 201
     assert len(office.rows()) == 2
 
 
-def test_the_waitlist_holds_for_all_lessons(office: Office) -> None:
+def test_waitlist_covers_all_lessons(office: Office) -> None:
     made = course(office)
     for her in office.volunteers(3):
         last = office.sign_up(ids(made)[0], her).json
@@ -69,7 +69,7 @@ def test_the_waitlist_holds_for_all_lessons(office: Office) -> None:
     assert (statuses.count("accepted"), statuses.count("waitlisted")) == (6, 3)
 
 
-def test_the_page_signs_up_for_all_lessons_by_one_button(office: Office) -> None:
+def test_page_has_one_button_for_all_lessons(office: Office) -> None:
     made, her = course(office), office.volunteer()
     page = browser(office, her).get(f"/activities/{made['activity_id']}")
     assert "到课满60%即通过" in words(page)
@@ -79,7 +79,7 @@ def test_the_page_signs_up_for_all_lessons_by_one_button(office: Office) -> None
     assert len(office.rows()) == 3
 
 
-def test_who_was_in_a_lesson_signs_up_for_all_that_are_left(office: Office) -> None:
+def test_returning_learner_signs_up_for_the_remaining_lessons(office: Office) -> None:
     """The button says so, and not that it is for one of them."""
     made, her = course(office), office.volunteer()
     office.sign_up(ids(made)[0], her)
@@ -94,7 +94,7 @@ def test_who_was_in_a_lesson_signs_up_for_all_that_are_left(office: Office) -> N
     assert [row["status"] for row in office.rows()] == ["accepted"] * 3
 
 
-def test_each_group_of_learners_has_its_button(office: Office) -> None:
+def test_each_learner_role_has_its_own_button(office: Office) -> None:
     """With the lessons that are its own; some begin later."""
     groups = [["甲班"], ["甲班", "乙班"], ["甲班", "乙班"], ["实操"]]
     days = [
@@ -109,7 +109,7 @@ def test_each_group_of_learners_has_its_button(office: Office) -> None:
     ]  # fmt: skip
 
 
-def test_the_sheet_asks_for_the_terms(office: Office) -> None:
+def test_publish_form_saves_the_course_terms(office: Office) -> None:
     sheet = fill(organiser(office).get("/organise/new"), **USUAL, course__qualification="急救证")
     sheet["shifts.0.roles.0.gives"] = "training"
     sheet.submit("do", value="publish").follow()
@@ -119,7 +119,7 @@ def test_the_sheet_asks_for_the_terms(office: Office) -> None:
     assert edit["course.share"].value == "80"
 
 
-def test_last_years_course_is_copied_by_two_taps_and_the_date(office: Office) -> None:
+def test_copied_course_moves_all_lessons_to_the_new_first_day(office: Office) -> None:
     made = course(office)
     office.clock.now = office.at(days=300)
     sheet = organiser(office).get(f"/organise/new?from={made['activity_id']}").forms["sheet"]
@@ -134,7 +134,7 @@ def test_last_years_course_is_copied_by_two_taps_and_the_date(office: Office) ->
     assert copy["shifts"][0]["roles"][0]["gives"] == "training"
 
 
-def test_a_learner_leaves_the_whole_course_at_once(office: Office) -> None:
+def test_learner_leaves_all_lessons_before_their_deadline(office: Office) -> None:
     """But for the lesson for which it is too late."""
     made, her = course(office, withdrawal_minutes=120), office.volunteer()
     office.sign_up(ids(made)[0], her)
@@ -150,7 +150,7 @@ def test_a_learner_leaves_the_whole_course_at_once(office: Office) -> None:
 
 
 @pytest.mark.parametrize("how", ["leaves", "is suspended"])
-def test_who_gives_a_course_back_and_who_follows_are_told_once(office: Office, how: str) -> None:
+def test_leaving_and_promotion_each_send_one_message(office: Office, how: str) -> None:
     made = course(office)
     people = office.volunteers(4)
     for someone in people:
@@ -167,7 +167,7 @@ def test_who_gives_a_course_back_and_who_follows_are_told_once(office: Office, h
     ]
 
 
-def test_who_returns_from_a_suspension_is_told_once(office: Office) -> None:
+def test_return_from_suspension_sends_one_message(office: Office) -> None:
     made, her = course(office), office.volunteer()
     office.sign_up(ids(made)[0], her)
     office.volunteer(her, status="suspended", change="suspended", revision=2)
@@ -177,7 +177,7 @@ def test_who_returns_from_a_suspension_is_told_once(office: Office) -> None:
     assert [row["status"] for row in office.rows()] == ["accepted"] * 3
 
 
-def test_what_becomes_of_a_course_is_told_once(office: Office) -> None:
+def test_edit_cancellation_and_undo_each_send_one_message(office: Office) -> None:
     """But a lesson that is moved or cancelled by itself is news of its own."""
     made, her = course(office), office.volunteer()
     office.sign_up(ids(made)[0], her)
@@ -195,7 +195,7 @@ def test_what_becomes_of_a_course_is_told_once(office: Office) -> None:
     assert told_of_lessons(office.hear()) == [("sign_up_accepted", her, 2)]
 
 
-def test_more_places_in_a_course_are_told_once(office: Office) -> None:
+def test_added_places_send_one_message_per_promoted_learner(office: Office) -> None:
     made = course(office)
     people = office.volunteers(4)
     for someone in people:
@@ -209,7 +209,7 @@ def test_more_places_in_a_course_are_told_once(office: Office) -> None:
     ]
 
 
-def test_the_page_leaves_it_too(office: Office) -> None:
+def test_learner_leaves_the_course_on_the_page(office: Office) -> None:
     made, her = course(office), office.volunteer()
     office.sign_up(ids(made)[0], her)
     lesson = browser(office, her).get(f"/my/shifts/{id_from(ids(made)[0], her)}")
@@ -223,7 +223,7 @@ def deciding(page: Any) -> Any:
     return next(one for one in page.forms.values() if "/decide" in one.action)
 
 
-def test_one_decision_holds_for_the_course(office: Office) -> None:
+def test_one_decision_applies_to_all_lessons(office: Office) -> None:
     """Whichever lesson it is taken on, and however many of them are ticked."""
     made = course(office, mode="organiser_chooses")
     one, other = office.volunteers(2)
@@ -246,7 +246,7 @@ def test_one_decision_holds_for_the_course(office: Office) -> None:
     assert [event["data"].get("lessons") for event in told] == [3, 3], "each is told once"
 
 
-def test_a_lesson_without_a_place_waits_for_a_decision_of_its_own(office: Office) -> None:
+def test_full_lesson_stays_pending_when_the_others_are_accepted(office: Office) -> None:
     made, her = course(office, mode="organiser_chooses"), office.volunteer()
     office.sign_up(ids(made)[0], her)
     for someone in office.volunteers(2):
@@ -260,7 +260,7 @@ def test_a_lesson_without_a_place_waits_for_a_decision_of_its_own(office: Office
     assert sorted(hers) == ["accepted", "accepted", "applied"]
 
 
-def test_programs_read_the_attendance_sheet(office: Office) -> None:
+def test_api_returns_the_attendance_sheet_to_organisers_only(office: Office) -> None:
     made, her = course(office), office.volunteer()
     office.sign_up(ids(made)[0], her)
     office.ask("POST", f"/sign-ups/{id_from(ids(made, 1)[0], her)}/withdraw", by=her)
@@ -288,7 +288,7 @@ def test_a_newcomer_waits_for_the_whole_course(office: Office, free: list[int]) 
     assert told_of_lessons(office.publish_events()) == [("sign_up_waitlisted", her, 3)]
 
 
-def test_who_waits_again_for_a_course_is_told_once(office: Office) -> None:
+def test_learner_who_returns_to_the_waitlist_gets_one_message(office: Office) -> None:
     """After a suspension, and when a cancellation was taken back."""
     made = course(office)
     *_, her = office.volunteers(3)

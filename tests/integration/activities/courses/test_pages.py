@@ -1,4 +1,4 @@
-"""The learner's page, and the attendance sheet of her course."""
+"""The learner's course page and the organiser's attendance sheet."""
 
 import io
 
@@ -18,7 +18,7 @@ def school(office: Office) -> Course:
     return Course(office)
 
 
-def test_she_sees_her_lessons_what_she_passed_and_what_it_opens(school: Course) -> None:
+def test_learner_sees_progress_qualification_and_matching_activities(school: Course) -> None:
     office = school.office
     her = browser(office, school.her)
     page = words(her.get("/my/courses"))
@@ -36,7 +36,7 @@ def test_she_sees_her_lessons_what_she_passed_and_what_it_opens(school: Course) 
     )
 
 
-def test_a_glance_at_a_lesson_is_not_counted_to_her_either(school: Course) -> None:
+def test_short_attendance_is_not_counted_on_the_learners_page(school: Course) -> None:
     """As the attendance sheet has it: else she believes that she has passed."""
     school.attend(0, minutes=30)
     page = words(browser(school.office, school.her).get("/my/courses"))
@@ -44,7 +44,7 @@ def test_a_glance_at_a_lesson_is_not_counted_to_her_either(school: Course) -> No
     assert "早退" in page
 
 
-def test_the_sheet_says_how_each_stood_and_nobody_is_absent_before_she_joined(
+def test_sheet_shows_each_status_and_no_absence_before_joining(
     school: Course,
 ) -> None:
     office = school.office
@@ -71,7 +71,7 @@ def test_the_sheet_says_how_each_stood_and_nobody_is_absent_before_she_joined(
     browser(office, school.her).get(road, status=403)
 
 
-def test_who_was_there_and_not_checked_in_passes_all_the_same(school: Course) -> None:
+def test_organiser_marks_a_learner_present_after_the_lesson(school: Course) -> None:
     """The hour bank takes no back-entry for a lesson, and sends people here. The buttons work from
     the lesson's end on, however it stands with the job that marks the absent."""
     office, road = school.office, f"/organise/{school.key}/lessons"
@@ -88,7 +88,7 @@ def test_who_was_there_and_not_checked_in_passes_all_the_same(school: Course) ->
     assert "已改为告假" in words(late.submit().follow())
 
 
-def test_no_hours_are_promised_for_learning(school: Course) -> None:
+def test_lesson_pages_offer_no_hours_or_hour_corrections(school: Course) -> None:
     """Nor a correction that the hour bank refuses."""
     office, her = school.office, browser(school.office, school.her)
     school.attend(0)
@@ -104,7 +104,7 @@ def test_no_hours_are_promised_for_learning(school: Course) -> None:
     assert closing.html.find("a", href=f"/organise/{school.key}/lessons")
 
 
-def test_nobody_vouches_for_herself(school: Course) -> None:
+def test_organiser_cannot_mark_themselves_present(school: Course) -> None:
     office = school.office
     office.clock.now = office.at(days=9)
     row = id_from(ids(school.made)[0], school.her)
@@ -113,7 +113,7 @@ def test_nobody_vouches_for_herself(school: Course) -> None:
     assert problem(refused) == "own-attendance"
 
 
-def test_the_list_of_learners_is_ready_to_be_handed_in(school: Course) -> None:
+def test_learner_export_lists_each_learner_once_and_is_logged(school: Course) -> None:
     """Each once, however many lessons there are; who took it is noted."""
     office = school.office
     page = organiser(office).get(f"/organise/{school.key}/lessons")

@@ -1,4 +1,4 @@
-"""Who has been in a share of the lessons has passed: by itself, and as corrections have it."""
+"""A learner passes by attending enough lessons; corrections update the result."""
 
 from datetime import date
 
@@ -20,7 +20,7 @@ def school(office: Office) -> Course:
     return Course(office)
 
 
-def test_two_lessons_of_three_are_enough_and_let_her_in(school: Course) -> None:
+def test_two_of_three_lessons_earn_the_qualification(school: Course) -> None:
     office = school.office
     needs = office.published(qualifications=["急救证"], shifts=[shift_fields(office, 400)])
     assert problem(office.sign_up(ids(needs)[0], school.her)) == "qualification-missing"
@@ -40,7 +40,7 @@ def test_two_lessons_of_three_are_enough_and_let_her_in(school: Course) -> None:
     assert "the qualification “急救证” until" in message.texts["en"].body
 
 
-def test_a_correction_takes_it_back_and_gives_it(school: Course) -> None:
+def test_corrections_revoke_and_restore_a_pass(school: Course) -> None:
     school.attend(0)
     second = school.attend(1)
     school.office.clock.now = school.office.at(hours=30)
@@ -57,14 +57,14 @@ def test_a_correction_takes_it_back_and_gives_it(school: Course) -> None:
     assert bodies == ["培训未通过：急救培训", "培训记录已更正：急救培训"]
 
 
-def test_a_glance_at_a_lesson_does_not_count(school: Course) -> None:
+def test_less_than_half_a_lesson_does_not_count(school: Course) -> None:
     school.attend(0)
     school.attend(1, minutes=50)
     school.office.clock.now = school.office.at(hours=30)
     assert school.passes() == []
 
 
-def test_she_is_told_once_before_it_ends_with_the_next_course(school: Course) -> None:
+def test_expiry_reminder_is_sent_once_and_names_the_next_course(school: Course) -> None:
     office = school.office
     school.attend(0)
     school.attend(1)
@@ -85,7 +85,7 @@ def test_she_is_told_once_before_it_ends_with_the_next_course(school: Course) ->
     assert "下一期「急救培训」" in build_message(due, office.own.zone).texts["zh"].body
 
 
-def test_without_a_qualification_nothing_ends_and_nobody_is_held_up(
+def test_pass_without_a_qualification_never_expires(
     office: Office, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The months are filled in all the same, and older passes have an end."""
@@ -107,7 +107,7 @@ def test_without_a_qualification_nothing_ends_and_nobody_is_held_up(
     assert [one["data"]["volunteer_id"] for one in told] == [aid.her]
 
 
-def test_the_last_lesson_is_cancelled_by_a_slip(school: Course) -> None:
+def test_result_waits_until_cancelling_the_last_lesson_cannot_be_undone(school: Course) -> None:
     """Nobody passes, and nothing ends, until it can no longer be taken back or replaced."""
     office = school.office
     for lesson in (0, 1):
@@ -124,7 +124,7 @@ def test_the_last_lesson_is_cancelled_by_a_slip(school: Course) -> None:
     assert told["data"]["lessons"] == 2
 
 
-def test_what_the_office_has_attested_does_not_end(school: Course) -> None:
+def test_attested_qualification_gets_no_expiry_reminder(school: Course) -> None:
     office = school.office
     for lesson in (0, 1):
         school.attend(lesson)
@@ -139,11 +139,11 @@ def test_what_the_office_has_attested_does_not_end(school: Course) -> None:
 @pytest.mark.parametrize(
     ("lessons", "least"), [(1, 1), (3, 3), (4, 4), (5, 4), (7, 6), (10, 8), (33, 27)]
 )
-def test_so_many_lessons_are_the_usual_share(lessons: int, least: int) -> None:
+def test_required_lessons_round_the_share_up(lessons: int, least: int) -> None:
     """She reads the number: of three, 80 % are all three."""
     assert required_lesson_count(DEFAULT_TERMS, lessons) == least
 
 
-def test_months_end_where_a_month_is_shorter() -> None:
+def test_adding_months_stops_at_the_end_of_a_shorter_month() -> None:
     assert add_months(date(2026, 1, 31), 1) == date(2026, 2, 28)
     assert add_months(date(2026, 12, 15), 24) == date(2028, 12, 15)

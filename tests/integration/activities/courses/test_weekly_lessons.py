@@ -1,4 +1,4 @@
-"""A course each week at the same time is one course, and not one of a single lesson a week."""
+"""Repeating a course weekly adds lessons or creates separate courses."""
 
 import pytest
 
@@ -7,7 +7,7 @@ from tests.integration.activities.harness import Office
 
 
 @pytest.mark.parametrize(("kind", "courses", "lessons"), [("lessons", 1, 4), ("courses", 4, 1)])
-def test_the_sheet_asks_which_is_meant(
+def test_form_offers_weekly_lessons_or_separate_courses(
     office: Office, kind: str, courses: int, lessons: int
 ) -> None:
     """Else whoever came once had the qualification."""
@@ -27,7 +27,7 @@ def test_the_sheet_asks_which_is_meant(
     assert [(one - starts[0]).days for one in starts] == [0, 7, 14, 21]
 
 
-def test_a_lesson_that_is_there_is_not_held_twice(office: Office) -> None:
+def test_existing_lesson_is_not_added_twice(office: Office) -> None:
     sheet = fill(organiser(office).get("/organise/new"), **USUAL)
     sheet["shifts.0.roles.0.gives"] = "training"
     made = sheet.submit("do", value="publish").follow()

@@ -1,4 +1,4 @@
-"""The roster says what the hour bank says: credited minutes, and who was there by a back-entry."""
+"""The roster shows the minutes and back-entries that the hours service has credited."""
 
 from typing import Any
 
@@ -56,7 +56,7 @@ def line(site: Site, who: str) -> Any:
     return next(one for one in found["items"] if one["volunteer_id"] == who)
 
 
-def test_who_is_credited_by_a_back_entry_was_there(site: Site) -> None:
+def test_back_entry_turns_a_no_show_into_attendance(site: Site) -> None:
     absent = site.people[1]
     assert line(site, absent)["status"] == "no_show"
     event = credit(site, absent, ENTRY)
@@ -71,13 +71,13 @@ def test_who_is_credited_by_a_back_entry_was_there(site: Site) -> None:
     assert mine[0]["status"] == "accepted"
 
 
-def test_a_back_entry_for_somebody_who_never_signed_up_puts_her_on_the_roster(site: Site) -> None:
+def test_back_entry_adds_a_volunteer_without_a_sign_up_to_the_roster(site: Site) -> None:
     her = site.office.volunteer(name="赵六")
     site.office.hand_over([credit(site, her, ENTRY)])
     assert (line(site, her)["name"], line(site, her)["minutes_present"]) == ("赵六", 120)
 
 
-def test_a_back_entry_that_is_taken_back_leaves_her_absent(site: Site) -> None:
+def test_reversed_back_entry_leaves_a_no_show(site: Site) -> None:
     absent = site.people[1]
     entered, taken = credit(site, absent, ENTRY), credit(site, absent, ENTRY, 1, minutes=0)
     site.office.hand_over([taken])
@@ -88,7 +88,7 @@ def test_a_back_entry_that_is_taken_back_leaves_her_absent(site: Site) -> None:
     assert line(site, absent)["status"] == "accepted"
 
 
-def test_credited_minutes_stand_beside_the_presence(site: Site) -> None:
+def test_interval_keeps_the_newest_credited_minutes(site: Site) -> None:
     key = site.row()["intervals"][0]["attendance_id"]
     came = site.people[0]
     events = [credit(site, came, key, 2, minutes=25), credit(site, came, key, minutes=30)]
@@ -98,14 +98,14 @@ def test_credited_minutes_stand_beside_the_presence(site: Site) -> None:
     assert (interval["credited"], interval["revision"]) == (25, 1)
 
 
-def test_a_back_entry_is_corrected_where_it_was_approved(site: Site) -> None:
+def test_back_entry_cannot_be_corrected_in_this_service(site: Site) -> None:
     site.office.hand_over([credit(site, site.people[1], ENTRY)])
     body = {"void": True, "reason": "认错人了"}
     answer = site.office.ask("POST", f"/attendances/{ENTRY}/correct", body, by=site.chief())
     assert problem(answer) == "entered-afterwards"
 
 
-def test_who_has_no_attendance_left_was_absent_until_it_stands_again(site: Site) -> None:
+def test_voiding_the_only_attendance_makes_a_no_show_until_restored(site: Site) -> None:
     office, key = site.office, site.row()["intervals"][0]["attendance_id"]
     path = f"/attendances/{key}/correct"
     office.ask("POST", path, {"void": True, "reason": "认错人了"}, by=site.chief())
@@ -117,7 +117,7 @@ def test_who_has_no_attendance_left_was_absent_until_it_stands_again(site: Site)
     assert line(site, site.people[0])["status"] == "accepted"
 
 
-def test_a_credit_of_an_activity_that_is_unknown_here_is_let_be(site: Site) -> None:
+def test_credit_for_an_unknown_activity_is_ignored(site: Site) -> None:
     event = credit(site, stranger := new_id(), new_id())
     event["data"]["activity_id"] = new_id()
     site.office.hand_over([event])

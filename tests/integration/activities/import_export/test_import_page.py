@@ -1,4 +1,4 @@
-"""/office/activities/import: upload, look, decide; and what waits, for the office's start page."""
+"""The import page: upload, preview and confirm a spreadsheet of activities."""
 
 from typing import Any
 
@@ -34,7 +34,7 @@ def work(office: Office) -> None:
     import_activities(context=office.context)
 
 
-def test_a_list_is_looked_at_and_then_comes_in(office: Office, browser: Any) -> None:
+def test_file_is_previewed_and_then_imported(office: Office, browser: Any) -> None:
     page = upload(browser, GOOD)
     assert "正在检查" in words(page)
     assert page.html.find("meta", {"http-equiv": "refresh"})
@@ -51,7 +51,7 @@ def test_a_list_is_looked_at_and_then_comes_in(office: Office, browser: Any) -> 
     assert "计划.csv" in words(browser.get(HREF))
 
 
-def test_wrong_rows_are_shown_and_the_right_ones_may_come_in(office: Office, browser: Any) -> None:
+def test_invalid_rows_are_listed_and_valid_rows_can_be_imported(office: Office, browser: Any) -> None:
     page = upload(browser, MIXED, "<script>.csv")
     work(office)
     page = browser.get(page.request.path)
@@ -69,7 +69,7 @@ def test_wrong_rows_are_shown_and_the_right_ones_may_come_in(office: Office, bro
     assert office.store.activities.rows.count_documents({}) == 2
 
 
-def test_a_list_nobody_can_read_is_refused_beside_its_field(browser: Any) -> None:
+def test_unreadable_file_shows_a_field_error(browser: Any) -> None:
     form = browser.get(HREF).forms[0]
     page = form.submit(status=422)
     assert "请选择要导入的表格。" in page.html.find(id="e-file").text
@@ -112,7 +112,7 @@ def test_unknown_headings_are_matched_on_the_page(office: Office, browser: Any) 
     assert not office.store.database["imports"].count_documents({"file": {"$exists": True}})
 
 
-def test_a_large_table_may_be_sent(browser: Any) -> None:
+def test_file_over_one_megabyte_is_accepted(browser: Any) -> None:
     long = GOOD + "".join(
         f"b{number},{'很长的活动名称' * 10},健康,2027-03-01,09:00-12:00,5\n"
         for number in range(5_000)
@@ -121,13 +121,13 @@ def test_a_large_table_may_be_sent(browser: Any) -> None:
     assert "0 / 5002 行" in words(upload(browser, long))
 
 
-def test_the_template_is_there_in_both_forms(browser: Any) -> None:
+def test_template_downloads_as_xlsx_and_csv(browser: Any) -> None:
     page = browser.get(HREF)
     assert page.click("Excel 模板").body.startswith(b"PK")
     assert page.click("CSV 模板").body.decode("utf-8-sig").startswith("编号,活动名称")
 
 
-def test_only_coordinators_and_only_their_own(office: Office, browser: Any) -> None:
+def test_only_coordinators_in_scope_can_access_an_import(office: Office, browser: Any) -> None:
     page = upload(browser, GOOD)
     work(office)
     other = reader(office, "0e" * 12, [("coordinator", PATHS[OTHER])])
@@ -140,7 +140,7 @@ def test_only_coordinators_and_only_their_own(office: Office, browser: Any) -> N
     assert office.store.activities.rows.count_documents({}) == 0
 
 
-def test_what_waits_is_told_to_the_office(office: Office, browser: Any) -> None:
+def test_office_to_do_list_shows_pending_work(office: Office, browser: Any) -> None:
     part = "/activities/parts/office"
     assert "名单待确认导入" not in browser.get(part).text
     page = upload(browser, GOOD)

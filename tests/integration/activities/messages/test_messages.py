@@ -1,4 +1,4 @@
-"""Writing to those who signed up: each person once, so many a day, by page and API."""
+"""An organiser's messages to volunteers, by page and API, with a daily limit."""
 
 from datetime import timedelta
 from typing import Any
@@ -35,7 +35,7 @@ def send(office: Office, activity: dict[str, Any], **body: Any) -> Any:
     return office.ask("POST", path, {"text": TEXT} | body, by=office.organiser())
 
 
-def test_the_page_tells_each_person_once(office: Office, activity: dict[str, Any]) -> None:
+def test_page_sends_one_message_per_volunteer(office: Office, activity: dict[str, Any]) -> None:
     hers = organiser(office)
     page = hers.get(f"/organise/{activity['activity_id']}").click("发消息")
     form = form_to(page, "/message")
@@ -54,7 +54,7 @@ def test_the_page_tells_each_person_once(office: Office, activity: dict[str, Any
     assert told(office) == [], "sent twice is one message"
 
 
-def test_only_those_meant_are_told(office: Office, activity: dict[str, Any]) -> None:
+def test_shift_and_status_filters_select_the_recipients(office: Office, activity: dict[str, Any]) -> None:
     second = ids(activity, 1)[0]
     assert send(office, activity, shift_id=second).json["people"] == 1
     assert [one["shift_id"] for one in told(office)] == [second]
@@ -66,7 +66,7 @@ def test_only_those_meant_are_told(office: Office, activity: dict[str, Any]) -> 
     assert (unknown.status_code, problem(unknown)) == (422, "no-such-shift-here")
 
 
-def test_so_many_a_day_and_the_next_day_again(office: Office, activity: dict[str, Any]) -> None:
+def test_daily_limit_resets_the_next_day(office: Office, activity: dict[str, Any]) -> None:
     most = office.own.messages_a_day
     answers = at_once(lambda _: send(office, activity).status_code, most + 2)
     assert answers.count(201) + answers.count(412) + answers.count(429) == most + 2
@@ -86,7 +86,7 @@ def test_so_many_a_day_and_the_next_day_again(office: Office, activity: dict[str
 
 
 @pytest.mark.parametrize("text", ["", "长" * 501])
-def test_a_text_is_there_and_not_too_long(
+def test_empty_or_too_long_text_is_refused(
     office: Office, activity: dict[str, Any], text: str
 ) -> None:
     page = organiser(office).get(f"/organise/{activity['activity_id']}/message")
@@ -96,7 +96,7 @@ def test_a_text_is_there_and_not_too_long(
     assert told(office) == []
 
 
-def test_nothing_is_sent_for_a_draft_or_by_others(office: Office, activity: dict[str, Any]) -> None:
+def test_drafts_and_outsiders_cannot_send_messages(office: Office, activity: dict[str, Any]) -> None:
     draft = send(office, office.draft())
     assert (draft.status_code, problem(draft)) == (409, "wrong-status")
     address = f"/organise/{activity['activity_id']}/message"

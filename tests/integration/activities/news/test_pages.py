@@ -1,4 +1,4 @@
-"""The front page: what is on this Saturday, news of the office, and pictures."""
+"""News and pictures on the home page."""
 
 import io
 from typing import Any
@@ -41,7 +41,7 @@ def write(office: Office, **fields: Any) -> Any:
     return form.submit(expect_errors=True)
 
 
-def test_news_are_written_shown_and_taken_back(office: Office) -> None:
+def test_news_item_is_published_withdrawn_and_republished(office: Office) -> None:
     write(office, picture=Upload("a.jpg", photo()), about="溪边的人们").follow()
     front = reader(office).get("/")
     assert "溪边干净了" in words(front)
@@ -58,7 +58,7 @@ def test_news_are_written_shown_and_taken_back(office: Office) -> None:
     assert "溪边干净了" in words(reader(office).get("/"))
 
 
-def test_news_wait_for_their_time(office: Office) -> None:
+def test_scheduled_news_is_hidden_until_its_time(office: Office) -> None:
     write(office, shown_from="2026-11-30T08:00")
     assert "溪边干净了" not in words(reader(office).get("/news"))
     assert "定时发布" in words(chief(office).get("/office/front"))
@@ -73,7 +73,7 @@ def test_news_wait_for_their_time(office: Office) -> None:
         ({"picture": Upload("a.jpg", b"name,phone")}, "只能上传 JPEG、PNG、HEIC 或 WebP"),
     ],
 )
-def test_what_is_wrong_is_said_and_what_was_typed_stays(
+def test_invalid_form_shows_the_error_and_keeps_the_input(
     office: Office, wrong: dict[str, Any], said: str
 ) -> None:
     answer = write(office, **wrong)
@@ -83,12 +83,12 @@ def test_what_is_wrong_is_said_and_what_was_typed_stays(
     assert office.store.news.list_latest(1) == []
 
 
-def test_what_is_typed_is_no_script(office: Office) -> None:
+def test_news_text_is_escaped(office: Office) -> None:
     write(office, text="<script>alert(1)</script>")
     assert "<script>alert" not in reader(office).get("/").text
 
 
-def test_another_office_neither_changes_nor_takes_them_back(office: Office) -> None:
+def test_another_organisation_cannot_edit_or_withdraw_news(office: Office) -> None:
     write(office)
     [one] = office.store.news.list_latest(1)
     page = chief(office, OTHER).get("/office/front")
@@ -98,7 +98,7 @@ def test_another_office_neither_changes_nor_takes_them_back(office: Office) -> N
     assert form.submit(expect_errors=True).status_int == 403
 
 
-def test_a_photo_takes_the_place_of_a_drawing_and_gives_it_back(office: Office) -> None:
+def test_uploaded_picture_replaces_the_illustration_until_reset(office: Office) -> None:
     office.published(title="重阳陪伴", kind="敬老")
     with office.client.application.test_request_context():
         drawn = asset("kind-elderly.svg")
@@ -115,14 +115,14 @@ def test_a_photo_takes_the_place_of_a_drawing_and_gives_it_back(office: Office) 
     assert drawn in reader(office).get("/").text
 
 
-def test_saturday_comes_first_and_each_activity_once(office: Office) -> None:
+def test_home_page_lists_an_activity_once(office: Office) -> None:
     first = office.published(title="周六义诊")
     page = words(reader(office).get("/"))
     assert page.count("周六义诊") == 1
     assert first
 
 
-def test_each_kind_has_a_drawing(office: Office) -> None:
+def test_each_kind_has_an_illustration(office: Office) -> None:
     with office.client.application.test_request_context():
         for name in (*(name for name, _ in ILLUSTRATION_KEYWORDS), DEFAULT_ILLUSTRATION):
             assert asset(f"kind-{name}.svg")

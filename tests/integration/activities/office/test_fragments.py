@@ -8,7 +8,7 @@ from tests.integration.activities.scenario import Site
 TEAM, LEARN = "f1" * 12, {"name": "学员", "places": 9, "gives": "training"}
 
 
-def test_a_coordinator_sees_sign_ups_and_presence_of_her_people(office: Office) -> None:
+def test_coordinator_sees_a_volunteers_sign_ups_and_attendance(office: Office) -> None:
     site = Site(office)
     site.come(site.people[0])
     site.later(minutes=61)
@@ -24,7 +24,7 @@ def test_a_coordinator_sees_sign_ups_and_presence_of_her_people(office: Office) 
     assert "Attended" in english.text, "it is not she who reads it"
 
 
-def test_nobody_else_sees_anything(office: Office) -> None:
+def test_volunteer_fragment_is_empty_for_other_users(office: Office) -> None:
     site = Site(office)
     her = site.people[0]
     path = f"/activities/parts/people/{her}"
@@ -37,7 +37,7 @@ def test_nobody_else_sees_anything(office: Office) -> None:
     assert known.get("/activities/parts/people/" + "9" * 24).body == b""
 
 
-def test_what_a_team_does_and_lacks(office: Office) -> None:
+def test_team_fragment_shows_activities_and_missing_qualifications(office: Office) -> None:
     office.team(TEAM)
     office.volunteer(team_ids=[TEAM], qualifications=["急救证"])
     office.volunteer(team_ids=[TEAM])

@@ -1,4 +1,4 @@
-"""The roll without network, in a real browser: the server is gone, and comes back."""
+"""Offline roll call in a real browser while the server stops and restarts."""
 
 import threading
 from collections.abc import Iterator
@@ -114,7 +114,7 @@ def test_taps_survive_the_outage_and_a_closed_page(
     expect(conflicts).to_have_count(0)
 
 
-def test_a_scanned_code_is_known_without_network(
+def test_personal_code_is_recognised_offline(
     office: Office, server: Server, context: Any
 ) -> None:
     site = Site(office, people=2)
@@ -149,7 +149,7 @@ def test_a_scanned_code_is_known_without_network(
     assert site.row(1)["intervals"] == []
 
 
-def test_one_tap_on_the_roll_changes_one_line(office: Office, server: Server, context: Any) -> None:
+def test_tap_on_the_roll_updates_one_row(office: Office, server: Server, context: Any) -> None:
     site = Site(office, people=3)
     page = open_(context, server.address(f"/onsite/{site.shift_id}/roll"))
     page.get_by_role("button", name="签到: 李001").click()
@@ -165,7 +165,7 @@ def test_one_tap_on_the_roll_changes_one_line(office: Office, server: Server, co
     assert site.row(2)["open"] is None
 
 
-def test_the_screen_shows_the_next_code_without_being_asked(
+def test_screen_refreshes_the_code_automatically(
     office: Office, server: Server, context: Any
 ) -> None:
     site = Site(office, people=1)

@@ -1,4 +1,4 @@
-"""What the phone's script sends and gets: forged, broken, another's, with a clock that is off."""
+"""The HTTP requests of the offline roll call script, including invalid and forged ones."""
 
 from datetime import datetime, timedelta
 from typing import Any
@@ -47,7 +47,7 @@ class Script:
         return self.post("sync", body, status)
 
 
-def test_the_roster_holds_what_is_needed_and_no_more(office: Office) -> None:
+def test_downloaded_roster_has_only_the_needed_fields(office: Office) -> None:
     site = Site(office, people=3)
     roster = Script(site).prepare()
     assert datetime.fromisoformat(roster["at"]) == office.clock.now
@@ -63,7 +63,7 @@ def test_the_roster_holds_what_is_needed_and_no_more(office: Office) -> None:
     assert (look["rows"], look["by"]) == (3, CHIEF)
 
 
-def test_a_tap_is_told_and_told_again(office: Office) -> None:
+def test_resent_taps_get_the_same_outcomes(office: Office) -> None:
     site = Site(office, people=2)
     phone = Script(site)
     phone.prepare()
@@ -81,7 +81,7 @@ def test_a_tap_is_told_and_told_again(office: Office) -> None:
 
 
 @pytest.mark.parametrize(("hours", "word"), [(1, "快了60分钟"), (-1, "慢了60分钟")])
-def test_a_clock_off_by_an_hour_is_told(office: Office, hours: int, word: str) -> None:
+def test_clock_offset_is_reported(office: Office, hours: int, word: str) -> None:
     site = Site(office, people=1)
     phone = Script(site)
     phone.wrong = timedelta(hours=hours)
@@ -91,7 +91,7 @@ def test_a_clock_off_by_an_hour_is_told(office: Office, hours: int, word: str) -
     assert datetime.fromisoformat(told["taps"][0]["at"]) == office.clock.now
 
 
-def test_a_clock_that_was_set_is_told(office: Office) -> None:
+def test_clock_change_is_reported(office: Office) -> None:
     site = Site(office, people=1)
     phone = Script(site)
     phone.prepare()
@@ -115,7 +115,7 @@ def test_a_clock_that_was_set_is_told(office: Office) -> None:
         {"secret": 1},
     ],
 )
-def test_bad_bodies_are_refused_whole(office: Office, more: dict[str, Any]) -> None:
+def test_invalid_body_is_refused(office: Office, more: dict[str, Any]) -> None:
     site = Site(office, people=1)
     phone = Script(site)
     phone.prepare()
@@ -136,7 +136,7 @@ def test_bad_bodies_are_refused_whole(office: Office, more: dict[str, Any]) -> N
         {"way": "qr"},
     ],
 )
-def test_bad_taps_are_refused(office: Office, more: dict[str, Any]) -> None:
+def test_invalid_tap_is_refused(office: Office, more: dict[str, Any]) -> None:
     site = Site(office, people=1)
     phone = Script(site)
     phone.prepare()
@@ -144,12 +144,12 @@ def test_bad_taps_are_refused(office: Office, more: dict[str, Any]) -> None:
 
 
 @pytest.mark.parametrize("body", [[], "x", 3, None])
-def test_what_is_no_object_is_refused(office: Office, body: Any) -> None:
+def test_body_that_is_not_an_object_is_refused(office: Office, body: Any) -> None:
     phone = Script(Site(office, people=1))
     assert phone.post("sync", body, status=400)["status"] == 400
 
 
-def test_a_forged_code_or_note_is_refused(office: Office) -> None:
+def test_forged_personal_code_or_roster_token_is_refused(office: Office) -> None:
     site = Site(office, people=1)
     phone = Script(site)
     phone.prepare()
@@ -161,7 +161,7 @@ def test_a_forged_code_or_note_is_refused(office: Office) -> None:
     assert site.row()["open"] is None
 
 
-def test_another_organisations_organiser_gets_and_sends_nothing(office: Office) -> None:
+def test_organiser_of_another_organisation_cannot_download_or_sync(office: Office) -> None:
     site = Site(office, people=1)
     ours = Script(site)
     ours.prepare()
@@ -178,7 +178,7 @@ def test_another_organisations_organiser_gets_and_sends_nothing(office: Office) 
     assert site.row()["open"] is None
 
 
-def test_without_the_mark_or_the_sign_in_nothing_is_taken(office: Office) -> None:
+def test_sync_needs_the_csrf_token_and_a_session(office: Office) -> None:
     site = Site(office, people=1)
     phone = Script(site)
     phone.prepare()
@@ -190,7 +190,7 @@ def test_without_the_mark_or_the_sign_in_nothing_is_taken(office: Office) -> Non
     assert site.row()["open"] is None
 
 
-def test_the_kept_page_names_nobody_and_the_worker_keeps_below_onsite(office: Office) -> None:
+def test_offline_page_and_service_worker_contain_no_personal_data(office: Office) -> None:
     site = Site(office, people=2)
     phone = Script(site)
     page = phone.browser.get(f"/onsite/{site.shift_id}/kept")

@@ -1,4 +1,4 @@
-"""What a phone kept without network and sends later: each tap once, at the time it counts."""
+"""Taps recorded offline are applied once, at the time they were made."""
 
 from datetime import timedelta
 
@@ -15,7 +15,7 @@ from tests.integration.activities.scenario import CHIEF, Site, at_once
 from tests.integration.shared.repeating import state
 
 
-def test_taps_count_at_their_own_time_and_are_marked(office: Office) -> None:
+def test_taps_keep_their_time_and_are_flagged_offline(office: Office) -> None:
     site = Site(office, people=2)
     phone, came = Phone(site), office.clock.now + timedelta(minutes=5)
     site.later(minutes=5)
@@ -37,7 +37,7 @@ def test_taps_count_at_their_own_time_and_are_marked(office: Office) -> None:
     assert "offline" in site.row(0)["marks"]
 
 
-def test_arriving_twice_changes_nothing(office: Office) -> None:
+def test_syncing_twice_changes_nothing(office: Office) -> None:
     site = Site(office, people=2)
     phone = Phone(site)
     for action, person in (("in", 0), ("in", 1), ("out", 0)):
@@ -54,7 +54,7 @@ def test_arriving_twice_changes_nothing(office: Office) -> None:
     assert state(office.store.database) == before
 
 
-def test_arriving_many_times_at_once_records_once(office: Office) -> None:
+def test_concurrent_syncs_record_once(office: Office) -> None:
     site = Site(office, people=3)
     phone = Phone(site)
     for person in range(3):
@@ -66,7 +66,7 @@ def test_arriving_many_times_at_once_records_once(office: Office) -> None:
     assert len(site.recorded()) == 3
 
 
-def test_her_own_check_in_stands(office: Office) -> None:
+def test_tap_does_not_replace_the_volunteers_own_check_in(office: Office) -> None:
     site = Site(office, people=2)
     phone = Phone(site)
     phone.tap("in")
@@ -83,7 +83,7 @@ def test_her_own_check_in_stands(office: Office) -> None:
     assert len(site.row()["intervals"]) == 1
 
 
-def test_who_withdrew_meanwhile_is_shown(office: Office) -> None:
+def test_tap_for_a_withdrawn_volunteer_is_refused(office: Office) -> None:
     site = Site(office, people=2)
     phone = Phone(site)
     phone.tap("in")
@@ -94,7 +94,7 @@ def test_who_withdrew_meanwhile_is_shown(office: Office) -> None:
 
 
 @pytest.mark.parametrize("hours", [-1, 1, 26])
-def test_a_clock_that_is_off_all_the_time_is_set_right(office: Office, hours: int) -> None:
+def test_constant_clock_offset_is_corrected(office: Office, hours: int) -> None:
     site = Site(office, people=1)
     phone, came = Phone(site, wrong=timedelta(hours=hours)), office.clock.now
     phone.tap("in")
@@ -107,7 +107,7 @@ def test_a_clock_that_is_off_all_the_time_is_set_right(office: Office, hours: in
     assert site.row()["intervals"][0]["check_out_at"] == came + timedelta(hours=1)
 
 
-def test_a_clock_set_meanwhile_gives_nobody_a_minute(office: Office) -> None:
+def test_changing_the_phone_clock_never_adds_minutes(office: Office) -> None:
     site = Site(office, people=1, length=4)
     phone, came = Phone(site), office.clock.now
     site.later(minutes=60)
@@ -123,7 +123,7 @@ def test_a_clock_set_meanwhile_gives_nobody_a_minute(office: Office) -> None:
     assert interval["check_out_at"] <= came + timedelta(minutes=90)
 
 
-def test_times_outside_of_what_can_be_are_refused(office: Office) -> None:
+def test_taps_outside_the_allowed_times_are_refused(office: Office) -> None:
     site = Site(office, people=3)
     office.clock.now -= timedelta(hours=2)
     phone = Phone(site)
@@ -139,7 +139,7 @@ def test_times_outside_of_what_can_be_are_refused(office: Office) -> None:
     assert words(phone.send(phone.taps[-1])) == ["TooLate"]
 
 
-def test_in_the_evening_the_absent_were_there_and_the_forgotten_went(office: Office) -> None:
+def test_late_sync_corrects_no_shows_and_automatic_check_outs(office: Office) -> None:
     site = Site(office, people=3)
     site.come(site.people[1])
     phone = Phone(site)
@@ -161,7 +161,7 @@ def test_in_the_evening_the_absent_were_there_and_the_forgotten_went(office: Off
     assert state(office.store.database) == before
 
 
-def test_too_late_it_is_a_back_entry(office: Office) -> None:
+def test_sync_more_than_a_day_later_is_refused(office: Office) -> None:
     site = Site(office, people=1)
     phone = Phone(site)
     phone.tap("in")

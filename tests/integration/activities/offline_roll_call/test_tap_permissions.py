@@ -1,4 +1,4 @@
-"""Who may send taps, whom they name, and walk-ins that a phone kept."""
+"""Offline taps: the sender's permissions, personal codes and walk-ins."""
 
 from datetime import timedelta
 
@@ -14,7 +14,7 @@ from tests.integration.activities.scenario import Site
 from tests.integration.shared.repeating import state
 
 
-def test_nobody_vouches_for_herself(office: Office) -> None:
+def test_organiser_cannot_record_their_own_attendance(office: Office) -> None:
     site = Site(office, people=2)
     her = Identity(site.people[0], "KH", (Grant("organiser", PATHS[COUNTY]),))
     phone = Phone(site, her)
@@ -23,7 +23,7 @@ def test_nobody_vouches_for_herself(office: Office) -> None:
     assert words(phone.send()) == ["OwnAttendance", "done"]
 
 
-def test_a_note_of_somebody_elses_or_of_another_shift_is_refused(office: Office) -> None:
+def test_roster_token_of_another_user_or_shift_is_refused(office: Office) -> None:
     site = Site(office, people=1)
     phone = Phone(site)
     phone.tap("in")
@@ -41,14 +41,14 @@ def test_a_note_of_somebody_elses_or_of_another_shift_is_refused(office: Office)
         assert type(no.value).__name__ == "NoPreparation"
 
 
-def test_another_organisations_organiser_takes_nothing_along(office: Office) -> None:
+def test_organiser_of_another_organisation_cannot_download_the_roster(office: Office) -> None:
     site = Site(office, people=1)
     with pytest.raises(Refusal) as no:
         Phone(site, Identity("0f" * 12, "KH0F", (Grant("organiser", PATHS[OTHER]),)))
     assert type(no.value).__name__ == "OutOfScope"
 
 
-def test_personal_codes_name_people_and_forged_ones_nobody(office: Office) -> None:
+def test_forged_or_expired_personal_codes_are_refused(office: Office) -> None:
     site = Site(office, people=2)
     codes, phone = personal_codes(office.own), Phone(site)
     today = office.clock.now.astimezone(office.own.zone).date()
@@ -64,7 +64,7 @@ def test_personal_codes_name_people_and_forged_ones_nobody(office: Office) -> No
                                    *["PersonalCodeNotOurs"] * 2]  # fmt: skip
 
 
-def test_what_was_taken_along_holds_while_the_offices_key_is_changed(office: Office) -> None:
+def test_downloaded_roster_stays_valid_during_key_rotation(office: Office) -> None:
     site = Site(office, people=1)
     codes, phone = personal_codes(office.own), Phone(site)
     today = office.clock.now.astimezone(office.own.zone).date()
@@ -78,7 +78,7 @@ def test_what_was_taken_along_holds_while_the_offices_key_is_changed(office: Off
     assert type(no.value).__name__ == "NoPreparation"
 
 
-def test_a_walk_in_is_entered_when_she_came(office: Office) -> None:
+def test_offline_walk_in_is_accepted_after_the_activity_ends(office: Office) -> None:
     site = Site(office, people=1, places=2)
     one, two = (office.volunteer(f"0{n}" * 12, number=f"KHWALK{n}") for n in (6, 7))
     codes, phone = personal_codes(office.own), Phone(site)
@@ -97,7 +97,7 @@ def test_a_walk_in_is_entered_when_she_came(office: Office) -> None:
     assert state(office.store.database) == before
 
 
-def test_pairs_a_day_hold_over_several_shifts(office: Office) -> None:
+def test_daily_check_in_limit_applies_to_taps(office: Office) -> None:
     held = [shift_fields(office, hours=49, places=1), shift_fields(office, hours=51.5, places=1)]
     site = Site(office, people=1, shifts=held)
     office.own = office.own.__class__(code_secret=office.own.code_secret, pairs_a_day=1)

@@ -1,4 +1,4 @@
-"""What was held without having been published is recorded afterwards, in one form."""
+"""An organiser logs a past activity that was never published."""
 
 from services.activities.closing.operations.closing import close_overdue_activities
 from tests.integration.activities.browsers import form_to, organiser
@@ -8,7 +8,7 @@ from tests.integration.activities.samples import COUNTY, OTHER, problem, talk
 TASK = "d1" * 12
 
 
-def test_it_is_closed_at_once_and_told(office: Office) -> None:
+def test_logged_activity_is_closed_and_published_once(office: Office) -> None:
     by = office.organiser() | {"Idempotency-Key": "held"}
     made = office.ask("POST", "/activities/held", talk(office), by=by)
     assert (made.status_code, made.json["status"]) == (201, "closed")
@@ -21,7 +21,7 @@ def test_it_is_closed_at_once_and_told(office: Office) -> None:
     assert len(told["data"]["shifts"]) == 1
 
 
-def test_what_is_refused(office: Office) -> None:
+def test_invalid_or_unauthorised_request_is_refused(office: Office) -> None:
     by = office.organiser()
     for wrong, status, name in (
         ({"end": office.at(hours=1).isoformat()}, 422, "not-held-yet"),
@@ -35,7 +35,7 @@ def test_what_is_refused(office: Office) -> None:
     assert office.ask("POST", "/activities/held", talk(office), by=her).status_code == 403
 
 
-def test_the_form_asks_for_little(office: Office) -> None:
+def test_form_validates_and_saves_the_results(office: Office) -> None:
     """When is filled in; what is wrong stands beside its field."""
     office.case(TASK, "task")
     form = organiser(office).get("/organise").click("活动补录").forms[0]
@@ -51,7 +51,7 @@ def test_the_form_asks_for_little(office: Office) -> None:
     assert row["results"] == {"guests": 60, "goods": {"宣传册": 10_000}, "fen": 0}
 
 
-def test_photos_may_follow(office: Office) -> None:
+def test_activity_stays_open_when_photos_are_to_follow(office: Office) -> None:
     form = organiser(office).get("/organise/held").forms[0]
     form["title"], form["kind"], form["organisation_id"] = "普法讲座", "宣讲", COUNTY
     page = form.submit("do", value="photos").follow()
@@ -60,7 +60,7 @@ def test_photos_may_follow(office: Office) -> None:
     assert (told["type"], told["data"]["status"]) == ("activities.activity_changed", "ended")
 
 
-def test_a_closed_activity_is_reopened_and_closes_itself_again_later(office: Office) -> None:
+def test_reopened_activity_is_closed_again_by_the_job(office: Office) -> None:
     key = office.ask("POST", "/activities/held", talk(office), by=office.organiser()).json[
         "activity_id"
     ]

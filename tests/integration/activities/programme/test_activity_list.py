@@ -34,7 +34,7 @@ from tests.integration.activities.samples import (
         ("status=cancelled", []),
     ],
 )
-def test_the_public_list_finds(office: Office, query: str, expected: list[str]) -> None:
+def test_filters_select_the_matching_activities(office: Office, query: str, expected: list[str]) -> None:
     a = office.published(title="重阳节敬老 A")
     office.published(
         title="义诊 B",
@@ -53,7 +53,7 @@ def test_the_public_list_finds(office: Office, query: str, expected: list[str]) 
     assert [item["title"][-1] for item in answer.json["items"]] == expected
 
 
-def test_the_list_goes_on_behind_its_cursor(office: Office) -> None:
+def test_cursor_pages_through_all_activities(office: Office) -> None:
     made = [office.published(title=f"活动{n}")["activity_id"] for n in range(5)]
     seen, cursor = [], ""
     while True:
@@ -66,7 +66,7 @@ def test_the_list_goes_on_behind_its_cursor(office: Office) -> None:
     assert office.ask("GET", "/activities?cursor=xx").status_code == 422
 
 
-def test_a_title_with_signs_is_found_as_it_is_written(office: Office) -> None:
+def test_title_with_punctuation_is_found_by_search(office: Office) -> None:
     title = "春风行动（第①期）"
     office.published(title=title)
     for typed in (title, "春风行动(第1期)", "春风行动"):

@@ -1,4 +1,4 @@
-"""What a role gives: service earns hours; who learns, or only comes, is there and earns none."""
+"""A role's credit type: service earns hours; training and guest roles earn none."""
 
 import csv
 import io
@@ -19,7 +19,7 @@ def lesson(office: Office, **role: str) -> dict[str, Any]:
     return shift_fields(office, roles=[LEARN | role])
 
 
-def test_attendances_tell_what_the_role_gives(office: Office) -> None:
+def test_attendance_event_has_the_credit_type(office: Office) -> None:
     told = []
     for gives in ("training", "service"):
         site = Site(office, people=1, shifts=[lesson(office, gives=gives)])
@@ -31,7 +31,7 @@ def test_attendances_tell_what_the_role_gives(office: Office) -> None:
 
 
 @pytest.mark.parametrize(("gives", "zh"), [("training", "培训"), ("service", "服务时长")])
-def test_the_roster_and_its_export_tell_it_too(office: Office, gives: str, zh: str) -> None:
+def test_roster_and_export_show_the_credit_type(office: Office, gives: str, zh: str) -> None:
     site = Site(office, people=1, shifts=[lesson(office, gives=gives)])
     asked = f"?activity_id={site.activity_id}"
     [line] = office.ask("GET", f"/rosters{asked}", by=office.organiser()).json["items"]
@@ -41,7 +41,7 @@ def test_the_roster_and_its_export_tell_it_too(office: Office, gives: str, zh: s
     assert row["所得"] == zh
 
 
-def test_it_stands_from_publication_on(office: Office) -> None:
+def test_credit_type_is_fixed_after_publication(office: Office) -> None:
     draft = office.draft(shifts=[lesson(office)])
     shift = kept(draft["shifts"][0])
     same = office.change(draft, shifts=[shift])
@@ -58,12 +58,12 @@ def test_it_stands_from_publication_on(office: Office) -> None:
     assert [one["gives"] for one in more.json["shifts"][0]["roles"]] == ["service", "nothing"]
 
 
-def test_what_none_gives_is_refused(office: Office) -> None:
+def test_unknown_credit_type_is_refused(office: Office) -> None:
     body = activity_fields(office, shifts=[lesson(office, gives="money")])
     assert office.ask("POST", "/activities", body, by=office.organiser()).status_code == 422
 
 
-def test_who_is_there_moves_only_to_a_role_that_gives_the_same(office: Office) -> None:
+def test_checked_in_volunteer_cannot_move_to_another_credit_type(office: Office) -> None:
     site = Site(office, people=1, shifts=[lesson(office, gives="service")])
     shift = kept(site.activity["shifts"][0])
     office.clock.now -= timedelta(hours=1)

@@ -1,4 +1,4 @@
-"""A role may need some people at least; organisers see which ones are below."""
+"""A role can have a minimum number of volunteers; organisers see the shortfall."""
 
 from typing import Any
 
@@ -11,7 +11,7 @@ def role(**more: Any) -> list[dict[str, Any]]:
     return [{"name": "引导", "places": 3, **more}]
 
 
-def test_who_is_below_is_seen_until_enough_have_come(office: Office) -> None:
+def test_organiser_sees_the_shortfall_until_the_minimum_is_reached(office: Office) -> None:
     activity = office.published(shifts=[shift_fields(office) | {"roles": role(minimum=1)}])
     assert activity["shifts"][0]["roles"][0]["minimum"] == 1
     browser = organiser(office)
@@ -24,7 +24,7 @@ def test_who_is_below_is_seen_until_enough_have_come(office: Office) -> None:
     assert copied["shifts"][0]["roles"][0]["minimum"] == 1
 
 
-def test_no_role_needs_more_people_than_it_has_places(office: Office) -> None:
+def test_minimum_cannot_exceed_the_places(office: Office) -> None:
     body = activity_fields(office, shifts=[shift_fields(office) | {"roles": role(minimum=4)}])
     answer = office.ask("POST", "/activities", body, by=office.organiser())
     assert (answer.status_code, answer.json["errors"][0]["field"]) == (

@@ -1,4 +1,4 @@
-"""A draft that nobody wants: deleted after one question, and nothing else ever is."""
+"""An organiser deletes a draft; nothing else can be deleted."""
 
 import pytest
 
@@ -8,7 +8,7 @@ from tests.integration.activities.samples import ORGANISER, OTHER, PATHS
 
 
 @pytest.mark.parametrize("language", ["zh", "en"])
-def test_a_draft_is_deleted_after_one_question(office: Office, language: str) -> None:
+def test_draft_is_deleted_after_confirmation(office: Office, language: str) -> None:
     draft = office.draft(title="不办了")
     hers = organiser(office, language)
     page = hers.get(f"/organise/{draft['activity_id']}")
@@ -23,7 +23,7 @@ def test_a_draft_is_deleted_after_one_question(office: Office, language: str) ->
     assert form.submit().follow().status_int == 200, "pressed twice is harmless"
 
 
-def test_what_is_published_is_cancelled_and_never_deleted(office: Office) -> None:
+def test_published_activity_cannot_be_deleted(office: Office) -> None:
     draft = office.draft()
     form = form_to(organiser(office).get(f"/organise/{draft['activity_id']}"), "/discard")
     assert office.step(draft, "publish").status_code == 200
@@ -33,7 +33,7 @@ def test_what_is_published_is_cancelled_and_never_deleted(office: Office) -> Non
     assert office.store.activities.require(draft["activity_id"])["status"] == "published"
 
 
-def test_nobody_deletes_a_draft_of_another_unit(office: Office) -> None:
+def test_organiser_cannot_delete_another_organisations_draft(office: Office) -> None:
     draft = office.draft()
     here = f"/organise/{draft['activity_id']}/discard"
     stranger = browser(office, ORGANISER, [("organiser", PATHS[OTHER])])
@@ -42,7 +42,7 @@ def test_nobody_deletes_a_draft_of_another_unit(office: Office) -> None:
     assert office.store.activities.rows.count_documents({}) == 1
 
 
-def test_a_draft_written_on_meanwhile_stays(office: Office) -> None:
+def test_concurrently_edited_draft_is_not_deleted(office: Office) -> None:
     """Somebody else saved it between the read and the deletion."""
     draft = office.draft()
     read = office.store.activities.require(draft["activity_id"])

@@ -1,4 +1,4 @@
-"""Changing an activity: nobody's change is lost, nothing is cancelled by accident."""
+"""The edit page: previews, conflicts between editors, and cancellation."""
 
 import pytest
 
@@ -7,7 +7,7 @@ from tests.integration.activities.harness import Office
 from tests.integration.activities.samples import ids, kinds, shift_fields
 
 
-def test_a_published_activity_is_changed_with_its_shifts_kept(office: Office) -> None:
+def test_edit_is_previewed_and_keeps_the_shift_ids(office: Office) -> None:
     old = office.published(shifts=[shift_fields(office, places=3)])
     assert office.sign_up(ids(old)[0], office.volunteer()).status_code == 201
     page = organiser(office).get(f"/organise/{old['activity_id']}").click("^修改$")
@@ -24,7 +24,7 @@ def test_a_published_activity_is_changed_with_its_shifts_kept(office: Office) ->
     assert "activity_changed" in kinds(office.publish_events())
 
 
-def test_when_somebody_was_quicker_both_are_shown_and_hers_may_win(office: Office) -> None:
+def test_conflict_shows_both_values_and_can_be_overridden(office: Office) -> None:
     old = office.published()
     page = organiser(office).get(f"/organise/{old['activity_id']}/edit")
     assert office.change(old, address="体育馆").status_code == 200
@@ -60,7 +60,7 @@ def test_places_below_those_taken_are_refused_beside_the_field(office: Office) -
     assert "已录取2人" in wrong.html.find(id="e-shifts.0.roles.0.places").text
 
 
-def test_a_draft_is_written_on_and_published(office: Office) -> None:
+def test_draft_is_completed_and_published(office: Office) -> None:
     draft = office.draft(risks="")
     hers = organiser(office)
     form = hers.get(f"/organise/{draft['activity_id']}/edit").forms["sheet"]
@@ -74,7 +74,7 @@ def test_a_draft_is_written_on_and_published(office: Office) -> None:
     assert office.store.activities.require(draft["activity_id"])["status"] == "published"
 
 
-def test_an_emptied_point_and_text_are_gone(office: Office) -> None:
+def test_emptied_fields_are_cleared(office: Office) -> None:
     old = office.draft(point={"latitude": 29.4, "longitude": 119.8}, bring="手套")
     page = organiser(office).get(f"/organise/{old['activity_id']}/edit")
     form = fill(page, point__latitude="", point__longitude="", bring="")
@@ -84,7 +84,7 @@ def test_an_emptied_point_and_text_are_gone(office: Office) -> None:
 
 
 @pytest.mark.parametrize("what", ["activity", "shift"])
-def test_cancelling_asks_once_for_a_reason(office: Office, what: str) -> None:
+def test_cancellation_takes_a_reason_and_can_be_undone(office: Office, what: str) -> None:
     shifts = [shift_fields(office), shift_fields(office, hours=73)]
     old = office.published(shifts=shifts)
     page = organiser(office).get(f"/organise/{old['activity_id']}")
@@ -103,7 +103,7 @@ def test_cancelling_asks_once_for_a_reason(office: Office, what: str) -> None:
     assert (now["status"], now["shifts"][0]["cancelled"]) == ("published", None)
 
 
-def test_whom_a_change_would_make_busy_twice_is_named_before_it_is_saved(office: Office) -> None:
+def test_preview_names_volunteers_who_would_have_a_clash(office: Office) -> None:
     old = office.published(shifts=[shift_fields(office, 49)])
     other = office.published(title="讲座", shifts=[shift_fields(office, 73)])
     her = office.volunteer(name="赵两处")
@@ -126,7 +126,7 @@ def test_whom_a_change_would_make_busy_twice_is_named_before_it_is_saved(office:
     assert sorted(row["status"] for row in office.rows()) == ["accepted", "withdrawn"]
 
 
-def test_a_cancelled_shift_stays_when_the_others_are_changed(office: Office) -> None:
+def test_editing_other_shifts_keeps_a_cancelled_shift(office: Office) -> None:
     old = office.published(shifts=[shift_fields(office), shift_fields(office, hours=73)])
     body = {"reason": "台风"}
     office.ask("POST", f"/shifts/{ids(old)[0]}/cancel", body, by=office.organiser())
@@ -138,7 +138,7 @@ def test_a_cancelled_shift_stays_when_the_others_are_changed(office: Office) -> 
     assert [s["cancelled"] for s in now["shifts"]] == ["台风", None]
 
 
-def test_what_people_typed_shows_as_text(office: Office) -> None:
+def test_user_text_is_escaped(office: Office) -> None:
     script = "<script>alert(1)</script>"
     old = office.published(title=f"敬老{script}", address=script, description=script)
     hers = organiser(office)
@@ -148,7 +148,7 @@ def test_what_people_typed_shows_as_text(office: Office) -> None:
     assert script not in hers.get("/organise").text
 
 
-def test_a_refusal_stands_beside_its_row_though_the_record_has_others(office: Office) -> None:
+def test_error_appears_on_the_right_row_after_a_shift_was_cancelled(office: Office) -> None:
     """The record has its shifts by start, and the cancelled one before them."""
     shifts = [shift_fields(office), shift_fields(office, hours=73), shift_fields(office, hours=97)]
     old = office.published(shifts=shifts)

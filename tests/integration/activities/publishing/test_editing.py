@@ -1,4 +1,4 @@
-"""Changing a published activity: what must stand."""
+"""Restrictions on editing a published activity."""
 
 from typing import Any
 
@@ -7,7 +7,7 @@ from tests.integration.activities.harness import Office
 from tests.integration.activities.samples import COUNTY, ids, kept, problem, shift_fields
 
 
-def test_a_change_needs_the_revision_that_was_read(office: Office) -> None:
+def test_edit_requires_the_current_revision(office: Office) -> None:
     activity = office.published()
     path = f"/activities/{activity['activity_id']}"
     missing = office.ask("PATCH", path, {"title": "新名称"}, by=office.organiser())
@@ -22,7 +22,7 @@ def test_a_change_needs_the_revision_that_was_read(office: Office) -> None:
     assert kinds == ["activity_published", "activity_changed"]
 
 
-def test_places_never_drop_below_those_taken(office: Office) -> None:
+def test_places_cannot_drop_below_those_taken(office: Office) -> None:
     activity = office.published(shifts=[shift_fields(office, places=3)])
     shift_id, role_id = ids(activity)
     for person in office.volunteers(2):
@@ -40,7 +40,7 @@ def test_places_never_drop_below_those_taken(office: Office) -> None:
     assert places(2).status_code == 200
 
 
-def test_what_people_signed_up_for_cannot_vanish(office: Office) -> None:
+def test_edit_cannot_remove_a_booked_shift_or_change_fixed_fields(office: Office) -> None:
     activity = office.published(shifts=[shift_fields(office), shift_fields(office, 73)])
     office.sign_up(ids(activity)[0], office.volunteer())
     later = activity["shifts"][1]
@@ -54,7 +54,7 @@ def test_what_people_signed_up_for_cannot_vanish(office: Office) -> None:
     assert problem(office.change(fewer.json, shifts=[unknown])) == "unknown-shift"
 
 
-def test_times_move_only_before_they_are_reached(office: Office) -> None:
+def test_start_cannot_move_after_the_shift_begins(office: Office) -> None:
     activity = office.published(shifts=[shift_fields(office), shift_fields(office, 73)])
     office.clock.advance(hours=50)
     first, second = (kept(shift) for shift in activity["shifts"])

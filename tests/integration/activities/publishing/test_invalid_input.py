@@ -1,4 +1,4 @@
-"""What is not right is refused with the field and the way to mend it, never with a 500."""
+"""An invalid draft is refused with the field and a message, never with a 500."""
 
 import json
 from typing import Any
@@ -73,7 +73,7 @@ WRONG: list[tuple[dict[str, Any], str]] = [
 
 @pytest.mark.parametrize("language", ["zh", "en"])
 @pytest.mark.parametrize(("wrong", "field"), WRONG)
-def test_drafts(office: Office, wrong: dict[str, Any], field: str, language: str) -> None:
+def test_invalid_field_is_named_in_the_callers_language(office: Office, wrong: dict[str, Any], field: str, language: str) -> None:
     answer = office.client.post(
         "/api/v1/activities",
         data=json.dumps(activity_fields(office) | wrong),
@@ -90,7 +90,7 @@ def test_drafts(office: Office, wrong: dict[str, Any], field: str, language: str
 
 
 @pytest.mark.parametrize("missing", ["title", "kind", "organisation_id"])
-def test_drafts_need_some_fields(office: Office, missing: str) -> None:
+def test_missing_required_field_is_named(office: Office, missing: str) -> None:
     body = activity_fields(office)
     del body[missing]
     answer = office.ask("POST", "/activities", body, by=office.organiser())
@@ -101,7 +101,7 @@ def test_drafts_need_some_fields(office: Office, missing: str) -> None:
     "raw",
     [b"", b"{", b"\xff\xfe", b"[]", b'"x"', b"[" * 100_000, b'{"a":' * 20_000 + b"1"],
 )
-def test_bodies_that_are_no_object(office: Office, raw: bytes) -> None:
+def test_body_that_is_not_a_json_object_is_refused(office: Office, raw: bytes) -> None:
     headers = office.organiser()
     answer = office.client.post(
         "/api/v1/activities", data=raw, content_type="application/json", headers=headers
@@ -110,6 +110,6 @@ def test_bodies_that_are_no_object(office: Office, raw: bytes) -> None:
     assert answer.mimetype == "application/problem+json"
 
 
-def test_a_body_that_is_too_large(office: Office) -> None:
+def test_oversized_body_is_refused(office: Office) -> None:
     body = activity_fields(office, description="长" * 600_000)
     assert office.ask("POST", "/activities", body, by=office.organiser()).status_code == 413

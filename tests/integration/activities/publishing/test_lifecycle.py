@@ -1,4 +1,4 @@
-"""The life of an activity: draft, publication, copy, the end; and whose it is."""
+"""An activity's life cycle (draft, publish, copy, end, close) and the organiser's scope."""
 
 from services.activities.closing.operations.closing import close_overdue_activities, end_activities
 from shared.ids import new_id
@@ -17,7 +17,7 @@ from tests.integration.activities.samples import (
 )
 
 
-def test_a_draft_is_seen_by_its_organisers_only(office: Office) -> None:
+def test_draft_is_visible_only_to_its_organisers(office: Office) -> None:
     drafted = office.draft()
     path = f"/activities/{drafted['activity_id']}"
     assert drafted["status"] == "draft"
@@ -34,7 +34,7 @@ def test_a_draft_is_seen_by_its_organisers_only(office: Office) -> None:
     assert office.ask("GET", within, by=office.organiser(PATHS[OTHER])).status_code == 403
 
 
-def test_publication_asks_for_what_people_must_know(office: Office) -> None:
+def test_publishing_requires_risks_description_address_and_shifts(office: Office) -> None:
     for field, value, expected in (
         ("risks", "", "not-complete"),
         ("description", "", "not-complete"),
@@ -60,7 +60,7 @@ def test_regulations_article_17_work_with_bodily_risk_is_insured(office: Office)
     assert published.json["insurance"] == "人保财险，保单 PICC-2026-081"
 
 
-def test_a_copy_is_a_new_draft_with_shifts_of_its_own(office: Office) -> None:
+def test_copy_is_a_new_draft_with_new_shift_ids(office: Office) -> None:
     activity = office.published(team_ids=[], qualifications=["急救证"])
     copied = office.step(activity, "copy")
     assert (copied.status_code, copied.json["status"]) == (201, "draft")
@@ -70,7 +70,7 @@ def test_a_copy_is_a_new_draft_with_shifts_of_its_own(office: Office) -> None:
     assert ids(copied.json) != ids(activity)
 
 
-def test_it_ends_with_its_last_shift_and_is_closed(office: Office) -> None:
+def test_activity_ends_after_its_last_shift_and_can_then_be_closed(office: Office) -> None:
     activity, path = office.published(), "/activities/"
     assert problem(office.step(activity, "close")) == "not-over"
     office.clock.advance(hours=51)
@@ -82,7 +82,7 @@ def test_it_ends_with_its_last_shift_and_is_closed(office: Office) -> None:
     assert office.publish_events()[-1]["type"] == "activities.activity_closed"
 
 
-def test_the_job_closes_after_some_days(office: Office) -> None:
+def test_job_closes_an_ended_activity_after_some_days(office: Office) -> None:
     activity = office.published()
     for days, status in ((9, "ended"), (4, "closed")):
         office.clock.advance(days=days)
@@ -92,7 +92,7 @@ def test_the_job_closes_after_some_days(office: Office) -> None:
         assert found["status"] == status
 
 
-def test_organisers_stay_in_their_subtree(office: Office) -> None:
+def test_organiser_cannot_create_activities_outside_their_subtree(office: Office) -> None:
     body, elsewhere = activity_fields(office), office.organiser(PATHS[OTHER])
     refused = office.ask("POST", "/activities", body, by=elsewhere)
     assert (refused.status_code, problem(refused)) == (403, "out-of-scope")
@@ -104,7 +104,7 @@ def test_organisers_stay_in_their_subtree(office: Office) -> None:
     assert (waits.status_code, waits.headers["Retry-After"]) == (503, "1")
 
 
-def test_a_repeated_draft_with_its_key_is_one_activity(office: Office) -> None:
+def test_retry_with_the_same_key_creates_one_draft(office: Office) -> None:
     body, by = activity_fields(office), office.organiser()
     key = {"Idempotency-Key": "launch"}
     answers = [office.ask("POST", "/activities", body, by=by, **key) for _ in range(2)]
@@ -115,7 +115,7 @@ def test_a_repeated_draft_with_its_key_is_one_activity(office: Office) -> None:
     assert office.store.activities.rows.count_documents({}) == 1
 
 
-def test_the_person_in_charge_is_of_the_organiser_s_scope(office: Office) -> None:
+def test_person_in_charge_must_be_in_the_organisers_scope(office: Office) -> None:
     """Her name and phone are shown to who signs up: nobody's are to be had by naming her."""
     ours = office.volunteer(name="李秘书")
     other = office.volunteer(organisation_id=OTHER, organisation_path=PATHS[OTHER])

@@ -1,4 +1,4 @@
-"""What an activity belongs to and where it is held: picked from what the registers tell."""
+"""Linking an activity to plan items, projects and places from the registers service."""
 
 from typing import Any
 
@@ -35,7 +35,7 @@ def send(office: Office, **fields: Any) -> Any:
     )
 
 
-def test_it_stands_in_the_record_and_in_its_events(known: Office) -> None:
+def test_links_appear_in_the_response_and_the_event(known: Office) -> None:
     made = known.published(belongs_to=[TASK, PROJECT], place_id=PLACE)
     told = known.publish_events()[-1]["data"]
     for one in (made, told):
@@ -43,7 +43,7 @@ def test_it_stands_in_the_record_and_in_its_events(known: Office) -> None:
     assert known.published()["belongs_to"] == []
 
 
-def test_a_place_brings_what_is_left_out(known: Office) -> None:
+def test_place_supplies_a_missing_address_and_location(known: Office) -> None:
     made = send(known, place_id=PLACE, address="").json
     assert made["address"] == "青禾村8号"
     assert made["point"] == {"latitude": 29.45, "longitude": 119.89}
@@ -54,7 +54,7 @@ def test_a_place_brings_what_is_left_out(known: Office) -> None:
     assert moved["address"] == "青禾村8号"
 
 
-def test_only_open_ones_near_the_organiser_are_taken(known: Office) -> None:
+def test_only_open_cases_in_the_organisers_scope_can_be_linked(known: Office) -> None:
     foreign = known.case("d4" * 12, "task", organisation_path=PATHS[OTHER])
     done = known.case("d5" * 12, "task", status="done")
     for wrong in ([foreign], [done], [PLACE], ["d9" * 12]):
@@ -64,13 +64,13 @@ def test_only_open_ones_near_the_organiser_are_taken(known: Office) -> None:
     assert send(known, place_id=TASK).status_code == 422
 
 
-def test_what_was_closed_since_may_stay(known: Office) -> None:
+def test_existing_link_to_a_closed_case_is_kept(known: Office) -> None:
     made = known.draft(belongs_to=[TASK])
     known.case(TASK, "task", status="done", revision=2)
     assert known.change(made, belongs_to=[TASK], title="新名称").status_code == 200
 
 
-def test_the_sheet_offers_the_last_item_first_and_preselects_none(known: Office) -> None:
+def test_form_lists_the_last_used_plan_item_first_and_preselects_none(known: Office) -> None:
     sheet = fill(organiser(known).get("/organise/new"), **USUAL | {"address": ""})
     sheet["place_id"] = PLACE
     sheet.set("belongs_to", TASK, 0)
@@ -84,7 +84,7 @@ def test_the_sheet_offers_the_last_item_first_and_preselects_none(known: Office)
     assert again["place_id"].value == ""
 
 
-def test_a_place_shows_what_is_on_there(known: Office) -> None:
+def test_activity_list_filters_by_place(known: Office) -> None:
     here, elsewhere = known.published(place_id=PLACE), known.published(title="别处的活动")
     listed = known.ask("GET", f"/activities?place_id={PLACE}").json["items"]
     assert [one["activity_id"] for one in listed] == [here["activity_id"]]
@@ -93,7 +93,7 @@ def test_a_place_shows_what_is_on_there(known: Office) -> None:
     assert elsewhere["title"] not in page
 
 
-def test_nothing_is_asked_where_an_office_has_none(office: Office) -> None:
+def test_form_hides_the_link_fields_when_there_are_no_cases(office: Office) -> None:
     page = organiser(office).get("/organise/new")
     assert "belongs_to" not in page.text
     assert "place_id" not in page.text
@@ -106,7 +106,7 @@ def held(office: Office, **fields: Any) -> dict[str, Any]:
     return made
 
 
-def test_what_belongs_to_no_item_is_assigned_by_one_tap(known: Office) -> None:
+def test_organiser_assigns_an_unlinked_activity_to_a_plan_item(known: Office) -> None:
     """Also after it was held, and with the item that was chosen for the last one of its kind."""
     known.published(belongs_to=[TASK])
     made = held(known, belongs_to=[PROJECT], title="村口义剪")
@@ -124,7 +124,7 @@ def test_what_belongs_to_no_item_is_assigned_by_one_tap(known: Office) -> None:
     assert mine.get("/activities/parts/unassigned").text.strip() == ""
 
 
-def test_in_a_new_year_it_belongs_to_the_item_of_that_year(known: Office) -> None:
+def test_plan_items_of_the_activitys_year_are_offered(known: Office) -> None:
     """An item of the year before would count it nowhere."""
     made = known.published(belongs_to=[TASK, PROJECT])
     copied, mine = f"/organise/new?from={made['activity_id']}", organiser(known)
@@ -142,7 +142,7 @@ def test_in_a_new_year_it_belongs_to_the_item_of_that_year(known: Office) -> Non
     assert [key for key, _, _ in form["belongs_to"].options] == ["", following]
 
 
-def test_last_years_are_assigned_in_january(known: Office) -> None:
+def test_last_years_activities_can_be_assigned_in_january(known: Office) -> None:
     """When its report is written."""
     made = held(known, title="岁末慰问")
     known.clock.now = known.at(days=60)
@@ -154,12 +154,12 @@ def test_last_years_are_assigned_in_january(known: Office) -> None:
     assert "2026年已开始的活动都已归入工作计划" in form.submit().follow().text
 
 
-def test_a_project_is_not_taken_for_another_of_the_same_title(known: Office) -> None:
+def test_project_is_not_replaced_by_another_with_the_same_title(known: Office) -> None:
     known.case("d6" * 12, "project", title="寸草心")
     assert known.store.copies.open_case_ids_for_year(2027, [PROJECT]) == [PROJECT]
 
 
-def test_assigning_asks_what_choosing_asks(known: Office) -> None:
+def test_assigning_validates_the_case_caller_and_status(known: Office) -> None:
     path = f"/activities/{held(known)['activity_id']}/belongs-to"
     by = known.organiser()
     assert problem(known.ask("PUT", path, {"belongs_to": [PLACE]}, by=by)) == "unknown-case"
@@ -170,12 +170,12 @@ def test_assigning_asks_what_choosing_asks(known: Office) -> None:
     assert known.ask("PUT", draft, {"belongs_to": []}, by=by).status_code == 409
 
 
-def test_nothing_is_missing_where_an_office_has_no_plan(office: Office) -> None:
+def test_no_reminder_appears_when_the_office_has_no_plan(office: Office) -> None:
     held(office)
     assert organiser(office).get("/activities/parts/unassigned").text.strip() == ""
 
 
-def test_what_was_handed_down_is_told_apart(known: Office) -> None:
+def test_plan_items_with_the_same_title_are_distinguished(known: Office) -> None:
     """The nearest one stands first."""
     own = known.case("d6" * 12, "task")
     known.case("d7" * 12, "task", title="只有一项", organisation_path=PATHS[COUNTY])

@@ -1,4 +1,4 @@
-"""An organiser's slip costs nobody her place: seen before, asked, and taken back."""
+"""An organiser previews an edit and undoes a mistake; no volunteer loses a place."""
 
 from typing import Any
 
@@ -16,7 +16,7 @@ def at(office: Office, activity: Document, hours: float, length: float = 2) -> D
     return kept(activity["shifts"][0]) | {name: one.isoformat() for name, one in times.items()}
 
 
-def test_before_it_is_saved_one_sees_whom_a_change_touches(office: Office) -> None:
+def test_preview_counts_affected_volunteers_and_writes_nothing(office: Office) -> None:
     moving = office.published(shifts=[shift_fields(office, 49, 2, 2)])
     reading = office.published(title="讲座", shifts=[shift_fields(office, 60, 2)])
     both, free = office.volunteer(name="赵两处"), office.volunteer()
@@ -38,7 +38,7 @@ def test_before_it_is_saved_one_sees_whom_a_change_touches(office: Office) -> No
     assert office.publish_events()[-1]["type"].endswith("sign_up_accepted")
 
 
-def test_a_wrong_day_that_is_mended_leaves_everybody_where_she_was(office: Office) -> None:
+def test_correcting_a_wrong_date_keeps_places_and_waitlist_order(office: Office) -> None:
     river = office.published(shifts=[shift_fields(office, 49, 2)])
     reading = office.published(title="讲座", shifts=[shift_fields(office, 60, 2)])
     both, waits = office.volunteers(2)
@@ -68,7 +68,7 @@ def everything(office: Office, activity: Document, without: str = "") -> list[An
 
 @pytest.mark.parametrize("late", [False, True], ids=["heard", "not yet heard"])
 @pytest.mark.parametrize("what", ["activity", "shift"])
-def test_a_cancellation_that_is_taken_back_restores_everybody(
+def test_undoing_a_cancellation_restores_all_sign_ups(
     office: Office, many: Document, what: str, late: bool
 ) -> None:
     """Whether or not the sign-ups had followed it by then."""
@@ -107,7 +107,7 @@ def test_a_cancellation_that_is_taken_back_restores_everybody(
     assert counter["taken"] == sum(row[1] == "accepted" for row in before)
 
 
-def test_a_change_is_taken_back_with_one_step(office: Office) -> None:
+def test_undo_reverts_the_last_edit_once(office: Office) -> None:
     activity = office.published(shifts=[shift_fields(office, 49)])
     row = office.sign_up(ids(activity)[0], office.volunteer()).json
     office.change(activity, shifts=[at(office, activity, 70)], address="别处")
@@ -118,7 +118,7 @@ def test_a_change_is_taken_back_with_one_step(office: Office) -> None:
     assert problem(office.step(activity, "take-back")) == "nothing-to-take-back"
 
 
-def test_what_was_long_ago_or_is_over_stays(office: Office) -> None:
+def test_undo_is_refused_after_an_hour_or_after_the_shift(office: Office) -> None:
     old, soon = office.published(), office.published(shifts=[shift_fields(office, 0.2, 0.5)])
     for activity in (old, soon):
         office.step(activity, "cancel", {"reason": "台风"})
@@ -128,7 +128,7 @@ def test_what_was_long_ago_or_is_over_stays(office: Office) -> None:
     assert problem(office.step(old, "take-back")) == "nothing-to-take-back"
 
 
-def test_who_took_another_place_meanwhile_keeps_both_and_is_asked(office: Office) -> None:
+def test_undo_keeps_a_clashing_sign_up_made_in_between(office: Office) -> None:
     activity = office.published(shifts=[shift_fields(office, 49)])
     other = office.published(title="讲座", shifts=[shift_fields(office, 49)])
     her = office.volunteer()
@@ -148,7 +148,7 @@ def test_who_took_another_place_meanwhile_keeps_both_and_is_asked(office: Office
     )
 
 
-def test_who_was_there_in_the_false_alarm_checks_in_again(office: Office) -> None:
+def test_volunteer_checks_in_again_after_a_cancellation_is_undone(office: Office) -> None:
     site = Site(office, people=1, length=4)
     her = site.people[0]
     site.come(her)

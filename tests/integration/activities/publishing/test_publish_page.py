@@ -1,4 +1,4 @@
-"""Publishing in two minutes: the sheet with its rows, without a script."""
+"""The form for publishing an activity, without JavaScript."""
 
 from datetime import timedelta
 
@@ -20,7 +20,7 @@ def test_an_organiser_without_activities_is_led_to_publishing(office: Office) ->
 
 
 @pytest.mark.parametrize("language", ["zh", "en"])
-def test_the_sheet_is_published_in_one_go(office: Office, language: str) -> None:
+def test_form_publishes_in_one_step(office: Office, language: str) -> None:
     hers = organiser(office, language)
     there = fill(hers.get("/organise/new"), **USUAL).submit("do", value="publish").follow()
     assert {"zh": "已发布", "en": "Published"}[language] in words(there)
@@ -32,14 +32,14 @@ def test_the_sheet_is_published_in_one_go(office: Office, language: str) -> None
     assert [event["type"] for event in office.publish_events()] == ["activities.activity_published"]
 
 
-def test_the_same_sheet_sent_twice_is_one_activity(office: Office) -> None:
+def test_form_submitted_twice_creates_one_activity(office: Office) -> None:
     form = fill(organiser(office).get("/organise/new"), **USUAL)
     first, again = (form.submit("do", value="publish") for _ in range(2))
     assert first.location == again.location
     assert office.store.activities.rows.count_documents({}) == 1
 
 
-def test_rows_come_and_go_by_buttons_and_what_was_typed_stays(office: Office) -> None:
+def test_adding_and_removing_rows_keeps_the_input(office: Office) -> None:
     page = fill(organiser(office).get("/organise/new"), **USUAL).submit("do", value="add_shift")
     form = page.forms["sheet"]
     assert form["title"].value == "重阳节敬老"
@@ -59,7 +59,7 @@ def test_rows_come_and_go_by_buttons_and_what_was_typed_stays(office: Office) ->
     assert activity["status"] == "draft"
 
 
-def test_what_is_wrong_stands_beside_its_row_and_nothing_is_written(office: Office) -> None:
+def test_errors_appear_on_their_row_and_nothing_is_saved(office: Office) -> None:
     page = fill(organiser(office).get("/organise/new"), **USUAL).submit("do", value="add_shift")
     form = page.forms["sheet"]
     form["shifts.1.end"] = "2026-11-29T08:00"
@@ -75,7 +75,7 @@ def test_what_is_wrong_stands_beside_its_row_and_nothing_is_written(office: Offi
     assert office.store.activities.rows.count_documents({}) == 0
 
 
-def test_all_that_is_blank_is_named_at_once_and_no_draft_is_left_behind(office: Office) -> None:
+def test_all_missing_fields_are_named_and_no_draft_is_saved(office: Office) -> None:
     few = {"title": "义诊", "kind": "健康", "organisation_id": TOWN}
     wrong = fill(organiser(office).get("/organise/new"), **few).submit(
         "do", value="publish", status=422
@@ -85,7 +85,7 @@ def test_all_that_is_blank_is_named_at_once_and_no_draft_is_left_behind(office: 
     assert office.store.activities.rows.count_documents({}) == 0
 
 
-def test_bodily_risk_needs_an_insurance(office: Office) -> None:
+def test_bodily_risk_requires_insurance(office: Office) -> None:
     form = fill(organiser(office).get("/organise/new"), **USUAL)
     form["bodily_risk"] = True
     wrong = form.submit("do", value="publish", status=422)
@@ -98,7 +98,7 @@ def test_bodily_risk_needs_an_insurance(office: Office) -> None:
     assert (activity["bodily_risk"], activity["insurance"]) == (True, "人保 2026-118")
 
 
-def test_the_last_one_is_copied_to_the_next_same_weekday(office: Office) -> None:
+def test_past_activity_is_copied_to_the_next_same_weekday(office: Office) -> None:
     shift = shift_fields(office, places=7)  # Monday 23 November, 10:00
     old = office.published(shifts=[shift], bring="手套", qualifications=["急救"])
     office.clock.advance(days=9)  # Monday 30 November, 09:00
@@ -114,13 +114,13 @@ def test_the_last_one_is_copied_to_the_next_same_weekday(office: Office) -> None
     assert new["shifts"][0]["roles"][0]["places"] == 7
 
 
-def test_what_lies_ahead_is_copied_a_week_later(office: Office) -> None:
+def test_future_activity_is_copied_a_week_later(office: Office) -> None:
     office.published(shifts=[shift_fields(office)])  # Monday 23 November, 10:00
     page = organiser(office).get("/organise/new").click("重阳节敬老")
     assert page.forms["sheet"]["shifts.0.start"].value == "2026-11-30T10:00"
 
 
-def test_a_point_and_a_radius_are_read_and_half_a_point_is_not(office: Office) -> None:
+def test_location_needs_both_coordinates(office: Office) -> None:
     form = fill(
         organiser(office).get("/organise/new"), **USUAL, point__latitude="29.45", point__map="wgs84"
     )
@@ -146,7 +146,7 @@ def test_new_coordinates_need_their_map_and_are_converted_once(office: Office) -
     assert [round(degrees, 5) for degrees in activity["point"]["coordinates"]] == [116.404, 39.915]
 
 
-def test_another_person_in_charge_is_named_by_her_number(office: Office) -> None:
+def test_person_in_charge_is_chosen_by_volunteer_number(office: Office) -> None:
     her = office.volunteer()
     number = office.store.people.require(her)["number"]
     form = fill(organiser(office).get("/organise/new"), **USUAL, in_charge="KH-unknown")
@@ -157,7 +157,7 @@ def test_another_person_in_charge_is_named_by_her_number(office: Office) -> None
     assert (activity["person_in_charge_id"], activity["created_by"]) == (her, ORGANISER)
 
 
-def test_who_has_no_role_publishes_nothing(office: Office) -> None:
+def test_form_is_limited_to_organisers_and_their_scope(office: Office) -> None:
     plain = browser(office, office.volunteer())
     for address in ("/organise", "/organise/new"):
         plain.get(address, status=403)
@@ -188,7 +188,7 @@ def test_only_members_of_the_ticked_teams_may_sign_up(office: Office) -> None:
     assert office.store.activities.require(activity["_id"])["team_ids"] == []
 
 
-def test_a_team_that_is_dissolved_meanwhile_is_named_beside_its_field(office: Office) -> None:
+def test_team_dissolved_before_submission_shows_a_field_error(office: Office) -> None:
     office.team(TEAM)
     form = fill(organiser(office).get("/organise/new"), **USUAL)
     form["team_ids"].checked = True

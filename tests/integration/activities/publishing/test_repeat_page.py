@@ -1,4 +1,4 @@
-"""Repeating weekly: one activity a week however often it is asked for, and why one failed."""
+"""Repeating an activity weekly creates one activity per week and explains failures."""
 
 from tests.integration.activities.browsers import USUAL, fill, form_to, organiser, words
 from tests.integration.activities.harness import Office
@@ -10,7 +10,7 @@ def starts(office: Office) -> list[str]:
     return [f"{row['starts_at'].astimezone(office.own.zone):%m-%d %H:%M}" for row in rows]
 
 
-def test_the_sheet_leads_to_the_weeks_and_each_is_published(office: Office) -> None:
+def test_form_publishes_each_week(office: Office) -> None:
     form = fill(organiser(office).get("/organise/new"), **USUAL, weeks="3")
     page = form.submit("do", value="publish").follow()
     assert all(text in words(page) for text in ("12月5日", "12月12日", "12月19日"))
@@ -22,7 +22,7 @@ def test_the_sheet_leads_to_the_weeks_and_each_is_published(office: Office) -> N
     assert statuses == {"published"}
 
 
-def test_asked_for_again_only_the_missing_weeks_are_made(office: Office) -> None:
+def test_second_request_creates_only_the_missing_weeks(office: Office) -> None:
     old = office.published()
     for times, there in (("2", 0), ("3", 2)):
         page = organiser(office).get(f"/organise/{old['activity_id']}/repeat?times={times}")
@@ -41,7 +41,7 @@ def test_a_week_that_cannot_be_published_says_why_and_stays_a_draft(office: Offi
     assert office.store.activities.rows.count_documents({"status": "draft"}) == 3
 
 
-def test_too_many_weeks_and_nothing_to_repeat_are_refused(office: Office) -> None:
+def test_invalid_week_count_or_missing_shifts_are_refused(office: Office) -> None:
     old = office.published()
     page = organiser(office).get(f"/organise/{old['activity_id']}/repeat")
     form = form_to(page, "/repeat")
@@ -56,7 +56,7 @@ def test_too_many_weeks_and_nothing_to_repeat_are_refused(office: Office) -> Non
     assert "没有场次" in page
 
 
-def test_the_api_answers_an_outcome_for_each_week(office: Office) -> None:
+def test_api_returns_an_outcome_for_each_week(office: Office) -> None:
     old = office.published(shifts=[shift_fields(office, places=2)])
     path, body = f"/activities/{old['activity_id']}/repeat", {"times": 2, "publish": True}
     first, again = (

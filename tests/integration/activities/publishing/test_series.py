@@ -12,7 +12,7 @@ def starts(office: Office, *statuses: str) -> list[str]:
     return [f"{row['starts_at'].astimezone(office.own.zone):%m-%d %H:%M}" for row in rows]
 
 
-def test_a_series_repeated_from_any_of_its_weeks_has_one_a_week(office: Office) -> None:
+def test_repeating_from_any_week_keeps_one_activity_per_week(office: Office) -> None:
     first = office.published()
     second, third = repeat(office, first["activity_id"], 2)
     again = repeat(office, second["activity_id"], 2)
@@ -21,7 +21,7 @@ def test_a_series_repeated_from_any_of_its_weeks_has_one_a_week(office: Office) 
     assert len(set(starts(office))) == len(starts(office)) == 4
 
 
-def test_a_week_that_was_moved_is_not_held_twice(office: Office) -> None:
+def test_moved_week_is_not_created_again(office: Office) -> None:
     first = office.published()
     second, _ = repeat(office, first["activity_id"], 2)
     moved = read(office, second["activity_id"])
@@ -42,7 +42,7 @@ def test_weeks_of_an_earlier_release_belong_to_their_series(office: Office) -> N
     ]
 
 
-def test_a_cancelled_week_is_held_when_it_is_asked_for_again(office: Office) -> None:
+def test_cancelled_week_is_recreated_on_request(office: Office) -> None:
     first = office.published()
     second, _ = repeat(office, first["activity_id"], 2)
     office.step(read(office, second["activity_id"]), "cancel", {"reason": "台风"})
@@ -53,13 +53,13 @@ def test_a_cancelled_week_is_held_when_it_is_asked_for_again(office: Office) -> 
     assert len(starts(office)) == 3
 
 
-def test_some_of_the_weeks(office: Office) -> None:
+def test_only_the_selected_weeks_are_created(office: Office) -> None:
     first = office.published()
     made = repeat(office, first["activity_id"], 4, weeks=[2, 4])
     assert [one["starts_at"][5:10] for one in made] == ["12-07", "12-21"]
 
 
-def test_all_that_follow_are_changed_alike(office: Office) -> None:
+def test_series_edit_changes_all_following_weeks(office: Office) -> None:
     roles = [{"name": "引导", "places": 2}, {"name": "打扫", "places": 3}]
     first = office.published(shifts=[shift_fields(office) | {"roles": roles}])
     second, third = repeat(office, first["activity_id"], 2)
@@ -85,7 +85,7 @@ def test_all_that_follow_are_changed_alike(office: Office) -> None:
     assert read(office, first["activity_id"])["title"] == first["title"]
 
 
-def test_all_that_follow_are_cancelled(office: Office) -> None:
+def test_series_cancellation_cancels_all_following_weeks(office: Office) -> None:
     first = office.published()
     second, _, _ = repeat(office, first["activity_id"], 3)
     path = f"/activities/{second['activity_id']}/series/cancel"

@@ -41,7 +41,7 @@ def test_only_the_corresponding_shift_moves(kitchen, exception, hours):
     assert weeks[1]["kept"] == ([] if exception == "extra" else ["shifts"])
 
 
-def test_editing_from_a_week_with_a_cancelled_shift(kitchen):
+def test_edit_from_a_week_with_a_cancelled_shift_moves_the_right_shift(kitchen):
     kitchen.cancel_morning(0)
     kitchen.edit_series(shifts=[moved(kitchen.shifts(0)[0], 1)])
     assert kitchen.hours(1) == [10, 16]

@@ -1,4 +1,4 @@
-"""What other services tell: sign-ups follow persons and units."""
+"""Sign-ups and activities follow changes to replicated volunteers, cases and organisations."""
 
 from collections.abc import Callable
 
@@ -17,7 +17,7 @@ class Died(BaseException):
     """What a kill -9 looks like from the inside: nothing is caught, nothing is cleaned up."""
 
 
-def test_a_suspension_gives_future_places_back(office: Office) -> None:
+def test_suspension_withdraws_future_sign_ups(office: Office) -> None:
     shift_id, _ = ids(office.published())
     one, two = office.volunteers(2)
     rows = [office.sign_up(shift_id, p).json["sign_up_id"] for p in (one, two)]
@@ -32,7 +32,7 @@ def test_a_suspension_gives_future_places_back(office: Office) -> None:
     assert office.row(rows[0])["status"] == "waitlisted"
 
 
-def test_rosters_follow_the_person(office: Office) -> None:
+def test_sign_ups_take_the_newest_volunteer_details(office: Office) -> None:
     shift_id, _ = ids(office.published())
     person = office.volunteer()
     row = office.sign_up(shift_id, person).json["sign_up_id"]
@@ -46,14 +46,14 @@ def test_rosters_follow_the_person(office: Office) -> None:
     )
 
 
-def test_the_latest_state_of_a_case_stays(office: Office) -> None:
+def test_older_case_event_does_not_overwrite_a_newer_one(office: Office) -> None:
     for revision, title in ((2, "家教巡回报告50场"), (1, "家教巡回报告40场")):
         office.case("d1" * 12, "task", title=title, revision=revision)
     [kept] = office.store.copies.kept["cases"].rows.find()
     assert kept["title"] == "家教巡回报告50场"
 
 
-def test_an_item_told_without_its_year_has_it_before_its_title(office: Office) -> None:
+def test_event_without_a_year_takes_it_from_the_title(office: Office) -> None:
     """As events did at first, and the copies that were made of them."""
     told = {name: one for name, one in EXAMPLES[CaseChanged.type].items() if name != "year"}
     office.deliver(CaseChanged, {**told, "kind": "task", "title": "2026 家教 40场"})
@@ -61,7 +61,7 @@ def test_an_item_told_without_its_year_has_it_before_its_title(office: Office) -
     assert (kept["year"], kept["title"]) == (2026, "家教 40场")
 
 
-def test_copies_get_the_year_of_the_plan(make_database: Callable[[str], Db]) -> None:
+def test_migration_moves_the_year_out_of_plan_item_titles(make_database: Callable[[str], Db]) -> None:
     rows = [
         {"_id": "d1", "kind": "task", "title": "2026 家教 40场", "revision": 1},
         {"_id": "d2", "kind": "task", "title": "2027 $家教", "revision": 2},
@@ -76,7 +76,7 @@ def test_copies_get_the_year_of_the_plan(make_database: Callable[[str], Db]) -> 
     ]
 
 
-def test_a_unit_that_moves_takes_its_activities_along(office: Office) -> None:
+def test_moving_an_organisation_moves_its_activities(office: Office) -> None:
     activity = office.published()
     row = office.sign_up(ids(activity)[0], office.volunteer()).json["sign_up_id"]
     office.organisation(TOWN, path=f"/{OTHER}/{TOWN}/", revision=2)
@@ -86,14 +86,14 @@ def test_a_unit_that_moves_takes_its_activities_along(office: Office) -> None:
     assert [item["activity_id"] for item in listed] == [activity["activity_id"]]
 
 
-def test_a_unit_that_moves_goes_on_with_its_plan_and_places(office: Office) -> None:
+def test_moving_an_organisation_moves_its_cases(office: Office) -> None:
     office.case("d3" * 12, "place", organisation_id=TOWN, organisation_path=PATHS[TOWN])
     office.organisation(TOWN, path=f"/{OTHER}/{TOWN}/", revision=2)
     for path, found in ((PATHS[TOWN], 0), (f"/{OTHER}/{TOWN}/", 1)):
         assert len(office.store.copies.open_cases("place", [path], 9)) == found, path
 
 
-def test_a_worker_that_dies_while_rows_move_leaves_them_to_the_next(
+def test_organisation_move_resumes_after_a_crash(
     office: Office, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     row = office.sign_up(ids(office.published())[0], office.volunteer()).json["sign_up_id"]

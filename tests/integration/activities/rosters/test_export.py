@@ -1,4 +1,4 @@
-"""The exported table: what Excel opens well, what nobody can make it execute, what is masked."""
+"""Roster exports open in Excel, contain no formulas and mask phones like the page."""
 
 import csv
 import io
@@ -37,7 +37,7 @@ def table(answer: Any) -> list[list[str]]:
     return list(csv.reader(io.StringIO(answer.data.decode("utf-8-sig"))))
 
 
-def test_csv_for_excel(site: Site) -> None:
+def test_csv_has_a_bom_and_escapes_formulas(site: Site) -> None:
     answer = export(site, "csv")
     assert answer.data.startswith(b"\xef\xbb\xbf")
     assert "花名册-20261123" in unquote(answer.headers["Content-Disposition"])
@@ -51,7 +51,7 @@ def test_csv_for_excel(site: Site) -> None:
     ]  # fmt: skip
 
 
-def test_xlsx_in_english(site: Site) -> None:
+def test_xlsx_has_english_headings_and_no_formulas(site: Site) -> None:
     answer = export(site, "xlsx", **{"Accept-Language": "en"})
     book = CalamineWorkbook.from_filelike(io.BytesIO(answer.data))
     rows = book.get_sheet_by_name("Roster").to_python()
@@ -62,7 +62,7 @@ def test_xlsx_in_english(site: Site) -> None:
     assert rows[4][11] == 61
 
 
-def test_masked_as_on_the_page(site: Site) -> None:
+def test_export_masks_phones_and_checks_access(site: Site) -> None:
     path = f"/rosters/export?format=csv&team_id={TEAM}"
     answer = site.office.ask("GET", path, by=site.people[3])
     assert [line[2] for line in table(answer)[1:]] == ["138****0002", "138****0001"]
@@ -70,7 +70,7 @@ def test_masked_as_on_the_page(site: Site) -> None:
     assert export(site, "pdf").status_code == 422
 
 
-def test_too_long_a_roster_is_refused_before_it_is_made(site: Site) -> None:
+def test_roster_over_the_row_limit_is_refused(site: Site) -> None:
     office = site.office
     few = replace(office.own, export_rows=3)
     office.client = wsgi.create(office.settings, clock=office.clock, own=few).test_client()

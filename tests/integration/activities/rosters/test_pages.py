@@ -1,4 +1,4 @@
-"""/office/rosters: every filter, saved views, export; each look is noted, phones masked by rule."""
+"""The roster page: filters, saved views, export, phone masking and the access log."""
 
 from typing import Any
 
@@ -31,14 +31,14 @@ def names(page: Any) -> list[str]:
     return [cell.text for cell in page.html.select("tbody strong")]
 
 
-def test_nothing_is_looked_at_before_somebody_asks(office: Office, browser: Any) -> None:
+def test_page_shows_no_personal_data_before_a_search(office: Office, browser: Any) -> None:
     page = browser.get("/office/rosters")
     assert "李0" not in page.text
     assert "请选择条件后点击" in page.text
     assert office.store.database["looks"].count_documents({}) == 0
 
 
-def test_the_whole_roster_with_its_counts(office: Office, browser: Any) -> None:
+def test_search_shows_all_rows_with_counts_and_is_logged(office: Office, browser: Any) -> None:
     page = browser.get("/office/rosters").forms[0].submit()
     assert len(names(page)) == 10
     assert "共 10 人次：已录取 8、候补 2" in words(page)
@@ -47,7 +47,7 @@ def test_the_whole_roster_with_its_counts(office: Office, browser: Any) -> None:
     assert (look["form"], look["rows"], look["whole_phones"]) == ("page", 10, 10)
 
 
-def test_filters_narrow_it_and_stay_in_the_form(browser: Any, many: Document) -> None:
+def test_filters_apply_and_stay_in_the_form(browser: Any, many: Document) -> None:
     form = browser.get("/office/rosters").forms[0]
     form["activity_id"] = many["activity_id"]
     form.set("status", True, index=2)
@@ -61,7 +61,7 @@ def test_filters_narrow_it_and_stay_in_the_form(browser: Any, many: Document) ->
     assert "没有符合条件的人" in page.forms[0].submit().text
 
 
-def test_of_many_activities_those_nearest_to_now_can_be_chosen(
+def test_activity_choices_are_those_nearest_to_now(
     office: Office, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A plan far ahead does not crowd out today; of a chosen organisation there are its own."""
@@ -80,14 +80,14 @@ def test_of_many_activities_those_nearest_to_now_can_be_chosen(
     assert offered(f"?organisation_id={TOWN}") == ["镇里的"]
 
 
-def test_days_are_the_offices_and_the_last_one_counts(office: Office, browser: Any) -> None:
+def test_date_filter_is_local_and_includes_the_last_day(office: Office, browser: Any) -> None:
     day = f"{office.at(hours=49):%Y-%m-%d}"
     assert len(names(browser.get(f"/office/rosters?from={day}&to={day}"))) == 10
     before = f"{office.at(hours=24):%Y-%m-%d}"
     assert "没有符合条件的人" in browser.get(f"/office/rosters?to={before}").text
 
 
-def test_what_is_wrong_stands_beside_its_field(office: Office, browser: Any) -> None:
+def test_invalid_filter_shows_a_field_error(office: Office, browser: Any) -> None:
     page = browser.get("/office/rosters", params={"from": "gestern"}, status=422)
     assert page.html.find(id="e-from").text == "日期无效，请按 2026-05-04 的格式填写。"
     page = browser.get("/office/rosters", params={"phone_tail": "x", "q": "李"}, status=422)
@@ -96,7 +96,7 @@ def test_what_is_wrong_stands_beside_its_field(office: Office, browser: Any) -> 
     assert office.store.database["looks"].count_documents({}) == 0
 
 
-def test_pages_follow_each_other(office: Office, browser: Any) -> None:
+def test_roster_is_paged(office: Office, browser: Any) -> None:
     people = office.volunteers(60)
     activity = office.published(shifts=[shift_fields(office, places=60, hours=200)])
     for person in people:
@@ -109,7 +109,7 @@ def test_pages_follow_each_other(office: Office, browser: Any) -> None:
     assert len(names(second.click("回到第一页"))) == 50
 
 
-def test_an_export_has_the_same_rows_and_is_noted(office: Office, browser: Any) -> None:
+def test_export_has_the_same_rows_and_is_logged(office: Office, browser: Any) -> None:
     page = browser.get("/office/rosters?status=waitlisted")
     sheet = page.click("导出 CSV")
     assert sheet.content_type == "text/csv"
@@ -123,7 +123,7 @@ def test_an_export_has_the_same_rows_and_is_noted(office: Office, browser: Any) 
     assert "在线查看" in noted
 
 
-def test_an_export_that_is_too_long_says_what_to_do(browser: Any, office: Office) -> None:
+def test_unknown_export_format_shows_an_error(browser: Any, office: Office) -> None:
     page = browser.get("/office/rosters/export.xml?status=accepted", status=422)
     assert "导出失败" in page.text
 
@@ -144,7 +144,7 @@ def test_a_view_is_saved_opened_replaced_and_deleted(office: Office, browser: An
     assert "我保存的查询" not in page.text
 
 
-def test_a_view_needs_a_name_and_there_are_not_endless_ones(office: Office, browser: Any) -> None:
+def test_saved_views_need_a_name_and_are_limited_in_number(office: Office, browser: Any) -> None:
     save = form_to(browser.get("/office/rosters?status=accepted"), "/office/rosters/views")
     page = save.submit(status=422)
     assert page.html.find(id="e-name")
@@ -159,7 +159,7 @@ def test_a_view_needs_a_name_and_there_are_not_endless_ones(office: Office, brow
     assert form.submit().status_code == 303
 
 
-def test_others_see_what_the_rule_lets_them(office: Office, many: Document) -> None:
+def test_access_and_masking_depend_on_the_users_role(office: Office, many: Document) -> None:
     stranger = reader(office, "0c" * 12)
     assert "您无权处理" in stranger.get("/office/rosters?show=1", status=403).text
     team, leader = "7e" * 12, "0d" * 12
@@ -178,7 +178,7 @@ def test_others_see_what_the_rule_lets_them(office: Office, many: Document) -> N
     assert "您无权查看" in stranger.get("/office/rosters/looks", status=403).text
 
 
-def test_an_administrator_of_all_chooses_an_organisation(office: Office, many: Document) -> None:
+def test_root_administrator_must_choose_an_organisation(office: Office, many: Document) -> None:
     everywhere = reader(office, "0f" * 12, [("administrator", "/")])
     page = everywhere.get("/office/rosters?show=1", status=422)
     assert page.html.find(id="e-organisation_id")
@@ -187,7 +187,7 @@ def test_an_administrator_of_all_chooses_an_organisation(office: Office, many: D
     assert len(names(form.submit())) == 10
 
 
-def test_the_same_in_english(office: Office, many: Document) -> None:
+def test_page_is_available_in_english(office: Office, many: Document) -> None:
     page = reader(office, ORGANISER, COORDINATOR, "en").get("/office/rosters?status=waitlisted")
     assert "2 sign-ups: waitlisted 2" in words(page)
     assert "not checked in" in words(page)

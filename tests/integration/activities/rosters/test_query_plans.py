@@ -1,4 +1,4 @@
-"""Ten thousand rows: every page reads its own rows by an index, the hundredth like the first."""
+"""Query plans with 10,000 sign-ups: every roster page reads only its own rows, by index."""
 
 import random
 from collections.abc import Iterator
@@ -129,7 +129,7 @@ def test_each_page_reads_its_own_rows_only(
 
 
 @pytest.mark.parametrize("scope", PAGES)
-def test_one_status_in_the_order_of_names(launch: tuple[Store, Finds], scope: str) -> None:
+def test_status_filter_sorted_by_name_uses_an_index(launch: tuple[Store, Finds], scope: str) -> None:
     store, finds = launch
     finds.sent.clear()
     query = replace(PAGES[scope], statuses=("no_show",))
@@ -145,7 +145,7 @@ def test_one_status_in_the_order_of_names(launch: tuple[Store, Finds], scope: st
 @pytest.mark.parametrize(
     "query", [RosterQuery(team_id=TEAM), RosterQuery(organisation_ids=(COUNTY,))]
 )
-def test_teams_and_subtrees_by_start_too(launch: tuple[Store, Finds], query: RosterQuery) -> None:
+def test_team_and_subtree_rosters_sorted_by_start_use_an_index(launch: tuple[Store, Finds], query: RosterQuery) -> None:
     store, finds = launch
     finds.sent.clear()
     _, after = store.rosters.page(query, "start", None, LIMIT)
@@ -157,7 +157,7 @@ def test_teams_and_subtrees_by_start_too(launch: tuple[Store, Finds], query: Ros
 
 
 @pytest.mark.parametrize("scope", PAGES)
-def test_counting_reads_the_index_alone(launch: tuple[Store, Finds], scope: str) -> None:
+def test_counting_reads_only_the_index(launch: tuple[Store, Finds], scope: str) -> None:
     store, finds = launch
     finds.sent.clear()
     counts, counted_all = store.rosters.count_by_status(PAGES[scope])
@@ -168,13 +168,13 @@ def test_counting_reads_the_index_alone(launch: tuple[Store, Finds], scope: str)
     assert "COLLSCAN" not in stages
 
 
-def test_a_count_of_very_many_says_that_there_are_more(launch: tuple[Store, Finds]) -> None:
+def test_count_stops_at_its_limit(launch: tuple[Store, Finds]) -> None:
     store, _ = launch
     counts, counted_all = store.rosters.count_by_status(RosterQuery(organisation_ids=(COUNTY,)))
     assert (sum(counts.values()), counted_all) == (MAX_COUNTED + 1, False)
 
 
-def test_the_chores_read_by_their_indexes(launch: tuple[Store, Finds]) -> None:
+def test_after_shift_jobs_use_their_indexes(launch: tuple[Store, Finds]) -> None:
     store, finds = launch
     late = START + timedelta(days=9)
     change = {"$set": {"closes_at": START}}
@@ -188,7 +188,7 @@ def test_the_chores_read_by_their_indexes(launch: tuple[Store, Finds]) -> None:
     assert not {"COLLSCAN", "SORT"} & stages
 
 
-def test_an_office_in_the_order_of_names_is_paged_and_counted_by_one_index(
+def test_organisation_roster_is_paged_and_counted_by_one_index(
     launch: tuple[Store, Finds],
 ) -> None:
     store, finds = launch

@@ -1,4 +1,4 @@
-"""Rosters: the right rows in the right order, masked for who may not see, and every look noted."""
+"""Roster search: filters, sorting, phone masking and the access log."""
 
 from typing import Any
 
@@ -28,7 +28,7 @@ def names(answer: Any) -> list[str]:
     return [item["name"] for item in answer.json["items"]]
 
 
-def test_a_line_says_who_what_when(site: Site) -> None:
+def test_row_shows_the_volunteer_and_their_attendance(site: Site) -> None:
     site.come(site.people[0])
     site.later(minutes=40)
     site.go(site.people[0])
@@ -60,11 +60,11 @@ def test_a_line_says_who_what_when(site: Site) -> None:
         ("王(", []),
     ],
 )
-def test_part_of_a_name(site: Site, text: str, found: list[str]) -> None:
+def test_search_matches_part_of_a_name_pinyin_or_number(site: Site, text: str, found: list[str]) -> None:
     assert names(ask(site, activity_id=site.activity_id, q=text)) == found
 
 
-def test_filters_narrow(site: Site) -> None:
+def test_filters_select_the_matching_rows(site: Site) -> None:
     here = {"activity_id": site.activity_id}
     assert names(ask(site, **here, phone_tail="0002")) == ["单于凤"]
     assert names(ask(site, **here, phone_tail="13812340001")) == ["王小芳"]
@@ -88,7 +88,7 @@ def test_filters_narrow(site: Site) -> None:
 
 @pytest.mark.parametrize("sort", ["name", "start", "status", "check_in"])
 @pytest.mark.parametrize("sign", ["", "-"])
-def test_pages_join_to_the_whole_in_every_order(site: Site, sort: str, sign: str) -> None:
+def test_pages_add_up_to_the_full_list_in_every_sort_order(site: Site, sort: str, sign: str) -> None:
     for at in (2, 0):
         site.come(site.people[at])
         site.later(minutes=1)
@@ -119,7 +119,7 @@ def _cursor(cursor: str) -> dict[str, str]:
     return {"cursor": cursor} if cursor else {}
 
 
-def test_who_may_look_and_who_sees_whole_phones(site: Site) -> None:
+def test_role_decides_roster_access_and_phone_masking(site: Site) -> None:
     office, here = site.office, {"activity_id": site.activity_id}
 
     def phones(by: Any, **query: Any) -> list[str]:
@@ -149,14 +149,14 @@ def test_who_may_look_and_who_sees_whole_phones(site: Site) -> None:
     assert ask(site, {"Authorization": "x"}, **here).status_code == 401
 
 
-def test_masked_digits_cannot_be_found_out_by_searching(site: Site) -> None:
+def test_masked_digits_cannot_be_discovered_by_search(site: Site) -> None:
     leader = site.people[3]
     assert names(ask(site, leader, team_id=TEAM, phone_tail="0001")) == ["王小芳"]
     answer = ask(site, leader, team_id=TEAM, phone_tail="40001")
     assert (answer.status_code, problem(answer)) == (422, "tail-too-long")
 
 
-def test_every_look_is_noted_and_coordinators_read_the_notes(site: Site) -> None:
+def test_each_access_is_logged_and_coordinators_read_the_log(site: Site) -> None:
     since = "2026-11-23T01:00:00Z"
     ask(site, activity_id=site.activity_id, q="wang", limit=1, **{"from": since})
     ask(site, site.people[3], team_id=TEAM)
@@ -211,13 +211,13 @@ def test_every_look_is_noted_and_coordinators_read_the_notes(site: Site) -> None
         ({"sick": "1"}, 422),
     ],
 )
-def test_bad_queries(site: Site, query: dict[str, str], status: int) -> None:
+def test_invalid_query_is_refused(site: Site, query: dict[str, str], status: int) -> None:
     answer = ask(site, **query)
     assert answer.status_code == status, answer.json
     assert answer.mimetype == "application/problem+json"
 
 
-def test_a_whole_tree_grant_chooses_first(site: Site) -> None:
+def test_root_administrator_must_choose_a_scope(site: Site) -> None:
     root = site.office.bearer("5" * 24, [("administrator", "/")])
     assert problem(ask(site, root)) == "choose-roster"
     assert len(names(ask(site, root, organisation_id=COUNTY))) == 4

@@ -59,7 +59,7 @@ def test_the_rota_omits_weeks_that_the_caller_does_not_manage(office, series):
     assert len(office.ask("GET", f"/activities/{series[0]}/rota", by=ORGANISER).json["shifts"]) == 3
 
 
-def test_choosing_dates_on_the_pages(office, series):
+def test_volunteer_chooses_dates_and_leaves_the_series_on_the_pages(office, series):
     activity_id, shifts = series
     browser = reader(office, office.volunteer())
     form = browser.get(f"/activities/{activity_id}").click("一次报名多周").forms["sign-up"]

@@ -1,4 +1,4 @@
-"""A sheet is printed, signed on site and typed back in."""
+"""A sign-in sheet is printed, signed on site and entered afterwards."""
 
 from datetime import datetime, timedelta
 from io import BytesIO
@@ -41,14 +41,14 @@ def typed(site: Site, *rows: Any) -> list[Any]:
     return [row["problem"] or row["outcome"] for row in answer.json["rows"]]
 
 
-def test_the_sheet_lists_each_role_and_has_a_column_to_sign(site: Site) -> None:
+def test_sheet_lists_each_role_and_has_a_signature_column(site: Site) -> None:
     text = printed(site)
     for word in ("引导", "打扫", "签名", "李000", "李002", "名单以外", site.activity["title"]):
         assert word in text, word
     assert "13800138000" not in text
 
 
-def test_what_was_signed_is_typed_back_with_its_times(site: Site) -> None:
+def test_entered_sheet_records_attendance_with_its_times(site: Site) -> None:
     office = site.office
     printed(site)
     start = office.rows()[0]["start"]
@@ -76,7 +76,7 @@ def test_what_was_signed_is_typed_back_with_its_times(site: Site) -> None:
     assert datetime.fromisoformat(first["check_in_at"]) == start
 
 
-def test_without_a_printed_sheet_nothing_is_typed_back(site: Site) -> None:
+def test_sheet_must_be_printed_before_it_is_entered(site: Site) -> None:
     row = {"sign_up_id": site.office.rows()[0]["_id"], "came_at": site.office.at().isoformat()}
     assert (
         site.office.ask(
@@ -86,7 +86,7 @@ def test_without_a_printed_sheet_nothing_is_typed_back(site: Site) -> None:
     )
 
 
-def test_the_pages_print_and_type_back(site: Site) -> None:
+def test_organiser_prints_and_enters_the_sheet_on_the_pages(site: Site) -> None:
     office = site.office
     browser = organiser(office)
     page = browser.get(f"/onsite/{site.shift_id}/sheet")
@@ -103,14 +103,14 @@ def test_the_pages_print_and_type_back(site: Site) -> None:
     assert sum(bool(row["intervals"]) for row in office.rows()) == 3
 
 
-def test_a_poster_has_the_way_to_the_public_page(site: Site) -> None:
+def test_poster_links_to_the_public_page(site: Site) -> None:
     path = f"/activities/{site.activity_id}/poster.pdf"
     text = text_of(site.office.client.get(path))
     assert site.activity["title"] in text
     assert f"/activities/{site.activity_id}" in text
 
 
-def test_the_page_gives_the_same_file(site: Site) -> None:
+def test_page_downloads_the_sheet_as_pdf(site: Site) -> None:
     """Also with somebody on it who has no phone."""
     body = {"people": [{"written": "王桂花 女 62岁"}], "word": "当面同意"}
     body["role_id"] = site.role_id

@@ -1,4 +1,4 @@
-"""What a cancellation means for everybody who signed up."""
+"""The effect of cancelling an activity or a shift on its sign-ups."""
 
 from datetime import datetime, timedelta
 
@@ -11,7 +11,7 @@ from tests.integration.activities.samples import ids, kinds, problem, shift_fiel
 from tests.integration.activities.scenario import Site
 
 
-def test_a_cancelled_activity_frees_everybody_and_says_why(office: Office, many: Document) -> None:
+def test_cancellation_frees_all_volunteers_and_gives_the_reason(office: Office, many: Document) -> None:
     answer = office.step(many, "cancel", {"reason": "台风"})
     assert (answer.json["status"], answer.json["reason"]) == ("cancelled", "台风")
     told = [e for e in office.hear() if e["type"].endswith("sign_up_cancelled")]
@@ -25,7 +25,7 @@ def test_a_cancelled_activity_frees_everybody_and_says_why(office: Office, many:
 
 @pytest.mark.parametrize("after", [1, 2, 3])
 @pytest.mark.parametrize("moment", ["remove_busy_times", "save_many"])
-def test_a_cancellation_that_is_killed_goes_on(
+def test_cancellation_resumes_after_a_crash(
     office: Office, many: Document, monkeypatch: pytest.MonkeyPatch, after: int, moment: str
 ) -> None:
     office.step(many, "cancel", {"reason": "台风"})
@@ -47,7 +47,7 @@ def test_a_cancellation_that_is_killed_goes_on(
 
 @pytest.mark.parametrize("what", ["activity", "shift"])
 @pytest.mark.parametrize(("come", "cancel", "counted"), [(-20, -10, 10), (0, 60, 60)])
-def test_who_is_there_is_told_free_and_credited_until_the_cancellation(
+def test_checked_in_volunteer_is_credited_until_the_cancellation(
     office: Office, what: str, come: int, cancel: int, counted: int
 ) -> None:
     """Before the start, and in a storm an hour later."""
@@ -81,7 +81,7 @@ def test_who_is_there_is_told_free_and_credited_until_the_cancellation(
     assert office.sign_up(ids(other)[0], there).json["status"] == "accepted", "she is free again"
 
 
-def test_who_checks_out_after_the_cancellation_reads_until_when_she_was_there(
+def test_check_out_after_cancellation_returns_the_automatic_check_out(
     office: Office,
 ) -> None:
     site = Site(office, people=2)
@@ -96,7 +96,7 @@ def test_who_checks_out_after_the_cancellation_reads_until_when_she_was_there(
     assert problem(office.ask("POST", "/check-ins", token, by=site.people[0])) == "shift-cancelled"
 
 
-def test_a_shift_that_was_over_stays_what_it_was(office: Office) -> None:
+def test_cancellation_spares_a_finished_shift(office: Office) -> None:
     site = Site(
         office, people=2, shifts=[shift_fields(office, 49, 2, 2), shift_fields(office, 73, 2, 2)]
     )
@@ -112,7 +112,7 @@ def test_a_shift_that_was_over_stays_what_it_was(office: Office) -> None:
     assert [site.row(at)["status"] for at in (0, 1)] == ["accepted"] * 2
 
 
-def test_a_cancelled_shift_leaves_the_others(office: Office) -> None:
+def test_cancelling_one_shift_leaves_the_others(office: Office) -> None:
     activity = office.published(shifts=[shift_fields(office, 49, 2), shift_fields(office, 73, 2)])
     person = office.volunteer()
     rows = [office.sign_up(ids(activity, n)[0], person).json["sign_up_id"] for n in (0, 1)]

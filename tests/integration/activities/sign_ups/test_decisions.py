@@ -1,4 +1,4 @@
-"""Where the organiser chooses: applications, decisions, and walk-ins of the roll call."""
+"""Applications, the organiser's decisions and walk-ins."""
 
 from typing import Any
 
@@ -20,7 +20,7 @@ def decide(office: Office, row: str, step: str, **body: Any) -> Any:
     return office.ask("POST", f"/sign-ups/{row}/{step}", sent, by=office.organiser())
 
 
-def test_applications_wait_and_never_exceed_the_places(
+def test_organiser_accepts_applicants_up_to_the_places(
     office: Office, chosen: dict[str, Any]
 ) -> None:
     people = office.volunteers(3)
@@ -42,7 +42,7 @@ def test_applications_wait_and_never_exceed_the_places(
     assert kinds == ["sign_up_received"] * 3 + ["sign_up_accepted", "sign_up_declined"]
 
 
-def test_an_application_blocks_nothing_and_accepting_checks(
+def test_clash_is_checked_on_acceptance_and_not_on_application(
     office: Office, chosen: dict[str, Any]
 ) -> None:
     person = office.volunteer()
@@ -53,7 +53,7 @@ def test_an_application_blocks_nothing_and_accepting_checks(
     assert (refused.status_code, problem(refused)) == (409, "times-overlap")
 
 
-def test_a_place_that_is_taken_away_goes_to_the_next(office: Office) -> None:
+def test_declining_an_accepted_volunteer_promotes_the_waitlist(office: Office) -> None:
     shift_id, _ = ids(office.published())
     rows = [office.sign_up(shift_id, p).json["sign_up_id"] for p in office.volunteers(2)]
     assert decide(office, rows[0], "decline").json["status"] == "declined"
@@ -67,7 +67,7 @@ def test_a_suspended_applicant_is_not_accepted(office: Office, chosen: dict[str,
     assert problem(decide(office, row, "accept")) == "not-active"
 
 
-def test_a_walk_in_takes_a_free_place_or_the_organisers_word(
+def test_walk_in_needs_a_free_place_or_the_organisers_override(
     office: Office, chosen: dict[str, Any]
 ) -> None:
     first, second = office.volunteers(2)
@@ -89,7 +89,7 @@ def test_a_walk_in_takes_a_free_place_or_the_organisers_word(
     assert enter(second, over_places=True)["marks"] == ["walk_in", "over_places"]
 
 
-def test_a_walk_in_cannot_be_in_two_places(office: Office, chosen: dict[str, Any]) -> None:
+def test_walk_in_with_a_clashing_shift_is_refused(office: Office, chosen: dict[str, Any]) -> None:
     other = office.published(title="讲座", shifts=[shift_fields(office, 50)])
     person = office.volunteer()
     office.sign_up(ids(other)[0], person)

@@ -1,4 +1,4 @@
-"""Who may sign up, and when."""
+"""An activity's requirements and sign-up window."""
 
 from typing import Any
 
@@ -25,7 +25,7 @@ from tests.integration.activities.samples import ids, problem
         ({}, {"status": "left"}, "not-active"),
     ],
 )
-def test_limits_are_the_activitys_own(
+def test_sign_up_checks_age_qualification_team_and_status(
     office: Office, limits: dict[str, Any], person: dict[str, Any], expected: str | None
 ) -> None:
     """The shift is on 2026-11-23 in Shanghai."""
@@ -38,7 +38,7 @@ def test_limits_are_the_activitys_own(
         assert problem(answer) == expected
 
 
-def test_the_window_opens_and_closes(office: Office) -> None:
+def test_sign_up_is_allowed_only_within_the_window(office: Office) -> None:
     activity = office.published(
         opens_at=office.at(hours=1).isoformat(), closes_at=office.at(hours=2).isoformat()
     )
@@ -53,20 +53,20 @@ def test_the_window_opens_and_closes(office: Office) -> None:
     assert office.sign_up(shift_id, person).status_code == 201
 
 
-def test_nobody_signs_up_for_a_shift_that_has_begun(office: Office) -> None:
+def test_sign_up_is_refused_after_the_shift_begins(office: Office) -> None:
     shift_id, _ = ids(office.published())
     office.clock.advance(hours=49)
     assert problem(office.sign_up(shift_id, office.volunteer())) == "shift-begun"
 
 
-def test_a_draft_and_an_unknown_shift_are_not_there(office: Office) -> None:
+def test_draft_or_unknown_shift_gives_404(office: Office) -> None:
     person = office.volunteer()
     for shift_id in (ids(office.draft())[0], new_id(), "nonsense"):
         answer = office.sign_up(shift_id, person)
         assert (answer.status_code, problem(answer)) == (404, "no-such-shift")
 
 
-def test_a_registration_on_its_way_is_asked_for_again(office: Office) -> None:
+def test_volunteer_not_yet_replicated_gets_503(office: Office) -> None:
     shift_id, _ = ids(office.published())
     answer = office.sign_up(shift_id, new_id())
     assert (answer.status_code, answer.headers["Retry-After"]) == (503, "1")

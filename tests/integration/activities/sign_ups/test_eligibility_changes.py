@@ -161,7 +161,7 @@ def test_a_revocation_outlasts_corrections_and_late_events(office):
     assert roster(office, duty)[school.her] == ("accepted", [])
 
 
-def test_a_course_place_moves_whole(office):
+def test_waitlist_promotion_covers_the_whole_course(office):
     activity, learner, waiting = full_course(office)
     give_back(office, activity, 1, learner)
     extra = shift_fields(office, 200, roles=[LEARN | {"places": 3}])

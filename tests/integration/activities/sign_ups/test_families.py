@@ -132,7 +132,7 @@ def test_undoing_a_cancellation_restores_all_or_none(office, guardian, expected)
     assert status(office, activity, family) == expected
 
 
-def test_signing_up_and_cancelling_on_the_pages(office):
+def test_guardian_signs_up_and_withdraws_the_family_on_the_pages(office):
     activity, family = publish(office), make_family(office)
     token = as_guardian(office, family)["Authorization"].removeprefix("Bearer ")
     page = open_browser(office.client.application, token, "zh").get(

@@ -1,4 +1,4 @@
-"""Two hundred claims on the last place, through a real gunicorn: exactly one has it."""
+"""Concurrent sign-ups through a real gunicorn never oversell a shift."""
 
 import json
 import os
@@ -100,7 +100,7 @@ def check_counters(office: Office) -> None:
         assert counter["waiting"] == 0 or counter["taken"] == counter["places"]
 
 
-def test_200_claims_on_the_last_place(office: Office, address: str) -> None:
+def test_one_of_200_concurrent_sign_ups_gets_the_last_place(office: Office, address: str) -> None:
     shift_id, _ = ids(office.published())
     people = office.volunteers(CLAIMS)
     path = f"/shifts/{shift_id}/sign-ups"
@@ -112,7 +112,7 @@ def test_200_claims_on_the_last_place(office: Office, address: str) -> None:
     check_counters(office)
 
 
-def test_one_person_in_many_places_at_once(office: Office, address: str) -> None:
+def test_concurrent_sign_ups_of_one_volunteer_never_overlap(office: Office, address: str) -> None:
     shifts = [shift_fields(office, 49 + n / 2, 1, places=5) for n in range(40)]
     activity = office.published(shifts=shifts)
     person = office.volunteer()
@@ -129,7 +129,7 @@ def test_one_person_in_many_places_at_once(office: Office, address: str) -> None
     check_counters(office)
 
 
-def test_claims_and_withdrawals_at_once_leave_no_free_place_beside_the_waiting(
+def test_concurrent_sign_ups_and_withdrawals_leave_no_place_unused(
     office: Office, address: str
 ) -> None:
     shift_id, _ = ids(office.published(shifts=[shift_fields(office, places=10)]))

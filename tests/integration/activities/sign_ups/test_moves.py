@@ -1,4 +1,4 @@
-"""People who change place, persons in charge who leave, and times at the edges."""
+"""Moving volunteers between roles and shifts, departed persons in charge, and moved dates."""
 
 from typing import Any
 
@@ -35,7 +35,7 @@ def gates(office: Office) -> tuple[Site, list[str], str]:
     return site, [first, second], row
 
 
-def test_who_is_there_goes_to_another_role_and_stays_checked_in(office: Office) -> None:
+def test_checked_in_volunteer_changes_role_and_stays_checked_in(office: Office) -> None:
     site, _, row = gates(office)
     other = ids(site.activity, role=1)[1]
     assert move(site, row, role_id=other).json["role"] == "打扫"
@@ -46,7 +46,7 @@ def test_who_is_there_goes_to_another_role_and_stays_checked_in(office: Office) 
     assert taken == [0, 1]
 
 
-def test_who_is_there_goes_to_another_shift_without_a_gap(office: Office) -> None:
+def test_checked_in_volunteer_changes_shift_without_a_gap(office: Office) -> None:
     site, (_, second), row = gates(office)
     site.later(minutes=30)
     moved = move(site, row, shift_id=second)
@@ -62,7 +62,7 @@ def test_who_is_there_goes_to_another_shift_without_a_gap(office: Office) -> Non
     assert [one["shift_id"] for one in busy] == [second]
 
 
-def test_a_full_role_takes_more_only_when_the_organiser_says_so(office: Office) -> None:
+def test_move_to_a_full_role_needs_the_organisers_override(office: Office) -> None:
     site, (_, second), row = gates(office)
     assert office.sign_up(second, office.volunteer()).status_code in (201, 409)
     office.store.places.rows.update_many({"shift_id": second}, {"$set": {"taken": 1}})
@@ -75,7 +75,7 @@ def read(office: Office, site: Site) -> Any:
     return office.ask("GET", f"/activities/{site.activity_id}").json
 
 
-def test_nobody_is_sent_to_the_phone_of_somebody_who_has_left(office: Office) -> None:
+def test_contact_of_a_departed_person_in_charge_is_hidden(office: Office) -> None:
     mine = office.published()
     shown = office.published(contact="138 0013 8000", shifts=[shift_fields(office, hours=73)])
     her = office.volunteer()
@@ -97,7 +97,7 @@ def test_nobody_is_sent_to_the_phone_of_somebody_who_has_left(office: Office) ->
     assert office.store.overview.count_without_person_in_charge([above]) == 1
 
 
-def test_at_one_in_the_morning_the_night_shift_is_on_duty(office: Office) -> None:
+def test_roster_date_filter_includes_an_overnight_shift_on_both_days(office: Office) -> None:
     site = Site(office, people=2, hours=61, length=6)  # 22:00 to 04:00
     path = f"/rosters?organisation_id={TOWN}"
     for since, until, people in (
@@ -111,7 +111,7 @@ def test_at_one_in_the_morning_the_night_shift_is_on_duty(office: Office) -> Non
         assert len(answer.json["items"]) == people, (since, answer.json)
 
 
-def test_the_window_goes_with_an_activity_that_is_put_off(office: Office) -> None:
+def test_sign_up_window_moves_with_a_postponed_activity(office: Office) -> None:
     closes = office.at(hours=30).isoformat()
     old = office.published(closes_at=closes)
     shift = kept(old["shifts"][0])
@@ -122,7 +122,7 @@ def test_the_window_goes_with_an_activity_that_is_put_off(office: Office) -> Non
     assert office.sign_up(ids(old)[0], office.volunteer()).status_code == 201
 
 
-def test_the_window_opens_in_time_for_an_activity_that_is_moved_up(office: Office) -> None:
+def test_sign_up_window_moves_with_an_earlier_activity(office: Office) -> None:
     old = office.published(
         shifts=[shift_fields(office, hours=200)], opens_at=office.at(days=5).isoformat()
     )

@@ -1,4 +1,4 @@
-"""From the front page to a place in three taps, and back: refused, waiting, applied, withdrawn."""
+"""The volunteer's pages for signing up, waiting, applying and withdrawing."""
 
 from datetime import timedelta
 
@@ -11,7 +11,7 @@ from tests.integration.activities.samples import ids, shift_fields
 
 
 @pytest.mark.parametrize("language", ["zh", "en"])
-def test_three_taps_from_the_front_page_to_a_place(office: Office, language: str) -> None:
+def test_volunteer_signs_up_in_three_taps_from_the_home_page(office: Office, language: str) -> None:
     activity = office.published(bring="水杯和帽子", shifts=[shift_fields(office, places=3)])
     browser = reader(office, office.volunteer(), language=language)
     front = browser.get("/")
@@ -28,7 +28,7 @@ def test_three_taps_from_the_front_page_to_a_place(office: Office, language: str
     assert row["status"] == "accepted"
 
 
-def test_a_form_sent_twice_is_one_sign_up(office: Office) -> None:
+def test_form_submitted_twice_creates_one_sign_up(office: Office) -> None:
     activity = office.published()
     her = office.volunteer()
     page = reader(office, her).get(f"/activities/{activity['activity_id']}")
@@ -38,7 +38,7 @@ def test_a_form_sent_twice_is_one_sign_up(office: Office) -> None:
     assert [row["volunteer_id"] for row in office.rows()] == [her]
 
 
-def test_who_is_not_signed_in_signs_in_and_comes_back_to_the_activity(office: Office) -> None:
+def test_anonymous_visitor_signs_in_and_returns_to_the_activity(office: Office) -> None:
     activity = office.published()
     page = reader(office).get(f"/activities/{activity['activity_id']}")
     road = f"/activities/{activity['activity_id']}"
@@ -50,7 +50,7 @@ def test_who_is_not_signed_in_signs_in_and_comes_back_to_the_activity(office: Of
     assert back.location.endswith(f"{road}#s-{ids(activity)[0]}")
 
 
-def test_a_full_shift_offers_its_waitlist_and_says_the_place(office: Office) -> None:
+def test_full_shift_offers_the_waitlist_and_shows_the_position(office: Office) -> None:
     activity = office.published()
     for _ in range(2):
         office.sign_up(ids(activity)[0], office.volunteer())
@@ -63,7 +63,7 @@ def test_a_full_shift_offers_its_waitlist_and_says_the_place(office: Office) -> 
     assert "第 2 位" in words(browser.get("/my/shifts"))
 
 
-def test_where_the_organiser_chooses_people_apply(office: Office) -> None:
+def test_sign_up_is_pending_when_the_organiser_chooses(office: Office) -> None:
     activity = office.published(mode="organiser_chooses")
     page = reader(office, office.volunteer()).get(f"/activities/{activity['activity_id']}")
     assert "由负责人确认人选" in words(page)
@@ -71,7 +71,7 @@ def test_where_the_organiser_chooses_people_apply(office: Office) -> None:
     assert "待审核" in words(mine)
 
 
-def test_a_refusal_stands_on_the_activity_s_page(office: Office) -> None:
+def test_refusal_appears_on_the_activity_page(office: Office) -> None:
     activity = office.published(qualifications=["急救证"])
     browser = reader(office, office.volunteer())
     page = browser.get(f"/activities/{activity['activity_id']}")
@@ -81,7 +81,7 @@ def test_a_refusal_stands_on_the_activity_s_page(office: Office) -> None:
     assert office.rows() == []
 
 
-def test_another_place_at_the_same_time_is_named(office: Office) -> None:
+def test_clash_refusal_names_the_other_activity(office: Office) -> None:
     first, second = office.published(title="上午场"), office.published(title="同时段")
     browser = reader(office, office.volunteer())
     for activity, status in ((first, 303), (second, 409)):
@@ -90,7 +90,7 @@ def test_another_place_at_the_same_time_is_named(office: Office) -> None:
     assert "上午场" in answer.html.find(id="trouble").get_text()
 
 
-def test_a_place_is_given_back_after_one_question_until_the_deadline(office: Office) -> None:
+def test_volunteer_withdraws_after_confirming(office: Office) -> None:
     activity = office.published()
     browser = reader(office, office.volunteer())
     page = browser.get(f"/activities/{activity['activity_id']}")
@@ -115,7 +115,7 @@ def test_after_the_deadline_the_page_says_whom_to_call(office: Office) -> None:
     assert late.html.find("details") is None
 
 
-def test_who_was_there_without_a_check_in_is_led_to_the_correction(office: Office) -> None:
+def test_past_shift_without_a_check_in_links_to_a_correction_request(office: Office) -> None:
     activity = office.published()
     browser = reader(office, office.volunteer())
     page = browser.get(f"/activities/{activity['activity_id']}")
@@ -131,7 +131,7 @@ def test_who_was_there_without_a_check_in_is_led_to_the_correction(office: Offic
     assert "Did you attend?" in words(english.get(mine.request.path))
 
 
-def test_a_sign_up_is_its_owner_s_alone(office: Office) -> None:
+def test_sign_up_page_is_visible_only_to_its_owner(office: Office) -> None:
     activity = office.published()
     page = reader(office, office.volunteer()).get(f"/activities/{activity['activity_id']}")
     mine = form_to(page, "/sign-up").submit().follow()
@@ -141,7 +141,7 @@ def test_a_sign_up_is_its_owner_s_alone(office: Office) -> None:
     assert nobody.location.endswith("/sign-in?next=/my/shifts")
 
 
-def test_stored_text_of_any_kind_shows_as_text(office: Office) -> None:
+def test_stored_text_is_escaped(office: Office) -> None:
     nasty = '<script>alert("x")</script>'
     fields = dict.fromkeys(("title", "description", "risks", "address", "bring"), nasty)
     activity = office.published(**fields, kind="<b>敬老</b>", contact="<i>1</i>")
@@ -153,7 +153,7 @@ def test_stored_text_of_any_kind_shows_as_text(office: Office) -> None:
         assert page.html.find("main").find(["b", "i", "script"]) is None
 
 
-def test_what_to_bring_may_change_and_is_said_anew(office: Office) -> None:
+def test_edited_items_to_bring_appear_on_the_sign_up_page(office: Office) -> None:
     activity = office.published(bring="水杯", shifts=[shift_fields(office, places=3)])
     her = office.volunteer()
     assert office.sign_up(ids(activity)[0], her).status_code == 201
@@ -165,7 +165,7 @@ def test_what_to_bring_may_change_and_is_said_anew(office: Office) -> None:
     assert "雨衣" in words(reader(office, her).get(f"/my/shifts/{row['_id']}"))
 
 
-def test_a_link_in_a_chat_shows_what_and_where(office: Office) -> None:
+def test_link_preview_has_the_title_time_and_address(office: Office) -> None:
     activity = office.published(title='"义诊" <进村>')
     page = reader(office).get(f"/activities/{activity['activity_id']}").html
     assert page.find("meta", property="og:title")["content"] == '"义诊" <进村>'

@@ -94,7 +94,7 @@ def test_later_weeks_follow_the_form_unless_they_have_their_own(office, activity
     assert [len(form["questions"]) for form in forms] == [1, 0]
 
 
-def test_asking_answering_and_correcting_on_the_pages(office):
+def test_questions_are_set_answered_and_corrected_on_the_pages(office):
     key = office.published()["activity_id"]
     one_tap = form_to(reader(office, office.volunteer()).get(f"/activities/{key}"), "/sign-up")
     editor = organiser(office).get(f"/organise/{key}/questions").forms["questions"]

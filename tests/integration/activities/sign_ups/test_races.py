@@ -1,4 +1,4 @@
-"""Sign-ups that meet something else half-way: whoever comes second sees what the first did."""
+"""A sign-up notices a change that commits between its reads and its write."""
 
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
@@ -29,7 +29,7 @@ def half_way(monkeypatch: pytest.MonkeyPatch, meanwhile: Callable[[], Any]) -> l
     return done
 
 
-def test_a_cancellation(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_concurrent_activity_cancellation_refuses_the_sign_up(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
     activity = office.published()
     done = half_way(monkeypatch, lambda: office.step(activity, "cancel", {"reason": "雨"}))
     refused = office.sign_up(ids(activity)[0], office.volunteer())
@@ -38,14 +38,14 @@ def test_a_cancellation(office: Office, monkeypatch: pytest.MonkeyPatch) -> None
     assert office.rows() == []
 
 
-def test_a_shift_that_is_cancelled(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_concurrent_shift_cancellation_refuses_the_sign_up(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
     activity = office.published(shifts=[shift_fields(office), shift_fields(office, 73)])
     path = f"/shifts/{ids(activity)[0]}/cancel"
     half_way(monkeypatch, lambda: office.ask("POST", path, {"reason": "雨"}, by=office.organiser()))
     assert problem(office.sign_up(ids(activity)[0], office.volunteer())) == "not-open"
 
 
-def test_a_change_of_time(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_concurrent_reschedule_gives_the_sign_up_the_new_time(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
     activity = office.published()
     moved = kept(activity["shifts"][0]) | {"end": office.at(hours=53).isoformat()}
     half_way(monkeypatch, lambda: office.change(activity, shifts=[moved]))
@@ -55,7 +55,7 @@ def test_a_change_of_time(office: Office, monkeypatch: pytest.MonkeyPatch) -> No
 
 
 @pytest.mark.parametrize("places", [1, 0])
-def test_a_suspension(office: Office, monkeypatch: pytest.MonkeyPatch, places: int) -> None:
+def test_concurrent_suspension_refuses_the_sign_up(office: Office, monkeypatch: pytest.MonkeyPatch, places: int) -> None:
     """Whether she would have had the place or waited for it."""
     activity, person = office.published(), office.volunteer()
     if places == 0:
@@ -64,7 +64,7 @@ def test_a_suspension(office: Office, monkeypatch: pytest.MonkeyPatch, places: i
     assert problem(office.sign_up(ids(activity)[0], person)) == "not-active"
 
 
-def test_a_place_elsewhere(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_concurrent_clashing_sign_up_refuses_the_later_one(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
     here = office.published()
     there = office.published(title="讲座")
     person = office.volunteer()
@@ -73,7 +73,7 @@ def test_a_place_elsewhere(office: Office, monkeypatch: pytest.MonkeyPatch) -> N
     assert done[0].status_code == 201
 
 
-def test_a_withdrawal_while_the_next_begins_to_wait(
+def test_concurrent_withdrawal_gives_the_place_to_the_new_sign_up(
     office: Office, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     activity = office.published()
@@ -84,7 +84,7 @@ def test_a_withdrawal_while_the_next_begins_to_wait(
     assert office.sign_up(ids(activity)[0], newcomer).json["status"] == "accepted"
 
 
-def test_who_finds_no_turn_in_time_is_asked_to_come_back(
+def test_lock_timeout_gives_429_with_retry_after(
     office: Office, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     shift_id, _ = ids(office.published())

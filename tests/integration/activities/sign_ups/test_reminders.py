@@ -1,4 +1,4 @@
-"""Reminders the day before, words to one role, and a letter mended in a title."""
+"""Shift reminders, messages to one role, and edits too small to notify."""
 
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
@@ -32,7 +32,7 @@ def told(office: Office) -> list[str]:
         ("2026-11-23 14:00", 3 * 24 * 60, "2026-11-19 20:00"),
     ],
 )
-def test_while_one_can_still_say_no(start: str, binds: int, when: str) -> None:
+def test_reminder_comes_in_daytime_before_the_withdrawal_deadline(start: str, binds: int, when: str) -> None:
     moment = datetime.strptime(start, "%Y-%m-%d %H:%M").replace(tzinfo=ZONE).astimezone(UTC)
     found = remind_at(moment, binds, 24 * 60, ZONE)
     assert found is not None
@@ -41,7 +41,7 @@ def test_while_one_can_still_say_no(start: str, binds: int, when: str) -> None:
     assert remind_at(moment, binds, 0, ZONE) is None
 
 
-def test_each_is_reminded_once(office: Office) -> None:
+def test_volunteer_is_reminded_once(office: Office) -> None:
     activity = office.published(withdrawal_minutes=60, bring="雨衣")
     office.sign_up(ids(activity)[0], office.volunteer())
     office.publish_events()
@@ -54,7 +54,7 @@ def test_each_is_reminded_once(office: Office) -> None:
     assert told(office) == []
 
 
-def test_who_signs_up_late_is_not_reminded_and_who_is_moved_is_again(office: Office) -> None:
+def test_late_sign_up_gets_a_reminder_only_after_a_postponement(office: Office) -> None:
     activity = office.published(withdrawal_minutes=60)
     office.clock.now = office.at(hours=30)
     office.sign_up(ids(activity)[0], office.volunteer())
@@ -70,7 +70,7 @@ def test_who_signs_up_late_is_not_reminded_and_who_is_moved_is_again(office: Off
     assert told(office) == ["sign_up_reminded"]
 
 
-def test_words_to_one_role_stand_there_for_those_who_come_later(office: Office) -> None:
+def test_message_to_a_role_is_visible_to_later_sign_ups(office: Office) -> None:
     roles = [{"name": "引导", "places": 3}, {"name": "打扫", "places": 3}]
     site = Site(office, people=0, shifts=[shift_fields(office) | {"roles": roles}])
     guide, cleaner = (role["role_id"] for role in site.activity["shifts"][0]["roles"])
@@ -87,7 +87,7 @@ def test_words_to_one_role_stand_there_for_those_who_come_later(office: Office) 
     assert [[one["text"] for one in texts] for texts in shown] == [["请穿红马甲"], []]
 
 
-def test_a_letter_mended_in_a_title_tells_nobody(office: Office) -> None:
+def test_fixing_a_typo_in_the_title_notifies_nobody(office: Office) -> None:
     activity = office.published(title="重阳节敬老服努")
     office.sign_up(ids(activity)[0], office.volunteer())
     office.publish_events()

@@ -1,11 +1,11 @@
-"""What others did is told as theirs, with its reason; and it can be undone."""
+"""Organisers and suspensions remove sign-ups; events name the actor and the reason."""
 
 from tests.integration.activities.harness import Office
 from tests.integration.activities.samples import ids, kinds, shift_fields
 from tests.integration.activities.scenario import Site
 
 
-def test_taken_off_the_list_is_not_a_refusal_and_she_may_come_back(office: Office) -> None:
+def test_removed_volunteer_may_sign_up_again(office: Office) -> None:
     shift_id, _ = ids(office.published())
     her = office.volunteer()
     row = office.sign_up(shift_id, her).json["sign_up_id"]
@@ -27,7 +27,7 @@ def test_taken_off_the_list_is_not_a_refusal_and_she_may_come_back(office: Offic
     assert office.sign_up(shift_id, her).json["status"] == "accepted"
 
 
-def test_an_organiser_may_take_somebody_off_for_good(office: Office) -> None:
+def test_organiser_can_bar_a_removed_volunteer_from_signing_up_again(office: Office) -> None:
     shift_id, _ = ids(office.published())
     her = office.volunteer()
     path = f"/sign-ups/{office.sign_up(shift_id, her).json['sign_up_id']}"
@@ -36,7 +36,7 @@ def test_an_organiser_may_take_somebody_off_for_good(office: Office) -> None:
     assert office.ask("POST", f"{path}/accept", by=office.organiser()).json["status"] == "accepted"
 
 
-def test_a_refusal_can_be_taken_back(office: Office) -> None:
+def test_declined_applicant_can_be_accepted_later(office: Office) -> None:
     activity = office.published(mode="organiser_chooses")
     her = office.volunteer()
     path = f"/sign-ups/{office.sign_up(ids(activity)[0], her).json['sign_up_id']}"
@@ -50,7 +50,7 @@ def test_a_refusal_can_be_taken_back(office: Office) -> None:
     assert (counter["taken"], counter["applied"]) == (1, 0)
 
 
-def test_the_organiser_gives_a_place_back_for_her_who_called(office: Office) -> None:
+def test_organiser_withdraws_for_a_volunteer_after_the_deadline(office: Office) -> None:
     """Also after the deadline: whoever calls in time is no absentee."""
     shift_id, _ = ids(office.published(shifts=[shift_fields(office, 30)]))
     her = office.volunteer()
@@ -64,7 +64,7 @@ def test_the_organiser_gives_a_place_back_for_her_who_called(office: Office) -> 
     assert (event["data"]["done_by"], event["data"]["reason"]) == ("organiser", "孩子病了")
 
 
-def test_a_suspension_says_so_and_its_end_gives_the_place_back(office: Office) -> None:
+def test_suspension_withdraws_the_place_and_return_restores_it(office: Office) -> None:
     shift_id, _ = ids(office.published())
     her = office.volunteer()
     row = office.sign_up(shift_id, her).json["sign_up_id"]
@@ -80,7 +80,7 @@ def test_a_suspension_says_so_and_its_end_gives_the_place_back(office: Office) -
     assert office.row(row)["status"] == "accepted"
 
 
-def test_who_is_suspended_while_she_is_there_is_credited_until_then(office: Office) -> None:
+def test_volunteer_suspended_on_site_is_credited_until_then(office: Office) -> None:
     site = Site(office, people=1, length=4)
     her = site.people[0]
     site.come(her)

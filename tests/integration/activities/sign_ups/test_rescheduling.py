@@ -1,4 +1,4 @@
-"""What a change means for everybody who signed up."""
+"""The effect of editing an activity on its sign-ups."""
 
 import pytest
 
@@ -8,7 +8,7 @@ from tests.integration.activities.harness import Office
 from tests.integration.activities.samples import ids, kept, kinds, shift_fields
 
 
-def test_a_change_of_time_reaches_everybody_once(office: Office, many: Document) -> None:
+def test_new_time_updates_and_notifies_each_volunteer_once(office: Office, many: Document) -> None:
     shift = kept(many["shifts"][0])
     moved = shift | {
         "start": office.at(hours=60).isoformat(),
@@ -33,7 +33,7 @@ def test_a_change_of_time_reaches_everybody_once(office: Office, many: Document)
     ("moment", "after"),
     [("replace_busy_times", 1), ("replace_busy_times", 2), ("save_many", 1), ("save_many", 4)],
 )
-def test_a_change_that_is_killed_goes_on(
+def test_rescheduling_resumes_after_a_crash(
     office: Office, many: Document, monkeypatch: pytest.MonkeyPatch, after: int, moment: str
 ) -> None:
     moved = kept(many["shifts"][0]) | {"start": office.at(hours=50).isoformat()}
@@ -54,13 +54,13 @@ def test_a_change_that_is_killed_goes_on(
     assert {p["busy"][0]["start"] for p in held} == {office.at(hours=50)}
 
 
-def test_what_does_not_concern_a_person_tells_her_nothing(office: Office, many: Document) -> None:
+def test_description_edit_notifies_nobody(office: Office, many: Document) -> None:
     office.change(many, description="另有午餐。")
     assert kinds(office.hear()) == ["activity_changed"]
     assert {row["activity_revision"] for row in office.rows()} == {3}
 
 
-def test_more_places_lift_those_who_wait(office: Office, many: Document) -> None:
+def test_added_places_promote_the_waitlist(office: Office, many: Document) -> None:
     shift = kept(many["shifts"][0])
     shift["roles"][0]["places"] = 9
     office.change(many, shifts=[shift])
@@ -68,7 +68,7 @@ def test_more_places_lift_those_who_wait(office: Office, many: Document) -> None
     assert [r["status"] for r in office.rows()].count("accepted") == 9
 
 
-def test_a_new_time_that_overlaps_another_place_takes_neither_away(office: Office) -> None:
+def test_new_time_that_clashes_keeps_both_sign_ups(office: Office) -> None:
     moving = office.published(shifts=[shift_fields(office, 49, 2)])
     fixed = office.published(title="讲座", shifts=[shift_fields(office, 60, 2)])
     both, waiter = office.volunteers(2)
@@ -94,7 +94,7 @@ def test_a_new_time_that_overlaps_another_place_takes_neither_away(office: Offic
     assert office.ask("GET", f"/sign-ups/{row}", by=both).json["overlaps"] is None
 
 
-def test_two_shifts_of_one_person_may_swap(office: Office) -> None:
+def test_swapping_two_shifts_keeps_both_sign_ups(office: Office) -> None:
     activity = office.published(shifts=[shift_fields(office, 49, 2), shift_fields(office, 51, 2)])
     person = office.volunteer()
     for n in (0, 1):

@@ -1,11 +1,11 @@
-"""Signing up: places, the waitlist, two places at the same time."""
+"""Signing up: places, the waitlist and clashing shifts."""
 
 from shared.ids import new_id
 from tests.integration.activities.harness import Office
 from tests.integration.activities.samples import ids, problem, shift_fields
 
 
-def test_a_place_is_taken_once_and_the_next_waits(office: Office) -> None:
+def test_first_volunteer_gets_the_place_and_the_others_are_waitlisted(office: Office) -> None:
     shift_id, _ = ids(office.published())
     first, second, third = office.volunteers(3)
     one = office.sign_up(shift_id, first)
@@ -28,7 +28,7 @@ def test_a_place_is_taken_once_and_the_next_waits(office: Office) -> None:
     assert numbers == {"places": 1, "taken": 1, "free": 0, "waiting": 2, "applied": 0}
 
 
-def test_overlapping_shifts_are_refused_and_back_to_back_is_fine(office: Office) -> None:
+def test_overlapping_shift_is_refused_and_adjacent_shift_is_allowed(office: Office) -> None:
     busy = office.published(shifts=[shift_fields(office, 50, 2)])
     overlapping = office.published(title="讲座", shifts=[shift_fields(office, 51.5, 2)])
     after = office.published(title="义诊", shifts=[shift_fields(office, 52, 2)])
@@ -44,7 +44,7 @@ def test_overlapping_shifts_are_refused_and_back_to_back_is_fine(office: Office)
     assert [c["taken"] for c in counters] == [0]
 
 
-def test_the_same_person_is_never_twice_in_a_shift(office: Office) -> None:
+def test_volunteer_cannot_sign_up_twice_for_a_shift(office: Office) -> None:
     activity = office.published(
         shifts=[
             shift_fields(
@@ -62,7 +62,7 @@ def test_the_same_person_is_never_twice_in_a_shift(office: Office) -> None:
     assert problem(office.sign_up(shift_id, person, new_id())) == "unknown-role"
 
 
-def test_a_repeated_sign_up_with_its_key_gets_the_first_answer(office: Office) -> None:
+def test_retry_with_the_same_key_gets_the_first_response(office: Office) -> None:
     shift_id, _ = ids(office.published())
     person = office.volunteer()
     path, key = f"/shifts/{shift_id}/sign-ups", {"Idempotency-Key": "one"}

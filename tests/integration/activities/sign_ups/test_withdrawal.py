@@ -1,4 +1,4 @@
-"""Giving a place back, and who has it then."""
+"""Withdrawal and promotion from the waitlist."""
 
 from services.activities.sign_ups.operations.waitlist import promote_waitlisted, sweep_waitlists
 from services.activities.store import Store
@@ -8,7 +8,7 @@ from tests.integration.activities.harness import Office
 from tests.integration.activities.samples import ids, kept, problem, shift_fields
 
 
-def test_the_first_who_waits_moves_up_with_the_withdrawal(office: Office) -> None:
+def test_withdrawal_promotes_the_first_waitlisted_volunteer(office: Office) -> None:
     shift_id, _ = ids(office.published())
     people = office.volunteers(3)
     rows = [office.sign_up(shift_id, person).json["sign_up_id"] for person in people]
@@ -42,7 +42,7 @@ def test_late_withdrawal_says_whom_to_call(office: Office) -> None:
     assert waiting.status_code == 200
 
 
-def test_only_the_person_gives_her_place_back_and_only_once(office: Office) -> None:
+def test_volunteer_can_withdraw_only_their_own_sign_up_and_only_once(office: Office) -> None:
     shift_id, _ = ids(office.published())
     person, other = office.volunteers(2)
     row = office.sign_up(shift_id, person).json["sign_up_id"]
@@ -52,7 +52,7 @@ def test_only_the_person_gives_her_place_back_and_only_once(office: Office) -> N
     assert (again.status_code, problem(again)) == (409, "not-live")
 
 
-def test_who_has_checked_in_cannot_withdraw(office: Office) -> None:
+def test_checked_in_volunteer_cannot_withdraw(office: Office) -> None:
     shift_id, _ = ids(office.published(withdrawal_minutes=0))
     person = office.volunteer()
     row = office.sign_up(shift_id, person).json["sign_up_id"]
@@ -61,7 +61,7 @@ def test_who_has_checked_in_cannot_withdraw(office: Office) -> None:
     assert problem(answer) == "has-attendance"
 
 
-def test_waiting_blocks_nothing_and_moving_up_passes_over_the_busy(office: Office) -> None:
+def test_promotion_skips_a_volunteer_with_a_clashing_shift(office: Office) -> None:
     full = office.published(shifts=[shift_fields(office, 50, 2)])
     elsewhere = office.published(title="讲座", shifts=[shift_fields(office, 51, 2)])
     first, busy, third = office.volunteers(3)
@@ -73,7 +73,7 @@ def test_waiting_blocks_nothing_and_moving_up_passes_over_the_busy(office: Offic
     assert office.ask("GET", "/sign-ups/mine", by=busy).json["items"][0]["position"] == 1
 
 
-def test_a_long_waitlist_of_busy_people_is_read_in_few_steps(
+def test_long_waitlist_is_read_with_few_queries(
     office: Office, mongo_uri: str
 ) -> None:
     """What takes a round trip for each of 3,000 who wait outgrows a transaction's time."""
@@ -96,7 +96,7 @@ def test_a_long_waitlist_of_busy_people_is_read_in_few_steps(
     assert len(commands.names) < 12
 
 
-def test_the_job_lifts_whoever_is_free_again(office: Office) -> None:
+def test_sweep_promotes_a_volunteer_whose_clash_has_gone(office: Office) -> None:
     full = office.published(shifts=[shift_fields(office, 50, 2)])
     elsewhere = office.published(title="讲座", shifts=[shift_fields(office, 51, 2)])
     first, busy = office.volunteers(2)
@@ -109,7 +109,7 @@ def test_the_job_lifts_whoever_is_free_again(office: Office) -> None:
     assert office.row(rows[1])["status"] == "accepted"
 
 
-def test_a_newcomer_does_not_pass_those_who_wait(office: Office) -> None:
+def test_new_sign_up_does_not_jump_the_waitlist(office: Office) -> None:
     """Places were added and the sign-ups have not followed yet: the place is the first one's."""
     activity = office.published()
     first, second, newcomer = office.volunteers(3)

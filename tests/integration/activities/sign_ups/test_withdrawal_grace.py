@@ -1,4 +1,4 @@
-"""Whoever is given a place or a new time has time to say no, however late that is."""
+"""A volunteer who gets a place or a new time after the deadline can still withdraw briefly."""
 
 from collections.abc import Callable
 from typing import Any
@@ -55,7 +55,7 @@ LATELY = [signed_up, moved_up, chosen, moved_to_today, bound_earlier]
 
 
 @pytest.mark.parametrize("lately", LATELY, ids=[one.__name__ for one in LATELY])
-def test_there_is_half_an_hour_and_the_message_says_so(office: Office, lately: Lately) -> None:
+def test_volunteer_has_30_minutes_to_withdraw_and_is_notified_of_it(office: Office, lately: Lately) -> None:
     her = office.volunteer()
     office.publish_events()
     row, events = lately(office, her)
@@ -73,14 +73,14 @@ def test_there_is_half_an_hour_and_the_message_says_so(office: Office, lately: L
     assert office.ask("POST", f"/sign-ups/{row}/withdraw", by=her).status_code == 200
 
 
-def test_there_is_no_more_time_than_until_the_shift_begins(office: Office) -> None:
+def test_grace_period_ends_when_the_shift_begins(office: Office) -> None:
     her = office.volunteer()
     activity = office.published(shifts=[shift_fields(office, 0.25)])
     row = office.sign_up(ids(activity)[0], her).json
     assert row["withdraw_until"] == activity["shifts"][0]["start"]
 
 
-def test_a_change_that_is_none_of_hers_gives_no_new_time(office: Office) -> None:
+def test_unrelated_edit_does_not_extend_the_deadline(office: Office) -> None:
     her = office.volunteer()
     activity = office.published(shifts=[shift_fields(office, 3)])
     row = office.sign_up(ids(activity)[0], her).json["sign_up_id"]

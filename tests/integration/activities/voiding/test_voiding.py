@@ -51,7 +51,7 @@ def site(office):
     return site
 
 
-def test_void_and_restore_with_redelivery(office, site):
+def test_void_and_restore_survive_redelivery(office, site):
     response = step(site, "void").json
     assert (response["status"], response["voided"]) == ("cancelled", True)
     voided = office.hear()
@@ -128,7 +128,7 @@ def test_a_voided_activity_takes_no_attendance(office, site):
     assert site.recorded() == []
 
 
-def test_attendance_takes_a_coordinator_and_a_reason(office, site):
+def test_voiding_attendance_needs_a_coordinator_and_a_reason(office, site):
     assert problem(office.step(site.activity, "void", REASON)) == "coordinator-needed"
     assert office.step(site.activity, "void", {"reason": " "}).status_code == 422
     assert "void" not in organiser(office).get(f"/organise/{site.activity_id}/void").forms

@@ -1,4 +1,4 @@
-"""The rotating code: good while it is shown, over soon after, and nobody can make one."""
+"""Rotating check-in codes are valid while displayed, expire soon after and cannot be forged."""
 
 from datetime import UTC, datetime, timedelta
 
@@ -23,7 +23,7 @@ AT = datetime(2025, 11, 22, 1, 0, 0, tzinfo=UTC)  # the first second of a step
 
 
 @given(MOMENTS, st.booleans(), st.integers(0, 29_999))
-def test_good_for_30_seconds_wherever_in_its_step_it_was_shown(
+def test_code_is_valid_for_at_least_30_seconds(
     shown: datetime, shared_day: bool, later: int
 ) -> None:
     code = CODES.at(SHIFT, shown, shared_day=shared_day)
@@ -33,7 +33,7 @@ def test_good_for_30_seconds_wherever_in_its_step_it_was_shown(
 
 
 @given(MOMENTS, st.integers(60, 100_000))
-def test_over_after_60_seconds_at_the_latest(shown: datetime, later: int) -> None:
+def test_code_expires_within_60_seconds(shown: datetime, later: int) -> None:
     code = CODES.at(SHIFT, shown, shared_day=False)
     with pytest.raises(CodeExpired):
         CODES.read_token(CODES.token(code), shown + timedelta(seconds=later))
@@ -46,14 +46,14 @@ def test_a_code_from_the_future_is_refused(shown: datetime, earlier: int) -> Non
         CODES.read_token(CODES.token(code), shown - timedelta(seconds=earlier))
 
 
-def test_servers_clocks_may_be_two_seconds_apart() -> None:
+def test_server_clocks_may_differ_by_two_seconds() -> None:
     code = CODES.at(SHIFT, AT, shared_day=False)
     assert CODES.read_token(CODES.token(code), AT - timedelta(seconds=2)) == code
     with pytest.raises(CodeExpired):
         CODES.read_token(CODES.token(code), AT - timedelta(seconds=3))
 
 
-def test_over_says_so_in_both_languages() -> None:
+def test_expired_code_is_explained_in_both_languages() -> None:
     code = CODES.at(SHIFT, AT, shared_day=False)
     with pytest.raises(CodeExpired) as found:
         CODES.read_token(CODES.token(code), AT + timedelta(minutes=5))
@@ -62,7 +62,7 @@ def test_over_says_so_in_both_languages() -> None:
 
 
 @given(st.integers(0, TOKEN_LENGTH - 1), st.sampled_from("AZaz09-_"))
-def test_a_token_changed_in_any_letter_is_not_ours(place: int, letter: str) -> None:
+def test_token_with_one_changed_character_is_refused(place: int, letter: str) -> None:
     token = CODES.token(CODES.at(SHIFT, AT, shared_day=False))
     changed = token[:place] + letter + token[place + 1 :]
     if changed[:-1] == token[:-1]:
@@ -72,13 +72,13 @@ def test_a_token_changed_in_any_letter_is_not_ours(place: int, letter: str) -> N
 
 
 @given(st.text(max_size=80))
-def test_any_text_is_only_not_ours(token: str) -> None:
+def test_arbitrary_text_is_refused_as_a_token(token: str) -> None:
     with pytest.raises(CodeNotOurs):
         CODES.read_token(token, AT)
 
 
 @given(st.text(max_size=12))
-def test_any_digits_are_only_wrong(typed: str) -> None:
+def test_arbitrary_text_is_refused_as_digits(typed: str) -> None:
     good = {CODES.digits(CODES.at(SHIFT, AT, shared_day=shared)) for shared in (False, True)}
     if typed in good:
         return
@@ -86,19 +86,19 @@ def test_any_digits_are_only_wrong(typed: str) -> None:
         CODES.read_digits(SHIFT, typed, AT + timedelta(seconds=3))
 
 
-def test_digits_belong_to_one_shift() -> None:
+def test_digits_are_valid_for_one_shift_only() -> None:
     code = CODES.at(SHIFT, AT, shared_day=False)
     with pytest.raises(WrongDigits):
         CODES.read_digits(OTHER, CODES.digits(code), AT)
 
 
-def test_another_key_makes_other_codes() -> None:
+def test_token_signed_with_another_key_is_refused() -> None:
     code = CODES.at(SHIFT, AT, shared_day=False)
     with pytest.raises(CodeNotOurs):
         Codes(b"another key").read_token(CODES.token(code), AT)
 
 
-def test_a_token_fits_a_small_qr_and_a_path() -> None:
+def test_token_is_short_and_url_safe() -> None:
     token = CODES.token(CODES.at(SHIFT, AT, shared_day=True))
     assert len(token) == TOKEN_LENGTH
     assert token.replace("-", "").replace("_", "").isalnum()

@@ -1,4 +1,4 @@
-"""Near enough, by a phone that knows where it is."""
+"""Check-in by location needs an accurate position within the activity's radius."""
 
 import pytest
 from hypothesis import given
@@ -21,7 +21,7 @@ def north(metres: float) -> Point:
 
 
 @given(POINTS, POINTS)
-def test_distance_is_one_distance_both_ways_and_never_beyond_half_the_earth(
+def test_distance_is_symmetric_and_at_most_half_the_equator(
     one: Point, other: Point
 ) -> None:
     there = distance_metres(one, other)
@@ -29,7 +29,7 @@ def test_distance_is_one_distance_both_ways_and_never_beyond_half_the_earth(
     assert there == pytest.approx(distance_metres(other, one), abs=1e-3)
 
 
-def test_distances_as_on_the_map() -> None:
+def test_distance_matches_known_values() -> None:
     beijing, shanghai = Point(39.9042, 116.4074), Point(31.2304, 121.4737)
     assert distance_metres(beijing, shanghai) == pytest.approx(1_067_000, rel=0.006)
     assert distance_metres(SQUARE, north(500)) == pytest.approx(500, abs=1)
@@ -37,18 +37,18 @@ def test_distances_as_on_the_map() -> None:
 
 
 @pytest.mark.parametrize(("away", "accuracy"), [(0, 0), (199, 0), (240, 50), (299, 100)])
-def test_near_enough(away: float, accuracy: float) -> None:
+def test_position_within_radius_plus_accuracy_is_accepted(away: float, accuracy: float) -> None:
     distance = check_distance(north(away), accuracy, SQUARE, radius=200, max_error=100)
     assert distance == pytest.approx(away, abs=0.5)
 
 
 @pytest.mark.parametrize(("away", "accuracy"), [(202, 0), (252, 50), (5_000, 100)])
-def test_too_far(away: float, accuracy: float) -> None:
+def test_position_outside_the_radius_is_refused(away: float, accuracy: float) -> None:
     with pytest.raises(TooFarAway) as no:
         check_distance(north(away), accuracy, SQUARE, radius=200, max_error=100)
     assert str(round(away)) in no.value.text("zh")
 
 
-def test_a_claim_of_great_vagueness_opens_no_door() -> None:
+def test_inaccurate_position_is_refused() -> None:
     with pytest.raises(LocationTooVague):
         check_distance(north(5_000), 10_000, SQUARE, radius=200, max_error=100)

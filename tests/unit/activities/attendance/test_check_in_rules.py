@@ -1,4 +1,4 @@
-"""Who may check in when, and what a no says."""
+"""The rules for checking in, and the reason given for each refusal."""
 
 from datetime import timedelta
 from typing import Any
@@ -41,34 +41,34 @@ MINUTE = timedelta(minutes=1)
         (row(pairs={"2025-11-22": 3}), PairsUsed),
     ],
 )
-def test_a_no_names_the_fact_in_both_languages(found: Any, refusal: type[Exception]) -> None:
+def test_each_refusal_has_a_message_in_both_languages(found: Any, refusal: type[Exception]) -> None:
     no = check_in_refusal(found, START, RULES)
     assert type(no) is refusal
     assert "{" not in no.text("zh") + no.text("en")  # type: ignore[union-attr]
 
 
 @given(st.integers(-60, 239))
-def test_open_from_an_hour_before_until_the_end(minute: int) -> None:
+def test_check_in_is_open_from_an_hour_before_the_start_until_the_end(minute: int) -> None:
     assert check_in_refusal(row(), START + minute * MINUTE, RULES) is None
 
 
 @given(st.integers(-10_000, -61) | st.integers(240, 10_000))
-def test_shut_before_and_after(minute: int) -> None:
+def test_check_in_is_refused_outside_the_window(minute: int) -> None:
     no = check_in_refusal(row(), START + minute * MINUTE, RULES)
     assert type(no) is (TooEarly if minute < 0 else TooLate)
 
 
-def test_times_are_told_as_the_clock_on_the_wall_shows_them() -> None:
+def test_refusal_shows_local_time() -> None:
     no = check_in_refusal(row(), START - 61 * MINUTE, RULES)
     assert no is not None
     assert "2025-11-22 21:00" in no.text("zh")
 
 
-def test_being_in_already_is_no_refusal_even_after_the_end() -> None:
+def test_repeated_check_in_is_not_refused_after_the_end() -> None:
     assert check_in_refusal(row(open=opened(0)), END + MINUTE, RULES) is None
 
 
-def test_pairs_belong_to_the_local_day_of_the_check_in() -> None:
+def test_daily_limit_counts_by_local_date() -> None:
     full_before_midnight = row(pairs={"2025-11-22": 3})
     assert isinstance(check_in_refusal(full_before_midnight, START, RULES), PairsUsed)
     after_midnight = START + timedelta(hours=2)  # 00:00 on the 23rd in Shanghai
@@ -79,12 +79,12 @@ def test_pairs_belong_to_the_local_day_of_the_check_in() -> None:
     assert count_check_ins(full_before_midnight, "2025-11-23") == 0
 
 
-def test_pairs_of_other_shifts_count_when_given() -> None:
+def test_daily_limit_includes_other_shifts() -> None:
     assert check_in_refusal(row(pairs={"2025-11-22": 1}), START, RULES, pairs=2) is None
     assert isinstance(check_in_refusal(row(), START, RULES, pairs=3), PairsUsed)
 
 
-def test_wrong_digits_lock_for_a_while_only() -> None:
+def test_wrong_digits_cause_a_temporary_lockout() -> None:
     guessed = row(tries={"since": START, "count": 5})
     no = lockout_refusal(guessed, START + 4 * MINUTE, RULES)
     assert isinstance(no, TooManyTries)
@@ -94,12 +94,12 @@ def test_wrong_digits_lock_for_a_while_only() -> None:
     assert lockout_refusal(row(), START, RULES) is None
 
 
-def test_whoever_shows_the_code_cannot_use_it() -> None:
+def test_volunteer_who_displays_the_code_cannot_use_it() -> None:
     assert own_code_refusal(row()) is None
     assert own_code_refusal(row(shows_code=True)) is not None
 
 
-def test_shifts_that_share_a_local_day() -> None:
+def test_shifts_on_the_same_local_date_are_detected() -> None:
     def shift(name: str, begin: int, end: int) -> dict[str, Any]:
         hour = timedelta(hours=1)
         return {"shift_id": name, "start": START + begin * hour, "end": START + end * hour}
@@ -118,6 +118,6 @@ def test_shifts_that_share_a_local_day() -> None:
     assert shares_a_day("d", [shift("e", 22, 24), just_after_midnight], hour, RULES)
 
 
-def test_intervals_of_the_row_do_not_matter_but_its_count_does() -> None:
+def test_daily_limit_uses_the_counter_and_not_the_intervals() -> None:
     been = row(intervals=[interval(0, 1)] * 3, pairs={"2025-11-22": 2})
     assert check_in_refusal(been, START, RULES) is None

@@ -1,4 +1,4 @@
-"""Opening, closing and correcting an interval: never negative, overlapping, or one's own."""
+"""Opening, closing and correcting an interval: never negative, overlapping or self-recorded."""
 
 from datetime import timedelta
 from typing import Any
@@ -39,7 +39,7 @@ def correct(found: dict[str, Any], correction: Correction, by: str = ORGANISER) 
     return apply_correction(found, "f" * 24, correction, by=by, now=LATER, zone=ZONE)
 
 
-def test_check_out_closes_repeats_or_says_why_not() -> None:
+def test_check_out_is_allowed_repeated_or_refused_by_state() -> None:
     assert may_check_out(row(open=opened(0)), END) is True
     assert may_check_out(row(intervals=[interval(0, 60)]), END) is False
     with pytest.raises(NotCheckedIn):
@@ -50,7 +50,7 @@ def test_check_out_closes_repeats_or_says_why_not() -> None:
         may_check_out(row(intervals=[interval(0, 240, checked_out_by="system")]), LATER)
 
 
-def test_over_midnight_the_minutes_are_the_minutes() -> None:
+def test_interval_across_midnight_keeps_its_length() -> None:
     found = close_interval(opened(0), START + 200 * MINUTE, "qr", None)
     assert found["check_out_at"] - found["check_in_at"] == 200 * MINUTE
 
@@ -65,14 +65,14 @@ def test_an_interval_is_never_negative(begin: int, end: int) -> None:
     ("by_opener", "by_closer", "recorded_by"),
     [(None, None, None), ("x", None, "x"), (None, "y", "y"), ("x", "y", "y")],
 )
-def test_whoever_took_part_from_outside_is_named(
+def test_interval_names_the_organiser_who_recorded_it(
     by_opener: Any, by_closer: Any, recorded_by: Any
 ) -> None:
     found = close_interval(opened(0, recorded_by=by_opener), END, "roll_call", by_closer)
     assert found["recorded_by"] == recorded_by
 
 
-def test_a_forgotten_one_ends_with_the_shift_and_keeps_its_contract() -> None:
+def test_forgotten_check_out_closes_at_shift_end_with_a_valid_event() -> None:
     forgetful = row(open=opened(30))
     found = auto_close_interval(forgetful)
     assert (found["check_out_at"], found["checked_out_by"]) == (END, "system")
@@ -80,7 +80,7 @@ def test_a_forgotten_one_ends_with_the_shift_and_keeps_its_contract() -> None:
 
 
 @given(MINUTES, MINUTES, MINUTES, MINUTES)
-def test_a_correction_is_refused_or_lies_in_the_window_and_overlaps_nothing(
+def test_accepted_correction_is_inside_the_window_and_overlaps_nothing(
     begin: int, end: int, other_begin: int, other_length: int
 ) -> None:
     other = interval(other_begin, other_begin + abs(other_length), "0" * 24)
@@ -101,12 +101,12 @@ def test_a_correction_is_refused_or_lies_in_the_window_and_overlaps_nothing(
     assert new["history"][0]["check_out_at"] == START + 60 * MINUTE
 
 
-def test_only_the_moment_that_changed_is_marked_as_corrected() -> None:
+def test_only_the_changed_time_is_marked_as_corrected() -> None:
     new = correct(row(intervals=[interval(0, 60)]), Correction("忘记签退", check_out_at=END))
     assert (new["checked_in_by"], new["checked_out_by"]) == ("qr", "correction")
 
 
-def test_void_takes_back_and_times_restore() -> None:
+def test_correction_voids_and_restores_an_interval() -> None:
     void = correct(row(intervals=[interval(0, 60)]), Correction("认错人", void=True))
     assert (void["void"], void["revision"], void["check_out_at"]) == (True, 2, START + 60 * MINUTE)
     assert correct(row(intervals=[void]), Correction("再说一遍", void=True)) is None
@@ -124,14 +124,14 @@ def test_void_takes_back_and_times_restore() -> None:
         (Correction("x", START, START + 30 * MINUTE, revision=7), Changed),
     ],
 )
-def test_what_a_correction_cannot_say(wish: Correction, refusal: type[Refusal]) -> None:
+def test_invalid_correction_times_are_refused(wish: Correction, refusal: type[Refusal]) -> None:
     found = row(intervals=[interval(0, 60), interval(100, 120, "0" * 24)])
     with pytest.raises(refusal) as no:
         correct(found, wish)
     assert "{" not in no.value.text("zh") + no.value.text("en")
 
 
-def test_no_correction_of_ones_own_of_the_future_of_nothing_or_into_an_open_one() -> None:
+def test_own_future_unknown_and_overlapping_corrections_are_refused() -> None:
     found = row(intervals=[interval(0, 60)], open=opened(100))
     with pytest.raises(OwnAttendance):
         correct(found, Correction("x", void=True), by=HER)

@@ -1,4 +1,4 @@
-"""Days and weeks of the filters, as the office's clock counts them."""
+"""The date filters of the activity list, in the office's time zone."""
 
 from datetime import datetime
 from zoneinfo import ZoneInfo
@@ -33,10 +33,10 @@ def local(text: str) -> datetime:
         (MONDAY, "2026-12-01", "2026-12-01T00:00", "2026-12-02T00:00"),
     ],
 )
-def test_a_word_has_its_days(now: datetime, word: str, begin: str, end: str) -> None:
+def test_period_name_gives_its_start_and_end(now: datetime, word: str, begin: str, end: str) -> None:
     assert parse_period(word, now) == (local(begin), local(end))
 
 
 @pytest.mark.parametrize("word", ["", "x", "2026-02-30", "0001-01-01", "9999-12-31", "$gt"])
-def test_any_other_word_is_whenever(word: str) -> None:
+def test_unknown_period_applies_no_filter(word: str) -> None:
     assert parse_period(word, MONDAY) is None

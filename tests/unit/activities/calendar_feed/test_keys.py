@@ -1,4 +1,4 @@
-"""The key of a calendar feed opens one person's, of one turn, and nothing is guessed from it."""
+"""A calendar key identifies one volunteer and one renewal, and cannot be guessed."""
 
 import pytest
 from hypothesis import given
@@ -10,12 +10,12 @@ HER = "0f" * 12
 KEY = calendar_key(b"secret", HER, 3)
 
 
-def test_a_key_says_whose_and_of_which_turn() -> None:
+def test_key_contains_the_volunteer_and_the_renewal_number() -> None:
     assert len(KEY) == 48
     assert read_calendar_key(b"secret", KEY) == (HER, 3)
 
 
-def test_each_person_and_turn_and_secret_has_another_key() -> None:
+def test_key_differs_by_volunteer_renewal_and_secret() -> None:
     keys = {
         calendar_key(secret, her, turn)
         for secret in (b"a", b"b")
@@ -28,7 +28,7 @@ def test_each_person_and_turn_and_secret_has_another_key() -> None:
 
 
 @given(st.integers(0, len(KEY) - 1), st.sampled_from("ABCDwxyz0189-_"))
-def test_a_key_with_one_letter_changed_opens_nothing(at: int, letter: str) -> None:
+def test_key_with_one_changed_character_is_refused(at: int, letter: str) -> None:
     changed = KEY[:at] + letter + KEY[at + 1 :]
     if changed != KEY:
         with pytest.raises(NoSuchCalendar):
@@ -36,6 +36,6 @@ def test_a_key_with_one_letter_changed_opens_nothing(at: int, letter: str) -> No
 
 
 @given(st.text(max_size=80))
-def test_any_text_is_refused_and_breaks_nothing(text: str) -> None:
+def test_arbitrary_text_is_refused_as_a_key(text: str) -> None:
     with pytest.raises(NoSuchCalendar):
         read_calendar_key(b"secret", text)

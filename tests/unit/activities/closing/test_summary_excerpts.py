@@ -18,5 +18,5 @@ from services.activities.programme.domain.payloads import summary_excerpt
         ("We walked 1.5 km. " + "Long " * 90, "We walked 1.5 km."),
     ],
 )
-def test_excerpt(summary, excerpt):
+def test_excerpt_has_whole_sentences_and_no_personal_numbers(summary, excerpt):
     assert summary_excerpt(summary) == excerpt

@@ -1,4 +1,4 @@
-"""Times as lists write them: read whole, or asked about."""
+"""Times of day in imported spreadsheets are parsed completely or refused."""
 
 from contextlib import suppress
 from datetime import datetime, time, timedelta
@@ -56,7 +56,7 @@ from shared.refusal import Invalid
         ("9:00-11:00（2小时）", "9:00 11:00"),
     ],
 )
-def test_times(text: str, times: str) -> None:
+def test_common_time_formats_are_parsed(text: str, times: str) -> None:
     assert [f"{one.hour}:{one:%M}" for one in parse_times(text)] == times.split()
 
 
@@ -72,7 +72,7 @@ def test_times(text: str, times: str) -> None:
         ("上午9:00-11:00 下午2:00-4:00", SeveralPeriods),
     ],
 )
-def test_no_times(text: str, refusal: type[Invalid]) -> None:
+def test_invalid_or_ambiguous_times_are_refused(text: str, refusal: type[Invalid]) -> None:
     with pytest.raises(refusal):
         parse_times(text)
 
@@ -88,13 +88,13 @@ def test_no_times(text: str, refusal: type[Invalid]) -> None:
         ("long", 0),
     ],
 )
-def test_lengths(text: str, minutes: int) -> None:
+def test_durations_are_parsed_to_minutes(text: str, minutes: int) -> None:
     assert parse_duration(text) == minutes
 
 
 @settings(max_examples=300, deadline=None, derandomize=True)
 @given(st.integers(0, 1439), st.integers(1, 720), st.sampled_from("-~至到–"))
-def test_every_shift_is_read_back_from_how_it_is_usually_written(
+def test_formatted_shift_times_are_parsed_back(
     start: int, length: int, to: str
 ) -> None:
     """In 24 hours, and in the words for the parts of the day."""
@@ -111,6 +111,6 @@ def test_every_shift_is_read_back_from_how_it_is_usually_written(
 
 @settings(max_examples=500, deadline=None, derandomize=True)
 @given(st.text(st.sampled_from("0123456789:.- apm上下午晚点半至小时两十,()"), max_size=14))
-def test_no_text_brings_anything_but_times_or_a_refusal(text: str) -> None:
+def test_arbitrary_text_gives_times_or_a_validation_error(text: str) -> None:
     with suppress(Invalid):
         assert 1 <= len(parse_times(text)) <= 2

@@ -1,4 +1,4 @@
-"""What a row of somebody's list becomes: a draft, a closed record, or a refusal."""
+"""An imported row becomes a draft or a closed activity, or is refused."""
 
 from datetime import UTC, date, datetime
 from typing import Any
@@ -83,11 +83,11 @@ def test_a_future_row_becomes_a_draft_in_local_time() -> None:
         ),
     ],
 )
-def test_times(more: dict[str, Any], times: tuple[str, str]) -> None:
+def test_date_and_time_columns_are_combined_into_a_shift(more: dict[str, Any], times: tuple[str, str]) -> None:
     assert shifts(row(**more)) == [times]
 
 
-def test_a_row_may_say_what_its_role_gives() -> None:
+def test_row_can_set_the_credit_type_of_its_role() -> None:
     gives = next(column for column in COLUMNS if column.name == "gives")
     found = activity_from_rows([row(gives=gives.value("培训", ()))], ZONE, NOW)["shifts"][0][
         "roles"
@@ -97,7 +97,7 @@ def test_a_row_may_say_what_its_role_gives() -> None:
         gives.value("金钱", ())
 
 
-def test_times_belong_to_the_list_s_own_zone() -> None:
+def test_time_zone_column_overrides_the_default() -> None:
     found = activity_from_rows([row(timezone=ZoneInfo("Europe/London"))], ZONE, NOW)["shifts"][0]
     assert found["start"] == datetime(2026, 12, 1, 9, 0, tzinfo=UTC)
     column = next(column for column in COLUMNS if column.name == "timezone")
@@ -107,7 +107,7 @@ def test_times_belong_to_the_list_s_own_zone() -> None:
             column.value(wrong, ())
 
 
-def test_rows_of_one_activity_are_its_shifts_and_roles() -> None:
+def test_rows_of_one_activity_become_its_shifts_and_roles() -> None:
     rows = [row(role="引导"), row(role="急救", places=1), row(date=date(2026, 12, 2), title=None)]
     found = activity_from_rows(rows, ZONE, NOW)["shifts"]
     assert [[r["name"] for r in shift["roles"]] for shift in found] == [
@@ -145,13 +145,13 @@ def test_rows_of_one_activity_are_its_shifts_and_roles() -> None:
         ({"date": date(2011, 1, 22)}, InThePast, "date"),
     ],
 )
-def test_what_cannot_be_is_refused(more: dict[str, Any], refusal: Any, field: str) -> None:
+def test_invalid_row_is_refused_with_its_field(more: dict[str, Any], refusal: Any, field: str) -> None:
     with pytest.raises(refusal) as refused:
         activity_from_rows([row(**more)], ZONE, NOW)
     assert refused.value.field == field
 
 
-def test_an_archive_keeps_what_is_over_as_closed_with_or_without_times() -> None:
+def test_archive_import_closes_past_activities_with_or_without_times() -> None:
     timed = activity_from_rows([row(date=date(2026, 11, 20), past="archive")], ZONE, NOW)
     assert timed["status"] == "closed"
     assert timed["ended_at"] == datetime(2026, 11, 20, 4, 0, tzinfo=UTC)
@@ -163,7 +163,7 @@ def test_an_archive_keeps_what_is_over_as_closed_with_or_without_times() -> None
     assert found["ends_at"] == datetime(2012, 6, 4, 16, 0, tzinfo=UTC)
 
 
-def test_an_archive_refuses_what_runs_and_drafts_what_comes() -> None:
+def test_archive_import_refuses_running_and_drafts_future_activities() -> None:
     running = row(date=date(2026, 11, 1), end_date=date(2026, 11, 30), times=None, past="archive")
     with pytest.raises(TimeMissing):
         activity_from_rows([running], ZONE, NOW)

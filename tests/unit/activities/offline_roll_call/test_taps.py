@@ -1,4 +1,4 @@
-"""The time a kept tap counts, and personal codes: whatever the phone's clock shows."""
+"""Offline taps get server times despite a wrong phone clock; codes and tokens are signed."""
 
 from datetime import UTC, date, datetime, timedelta
 from zoneinfo import ZoneInfo
@@ -33,7 +33,7 @@ SHANGHAI = ZoneInfo("Asia/Shanghai")
 
 
 @given(came=minutes, left=minutes, before=offsets, after=offsets, moved=minutes)
-def test_a_clock_that_was_set_gives_nobody_a_minute(
+def test_changing_the_phone_clock_never_adds_minutes(
     came: timedelta, left: timedelta, before: timedelta, after: timedelta, moved: timedelta
 ) -> None:
     """``before`` and ``after`` being how wrong the clock is until ``moved``, and from then on."""
@@ -52,7 +52,7 @@ def test_a_clock_that_was_set_gives_nobody_a_minute(
 
 
 @given(wrong=offsets)
-def test_taps_that_cannot_be_are_refused(wrong: timedelta) -> None:
+def test_taps_before_download_or_after_upload_are_refused(wrong: timedelta) -> None:
     clocks = ClockReadings(PREPARED, PREPARED + wrong, SENT, SENT + wrong)
     with pytest.raises(TapBeforeRoster):
         clocks.to_server_time(Tap("1", "in", PREPARED + wrong - timedelta(minutes=1)))
@@ -60,7 +60,7 @@ def test_taps_that_cannot_be_are_refused(wrong: timedelta) -> None:
         clocks.to_server_time(Tap("1", "in", SENT + wrong + timedelta(minutes=1)))
 
 
-def test_coming_and_going_are_one_visit() -> None:
+def test_check_in_and_check_out_taps_are_paired_into_visits() -> None:
     def tap(name: str, action: str, minute: int) -> tuple[Tap, datetime]:
         at = PREPARED + timedelta(minutes=minute)
         return Tap(name, action, at), at
@@ -74,7 +74,7 @@ def test_coming_and_going_are_one_visit() -> None:
 
 
 @given(person=st.binary(min_size=12, max_size=12), turned=st.integers(4, 39), by=st.integers(1, 63))
-def test_a_personal_code_with_another_letter_is_nobodys(
+def test_personal_code_with_one_changed_character_is_refused(
     person: bytes, turned: int, by: int
 ) -> None:
     letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
@@ -87,14 +87,14 @@ def test_a_personal_code_with_another_letter_is_nobodys(
 
 
 @pytest.mark.parametrize("broken", ["", "KH1-", "KH1-中文", "kh1-" + "A" * 36, "A" * 5000, "=" * 9])
-def test_what_is_no_code_or_note_is_refused(broken: str) -> None:
+def test_malformed_personal_code_or_roster_token_is_refused(broken: str) -> None:
     with pytest.raises(PersonalCodeNotOurs):
         PersonalCodes(b"key", SHANGHAI).read(broken, PREPARED)
     with pytest.raises(NoPreparation):
         read_roster_token(broken, b"key")
 
 
-def test_a_note_comes_back_as_it_went() -> None:
+def test_roster_token_is_readable_only_with_its_key() -> None:
     note = RosterDownload("a1" * 12, "b2" * 12, PREPARED.replace(microsecond=123_000))
     assert read_roster_token(sign_roster_token(note, b"key"), b"key") == note
     with pytest.raises(NoPreparation):

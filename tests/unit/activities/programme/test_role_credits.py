@@ -1,11 +1,11 @@
-"""What events say that the shifts of an activity give."""
+"""The credit types that events report for each shift."""
 
 from services.activities.programme.domain.role_credits import credit_types_by_shift
 
 SERVES, LEARNS = {"name": "志愿者"}, {"name": "学员", "gives": "training"}
 
 
-def test_a_helper_among_lessons_is_told_apart() -> None:
+def test_credit_types_are_listed_only_when_a_role_is_not_service() -> None:
     both = {"shift_id": "a", "roles": [SERVES, LEARNS]}
     alone = {"shift_id": "b", "roles": [SERVES]}
     assert credit_types_by_shift([alone]) == {"b": {}}

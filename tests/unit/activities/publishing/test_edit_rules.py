@@ -1,4 +1,4 @@
-"""What may change in a published activity, and what a change means for each sign-up."""
+"""The edits that a published activity allows, and their effect on each sign-up."""
 
 from typing import Any
 
@@ -41,7 +41,7 @@ def places(number: int) -> list[dict[str, Any]]:
         ({"address": "公园", "risks": "路滑"}, ["risks", "address"]),
     ],
 )
-def test_what_changed_is_named(fields: dict[str, Any], expected: list[str]) -> None:
+def test_check_returns_the_changed_field_names(fields: dict[str, Any], expected: list[str]) -> None:
     old = activity()
     assert edit_rules.check_change(old, merged(old, **fields), counters(), NOW) == expected
 
@@ -62,7 +62,7 @@ def test_what_changed_is_named(fields: dict[str, Any], expected: list[str]) -> N
         ({"start": at(48), "end": at(52)}, counters(taken=3), None, None),
     ],
 )
-def test_shifts(
+def test_shift_edits_respect_existing_sign_ups_and_the_clock(
     change: dict[str, Any], count: dict[str, Any], no: type[Refusal] | None, field: str | None
 ) -> None:
     old = activity()
@@ -75,7 +75,7 @@ def test_shifts(
     assert refused.value.field == field
 
 
-def test_a_running_shift_may_last_longer_but_not_begin_again() -> None:
+def test_running_shift_can_be_extended_but_its_start_cannot_move() -> None:
     old = activity()
     during = at(50)
     longer = merged(old, shifts=[same(old, end=at(53))])
@@ -86,7 +86,7 @@ def test_a_running_shift_may_last_longer_but_not_begin_again() -> None:
         edit_rules.check_change(old, merged(old, shifts=[same(old, end=at(49.5))]), {}, during)
 
 
-def test_cancelled_shifts_stay_whatever_is_sent() -> None:
+def test_edit_keeps_cancelled_shifts() -> None:
     old = activity(shift(cancelled="雨"), shift(60, 61))
     new = merged(
         old, shifts=[same(old), same(old, shift_id=old["shifts"][1]["shift_id"], roles=[])]
@@ -95,7 +95,7 @@ def test_cancelled_shifts_stay_whatever_is_sent() -> None:
     assert new["starts_at"] == at(49)
 
 
-def test_foreign_ids_are_refused() -> None:
+def test_unknown_and_duplicate_ids_are_refused() -> None:
     old = activity()
     with pytest.raises(edit_rules.UnknownShift):
         merged(old, shifts=[same(old, shift_id="foreign")])
@@ -106,7 +106,7 @@ def test_foreign_ids_are_refused() -> None:
         validation.validate_activity(twice, 24, 100)
 
 
-def test_the_last_shift_cannot_be_cancelled_twice_or_afterwards() -> None:
+def test_cancelled_or_finished_shift_cannot_be_cancelled() -> None:
     held = activity()
     gone = lifecycle.with_shift_cancelled(held, "1", "雨", NOW)
     assert validation.span(gone) == {"starts_at": None, "ends_at": None}
@@ -141,7 +141,7 @@ TARGET = {
         (row(1, 2, status="cancelled"), [], None, edit_effects.RESTORED),
     ],
 )
-def test_the_fate_of_a_sign_up(
+def test_edit_updates_cancels_or_restores_a_sign_up(
     mine: dict[str, Any], busy: list[Any], cancelled: str | None, fate: str
 ) -> None:
     entries: list[Any] = []
@@ -152,7 +152,7 @@ def test_the_fate_of_a_sign_up(
     assert edit_effects.decide_outcome(mine, now, TARGET, {"busy": entries}) == fate
 
 
-def test_a_shift_that_was_over_before_the_rest_was_cancelled_took_place() -> None:
+def test_cancellation_spares_a_shift_that_had_already_ended() -> None:
     mine = row(1, 2)
     for since, fate in ((at(3), edit_effects.CANCELLED), (at(6), edit_effects.UPDATED)):
         shift_ = {"shift_id": mine["shift_id"], "end": at(6), "cancelled": None}
@@ -160,7 +160,7 @@ def test_a_shift_that_was_over_before_the_rest_was_cancelled_took_place() -> Non
         assert edit_effects.decide_outcome(mine, off, TARGET, None) == fate
 
 
-def test_only_what_is_hers_is_told() -> None:
+def test_volunteer_is_notified_only_of_changes_that_affect_them() -> None:
     mine = TARGET | {"address": "公园", "start": at(4)}
     assert edit_effects.changes_to_notify(mine, TARGET) == ["address", "start"]
     assert edit_effects.changes_to_notify(TARGET, TARGET) == []

@@ -1,4 +1,4 @@
-"""Who may sign up: ages on the day in the office's zone, windows, roles."""
+"""Eligibility rules: age on the local date, the sign-up window and the choice of role."""
 
 from datetime import UTC, date, datetime, timedelta
 from zoneinfo import ZoneInfo
@@ -25,11 +25,11 @@ ADULT = {"status": "active", "birth_date": "1980-05-04", "qualifications": [], "
         ("2000-01-01", "1999-01-01", -1),
     ],
 )
-def test_whole_years(born: str, day: str, age: int) -> None:
+def test_age_counts_completed_years(born: str, day: str, age: int) -> None:
     assert age_on(date.fromisoformat(born), date.fromisoformat(day)) == age
 
 
-def test_the_day_is_the_offices() -> None:
+def test_age_uses_the_local_date_of_the_shift() -> None:
     """16:30 in Greenwich is past midnight in Shanghai: there she is 18."""
     late = {"shift_id": "late", "start": datetime(2026, 11, 22, 16, 30, tzinfo=UTC)}
     person = ADULT | {"birth_date": "2008-11-23"}
@@ -39,7 +39,7 @@ def test_the_day_is_the_offices() -> None:
         eligibility.Requirements(held, ZoneInfo("Europe/London"), youngest=6).check(person, late)
 
 
-def test_young_children_are_marked() -> None:
+def test_young_children_are_flagged_as_accompanied() -> None:
     child = ADULT | {"birth_date": "2018-01-01"}
     assert eligibility.initial_flags({"start": NOW}, child, ZONE, 10) == ["accompanied"]
     assert eligibility.initial_flags({"start": NOW}, ADULT, ZONE, 10) == []
@@ -59,7 +59,7 @@ def test_young_children_are_marked() -> None:
         (activity(shift(cancelled="雨"), shift(60, 61)), NOW, eligibility.NotOpen),
     ],
 )
-def test_the_window(held: dict, now: datetime, no: type[Refusal] | None) -> None:  # type: ignore[type-arg]
+def test_sign_up_is_allowed_only_within_the_window(held: dict, now: datetime, no: type[Refusal] | None) -> None:  # type: ignore[type-arg]
     if no is None:
         eligibility.check_window(held, held["shifts"][0], now, ZONE)
     else:
@@ -67,7 +67,7 @@ def test_the_window(held: dict, now: datetime, no: type[Refusal] | None) -> None
             eligibility.check_window(held, held["shifts"][0], now, ZONE)
 
 
-def test_a_walk_in_comes_from_the_opening_to_the_end() -> None:
+def test_walk_in_is_allowed_from_check_in_opening_until_shift_end() -> None:
     held, early = activity(), timedelta(minutes=30)
     first = held["shifts"][0]
     for come in (first["start"] - early, first["end"] - timedelta(minutes=1)):
@@ -77,7 +77,7 @@ def test_a_walk_in_comes_from_the_opening_to_the_end() -> None:
             eligibility.check_walk_in(held, first, come, early)
 
 
-def test_the_only_role_need_not_be_named() -> None:
+def test_role_is_optional_only_when_the_shift_has_one() -> None:
     one, two = {"role_id": "1"}, {"role_id": "2"}
     assert eligibility.choose_role({"roles": [one]}, None) == one
     assert eligibility.choose_role({"roles": [one, two]}, "2") == two

@@ -1,4 +1,4 @@
-"""Places and busy times: nothing overlaps, back to back is no conflict, deadlines hold."""
+"""Busy times, withdrawal deadlines and repeated sign-ups."""
 
 from datetime import UTC, datetime, timedelta
 from itertools import pairwise
@@ -33,25 +33,25 @@ def row(start: float, end: float, name: str = "r", **more: Any) -> dict[str, Any
     ("start", "end", "clashes"),
     [(1, 2, False), (2, 4, True), (3, 3.5, True), (0, 9, True), (4, 5, False), (1, 2.01, True)],
 )
-def test_overlap_is_more_than_touching(start: float, end: float, clashes: bool) -> None:
+def test_overlapping_shifts_clash_and_adjacent_shifts_do_not(start: float, end: float, clashes: bool) -> None:
     busy = rules.add_busy_time([], row(2, 4, "other"), NOW)
     assert (rules.find_clash(busy, row(start, end)) is not None) is clashes
 
 
-def test_the_refusal_names_the_other_place() -> None:
+def test_clash_refusal_names_the_other_activity() -> None:
     busy = rules.add_busy_time([], row(2, 4, "other"), NOW)
     with pytest.raises(rules.TimesOverlap) as no:
         rules.reserve_busy_time(busy, row(3, 5), NOW, ZONE)
     assert no.value.text("zh") == "时间与已报名的“讲座”（2026-11-21 11:00至2026-11-21 13:00）重叠。"
 
 
-def test_a_place_does_not_clash_with_itself() -> None:
+def test_sign_up_does_not_clash_with_itself() -> None:
     busy = rules.add_busy_time([], row(2, 4), NOW)
     assert rules.reserve_busy_time(busy, row(3, 5), NOW, ZONE)[0]["start"] == at(3)
     assert rules.remove_busy_time(busy, row(2, 4)) == []
 
 
-def test_what_is_over_is_forgotten() -> None:
+def test_past_busy_times_are_dropped() -> None:
     busy = rules.add_busy_time([], row(-3, 0, "old"), NOW)
     busy = rules.add_busy_time(busy, row(-3, 0.1, "now"), NOW)
     kept = rules.add_busy_time(busy, row(5, 6), NOW)
@@ -63,7 +63,7 @@ def test_what_is_over_is_forgotten() -> None:
         st.tuples(st.integers(0, 200), st.integers(1, 20), st.booleans()), min_size=1, max_size=40
     )
 )
-def test_whatever_is_asked_for_nothing_ever_overlaps(asked: list[tuple[int, int, bool]]) -> None:
+def test_reserved_busy_times_never_overlap(asked: list[tuple[int, int, bool]]) -> None:
     busy: list[Any] = []
     for number, (start, length, leave) in enumerate(asked):
         wanted = row(start, start + length, str(number))
@@ -88,7 +88,7 @@ def test_whatever_is_asked_for_nothing_ever_overlaps(asked: list[tuple[int, int,
         ("waitlisted", -1, False),
     ],
 )
-def test_the_deadline_binds_who_has_a_place(status: str, minutes_before: int, fine: bool) -> None:
+def test_withdrawal_deadline_applies_only_to_accepted_volunteers(status: str, minutes_before: int, fine: bool) -> None:
     now = at(49) - timedelta(minutes=minutes_before)
     asked = row(49, 51, status=status)
     call = {"name": "王", "phone": "123"}
@@ -117,7 +117,7 @@ def test_the_deadline_binds_who_has_a_place(status: str, minutes_before: int, fi
         ("no_show", False, rules.AlreadySignedUp),
     ],
 )
-def test_signing_up_again(old: str | None, walk_in: bool, no: type[Exception] | None) -> None:
+def test_earlier_status_decides_whether_a_volunteer_can_sign_up_again(old: str | None, walk_in: bool, no: type[Exception] | None) -> None:
     before = None if old is None else row(1, 2, status=old)
     if no is None:
         rules.check_can_sign_up_again(before, walk_in=walk_in)
