@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 from typing import Any
 
-from tests.integration.activities.harness import Office
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, ORGANISER, PATHS, TOWN
 from tests.pages import open_browser
 
-USUAL = {
+ACTIVITY_FORM = {
     "title": "重阳节敬老",
     "kind": "敬老",
     "organisation_id": TOWN,
@@ -18,53 +18,42 @@ USUAL = {
 }
 
 
-def reader(
-    office: Office,
+def browser_for(
+    service: ActivitiesService,
     volunteer_id: str | None = None,
     grants: Sequence[tuple[str, str]] = (),
     language: str = "zh",
 ) -> Any:
-    """A browser of the public, or of somebody who is signed in."""
+    """Return a browser, signed in if ``volunteer_id`` is given."""
     token = None
     if volunteer_id:
-        token = office.bearer(volunteer_id, grants)["Authorization"].removeprefix("Bearer ")
-    return open_browser(office.client.application, token, language)
+        token = service.bearer(volunteer_id, grants)["Authorization"].removeprefix("Bearer ")
+    return open_browser(service.client.application, token, language)
 
 
-def words(page: Any) -> str:
-    """The text people read in the main part, blanks as one."""
+def main_text(page: Any) -> str:
+    """Return the text of the page's main element, with whitespace collapsed."""
     return " ".join(page.html.find("main").get_text(" ").split())
 
 
 def form_to(page: Any, end: str) -> Any:
-    """The form whose address ends so, with its query or without."""
-    forms = [form for at, form in page.forms.items() if isinstance(at, int)]
-    [found] = [
-        one
-        for one in forms
-        if end in (one.action[-len(end) :], one.action.split("?")[0][-len(end) :])
+    """Return the only form whose action ends with ``end``, with or without its query."""
+    forms = [form for index, form in page.forms.items() if isinstance(index, int)]
+    [match] = [
+        form
+        for form in forms
+        if end in (form.action[-len(end) :], form.action.split("?")[0][-len(end) :])
     ]
-    return found
+    return match
 
 
-def organiser(office: Office, language: str = "zh") -> Any:
-    """The organiser of the county, at the pages."""
-    return browser(office, ORGANISER, [("organiser", PATHS[COUNTY])], language)
+def organiser_browser(service: ActivitiesService, language: str = "zh") -> Any:
+    """Return a browser signed in as the county's organiser."""
+    return browser_for(service, ORGANISER, [("organiser", PATHS[COUNTY])], language)
 
 
-def browser(
-    office: Office,
-    volunteer_id: str,
-    grants: list[tuple[str, str]] | None = None,
-    language: str = "zh",
-) -> Any:
-    """Somebody who is signed in."""
-    header = office.bearer(volunteer_id, grants or [])["Authorization"]
-    return open_browser(office.client.application, header.removeprefix("Bearer "), language)
-
-
-def fill(page: Any, **fields: str) -> Any:
-    """The sheet of a page, filled in; double underscores stand for dots."""
+def fill_activity_form(page: Any, **fields: str) -> Any:
+    """Fill in the activity form. Double underscores in a field name stand for dots."""
     form = page.forms["sheet"]
     for name, value in fields.items():
         form[name.replace("__", ".")] = value

@@ -6,8 +6,8 @@ from typing import Any
 
 from services.activities.import_export.operations.importer import import_activities
 from shared.ids import id_from
-from tests.integration.activities.courses.builders import course
-from tests.integration.activities.harness import Office
+from tests.integration.activities.courses.builders import publish_course
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     COUNTY,
     PATHS,
@@ -16,14 +16,14 @@ from tests.integration.activities.samples import (
     ids,
     shift_fields,
 )
-from tests.integration.activities.scenario import CHIEF, Site
+from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
 
 WALK_IN = "0e" * 12
 
 
 @dataclass
 class Call:
-    """One command: who sends what where."""
+    """An API request and its caller."""
 
     path: str
     body: Any
@@ -31,341 +31,385 @@ class Call:
     headers: dict[str, str] | None = None
 
 
-def draft(office: Office) -> Call:
-    return Call("/activities", activity_fields(office), office.organiser())
+def draft(service: ActivitiesService) -> Call:
+    return Call("/activities", activity_fields(service), service.organiser_headers())
 
 
-def copy(office: Office) -> Call:
-    return Call(f"/activities/{office.draft()['activity_id']}/copy", None, office.organiser())
-
-
-def change(office: Office) -> Call:
-    activity = office.published(shifts=[shift_fields(office, places=2)])
-    seen = {"If-Match": f'"{activity["revision"]}"'}
-    path = f"/activities/{activity['activity_id']}"
-    return Call(path, {"title": "敬老服务"}, office.organiser(), seen)
-
-
-def foresee(office: Office) -> Call:
-    call = change(office)
-    return Call(f"{call.path}/effects", call.body, call.by, call.headers)
-
-
-def take_back(office: Office) -> Call:
-    call = cancel(office)
-    assert office.ask("POST", call.path, call.body, by=call.by).status_code == 200
-    return Call(call.path.replace("/cancel", "/take-back"), None, call.by)
-
-
-def publish(office: Office) -> Call:
-    return Call(f"/activities/{office.draft()['activity_id']}/publish", None, office.organiser())
-
-
-def cancel(office: Office) -> Call:
-    path = f"/activities/{office.published()['activity_id']}/cancel"
-    return Call(path, {"reason": "台风"}, office.organiser())
-
-
-def close(office: Office) -> Call:
-    site = Site(office)
-    site.later(hours=3)
-    return Call(f"/activities/{site.activity_id}/close", None, office.organiser())
-
-
-def reopen(office: Office) -> Call:
-    call = close(office)
-    assert office.ask("POST", call.path, by=call.by).status_code == 200
-    return Call(call.path.replace("/close", "/reopen"), None, call.by)
-
-
-def void(office: Office) -> Call:
-    call = close(office)
-    return Call(call.path.replace("/close", "/void"), {"reason": "未举办"}, call.by)
-
-
-def restore(office: Office) -> Call:
-    call = void(office)
-    assert office.ask("POST", call.path, call.body, by=call.by).status_code == 200
-    return Call(call.path.replace("/void", "/restore"), call.body, call.by)
-
-
-def cancel_one_shift(office: Office) -> Call:
-    activity = office.published(shifts=[shift_fields(office), shift_fields(office, hours=73)])
-    return Call(f"/shifts/{ids(activity)[0]}/cancel", {"reason": "台风"}, office.organiser())
-
-
-def cancel_last_shift(office: Office) -> Call:
-    path = f"/shifts/{ids(office.published())[0]}/cancel"
-    return Call(path, {"reason": "台风"}, office.organiser())
-
-
-def repeat_weekly(office: Office) -> Call:
-    path = f"/activities/{office.published()['activity_id']}/repeat"
-    return Call(path, {"times": 2, "publish": True}, office.organiser())
-
-
-def series(office: Office) -> dict[str, Any]:
-    """The first of three weeks."""
-    call = repeat_weekly(office)
-    assert office.ask("POST", call.path, call.body, by=call.by).status_code == 200
-    found = office.ask("GET", call.path.replace("/repeat", ""), by=call.by)
-    return dict(found.json or {})
-
-
-def change_series(office: Office) -> Call:
-    activity = series(office)
-    seen = {"If-Match": f'"{activity["revision"]}"'}
-    path = f"/activities/{activity['activity_id']}/series"
-    return Call(path, {"title": "敬老服务"}, office.organiser(), seen)
-
-
-def cancel_series(office: Office) -> Call:
-    path = f"/activities/{series(office)['activity_id']}/series/cancel"
-    return Call(path, {"reason": "台风"}, office.organiser())
-
-
-def write(office: Office) -> Call:
-    site = Site(office)
+def copy(service: ActivitiesService) -> Call:
     return Call(
-        f"/activities/{site.activity_id}/messages", {"text": "请带雨具"}, office.organiser()
+        f"/activities/{service.create_draft()['activity_id']}/copy",
+        None,
+        service.organiser_headers(),
     )
 
 
-def invite(office: Office) -> Call:
-    path = f"/shifts/{ids(office.published())[0]}/invitations"
-    people = [office.volunteer(), office.volunteer(accepts_invitations=False)]
-    return Call(path, {"volunteer_ids": people}, office.organiser())
+def change(service: ActivitiesService) -> Call:
+    activity = service.create_published(shifts=[shift_fields(service, places=2)])
+    if_match = {"If-Match": f'"{activity["revision"]}"'}
+    path = f"/activities/{activity['activity_id']}"
+    return Call(path, {"title": "敬老服务"}, service.organiser_headers(), if_match)
 
 
-def decline_invitation(office: Office) -> Call:
-    call = invite(office)
-    office.ask("POST", call.path, call.body, by=call.by)
+def preview_edit(service: ActivitiesService) -> Call:
+    call = change(service)
+    return Call(f"{call.path}/effects", call.body, call.by, call.headers)
+
+
+def undo(service: ActivitiesService) -> Call:
+    call = cancel(service)
+    assert service.request("POST", call.path, call.body, by=call.by).status_code == 200
+    return Call(call.path.replace("/cancel", "/take-back"), None, call.by)
+
+
+def publish(service: ActivitiesService) -> Call:
+    return Call(
+        f"/activities/{service.create_draft()['activity_id']}/publish",
+        None,
+        service.organiser_headers(),
+    )
+
+
+def cancel(service: ActivitiesService) -> Call:
+    path = f"/activities/{service.create_published()['activity_id']}/cancel"
+    return Call(path, {"reason": "台风"}, service.organiser_headers())
+
+
+def close(service: ActivitiesService) -> Call:
+    scenario = ShiftScenario(service)
+    scenario.advance(hours=3)
+    return Call(f"/activities/{scenario.activity_id}/close", None, service.organiser_headers())
+
+
+def reopen(service: ActivitiesService) -> Call:
+    call = close(service)
+    assert service.request("POST", call.path, by=call.by).status_code == 200
+    return Call(call.path.replace("/close", "/reopen"), None, call.by)
+
+
+def void(service: ActivitiesService) -> Call:
+    call = close(service)
+    return Call(call.path.replace("/close", "/void"), {"reason": "未举办"}, call.by)
+
+
+def restore(service: ActivitiesService) -> Call:
+    call = void(service)
+    assert service.request("POST", call.path, call.body, by=call.by).status_code == 200
+    return Call(call.path.replace("/void", "/restore"), call.body, call.by)
+
+
+def cancel_one_shift(service: ActivitiesService) -> Call:
+    activity = service.create_published(
+        shifts=[shift_fields(service), shift_fields(service, hours=73)]
+    )
+    return Call(
+        f"/shifts/{ids(activity)[0]}/cancel", {"reason": "台风"}, service.organiser_headers()
+    )
+
+
+def cancel_last_shift(service: ActivitiesService) -> Call:
+    path = f"/shifts/{ids(service.create_published())[0]}/cancel"
+    return Call(path, {"reason": "台风"}, service.organiser_headers())
+
+
+def repeat_weekly(service: ActivitiesService) -> Call:
+    path = f"/activities/{service.create_published()['activity_id']}/repeat"
+    return Call(path, {"times": 2, "publish": True}, service.organiser_headers())
+
+
+def series(service: ActivitiesService) -> dict[str, Any]:
+    """Create a series of three weeks and return the first."""
+    call = repeat_weekly(service)
+    assert service.request("POST", call.path, call.body, by=call.by).status_code == 200
+    activity = service.request("GET", call.path.replace("/repeat", ""), by=call.by)
+    return dict(activity.json or {})
+
+
+def change_series(service: ActivitiesService) -> Call:
+    activity = series(service)
+    if_match = {"If-Match": f'"{activity["revision"]}"'}
+    path = f"/activities/{activity['activity_id']}/series"
+    return Call(path, {"title": "敬老服务"}, service.organiser_headers(), if_match)
+
+
+def cancel_series(service: ActivitiesService) -> Call:
+    path = f"/activities/{series(service)['activity_id']}/series/cancel"
+    return Call(path, {"reason": "台风"}, service.organiser_headers())
+
+
+def send_message(service: ActivitiesService) -> Call:
+    scenario = ShiftScenario(service)
+    return Call(
+        f"/activities/{scenario.activity_id}/messages",
+        {"text": "请带雨具"},
+        service.organiser_headers(),
+    )
+
+
+def invite(service: ActivitiesService) -> Call:
+    path = f"/shifts/{ids(service.create_published())[0]}/invitations"
+    people = [service.put_volunteer(), service.put_volunteer(accepts_invitations=False)]
+    return Call(path, {"volunteer_ids": people}, service.organiser_headers())
+
+
+def decline_invitation(service: ActivitiesService) -> Call:
+    call = invite(service)
+    service.request("POST", call.path, call.body, by=call.by)
     return Call(f"{call.path}/decline", None, call.body["volunteer_ids"][0])
 
 
-def count_results(office: Office) -> Call:
-    path = f"/activities/{Site(office).activity_id}/results"
-    return Call(path, {"guests": 120, "goods": {"宣传册": 800}}, office.organiser())
+def save_results(service: ActivitiesService) -> Call:
+    path = f"/activities/{ShiftScenario(service).activity_id}/results"
+    return Call(path, {"guests": 120, "goods": {"宣传册": 800}}, service.organiser_headers())
 
 
-def summarise(office: Office) -> Call:
-    path = f"/activities/{Site(office).activity_id}/summary"
-    return Call(path, {"summary": "来了三十人。"}, office.organiser())
+def summarise(service: ActivitiesService) -> Call:
+    path = f"/activities/{ShiftScenario(service).activity_id}/summary"
+    return Call(path, {"summary": "来了三十人。"}, service.organiser_headers())
 
 
-def add_photo(office: Office) -> Call:
-    return Call(f"/activities/{Site(office).activity_id}/photos", None, office.organiser())
+def add_photo(service: ActivitiesService) -> Call:
+    return Call(
+        f"/activities/{ShiftScenario(service).activity_id}/photos",
+        None,
+        service.organiser_headers(),
+    )
 
 
-def remove_photo(office: Office) -> Call:
-    site = Site(office)
-    file = {"_id": "9f" * 12, "activity_id": site.activity_id, "place": 0, "data": b"x"}
-    office.store.photos.insert(file | {"added_at": office.clock()})
-    path = f"/activities/{site.activity_id}/photos/{file['_id']}"
-    return Call(path, None, office.organiser())
+def remove_photo(service: ActivitiesService) -> Call:
+    scenario = ShiftScenario(service)
+    file = {"_id": "9f" * 12, "activity_id": scenario.activity_id, "place": 0, "data": b"x"}
+    service.store.photos.insert(file | {"added_at": service.clock()})
+    path = f"/activities/{scenario.activity_id}/photos/{file['_id']}"
+    return Call(path, None, service.organiser_headers())
 
 
-def sign_up(office: Office) -> Call:
-    return Call(f"/shifts/{ids(office.published())[0]}/sign-ups", {}, office.volunteer())
+def sign_up(service: ActivitiesService) -> Call:
+    return Call(
+        f"/shifts/{ids(service.create_published())[0]}/sign-ups", {}, service.put_volunteer()
+    )
 
 
-def join_series(office: Office) -> Call:
-    return Call(f"/shifts/{ids(series(office))[0]}/series/sign-ups", {}, office.volunteer())
+def join_series(service: ActivitiesService) -> Call:
+    return Call(f"/shifts/{ids(series(service))[0]}/series/sign-ups", {}, service.put_volunteer())
 
 
-def leave_series(office: Office) -> Call:
-    call = join_series(office)
-    office.ask("POST", call.path, call.body, by=call.by)
+def leave_series(service: ActivitiesService) -> Call:
+    call = join_series(service)
+    service.request("POST", call.path, call.body, by=call.by)
     return Call(call.path.replace("sign-ups", "withdraw"), None, call.by)
 
 
-def save_form(office: Office) -> Call:
-    path = f"/activities/{office.published()['activity_id']}/sign-up-form"
-    return Call(path, {"questions": [], "emergency_contact": "required"}, office.organiser())
+def save_form(service: ActivitiesService) -> Call:
+    path = f"/activities/{service.create_published()['activity_id']}/sign-up-form"
+    return Call(
+        path, {"questions": [], "emergency_contact": "required"}, service.organiser_headers()
+    )
 
 
-def save_answers(office: Office) -> Call:
-    sign_up_id, volunteer_id = signed_up(office)
+def save_answers(service: ActivitiesService) -> Call:
+    sign_up_id, volunteer_id = create_sign_up(service)
     return Call(f"/sign-ups/{sign_up_id}/answers", {}, volunteer_id)
 
 
-def sign_up_again(office: Office) -> Call:
-    call = withdraw(office)
-    assert office.ask("POST", call.path, by=call.by).status_code == 200
-    return Call(f"/shifts/{office.rows()[0]['shift_id']}/sign-ups", {}, call.by)
+def sign_up_again(service: ActivitiesService) -> Call:
+    call = withdraw(service)
+    assert service.request("POST", call.path, by=call.by).status_code == 200
+    return Call(f"/shifts/{service.sign_ups()[0]['shift_id']}/sign-ups", {}, call.by)
 
 
-def wait(office: Office) -> Call:
-    call = sign_up(office)
-    assert office.ask("POST", call.path, {}, by=office.volunteer()).status_code == 201
+def join_waitlist(service: ActivitiesService) -> Call:
+    call = sign_up(service)
+    assert service.request("POST", call.path, {}, by=service.put_volunteer()).status_code == 201
     return call
 
 
-def signed_up(office: Office, **fields: Any) -> tuple[str, str]:
-    """The id of a sign-up, and whose it is."""
-    her = office.volunteer()
-    answer = office.sign_up(ids(office.published(**fields))[0], her)
-    return answer.json["sign_up_id"], her
+def create_sign_up(service: ActivitiesService, **fields: Any) -> tuple[str, str]:
+    """Sign up a new volunteer, and return the ids of the sign-up and the volunteer."""
+    volunteer_id = service.put_volunteer()
+    response = service.sign_up(ids(service.create_published(**fields))[0], volunteer_id)
+    return response.json["sign_up_id"], volunteer_id
 
 
-def withdraw(office: Office) -> Call:
-    row, her = signed_up(office)
-    return Call(f"/sign-ups/{row}/withdraw", None, her)
+def withdraw(service: ActivitiesService) -> Call:
+    row, volunteer_id = create_sign_up(service)
+    return Call(f"/sign-ups/{row}/withdraw", None, volunteer_id)
 
 
-def withdraw_while_others_wait(office: Office) -> Call:
-    call = withdraw(office)
-    waiting = office.sign_up(office.rows()[0]["shift_id"], office.volunteer())
+def withdraw_while_others_wait(service: ActivitiesService) -> Call:
+    call = withdraw(service)
+    waiting = service.sign_up(service.sign_ups()[0]["shift_id"], service.put_volunteer())
     assert waiting.json["status"] == "waitlisted"
     return call
 
 
-def accept(office: Office) -> Call:
-    row, _ = signed_up(office, mode="organiser_chooses")
-    return Call(f"/sign-ups/{row}/accept", None, office.organiser())
+def accept(service: ActivitiesService) -> Call:
+    row, _ = create_sign_up(service, mode="organiser_chooses")
+    return Call(f"/sign-ups/{row}/accept", None, service.organiser_headers())
 
 
-def decline(office: Office) -> Call:
-    path = f"/sign-ups/{signed_up(office)[0]}/decline"
-    return Call(path, {"reason": "名额已满"}, office.organiser())
+def decline(service: ActivitiesService) -> Call:
+    path = f"/sign-ups/{create_sign_up(service)[0]}/decline"
+    return Call(path, {"reason": "名额已满"}, service.organiser_headers())
 
 
-def move_role(office: Office) -> Call:
+def move_role(service: ActivitiesService) -> Call:
     roles = [{"name": name, "places": 1} for name in ("引导", "打扫")]
-    activity = office.published(shifts=[shift_fields(office) | {"roles": roles}])
+    activity = service.create_published(shifts=[shift_fields(service) | {"roles": roles}])
     shift_id, role_id = ids(activity)
-    row = office.sign_up(shift_id, office.volunteer(), role_id).json["sign_up_id"]
-    return Call(f"/sign-ups/{row}/move", {"role_id": ids(activity, role=1)[1]}, office.organiser())
+    row = service.sign_up(shift_id, service.put_volunteer(), role_id).json["sign_up_id"]
+    return Call(
+        f"/sign-ups/{row}/move", {"role_id": ids(activity, role=1)[1]}, service.organiser_headers()
+    )
 
 
-def move_shift(office: Office) -> Call:
-    """Of somebody who is there."""
-    site = Site(office, shifts=[shift_fields(office), shift_fields(office, hours=49.1)], people=0)
-    her = office.volunteer()
-    row = office.sign_up(site.shift_id, her).json["sign_up_id"]
-    office.clock.now = office.row(row)["start"]
-    site.come(her)
-    body = {"shift_id": ids(site.activity, shift=1)[0]}
-    return Call(f"/sign-ups/{row}/move", body, office.organiser())
+def move_shift(service: ActivitiesService) -> Call:
+    """Move a volunteer who is checked in."""
+    scenario = ShiftScenario(
+        service, shifts=[shift_fields(service), shift_fields(service, hours=49.1)], people=0
+    )
+    volunteer_id = service.put_volunteer()
+    row = service.sign_up(scenario.shift_id, volunteer_id).json["sign_up_id"]
+    service.clock.now = service.get_sign_up(row)["start"]
+    scenario.check_in(volunteer_id)
+    body = {"shift_id": ids(scenario.activity, shift=1)[0]}
+    return Call(f"/sign-ups/{row}/move", body, service.organiser_headers())
 
 
-def enter(office: Office) -> Call:
-    """Somebody who is known, and somebody by her name."""
-    site = Site(office, people=0, places=4)
-    office.volunteer(name="李春", pinyin=["lichun"])
+def add_people(service: ActivitiesService) -> Call:
+    """Add one registered volunteer and one new person."""
+    scenario = ShiftScenario(service, people=0, places=4)
+    service.put_volunteer(name="李春", pinyin=["lichun"])
     people = [{"written": "李春"}, {"written": "王桂花 女 62岁"}]
     body = {"people": people, "word": "电话中同意"}
-    return Call(f"/shifts/{site.shift_id}/entries", body, site.chief())
+    return Call(f"/shifts/{scenario.shift_id}/entries", body, scenario.organiser_headers())
 
 
-def type_back(office: Office) -> Call:
-    site = Site(office)
-    path = f"/shifts/{site.shift_id}/sheet"
-    assert office.ask("GET", path, by=site.chief()).status_code == 200
-    came = office.clock.now.isoformat()
-    site.later(hours=1)
-    row = {"sign_up_id": site.sign_up_ids[0], "came_at": came, "left_at": office.at().isoformat()}
-    return Call(path, {"rows": [row]}, site.chief())
+def enter_sheet(service: ActivitiesService) -> Call:
+    scenario = ShiftScenario(service)
+    path = f"/shifts/{scenario.shift_id}/sheet"
+    assert service.request("GET", path, by=scenario.organiser_headers()).status_code == 200
+    came = service.clock.now.isoformat()
+    scenario.advance(hours=1)
+    row = {
+        "sign_up_id": scenario.sign_up_ids[0],
+        "came_at": came,
+        "left_at": service.from_now().isoformat(),
+    }
+    return Call(path, {"rows": [row]}, scenario.organiser_headers())
 
 
-def come(office: Office) -> Call:
-    site = Site(office)
-    return Call("/check-ins", {"token": site.code()["url"]}, site.people[0])
+def check_in(service: ActivitiesService) -> Call:
+    scenario = ShiftScenario(service)
+    return Call("/check-ins", {"token": scenario.code()["url"]}, scenario.people[0])
 
 
-def come_by_digits(office: Office) -> Call:
-    site = Site(office)
-    body = {"shift_id": site.shift_id, "digits": site.code()["digits"]}
-    return Call("/check-ins", body, site.people[0])
+def check_in_by_digits(service: ActivitiesService) -> Call:
+    scenario = ShiftScenario(service)
+    body = {"shift_id": scenario.shift_id, "digits": scenario.code()["digits"]}
+    return Call("/check-ins", body, scenario.people[0])
 
 
-def go(office: Office) -> Call:
-    site = Site(office)
-    site.come(site.people[0])
-    return Call("/check-outs", {"token": site.code()["url"]}, site.people[0])
+def check_out(service: ActivitiesService) -> Call:
+    scenario = ShiftScenario(service)
+    scenario.check_in(scenario.people[0])
+    return Call("/check-outs", {"token": scenario.code()["url"]}, scenario.people[0])
 
 
-def roll_call(office: Office) -> Call:
-    site = Site(office, places=4)
-    site.come(site.people[2])
-    office.volunteer(WALK_IN)
+def roll_call(service: ActivitiesService) -> Call:
+    scenario = ShiftScenario(service, places=4)
+    scenario.check_in(scenario.people[2])
+    service.put_volunteer(WALK_IN)
     rows: list[dict[str, Any]] = [
-        {"sign_up_id": site.sign_up_ids[0], "action": "in"},
-        {"sign_up_id": site.sign_up_ids[2], "action": "out"},
+        {"sign_up_id": scenario.sign_up_ids[0], "action": "in"},
+        {"sign_up_id": scenario.sign_up_ids[2], "action": "out"},
         {"volunteer_id": WALK_IN, "action": "in", "walk_in": True},
     ]
-    return Call(f"/shifts/{site.shift_id}/roll-call", {"rows": rows}, site.chief())
+    return Call(
+        f"/shifts/{scenario.shift_id}/roll-call", {"rows": rows}, scenario.organiser_headers()
+    )
 
 
-def correct(office: Office) -> Call:
-    site = Site(office)
-    site.come(site.people[0])
-    site.later(minutes=30)
-    path = f"/attendances/{site.go(site.people[0])['attendance_id']}/correct"
-    return Call(path, {"void": True, "reason": "登记错误", "revision": 1}, site.chief())
+def correct(service: ActivitiesService) -> Call:
+    scenario = ShiftScenario(service)
+    scenario.check_in(scenario.people[0])
+    scenario.advance(minutes=30)
+    path = f"/attendances/{scenario.check_out(scenario.people[0])['attendance_id']}/correct"
+    return Call(
+        path, {"void": True, "reason": "登记错误", "revision": 1}, scenario.organiser_headers()
+    )
 
 
-def import_(office: Office) -> Call:
-    return Call("/imports/activities", None, office.bearer(CHIEF, [("coordinator", PATHS[COUNTY])]))
+def import_(service: ActivitiesService) -> Call:
+    return Call(
+        "/imports/activities",
+        None,
+        service.bearer(OTHER_ORGANISER, [("coordinator", PATHS[COUNTY])]),
+    )
 
 
-def decide(office: Office) -> Call:
-    who = office.bearer(CHIEF, [("coordinator", PATHS[COUNTY])])
-    form = table() | {"preview": "true"}
-    job = office.client.post("/api/v1/imports/activities", data=form, headers=who).json
-    import_activities(context=office.context)
-    return Call(f"/imports/activities/{job['id']}/decision", {"accept_valid": True}, who)
+def confirm_import(service: ActivitiesService) -> Call:
+    auth = service.bearer(OTHER_ORGANISER, [("coordinator", PATHS[COUNTY])])
+    form = import_form() | {"preview": "true"}
+    job = service.client.post("/api/v1/imports/activities", data=form, headers=auth).json
+    import_activities(context=service.context)
+    return Call(f"/imports/activities/{job['id']}/decision", {"accept_valid": True}, auth)
 
 
-def save_view(office: Office) -> Call:
+def save_view(service: ActivitiesService) -> Call:
     body = {"name": "候补", "words": {"status": "waitlisted"}}
-    return Call("/rosters/views", body, office.organiser())
+    return Call("/rosters/views", body, service.organiser_headers())
 
 
-def delete_view(office: Office) -> Call:
-    call = save_view(office)
-    view = office.ask("PUT", call.path, call.body, by=call.by).json
+def delete_view(service: ActivitiesService) -> Call:
+    call = save_view(service)
+    view = service.request("PUT", call.path, call.body, by=call.by).json
     return Call(f"/rosters/views/{view['view_id']}", None, call.by)
 
 
-def table() -> dict[str, Any]:
+def import_form() -> dict[str, Any]:
     head = "编号,活动名称,活动类别,日期,起止时间,岗位,人数,活动地点"
     row = "1,义诊,健康,2027-03-01,09:00-12:00,引导,3,广场"
     return {"organisation_id": TOWN, "file": (io.BytesIO(f"{head}\n{row}\n".encode()), "a.csv")}
 
 
-def accept_for_the_course(office: Office) -> Call:
-    made, her = course(office, mode="organiser_chooses"), office.volunteer()
-    office.sign_up(ids(made)[0], her)
-    path = f"/sign-ups/{id_from(ids(made, 1)[0], her)}/accept"
-    return Call(path, None, office.organiser())
+def accept_for_the_course(service: ActivitiesService) -> Call:
+    course, volunteer_id = (
+        publish_course(service, mode="organiser_chooses"),
+        service.put_volunteer(),
+    )
+    service.sign_up(ids(course)[0], volunteer_id)
+    path = f"/sign-ups/{id_from(ids(course, 1)[0], volunteer_id)}/accept"
+    return Call(path, None, service.organiser_headers())
 
 
-def leave(office: Office) -> Call:
-    made, her = course(office), office.volunteer()
-    office.sign_up(ids(made)[0], her)
-    return Call(f"/activities/{made['activity_id']}/sign-ups/withdraw", None, her)
+def leave_course(service: ActivitiesService) -> Call:
+    course, volunteer_id = publish_course(service), service.put_volunteer()
+    service.sign_up(ids(course)[0], volunteer_id)
+    return Call(f"/activities/{course['activity_id']}/sign-ups/withdraw", None, volunteer_id)
 
 
-def excuse(office: Office) -> Call:
-    made, her = course(office), office.volunteer()
-    row = office.sign_up(ids(made)[0], her).json["sign_up_id"]
-    office.clock.now = office.at(hours=60)
-    return Call(f"/sign-ups/{row}/excuse", None, office.organiser())
+def excuse(service: ActivitiesService) -> Call:
+    course, volunteer_id = publish_course(service), service.put_volunteer()
+    row = service.sign_up(ids(course)[0], volunteer_id).json["sign_up_id"]
+    service.clock.now = service.from_now(hours=60)
+    return Call(f"/sign-ups/{row}/excuse", None, service.organiser_headers())
 
 
-def vouch(office: Office) -> Call:
-    call = excuse(office)
+def mark_present(service: ActivitiesService) -> Call:
+    call = excuse(service)
     return Call(call.path.replace("excuse", "was-there"), None, call.by)
 
 
-def assign(office: Office) -> Call:
-    item = office.case("d1" * 12, "task")
-    path = f"/activities/{office.published()['activity_id']}/belongs-to"
-    return Call(path, {"belongs_to": [item]}, office.organiser())
+def assign(service: ActivitiesService) -> Call:
+    item = service.put_case("d1" * 12, "task")
+    path = f"/activities/{service.create_published()['activity_id']}/belongs-to"
+    return Call(path, {"belongs_to": [item]}, service.organiser_headers())
 
 
-def record(office: Office) -> Call:
-    times = {"start": office.at(hours=-2).isoformat(), "end": office.at(hours=-1).isoformat()}
+def log_past_activity(service: ActivitiesService) -> Call:
+    times = {
+        "start": service.from_now(hours=-2).isoformat(),
+        "end": service.from_now(hours=-1).isoformat(),
+    }
     body = {"title": "讲座", "kind": "宣讲", "organisation_id": COUNTY, **times}
-    return Call("/activities/held", body, office.organiser())
+    return Call("/activities/held", body, service.organiser_headers())

@@ -1,4 +1,4 @@
-"""Cutting work off in the middle, as kill -9 does."""
+"""Simulate a process that is killed in the middle of its work."""
 
 from typing import Any
 
@@ -6,18 +6,18 @@ import pytest
 
 
 class Killed(BaseException):
-    """Stands for kill -9: nothing catches it."""
+    """A simulated kill -9, which ``except Exception`` does not catch."""
 
 
-def cut_off(monkeypatch: pytest.MonkeyPatch, owner: type, name: str, after: int) -> None:
-    """Let ``owner.name`` die at its call number ``after``, after it has done its work."""
-    whole, calls = getattr(owner, name), []
+def crash_after(monkeypatch: pytest.MonkeyPatch, owner: type, name: str, after: int) -> None:
+    """Make ``owner.name`` raise ``Killed`` after completing its call number ``after``."""
+    original, calls = getattr(owner, name), []
 
-    def dying(*args: Any, **more: Any) -> Any:
-        found = whole(*args, **more)
+    def crashing(*args: Any, **overrides: Any) -> Any:
+        result = original(*args, **overrides)
         calls.append(1)
         if len(calls) == after:
             raise Killed
-        return found
+        return result
 
-    monkeypatch.setattr(owner, name, dying)
+    monkeypatch.setattr(owner, name, crashing)

@@ -1,4 +1,4 @@
-"""A county office for tests: the real app on a real MongoDB, events delivered as the bus would."""
+"""The activities service under test: the real app and MongoDB, with events delivered in process."""
 
 from collections.abc import Callable, Sequence
 from datetime import datetime, timedelta
@@ -35,11 +35,11 @@ from tests.integration.activities.samples import (
     volunteer_state,
 )
 
-OWN = ActivitySettings(code_secret="a secret of tests")
+ACTIVITY_SETTINGS = ActivitySettings(code_secret="a secret of tests")
 
 
-class Office:
-    """Organisations, people and activities of one county, and how to ask for things."""
+class ActivitiesService:
+    """A client for the service's API and consumers, with one county's sample data."""
 
     def __init__(
         self,
@@ -51,59 +51,59 @@ class Office:
         app: Flask | None = None,
     ):
         self.clock, self.bearer, self.settings = clock, bearer, settings
-        self.own = OWN
+        self.activity_settings = ACTIVITY_SETTINGS
         self.store = store or Store(connect(settings))
-        app = app or wsgi.create(settings, clock=clock, own=self.own)
+        app = app or wsgi.create(settings, clock=clock, own=self.activity_settings)
         self.client: FlaskClient = app.test_client()
         build_once(self.store.database, f"county at {clock.now}", self._add_county)
 
     def _add_county(self) -> None:
         for organisation_id in (COUNTY, TOWN, OTHER):
-            self.organisation(organisation_id)
-        self.volunteer(ORGANISER, name="王组织")
+            self.put_organisation(organisation_id)
+        self.put_volunteer(ORGANISER, name="王组织")
 
     @property
     def context(self) -> Context:
-        """What operations work with; a test may have changed the settings."""
-        return context_of(self.store, self.clock, self.own)
+        """The context for operations, with any settings that the test has changed."""
+        return context_of(self.store, self.clock, self.activity_settings)
 
     def deliver(self, contract: type[Contract], *states: Document) -> None:
-        """Facts of other services, heard by whoever hears them here."""
+        """Consume one event of another service for each of ``states``."""
         facts = [
             outbox.outbox_entry(contract, new_id(), state, at=self.clock.now) for state in states
         ]
-        self.hand_over(outbox.unpack_events(facts))
+        self.consume(outbox.unpack_events(facts))
 
-    def hand_over(self, events: Sequence[Event]) -> None:
-        """Give events to all handlers of this service that hear them; all must be done."""
+    def consume(self, events: Sequence[Event]) -> None:
+        """Pass events to their subscribed handlers, and assert that all are processed."""
         for name, handler in consumers.handlers(self.context).items():
             types = {kind.type for kind in SUBSCRIPTIONS[name]}
-            mine = [event for event in events if event["type"] in types]
-            if mine:
-                outcomes = process_events(name, handler, mine)
-                assert outcomes == [Done()] * len(mine), outcomes
+            subscribed = [event for event in events if event["type"] in types]
+            if subscribed:
+                outcomes = process_events(name, handler, subscribed)
+                assert outcomes == [Done()] * len(subscribed), outcomes
 
     def publish_events(self) -> list[Event]:
-        """What the relay would publish now; it is taken out of the records, as by the relay."""
-        found: list[Event] = []
+        """Empty the outboxes as the relay would, and return their events."""
+        events: list[Event] = []
         for collection in OUTBOXES:
             records = outbox.pending(self.store.database, collection, 100_000)
             if records:
                 outbox.archive_messages(self.store.database, outbox.build_messages(records))
                 outbox.clear(self.store.database, collection, records)
-            found += (
+            events += (
                 event for record in records for event in outbox.unpack_events(record["outbox"])
             )
-        return sorted(found, key=lambda event: event["id"])
+        return sorted(events, key=lambda event: event["id"])
 
-    def hear(self) -> list[Event]:
-        """Publish, and let this service hear its own changes; all that was published."""
+    def publish_and_consume(self) -> list[Event]:
+        """Publish events and consume the service's own; return all published events."""
         events = self.publish_events()
         own = (ActivityChanged.type, ActivityCancelled.type)
-        self.hand_over([event for event in events if event["type"] in own])
+        self.consume([event for event in events if event["type"] in own])
         return events + (self.publish_events() if events else [])
 
-    def organisation(self, organisation_id: str, **more: Any) -> None:
+    def put_organisation(self, organisation_id: str, **overrides: Any) -> None:
         state = {
             "organisation_id": organisation_id,
             "name": f"妇联{organisation_id[:2]}",
@@ -114,9 +114,9 @@ class Office:
             "status": "active",
             "revision": 1,
         }
-        self.deliver(OrganisationChanged, state | more)
+        self.deliver(OrganisationChanged, state | overrides)
 
-    def team(self, team_id: str, **more: Any) -> None:
+    def put_team(self, team_id: str, **overrides: Any) -> None:
         state = {
             "team_id": team_id,
             "name": "巾帼志愿服务队",
@@ -126,10 +126,10 @@ class Office:
             "status": "active",
             "revision": 1,
         }
-        self.deliver(TeamChanged, state | more)
+        self.deliver(TeamChanged, state | overrides)
 
-    def case(self, case_id: str, kind: str, **more: Any) -> str:
-        """A plan item, a project or a place that is known here; its id."""
+    def put_case(self, case_id: str, kind: str, **overrides: Any) -> str:
+        """Replicate a plan item, project or place, and return its id."""
         state = {
             "case_id": case_id,
             "kind": kind,
@@ -142,75 +142,75 @@ class Office:
             "place": None,
             "revision": 1,
         }
-        self.deliver(CaseChanged, state | more)
+        self.deliver(CaseChanged, state | overrides)
         return case_id
 
-    def volunteer(self, volunteer_id: str | None = None, **more: Any) -> str:
-        """A volunteer who is known here; her id."""
-        state = volunteer_state(volunteer_id or new_id(), **more)
+    def put_volunteer(self, volunteer_id: str | None = None, **overrides: Any) -> str:
+        """Replicate a new or changed volunteer, and return the id."""
+        state = volunteer_state(volunteer_id or new_id(), **overrides)
         self.deliver(VolunteerChanged, state)
         return str(state["volunteer_id"])
 
-    def volunteers(self, number: int) -> list[str]:
-        """So many volunteers at once."""
+    def put_volunteers(self, number: int) -> list[str]:
+        """Replicate ``number`` volunteers. Every call returns the same ids."""
         states = [volunteer_state(id_from("v", str(n)), name=f"李{n:03}") for n in range(number)]
         self.deliver(VolunteerChanged, *states)
         return [state["volunteer_id"] for state in states]
 
-    def organiser(self, path: str = PATHS[COUNTY]) -> dict[str, str]:
+    def organiser_headers(self, path: str = PATHS[COUNTY]) -> dict[str, str]:
         return self.bearer(ORGANISER, [("organiser", path)])
 
-    def ask(
+    def request(
         self, method: str, path: str, body: Any = None, *, by: Any = None, **headers: str
     ) -> TestResponse:
-        """A request; ``by`` is a volunteer's id, headers of somebody, or None for the public."""
-        who = self.bearer(by) if isinstance(by, str) else by or {}
+        """Call the API. ``by`` is a volunteer id, auth headers, or None for an anonymous caller."""
+        auth = self.bearer(by) if isinstance(by, str) else by or {}
         more = {"json": body} if body is not None else {}
-        return self.client.open(f"/api/v1{path}", method=method, headers=who | headers, **more)
+        return self.client.open(f"/api/v1{path}", method=method, headers=auth | headers, **more)
 
-    def draft(self, **fields: Any) -> Document:
-        answer = self.ask(
-            "POST", "/activities", activity_fields(self, **fields), by=self.organiser()
+    def create_draft(self, **fields: Any) -> Document:
+        response = self.request(
+            "POST", "/activities", activity_fields(self, **fields), by=self.organiser_headers()
         )
-        assert answer.status_code == 201, answer.json
-        return dict(answer.json or {})
+        assert response.status_code == 201, response.json
+        return dict(response.json or {})
 
-    def published(self, **fields: Any) -> Document:
-        drafted = self.draft(**fields)
+    def create_published(self, **fields: Any) -> Document:
+        drafted = self.create_draft(**fields)
         path = f"/activities/{drafted['activity_id']}/publish"
-        answer = self.ask("POST", path, by=self.organiser())
-        assert answer.status_code == 200, answer.json
-        return dict(answer.json or {})
+        response = self.request("POST", path, by=self.organiser_headers())
+        assert response.status_code == 200, response.json
+        return dict(response.json or {})
 
-    def step(self, activity: Document, name: str, body: Any = None) -> TestResponse:
-        """publish, cancel, close or copy it."""
+    def post_action(self, activity: Document, name: str, body: Any = None) -> TestResponse:
+        """Post an action such as publish, cancel, close or copy, as the organiser."""
         path = f"/activities/{activity['activity_id']}/{name}"
-        return self.ask("POST", path, body, by=self.organiser())
+        return self.request("POST", path, body, by=self.organiser_headers())
 
-    def change(self, activity: Document, **fields: Any) -> TestResponse:
-        """PATCH it as it was read."""
-        return self.ask(
+    def edit_activity(self, activity: Document, **fields: Any) -> TestResponse:
+        """Edit the activity, with its revision in If-Match."""
+        return self.request(
             "PATCH",
             f"/activities/{activity['activity_id']}",
             fields,
-            by=self.organiser(),
+            by=self.organiser_headers(),
             **{"If-Match": f'"{activity["revision"]}"'},
         )
 
     def sign_up(self, shift_id: str, by: str, role_id: str | None = None) -> TestResponse:
         body = {"role_id": role_id} if role_id else {}
-        return self.ask("POST", f"/shifts/{shift_id}/sign-ups", body, by=by)
+        return self.request("POST", f"/shifts/{shift_id}/sign-ups", body, by=by)
 
-    def rows(self) -> list[Document]:
-        """All sign-ups in the order of the waitlist."""
+    def sign_ups(self) -> list[Document]:
+        """Return all sign-ups in waitlist order."""
         return list(self.store.sign_ups.rows.find().sort("queue", 1))
 
-    def row(self, sign_up_id: str) -> Document:
-        found = self.store.sign_ups.get(sign_up_id)
-        assert found is not None
-        return found
+    def get_sign_up(self, sign_up_id: str) -> Document:
+        sign_up = self.store.sign_ups.get(sign_up_id)
+        assert sign_up is not None
+        return sign_up
 
-    def at(self, **delta: float) -> datetime:
-        """The clock's now and so much more."""
+    def from_now(self, **delta: float) -> datetime:
+        """Return the clock's time plus ``timedelta(**delta)``."""
         moment: datetime = self.clock.now + timedelta(**delta)
         return moment

@@ -9,8 +9,8 @@ PATHS = {COUNTY: f"/{COUNTY}/", TOWN: f"/{COUNTY}/{TOWN}/", OTHER: f"/{OTHER}/"}
 ORGANISER = "0a" * 12
 
 
-def volunteer_state(volunteer_id: str, **more: Any) -> Document:
-    """Data of a volunteer event."""
+def volunteer_state(volunteer_id: str, **overrides: Any) -> Document:
+    """Return the data of a volunteer event."""
     return {
         "volunteer_id": volunteer_id,
         "number": f"KH{volunteer_id[-8:]}",
@@ -29,11 +29,11 @@ def volunteer_state(volunteer_id: str, **more: Any) -> Document:
         "qualifications": [],
         "revision": 1,
         "change": "details",
-    } | more
+    } | overrides
 
 
-def activity_fields(office: Any, **more: Any) -> Document:
-    """A body for POST /activities: tomorrow 10:00–12:00 from the clock's now plus a day and 1 h."""
+def activity_fields(service: Any, **overrides: Any) -> Document:
+    """Return a body for POST /activities, with a two-hour shift that starts in 49 hours."""
     return {
         "title": "重阳节敬老",
         "kind": "敬老",
@@ -41,56 +41,59 @@ def activity_fields(office: Any, **more: Any) -> Document:
         "description": "陪老人聊天、打扫房间。",
         "risks": "无特殊风险。",
         "address": "文化广场1号",
-        "shifts": [shift_fields(office)],
-    } | more
+        "shifts": [shift_fields(service)],
+    } | overrides
 
 
 def shift_fields(
-    office: Any, hours: float = 49, length: float = 2, places: int = 1, **more: Any
+    service: Any, hours: float = 49, length: float = 2, places: int = 1, **overrides: Any
 ) -> Document:
-    """A shift that starts in so many hours."""
+    """Return a shift that starts in ``hours`` and lasts ``length`` hours."""
     return {
-        "start": office.at(hours=hours).isoformat(),
-        "end": office.at(hours=hours + length).isoformat(),
+        "start": service.from_now(hours=hours).isoformat(),
+        "end": service.from_now(hours=hours + length).isoformat(),
         "roles": [{"name": "志愿者", "places": places}],
-    } | more
+    } | overrides
 
 
 def ids(activity: Document, shift: int = 0, role: int = 0) -> tuple[str, str]:
-    """(shift id, role id) of an activity's answer."""
-    found = activity["shifts"][shift]
-    return found["shift_id"], found["roles"][role]["role_id"]
+    """Return (shift id, role id) from an activity response."""
+    first = activity["shifts"][shift]
+    return first["shift_id"], first["roles"][role]["role_id"]
 
 
-def kept(shift: dict[str, Any]) -> dict[str, Any]:
-    """A shift of an answer as it is sent back."""
+def shift_body(shift: dict[str, Any]) -> dict[str, Any]:
+    """Convert a shift from a response into its form in an edit request."""
     roles = [{k: role[k] for k in ("role_id", "name", "places")} for role in shift["roles"]]
     times = {name: shift[name] for name in ("shift_id", "start", "end")}
     return times | {"roles": roles}
 
 
-def problem(answer: Any) -> str:
+def problem_type(response: Any) -> str:
     """Return the problem type, such as "shift-full", checking that no placeholder is left."""
-    assert answer.mimetype == "application/problem+json", answer.json
-    assert "{" not in answer.json["detail"]
-    return str(answer.json["type"]).removeprefix("/problems/")
+    assert response.mimetype == "application/problem+json", response.json
+    assert "{" not in response.json["detail"]
+    return str(response.json["type"]).removeprefix("/problems/")
 
 
-def kinds(events: list[Any]) -> list[str]:
-    """The events' names without the publisher."""
+def event_names(events: list[Any]) -> list[str]:
+    """Return the event names without the service prefix."""
     return [event["type"].split(".")[1] for event in events]
 
 
-def make_family(office, name="周秀兰"):
+def make_family(service, name="周秀兰"):
     child = {"birth_date": "2017-03-01"}
     return [
-        office.volunteer(name=name),
-        *(office.volunteer(name=n, **child) for n in ("大宝", "二宝")),
+        service.put_volunteer(name=name),
+        *(service.put_volunteer(name=n, **child) for n in ("大宝", "二宝")),
     ]
 
 
-def talk(office: Any, **more: Any) -> dict[str, Any]:
-    """A talk of yesterday."""
-    times = {"start": office.at(hours=-26).isoformat(), "end": office.at(hours=-24).isoformat()}
-    said = {"title": "普法讲座", "kind": "宣讲", "organisation_id": COUNTY, **times}
-    return {**said, "results": {"guests": 60, "goods": {"宣传册": 60}, "fen": 0}, **more}
+def past_activity_fields(service: Any, **overrides: Any) -> dict[str, Any]:
+    """Return a body for logging a talk that was held yesterday."""
+    times = {
+        "start": service.from_now(hours=-26).isoformat(),
+        "end": service.from_now(hours=-24).isoformat(),
+    }
+    fields = {"title": "普法讲座", "kind": "宣讲", "organisation_id": COUNTY, **times}
+    return {**fields, "results": {"guests": 60, "goods": {"宣传册": 60}, "fen": 0}, **overrides}

@@ -1,4 +1,4 @@
-"""On site: a published activity whose shift is about to begin, with people who are accepted."""
+"""A published activity with accepted volunteers, for attendance tests."""
 
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -10,18 +10,18 @@ from werkzeug.test import TestResponse
 from shared.contracts.envelope import Event
 from shared.ids import id_from
 from shared.storage.mongo import Document
-from tests.integration.activities.harness import Office
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, PATHS, ids, shift_fields
 
-CHIEF, DEPUTY = "0b" * 12, "0d" * 12
+OTHER_ORGANISER = "0b" * 12
 
 
-class Site:
-    """An activity of the town with ``people`` accepted; the clock stands at the shift's start."""
+class ShiftScenario:
+    """An activity with ``people`` signed up, and the clock at the start of its first shift."""
 
     def __init__(
         self,
-        office: Office,
+        service: ActivitiesService,
         people: int = 3,
         *,
         hours: float = 49,
@@ -30,63 +30,71 @@ class Site:
         places: int | None = None,
         **fields: Any,
     ) -> None:
-        self.office = office
+        self.service = service
         room = people if places is None else places
-        held = shifts or [shift_fields(office, hours, length, max(1, room))]
-        self.activity = office.published(shifts=held, **fields)
+        shift_bodies = shifts or [shift_fields(service, hours, length, max(1, room))]
+        self.activity = service.create_published(shifts=shift_bodies, **fields)
         self.activity_id = self.activity["activity_id"]
         self.shift_id, self.role_id = ids(self.activity)
-        self.people = office.volunteers(people)
+        self.people = service.put_volunteers(people)
         for shift in self.activity["shifts"]:
             for volunteer_id in self.people:
-                answer = office.sign_up(shift["shift_id"], volunteer_id)
-                assert answer.status_code == 201, answer.json
-        self.sign_up_ids = [id_from(self.shift_id, one) for one in self.people]
-        office.publish_events()
-        office.clock.now = office.row(self.sign_up_ids[0])["start"] if people else office.clock.now
+                response = service.sign_up(shift["shift_id"], volunteer_id)
+                assert response.status_code == 201, response.json
+        self.sign_up_ids = [id_from(self.shift_id, person_id) for person_id in self.people]
+        service.publish_events()
+        service.clock.now = (
+            service.get_sign_up(self.sign_up_ids[0])["start"] if people else service.clock.now
+        )
 
-    def later(self, **delta: float) -> None:
-        self.office.clock.now += timedelta(**delta)
+    def advance(self, **delta: float) -> None:
+        self.service.clock.now += timedelta(**delta)
 
-    def chief(self) -> dict[str, str]:
-        """An organiser over the county who is in no shift."""
-        return self.office.bearer(CHIEF, [("organiser", PATHS[COUNTY])])
+    def organiser_headers(self) -> dict[str, str]:
+        """Return the headers of a county organiser who is not signed up."""
+        return self.service.bearer(OTHER_ORGANISER, [("organiser", PATHS[COUNTY])])
 
     def code(self, shift_id: str | None = None, by: Any = None) -> Document:
-        answer = self.office.ask(
-            "GET", f"/shifts/{shift_id or self.shift_id}/code", by=by or self.chief()
+        response = self.service.request(
+            "GET", f"/shifts/{shift_id or self.shift_id}/code", by=by or self.organiser_headers()
         )
-        assert answer.status_code == 200, answer.json
-        return dict(answer.json or {})
+        assert response.status_code == 200, response.json
+        return dict(response.json or {})
 
-    def scan(self, road: str, by: str, **headers: str) -> TestResponse:
-        """Scan the QR at the screen for ``check-ins`` or ``check-outs``."""
-        return self.office.ask("POST", f"/{road}", {"token": self.code()["url"]}, by=by, **headers)
+    def scan(self, endpoint: str, by: str, **headers: str) -> TestResponse:
+        """Post the current QR code to ``check-ins`` or ``check-outs``."""
+        return self.service.request(
+            "POST", f"/{endpoint}", {"token": self.code()["url"]}, by=by, **headers
+        )
 
-    def come(self, by: str) -> Document:
-        answer = self.scan("check-ins", by)
-        assert answer.status_code == 200, answer.json
-        return dict(answer.json or {})
+    def check_in(self, by: str) -> Document:
+        response = self.scan("check-ins", by)
+        assert response.status_code == 200, response.json
+        return dict(response.json or {})
 
-    def go(self, by: str) -> Document:
-        answer = self.scan("check-outs", by)
-        assert answer.status_code == 200, answer.json
-        return dict(answer.json or {})
+    def check_out(self, by: str) -> Document:
+        response = self.scan("check-outs", by)
+        assert response.status_code == 200, response.json
+        return dict(response.json or {})
 
-    def call(self, *rows: Document, by: Any = None, shift_id: str | None = None) -> TestResponse:
+    def roll_call(
+        self, *rows: Document, by: Any = None, shift_id: str | None = None
+    ) -> TestResponse:
         path = f"/shifts/{shift_id or self.shift_id}/roll-call"
-        return self.office.ask("POST", path, {"rows": list(rows)}, by=by or self.chief())
+        return self.service.request(
+            "POST", path, {"rows": list(rows)}, by=by or self.organiser_headers()
+        )
 
-    def row(self, at: int = 0) -> Document:
-        return self.office.row(self.sign_up_ids[at])
+    def row(self, index: int = 0) -> Document:
+        return self.service.get_sign_up(self.sign_up_ids[index])
 
-    def recorded(self) -> list[Event]:
-        """The attendance events published since the last look."""
+    def attendance_events(self) -> list[Event]:
+        """Publish pending events and return the attendance events among them."""
         kind = "activities.attendance_recorded"
-        return [event for event in self.office.publish_events() if event["type"] == kind]
+        return [event for event in self.service.publish_events() if event["type"] == kind]
 
 
-def at_once(work: Callable[[int], Any], times: int) -> list[Any]:
-    """``work(0)`` to ``work(times - 1)``, each in a thread of its own, all at once."""
+def in_parallel(work: Callable[[int], Any], times: int) -> list[Any]:
+    """Run ``work(0)`` to ``work(times - 1)`` in parallel threads, and return the results."""
     with ThreadPoolExecutor(times) as pool:
         return list(pool.map(work, range(times)))

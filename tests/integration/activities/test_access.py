@@ -1,8 +1,7 @@
-"""Every route of the service against every kind of caller; a route without a line here fails.
+"""Access matrix: every API route against every kind of caller.
 
-A line says for each of CALLERS whether she is let in (o), refused for who she is (x: 403, or 404
-where even the existence is none of her business) or asked to sign in (-: 401). What the command
-itself then says is the business of other tests.
+TABLE has one character for each of CALLERS: "o" is allowed, "x" is refused (403, or 404 where the
+record is hidden) and "-" must sign in (401). Other tests check what each command does.
 """
 
 import io
@@ -13,8 +12,8 @@ from typing import Any
 import pytest
 
 from shared.ids import new_id
-from tests.integration.activities.commands import record
-from tests.integration.activities.harness import Office
+from tests.integration.activities.commands import log_past_activity
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     COUNTY,
     ORGANISER,
@@ -26,8 +25,8 @@ from tests.integration.activities.samples import (
 )
 from tests.moving import SHARED_ROUTES
 
-# public, the volunteer it is about, another volunteer, an organiser elsewhere,
-# an organiser, a coordinator and an administrator over the activity's unit
+# An anonymous caller, the sign-up's owner, another volunteer, an administrator elsewhere, and
+# an organiser, a coordinator and an administrator of the activity's organisation.
 CALLERS = ("public", "self", "volunteer", "elsewhere", "organiser", "coordinator", "administrator")
 
 TABLE = {
@@ -38,7 +37,7 @@ TABLE = {
     "POST /activities/held": "-xxxooo",
     "PUT /activities/{published}/belongs-to": "-xxxooo",
     "GET /activities/{published}/lessons": "-xxxooo",
-    "POST /activities/{published}/sign-ups/withdraw": "-oooooo",  # each her own
+    "POST /activities/{published}/sign-ups/withdraw": "-oooooo",  # own sign-ups only
     "POST /sign-ups/{sign_up}/excuse": "-xxxooo",
     "POST /sign-ups/{sign_up}/was-there": "-xxxooo",
     "PATCH /activities/{draft}": "-xxxooo",
@@ -96,8 +95,8 @@ TABLE = {
     "DELETE /activities/{published}/photos/{photo}": "-xxxooo",
     "GET /rosters": "-xxxooo",
     "GET /rosters/export": "-xxxooo",
-    "GET /rosters/looks": "-xxoxoo",  # each sees the looks within her own subtree
-    "GET /rosters/views": "-oooooo",  # each her own
+    "GET /rosters/looks": "-xxoxoo",  # limited to the caller's subtree
+    "GET /rosters/views": "-oooooo",  # own views only
     "PUT /rosters/views": "-oooooo",
     "DELETE /rosters/views/{view}": "-oooooo",
     "POST /imports/activities": "-xxxxoo",
@@ -118,22 +117,22 @@ PHOTO = "9f" * 12
 class Scene:
     """One activity with a sign-up and an attendance, one draft, and the callers."""
 
-    def __init__(self, office: Office) -> None:
-        self.office = office
-        self.person = office.volunteer()
-        published = office.published()
+    def __init__(self, service: ActivitiesService) -> None:
+        self.service = service
+        self.person = service.put_volunteer()
+        published = service.create_published()
         shift_id, _ = ids(published)
         self.values = {
             "published": published["activity_id"],
-            "draft": office.draft()["activity_id"],
+            "draft": service.create_draft()["activity_id"],
             "shift": shift_id,
-            "sign_up": office.sign_up(shift_id, self.person).json["sign_up_id"],
-            "attendance": self._attend(office),
-            "job": self._import(office),
+            "sign_up": service.sign_up(shift_id, self.person).json["sign_up_id"],
+            "attendance": self._attend(service),
+            "job": self._import(service),
             "photo": PHOTO,
             "view": "9d" * 12,
         }
-        office.store.photos.insert(
+        service.store.photos.insert(
             {
                 "_id": PHOTO,
                 "activity_id": published["activity_id"],
@@ -142,22 +141,22 @@ class Scene:
                 "about": "",
                 "width": 1,
                 "height": 1,
-                "added_at": office.clock(),
+                "added_at": service.clock(),
             }
         )
 
     @staticmethod
-    def _import(office: Office) -> str:
-        by = office.bearer(ORGANISER, [("coordinator", PATHS[COUNTY])])
-        answer = office.client.post("/api/v1/imports/activities", data=table(), headers=by)
-        return str(answer.json["id"])
+    def _import(service: ActivitiesService) -> str:
+        by = service.bearer(ORGANISER, [("coordinator", PATHS[COUNTY])])
+        response = service.client.post("/api/v1/imports/activities", data=import_form(), headers=by)
+        return str(response.json["id"])
 
     @staticmethod
-    def _attend(office: Office) -> str:
+    def _attend(service: ActivitiesService) -> str:
         interval = {
             "attendance_id": new_id(),
-            "check_in_at": office.at(hours=49),
-            "check_out_at": office.at(hours=50),
+            "check_in_at": service.from_now(hours=49),
+            "check_out_at": service.from_now(hours=50),
             "checked_in_by": "code",
             "checked_out_by": "code",
             "recorded_by": None,
@@ -165,53 +164,57 @@ class Scene:
             "revision": 1,
             "void": False,
         }
-        shift_id, _ = ids(office.published(title="去过的活动"))
-        row = office.sign_up(shift_id, office.volunteer()).json["sign_up_id"]
-        office.store.sign_ups.rows.update_one({"_id": row}, {"$set": {"intervals": [interval]}})
+        shift_id, _ = ids(service.create_published(title="去过的活动"))
+        row = service.sign_up(shift_id, service.put_volunteer()).json["sign_up_id"]
+        service.store.sign_ups.rows.update_one({"_id": row}, {"$set": {"intervals": [interval]}})
         return interval["attendance_id"]
 
     def headers(self, caller: str) -> dict[str, str]:
         if caller == "public":
             return {}
-        person = self.person if caller == "self" else self.office.volunteer(new_id())
+        person = self.person if caller == "self" else self.service.put_volunteer(new_id())
         if caller in ("self", "volunteer"):
-            return self.office.bearer(person)
+            return self.service.bearer(person)
         if caller == "elsewhere":
-            return self.office.bearer(person, [("administrator", PATHS[OTHER])])
-        return self.office.bearer(person, [(caller, PATHS[COUNTY])])
+            return self.service.bearer(person, [("administrator", PATHS[OTHER])])
+        return self.service.bearer(person, [(caller, PATHS[COUNTY])])
 
-    def ask(self, line: str, caller: str) -> int:
+    def status_for(self, line: str, caller: str) -> int:
         method, template = line.split(" ")
         path = template.format(**self.values) + QUERIES.get(template, "").format(**self.values)
-        who = self.headers(caller) | {"If-Match": '"1"'}
+        auth = self.headers(caller) | {"If-Match": '"1"'}
         if line == "POST /imports/activities":
-            return self.office.client.post(f"/api/v1{path}", data=table(), headers=who).status_code
+            return self.service.client.post(
+                f"/api/v1{path}", data=import_form(), headers=auth
+            ).status_code
         if line.endswith("/photos") and method == "POST":
             data = {"photo": (io.BytesIO(b"x"), "a.jpg")}
-            return self.office.client.post(f"/api/v1{path}", data=data, headers=who).status_code
-        body = BODIES.get(line, lambda _: None)(self.office)
-        return self.office.ask(method, path, body, by=who).status_code
+            return self.service.client.post(f"/api/v1{path}", data=data, headers=auth).status_code
+        body = BODIES.get(line, lambda _: None)(self.service)
+        return self.service.request(method, path, body, by=auth).status_code
 
 
-def table() -> dict[str, Any]:
-    """A list of activities that coordinators may import."""
+def import_form() -> dict[str, Any]:
+    """Return the form data for importing one activity."""
     head = "编号,活动名称,活动类别,日期,起止时间,岗位,人数,活动地点"
     row = "1,义诊,健康,2027-03-01,09:00-12:00,引导,3,广场"
     return {"organisation_id": TOWN, "file": (io.BytesIO(f"{head}\n{row}\n".encode()), "a.csv")}
 
 
-def _claim(office: Office) -> dict[str, Any]:
+def _claim(service: ActivitiesService) -> dict[str, Any]:
     return {"token": "x" * 39}
 
 
-def _reason(office: Office) -> dict[str, Any]:
+def _reason(service: ActivitiesService) -> dict[str, Any]:
     return {"reason": "台风"}
 
 
-BODIES: dict[str, Callable[[Office], Any]] = {
+BODIES: dict[str, Callable[[ActivitiesService], Any]] = {
     "POST /activities": activity_fields,
-    "POST /shifts/{shift}/invitations": lambda office: {"volunteer_ids": [office.volunteer()]},
-    "POST /activities/held": lambda office: record(office).body,
+    "POST /shifts/{shift}/invitations": lambda service: {
+        "volunteer_ids": [service.put_volunteer()]
+    },
+    "POST /activities/held": lambda service: log_past_activity(service).body,
     "PUT /activities/{published}/belongs-to": lambda _: {"belongs_to": []},
     "PATCH /activities/{draft}": lambda _: {"title": "新名称"},
     "PATCH /activities/{draft}/series": lambda _: {"title": "新名称"},
@@ -247,30 +250,30 @@ BODIES: dict[str, Callable[[Office], Any]] = {
 
 @pytest.mark.usefixtures("answers_as_documented")
 @pytest.mark.parametrize("line", TABLE)
-def test_route_admits_only_the_listed_callers(office: Office, line: str) -> None:
-    scene = Scene(office)
-    found = "".join(outcome(scene.ask(line, caller)) for caller in CALLERS)
-    assert found == TABLE[line]
+def test_route_admits_only_the_listed_callers(service: ActivitiesService, line: str) -> None:
+    scene = Scene(service)
+    actual = "".join(outcome(scene.status_for(line, caller)) for caller in CALLERS)
+    assert actual == TABLE[line]
 
 
 def outcome(status: int) -> str:
     return {401: "-", 403: "x", 404: "x"}.get(status, "o")
 
 
-def test_access_table_lists_every_route(office: Office) -> None:
+def test_access_table_lists_every_route(service: ActivitiesService) -> None:
     def shape(method: str, path: str) -> str:
         return f"{method} {re.sub(r'<[^>]+>|{[^}]+}', '*', path.removeprefix('/api/v1'))}"
 
     routes = {
         shape(method, rule.rule)
-        for rule in office.client.application.url_map.iter_rules()
+        for rule in service.client.application.url_map.iter_rules()
         if rule.rule.startswith("/api/v1") and not rule.rule.startswith(SHARED_ROUTES)
         for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}
     }
     assert {shape(*line.split(" ")) for line in TABLE} == routes
 
 
-def test_person_in_charge_can_accept_applicants_without_a_role(office: Office) -> None:
-    shift_id, _ = ids(office.published(mode="organiser_chooses"))
-    row = office.sign_up(shift_id, office.volunteer()).json["sign_up_id"]
-    assert office.ask("POST", f"/sign-ups/{row}/accept", by=ORGANISER).status_code == 200
+def test_person_in_charge_can_accept_applicants_without_a_role(service: ActivitiesService) -> None:
+    shift_id, _ = ids(service.create_published(mode="organiser_chooses"))
+    row = service.sign_up(shift_id, service.put_volunteer()).json["sign_up_id"]
+    assert service.request("POST", f"/sign-ups/{row}/accept", by=ORGANISER).status_code == 200

@@ -9,34 +9,34 @@ from services.activities.sign_ups.store.bookings import Bookings
 from shared.ids import id_from
 from shared.storage.kernel import RESPONSES
 from tests.batches import in_one_batch
-from tests.integration.activities.samples import ids, problem, shift_fields
-from tests.integration.activities.scenario import Site, at_once
+from tests.integration.activities.samples import ids, problem_type, shift_fields
+from tests.integration.activities.scenario import ShiftScenario, in_parallel
 
 
-def post_together(office, key, path, body, people):
+def post_together(service, key, path, body, people):
     """Post for each person in one batch. A request's idempotency key is its position."""
     requests = [
-        partial(office.ask, "POST", path, body, by=person, **{"Idempotency-Key": str(number)})
+        partial(service.request, "POST", path, body, by=person, **{"Idempotency-Key": str(number)})
         for number, person in enumerate(people)
     ]
-    return [future.result() for future in in_one_batch(office.store.batches, key, *requests)]
+    return [future.result() for future in in_one_batch(service.store.batches, key, *requests)]
 
 
-def sign_up_together(office, shift_id, people):
-    return post_together(office, f"sign-up {shift_id}", f"/shifts/{shift_id}/sign-ups", {}, people)
+def sign_up_together(service, shift_id, people):
+    return post_together(service, f"sign-up {shift_id}", f"/shifts/{shift_id}/sign-ups", {}, people)
 
 
-def test_one_transaction_fills_the_places_then_the_waitlist(office, monkeypatch):
-    shift_id, _ = ids(office.published(shifts=[shift_fields(office, 49, 2, 2)]))
-    first, clashing, second, third, fourth = office.volunteers(5)
-    office.sign_up(ids(office.published(title="讲座"))[0], clashing)
+def test_one_transaction_fills_the_places_then_the_waitlist(service, monkeypatch):
+    shift_id, _ = ids(service.create_published(shifts=[shift_fields(service, 49, 2, 2)]))
+    first, clashing, second, third, fourth = service.put_volunteers(5)
+    service.sign_up(ids(service.create_published(title="讲座"))[0], clashing)
     flushes, flush = [], Bookings.flush
     monkeypatch.setattr(Bookings, "flush", lambda self: flushes.append(flush(self)))
 
-    responses = sign_up_together(office, shift_id, [first, clashing, first, second, third, fourth])
+    responses = sign_up_together(service, shift_id, [first, clashing, first, second, third, fourth])
 
     assert len(flushes) == 1
-    assert [problem(responses.pop(1)), problem(responses.pop(1))] == [
+    assert [problem_type(responses.pop(1)), problem_type(responses.pop(1))] == [
         "times-overlap",
         "already-signed-up",
     ]
@@ -46,35 +46,35 @@ def test_one_transaction_fills_the_places_then_the_waitlist(office, monkeypatch)
         ("waitlisted", 1),
         ("waitlisted", 2),
     ]
-    counter = office.store.places.rows.find_one({"shift_id": shift_id})
+    counter = service.store.places.rows.find_one({"shift_id": shift_id})
     assert (counter["taken"], counter["waiting"], counter["queued"]) == (2, 2, 2)
-    busy = [len(office.store.people.get(key)["busy"]) for key in (first, clashing, second, third)]
+    busy = [len(service.store.people.get(key)["busy"]) for key in (first, clashing, second, third)]
     assert busy == [1, 1, 1, 0]
 
 
-def test_a_retry_after_a_crash_finds_its_own_sign_up(office):
-    shift_id, _ = ids(office.published())
-    people = office.volunteers(3)
-    first = sign_up_together(office, shift_id, people)
-    office.store.database[RESPONSES].delete_many({})
-    again = sign_up_together(office, shift_id, people)
+def test_a_retry_after_a_crash_finds_its_own_sign_up(service):
+    shift_id, _ = ids(service.create_published())
+    people = service.put_volunteers(3)
+    first = sign_up_together(service, shift_id, people)
+    service.store.database[RESPONSES].delete_many({})
+    again = sign_up_together(service, shift_id, people)
     assert [response.status_code for response in again] == [201] * 3
     assert [response.json for response in again] == [response.json for response in first]
 
 
-def test_a_batch_of_refusals_writes_nothing(office):
-    shift_id, _ = ids(office.published())
-    [person] = office.volunteers(1)
-    office.sign_up(ids(office.published(title="讲座"))[0], person)
-    before = list(office.store.places.rows.find())
-    responses = sign_up_together(office, shift_id, [person, person])
-    assert [problem(response) for response in responses] == ["times-overlap"] * 2
-    assert list(office.store.places.rows.find()) == before
+def test_a_batch_of_refusals_writes_nothing(service):
+    shift_id, _ = ids(service.create_published())
+    [person] = service.put_volunteers(1)
+    service.sign_up(ids(service.create_published(title="讲座"))[0], person)
+    before = list(service.store.places.rows.find())
+    responses = sign_up_together(service, shift_id, [person, person])
+    assert [problem_type(response) for response in responses] == ["times-overlap"] * 2
+    assert list(service.store.places.rows.find()) == before
 
 
-def test_a_sign_up_that_cannot_be_stored_does_not_fail_the_others(office, monkeypatch):
-    shift_id, _ = ids(office.published())
-    first, broken, last = office.volunteers(3)
+def test_a_sign_up_that_cannot_be_stored_does_not_fail_the_others(service, monkeypatch):
+    shift_id, _ = ids(service.create_published())
+    first, broken, last = service.put_volunteers(3)
     build = placement.build_sign_up
 
     def build_unstorable(*arguments):
@@ -82,44 +82,46 @@ def test_a_sign_up_that_cannot_be_stored_does_not_fail_the_others(office, monkey
         return row | ({"remind_at": object()} if row["volunteer_id"] == broken else {})
 
     monkeypatch.setattr(signing_up, "build_sign_up", build_unstorable)
-    responses = sign_up_together(office, shift_id, [first, broken, last])
+    responses = sign_up_together(service, shift_id, [first, broken, last])
     assert [response.status_code for response in responses] == [201, 500, 201]
-    assert {row["volunteer_id"] for row in office.rows()} == {first, last}
+    assert {row["volunteer_id"] for row in service.sign_ups()} == {first, last}
 
 
-def test_check_ins_that_partly_match_get_their_own_results(office):
-    site = Site(office, people=2)
-    first, second = site.people
+def test_check_ins_that_partly_match_get_their_own_results(service):
+    scenario = ShiftScenario(service, people=2)
+    first, second = scenario.people
     people = [first, id_from("stranger"), first, second]
     responses = post_together(
-        office, "check-in", "/check-ins", {"token": site.code()["url"]}, people
+        service, "check-in", "/check-ins", {"token": scenario.code()["url"]}, people
     )
-    assert problem(responses.pop(1)) == "not-signed-up"
-    stored = [site.row(at)["open"]["attendance_id"] for at in (0, 0, 1)]
+    assert problem_type(responses.pop(1)) == "not-signed-up"
+    stored = [scenario.row(index)["open"]["attendance_id"] for index in (0, 0, 1)]
     assert [response.json["attendance_id"] for response in responses] == stored
-    assert site.row(0)["commands"] != site.row(1)["commands"]
+    assert scenario.row(0)["commands"] != scenario.row(1)["commands"]
 
 
-def test_check_outs_that_partly_match_are_recorded_once(office, monkeypatch):
-    site = Site(office, people=4)
-    first, called, last, absent = site.people
+def test_check_outs_that_partly_match_are_recorded_once(service, monkeypatch):
+    scenario = ShiftScenario(service, people=4)
+    first, called, last, absent = scenario.people
     for person in (first, called, last):
-        site.come(person)
-    site.later(minutes=30)
+        scenario.check_in(person)
+    scenario.advance(minutes=30)
     write = Attendance.check_out
 
     def write_after_roll_call(self, calls):
-        [roll_call] = at_once(lambda _: site.call({"volunteer_id": called, "action": "out"}), 1)
+        [roll_call] = in_parallel(
+            lambda _: scenario.roll_call({"volunteer_id": called, "action": "out"}), 1
+        )
         assert roll_call.json["done"] == 1
         return write(self, calls)
 
     monkeypatch.setattr(Attendance, "check_out", write_after_roll_call)
     people = [absent, first, called, first, last]
-    body = {"token": site.code()["url"]}
-    refused, *responses = post_together(office, "check-out", "/check-outs", body, people)
-    assert problem(refused) == "not-checked-in"
+    body = {"token": scenario.code()["url"]}
+    refused, *responses = post_together(service, "check-out", "/check-outs", body, people)
+    assert problem_type(refused) == "not-checked-in"
     ways = [response.json["checked_out_by"] for response in responses]
-    assert ways == ["qr", site.row(1)["intervals"][0]["checked_out_by"], "qr", "qr"]
+    assert ways == ["qr", scenario.row(1)["intervals"][0]["checked_out_by"], "qr", "qr"]
     assert ways[1] != "qr"
-    recorded = sorted(event["data"]["volunteer_id"] for event in site.recorded())
+    recorded = sorted(event["data"]["volunteer_id"] for event in scenario.attendance_events())
     assert recorded == sorted([first, called, last])

@@ -8,7 +8,7 @@ import pytest
 from pymongo.errors import ServerSelectionTimeoutError
 
 from services.activities.store import Store
-from tests.integration.activities.harness import Office
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import ids, shift_fields
 
 
@@ -26,7 +26,7 @@ def cursor(values: Any) -> str:
         f"cursor={cursor([10**30, 'x'])}",
         f"cursor={cursor([{'t': '0001-01-01T00:00:00+23:59'}, 'x'])}",
         f"cursor={cursor([{'t': '2026-01-01T00:00:00'}, 'x'])}",
-        "cursor=WyJcdWQ4MDAiLCAieCJd",  # half of a letter
+        "cursor=WyJcdWQ4MDAiLCAieCJd",  # a lone surrogate
         f"cursor={cursor({'t': 1})}",
         "limit=0",
         "limit=201",
@@ -35,9 +35,11 @@ def cursor(values: Any) -> str:
         "sort=$natural",
     ],
 )
-def test_invalid_paging_parameters_are_refused(office: Office, path: str, query: str) -> None:
-    answer = office.ask("GET", f"{path}?{query}", by=office.volunteer())
-    assert (answer.status_code, answer.mimetype) == (422, "application/problem+json")
+def test_invalid_paging_parameters_are_refused(
+    service: ActivitiesService, path: str, query: str
+) -> None:
+    response = service.request("GET", f"{path}?{query}", by=service.put_volunteer())
+    assert (response.status_code, response.mimetype) == (422, "application/problem+json")
 
 
 @pytest.mark.parametrize(
@@ -57,22 +59,22 @@ def test_invalid_paging_parameters_are_refused(office: Office, path: str, query:
         "q[$ne]=x",
     ],
 )
-def test_invalid_filters_are_refused(office: Office, query: str) -> None:
-    answer = office.ask("GET", f"/activities?{query}")
-    assert (answer.status_code, answer.mimetype) == (422, "application/problem+json")
+def test_invalid_filters_are_refused(service: ActivitiesService, query: str) -> None:
+    response = service.request("GET", f"/activities?{query}")
+    assert (response.status_code, response.mimetype) == (422, "application/problem+json")
 
 
 @pytest.mark.parametrize("q", ["%5B", "(((", "\\", "$ne", ".*.*.*", "%00"])
-def test_search_text_is_not_treated_as_a_regex(office: Office, q: str) -> None:
-    office.published()
-    answer = office.ask("GET", f"/activities?q={q}")
-    assert answer.status_code in (200, 422)
-    assert (answer.json or {}).get("items", []) == []
+def test_search_text_is_not_treated_as_a_regex(service: ActivitiesService, q: str) -> None:
+    service.create_published()
+    response = service.request("GET", f"/activities?q={q}")
+    assert response.status_code in (200, 422)
+    assert (response.json or {}).get("items", []) == []
 
 
 @pytest.mark.parametrize("bad", ["x", "00" * 12, "%00", "%24ne", "%ed%a0%80", "a" * 5000])
-def test_unknown_or_malformed_id_gives_404(office: Office, bad: str) -> None:
-    by = office.organiser()
+def test_unknown_or_malformed_id_gives_404(service: ActivitiesService, bad: str) -> None:
+    by = service.organiser_headers()
     for method, path, body in (
         ("GET", f"/activities/{bad}", None),
         ("PATCH", f"/activities/{bad}", {"title": "新"}),
@@ -85,8 +87,8 @@ def test_unknown_or_malformed_id_gives_404(office: Office, bad: str) -> None:
         ("POST", f"/sign-ups/{bad}/withdraw", None),
         ("POST", f"/sign-ups/{bad}/decline", {}),
     ):
-        answer = office.ask(method, path, body, by=by | {"If-Match": '"1"'})
-        assert (answer.status_code, answer.mimetype) == (404, "application/problem+json"), path
+        response = service.request(method, path, body, by=by | {"If-Match": '"1"'})
+        assert (response.status_code, response.mimetype) == (404, "application/problem+json"), path
 
 
 @pytest.mark.parametrize(
@@ -98,30 +100,34 @@ def test_unknown_or_malformed_id_gives_404(office: Office, bad: str) -> None:
         ({"walk_in": True}, "walk_in"),
     ],
 )
-def test_invalid_sign_up_body_names_the_field(office: Office, body: dict[str, Any], field: str) -> None:
-    shift_id, _ = ids(office.published(shifts=[shift_fields(office)]))
+def test_invalid_sign_up_body_names_the_field(
+    service: ActivitiesService, body: dict[str, Any], field: str
+) -> None:
+    shift_id, _ = ids(service.create_published(shifts=[shift_fields(service)]))
     path = f"/shifts/{shift_id}/sign-ups"
-    answer = office.ask("POST", path, body, by=office.volunteer())
-    assert answer.status_code == 422
-    assert [one["field"] for one in (answer.json or {})["errors"]] == [field]
+    response = service.request("POST", path, body, by=service.put_volunteer())
+    assert response.status_code == 422
+    assert [error["field"] for error in (response.json or {})["errors"]] == [field]
 
 
-@pytest.mark.parametrize("seen", ['"x"', "*", '"' + "9" * 40 + '"', '"²"', '"1", "2"', ""])
-def test_invalid_if_match_header_is_refused(office: Office, seen: str) -> None:
-    path = f"/activities/{office.draft()['activity_id']}"
-    headers = {"If-Match": seen}
-    answer = office.ask("PATCH", path, {"title": "新"}, by=office.organiser(), **headers)
-    assert answer.status_code == 422
+@pytest.mark.parametrize("if_match", ['"x"', "*", '"' + "9" * 40 + '"', '"²"', '"1", "2"', ""])
+def test_invalid_if_match_header_is_refused(service: ActivitiesService, if_match: str) -> None:
+    path = f"/activities/{service.create_draft()['activity_id']}"
+    headers = {"If-Match": if_match}
+    response = service.request(
+        "PATCH", path, {"title": "新"}, by=service.organiser_headers(), **headers
+    )
+    assert response.status_code == 422
 
 
 def test_database_outage_gives_503(
-    office: Office, monkeypatch: pytest.MonkeyPatch
+    service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def away(*_: Any, **__: Any) -> Any:
+    def unavailable(*_: Any, **__: Any) -> Any:
         raise ServerSelectionTimeoutError("no primary")
 
-    shift_id, _ = ids(office.published())
-    person = office.volunteer()
-    monkeypatch.setattr(Store, "transaction", away)
-    answer = office.sign_up(shift_id, person)
-    assert (answer.status_code, answer.headers["Retry-After"]) == (503, "2")
+    shift_id, _ = ids(service.create_published())
+    person = service.put_volunteer()
+    monkeypatch.setattr(Store, "transaction", unavailable)
+    response = service.sign_up(shift_id, person)
+    assert (response.status_code, response.headers["Retry-After"]) == (503, "2")

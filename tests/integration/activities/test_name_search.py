@@ -6,9 +6,9 @@ import pytest
 
 from shared.contracts.volunteers import VolunteerChanged
 from shared.ids import id_from
-from tests.integration.activities.harness import Office
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import PATHS, TOWN, shift_fields, volunteer_state
-from tests.integration.activities.scenario import Site
+from tests.integration.activities.scenario import ShiftScenario
 
 NAMES = (
     ("Anne-Marie Dupont", ["annemariedupont", "amd"]),
@@ -18,7 +18,7 @@ NAMES = (
     ("王芳", ["wangfang", "wf"]),
     ("Greta Strauß", ["gretastrauss", "gs"]),
 )
-TYPED = (
+SEARCHES = (
     ("Anne-Marie Dupont", "anne‑marie"),
     ("Anne-Marie Dupont", "Anne Marie"),
     ("O'Brien Mary", "o’brien"),
@@ -34,30 +34,30 @@ TYPED = (
 
 
 @pytest.fixture
-def site(office: Office) -> Site:
-    made = Site(office, people=len(NAMES), places=len(NAMES))
+def scenario(service: ActivitiesService) -> ShiftScenario:
+    scenario = ShiftScenario(service, people=len(NAMES), places=len(NAMES))
     for number, (name, pinyin) in enumerate(NAMES):
-        her = id_from("v", str(number))
-        state = volunteer_state(her, name=name, pinyin=pinyin, revision=2)
-        office.deliver(VolunteerChanged, state)
-    return made
+        volunteer_id = id_from("v", str(number))
+        state = volunteer_state(volunteer_id, name=name, pinyin=pinyin, revision=2)
+        service.deliver(VolunteerChanged, state)
+    return scenario
 
 
-def test_volunteers_are_found_on_rosters_and_in_walk_in_search(site: Site) -> None:
-    for name, typed in TYPED:
-        path = f"/rosters?shift_id={site.shift_id}&q={quote(typed)}"
-        answer = site.office.ask("GET", path, by=site.chief())
-        assert [one["name"] for one in answer.json["items"]] == [name], typed
-        known = site.office.store.on_site.search_volunteers(typed, [], [PATHS[TOWN]], 20)
-        assert [one["name"] for one in known] == [name], typed
+def test_volunteers_are_found_on_rosters_and_in_walk_in_search(scenario: ShiftScenario) -> None:
+    for name, text in SEARCHES:
+        path = f"/rosters?shift_id={scenario.shift_id}&q={quote(text)}"
+        response = scenario.service.request("GET", path, by=scenario.organiser_headers())
+        assert [person["name"] for person in response.json["items"]] == [name], text
+        known = scenario.service.store.on_site.search_volunteers(text, [], [PATHS[TOWN]], 20)
+        assert [person["name"] for person in known] == [name], text
 
 
 @pytest.mark.parametrize(
-    "typed", ["世界读书日•朗读", "世界读书日朗读", "cafe", "CAFÉ", "新昌 路8号"]
+    "text", ["世界读书日•朗读", "世界读书日朗读", "cafe", "CAFÉ", "新昌 路8号"]
 )
-def test_activities_are_found_by_title_and_address(office: Office, typed: str) -> None:
+def test_activities_are_found_by_title_and_address(service: ActivitiesService, text: str) -> None:
     fields = {"title": "“世界读书日”·朗读（Café）", "address": "新昌路 8 号"}
-    made = office.published(**fields, shifts=[shift_fields(office)])
-    office.published(title="义诊")
-    found = office.ask("GET", f"/activities?q={quote(typed)}").json["items"]
-    assert [one["activity_id"] for one in found] == [made["activity_id"]]
+    activity = service.create_published(**fields, shifts=[shift_fields(service)])
+    service.create_published(title="义诊")
+    items = service.request("GET", f"/activities?q={quote(text)}").json["items"]
+    assert [item["activity_id"] for item in items] == [activity["activity_id"]]

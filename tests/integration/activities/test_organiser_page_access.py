@@ -6,19 +6,21 @@ from urllib.parse import quote
 
 import pytest
 
-from tests.integration.activities.browsers import browser, organiser, reader, words
-from tests.integration.activities.harness import Office
+from tests.integration.activities.browsers import browser_for, main_text, organiser_browser
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS
 
-# the public, a volunteer, an organiser elsewhere, who is in charge without a role, an organiser,
-# a coordinator: o lets in, x is refused (403), - goes to sign in
-READERS: dict[str, Callable[[Office], Any]] = {
-    "public": reader,
-    "volunteer": lambda office: browser(office, office.volunteer()),
-    "elsewhere": lambda office: browser(office, "0f" * 12, [("administrator", PATHS[OTHER])]),
-    "in charge": lambda office: browser(office, ORGANISER),
-    "organiser": organiser,
-    "coordinator": lambda office: browser(office, "0f" * 12, [("coordinator", PATHS[COUNTY])]),
+# In PAGES, each character is the result for one of these users, in order:
+# "o" is allowed, "x" is refused (403) and "-" is redirected to sign in.
+USERS: dict[str, Callable[[ActivitiesService], Any]] = {
+    "public": browser_for,
+    "volunteer": lambda service: browser_for(service, service.put_volunteer()),
+    "elsewhere": lambda service: browser_for(service, "0f" * 12, [("administrator", PATHS[OTHER])]),
+    "in charge": lambda service: browser_for(service, ORGANISER),
+    "organiser": organiser_browser,
+    "coordinator": lambda service: browser_for(
+        service, "0f" * 12, [("coordinator", PATHS[COUNTY])]
+    ),
 }
 PAGES = {
     "/organise": "-xoooo",
@@ -40,73 +42,71 @@ PAGES = {
 
 
 @pytest.mark.parametrize("page", PAGES)
-def test_page_admits_only_the_listed_users(office: Office, page: str) -> None:
-    address = page.format(id=office.published()["activity_id"])
-    found = ""
-    for make in READERS.values():
-        status = make(office).get(address, expect_errors=True).status_code
-        found += {200: "o", 403: "x", 303: "-"}.get(status, str(status))
-    assert found == PAGES[page]
+def test_page_admits_only_the_listed_users(service: ActivitiesService, page: str) -> None:
+    path = page.format(id=service.create_published()["activity_id"])
+    actual = ""
+    for make in USERS.values():
+        status = make(service).get(path, expect_errors=True).status_code
+        actual += {200: "o", 403: "x", 303: "-"}.get(status, str(status))
+    assert actual == PAGES[page]
 
 
 @pytest.mark.parametrize("step", ["publish", "cancel", "decide", "close", "summary", "check-out"])
-def test_action_by_another_organisation_is_refused(office: Office, step: str) -> None:
-    key = office.published()["activity_id"]
-    other = browser(office, "0f" * 12, [("administrator", PATHS[OTHER])])
+def test_action_by_another_organisation_is_refused(service: ActivitiesService, step: str) -> None:
+    key = service.create_published()["activity_id"]
+    other = browser_for(service, "0f" * 12, [("administrator", PATHS[OTHER])])
     csrf = other.get("/organise/new").forms["sheet"]["csrf"].value
     sent = {"csrf": csrf, "reason": "台风", "people": "0" * 24, "verdict": "accept"}
-    answer = other.post(f"/organise/{key}/{step}", sent, expect_errors=True)
-    assert answer.status_code in (403, 404)
-    assert office.store.activities.require(key)["status"] == "published"
+    response = other.post(f"/organise/{key}/{step}", sent, expect_errors=True)
+    assert response.status_code in (403, 404)
+    assert service.store.activities.require(key)["status"] == "published"
 
 
-def test_on_now_lists_running_shifts_within_scope(office: Office) -> None:
+def test_on_now_lists_running_shifts_within_scope(service: ActivitiesService) -> None:
     path = "/activities/parts/on-now"
-    [shift] = office.store.activities.require(office.published()["activity_id"])["shifts"]
-    assert not organiser(office).get(path).text.strip()
-    office.clock.now = shift["start"]
+    [shift] = service.store.activities.require(service.create_published()["activity_id"])["shifts"]
+    assert not organiser_browser(service).get(path).text.strip()
+    service.clock.now = shift["start"]
     for role, links in (("organiser", 1), ("coordinator", 1), ("elsewhere", 0)):
-        assert READERS[role](office).get(path).text.count('href="/onsite/') == links
-    office.clock.now = shift["end"]
-    assert not organiser(office).get(path).text.strip()
+        assert USERS[role](service).get(path).text.count('href="/onsite/') == links
+    service.clock.now = shift["end"]
+    assert not organiser_browser(service).get(path).text.strip()
 
 
-def test_form_without_a_csrf_token_is_refused(office: Office) -> None:
-    key = office.published()["activity_id"]
-    hers = organiser(office)
-    hers.get(f"/organise/{key}")
-    hers.post(f"/organise/{key}/cancel", {"reason": "台风"}, status=403)
-    assert office.store.activities.require(key)["status"] == "published"
+def test_form_without_a_csrf_token_is_refused(service: ActivitiesService) -> None:
+    key = service.create_published()["activity_id"]
+    browser = organiser_browser(service)
+    browser.get(f"/organise/{key}")
+    browser.post(f"/organise/{key}/cancel", {"reason": "台风"}, status=403)
+    assert service.store.activities.require(key)["status"] == "published"
 
 
 @pytest.mark.parametrize(
     ("query", "status"),
     [("status=nonsense", 422), ("shift_id=abc", 422), ("cursor=zzz", 422), ("q=" + "x" * 41, 422)],
 )
-def test_invalid_filter_shows_an_error(
-    office: Office, query: str, status: int
-) -> None:
-    key = office.published()["activity_id"]
-    page = organiser(office).get(f"/organise/{key}?{query}", status=status)
-    assert "重阳节敬老" in words(page)
+def test_invalid_filter_shows_an_error(service: ActivitiesService, query: str, status: int) -> None:
+    key = service.create_published()["activity_id"]
+    page = organiser_browser(service).get(f"/organise/{key}?{query}", status=status)
+    assert "重阳节敬老" in main_text(page)
     assert page.html.find(id="trouble")
 
 
-def test_an_unknown_activity_is_not_found(office: Office) -> None:
-    for address in ("", "/edit", "/close", "/archive", "/message", "/repeat"):
-        page = organiser(office).get(f"/organise/{'0' * 24}{address}", status=404)
-        assert "没有这个活动" in words(page), address
-        assert not page.html.select("main form"), address
+def test_an_unknown_activity_is_not_found(service: ActivitiesService) -> None:
+    for path in ("", "/edit", "/close", "/archive", "/message", "/repeat"):
+        page = organiser_browser(service).get(f"/organise/{'0' * 24}{path}", status=404)
+        assert "没有这个活动" in main_text(page), path
+        assert not page.html.select("main form"), path
 
 
-def test_cancellation_without_a_reason_is_refused(office: Office) -> None:
-    key = office.published()["activity_id"]
-    hers = organiser(office)
-    page = hers.get(f"/organise/{key}")
+def test_cancellation_without_a_reason_is_refused(service: ActivitiesService) -> None:
+    key = service.create_published()["activity_id"]
+    browser = organiser_browser(service)
+    page = browser.get(f"/organise/{key}")
     csrf = page.html.find("input", attrs={"name": "csrf"})["value"]
-    wrong = hers.post(f"/organise/{key}/cancel", {"csrf": csrf, "reason": "  "}, status=422)
+    wrong = browser.post(f"/organise/{key}/cancel", {"csrf": csrf, "reason": "  "}, status=422)
     assert wrong.html.find(id="trouble")
-    assert office.store.activities.require(key)["status"] == "published"
+    assert service.store.activities.require(key)["status"] == "published"
 
 
 @pytest.mark.parametrize(
@@ -115,22 +115,22 @@ def test_cancellation_without_a_reason_is_refused(office: Office) -> None:
     ids=["no number", "no digit", "a three: beyond the last page"],
 )
 def test_non_ascii_digits_cause_no_server_error(
-    office: Office, digit: str, listed: str
+    service: ActivitiesService, digit: str, listed: str
 ) -> None:
-    hers = organiser(office)
-    form = hers.get("/organise/new").forms["sheet"].submit_fields()
+    browser = organiser_browser(service)
+    form = browser.get("/organise/new").forms["sheet"].submit_fields()
     row = (f"shifts.{digit}.start", "2026-11-22T09:00")
-    page = hers.post("/organise/new", [*form, row], status=422)
+    page = browser.post("/organise/new", [*form, row], status=422)
     assert page.html.find(id="trouble")
-    assert row[1] not in page.text, "no row of the sheet is meant by it"
-    office.step(office.published(), "cancel", {"reason": "台风"})
-    done = hers.get(f"/organise/done?page={quote(digit)}", status=200)
-    assert listed in words(done)
+    assert row[1] not in page.text, "the unknown field is ignored"
+    service.post_action(service.create_published(), "cancel", {"reason": "台风"})
+    done = browser.get(f"/organise/done?page={quote(digit)}", status=200)
+    assert listed in main_text(done)
 
 
-def test_number_of_form_rows_is_limited(office: Office) -> None:
-    hers = organiser(office)
-    form = hers.get("/organise/new").forms["sheet"].submit_fields()
+def test_number_of_form_rows_is_limited(service: ActivitiesService) -> None:
+    browser = organiser_browser(service)
+    form = browser.get("/organise/new").forms["sheet"].submit_fields()
     rows = [(f"shifts.{number}.roles.{number}.name", "x") for number in range(1, 3000)]
-    page = hers.post("/organise/new", [*form, *rows, ("do", "add_role:0")])
+    page = browser.post("/organise/new", [*form, *rows, ("do", "add_role:0")])
     assert len(page.html.select("fieldset")) < 300

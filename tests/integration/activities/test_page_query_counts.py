@@ -10,15 +10,15 @@ from services.activities.sign_ups.store.roster_query import RosterQuery
 from services.activities.store import Store
 from shared.ids import id_from
 from shared.storage.mongo import Document
-from tests.integration.activities.browsers import organiser, reader
-from tests.integration.activities.harness import Office
-from tests.integration.activities.scenario import Site
+from tests.integration.activities.browsers import browser_for, organiser_browser
+from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.scenario import ShiftScenario
 
 pytestmark = pytest.mark.system
 
 _MANY = 10_000
-_MOST_EXAMINED = 60
-_MOST_COMMANDS = 16
+_MAX_DOCUMENTS = 60
+_MAX_COMMANDS = 16
 PAGES = (
     "/",
     "/activities",
@@ -44,114 +44,123 @@ ORGANISER_PAGES = (
     "/office/rosters?show=1&activity_id={activity}",
     "/office/rosters?show=1&activity_id={activity}&shift_id={shift}",
 )
-_MOST_KEYS = 150
+_MAX_KEYS = 150
 _READS = ("query", "getmore", "command")
 
 
 @pytest.fixture
-def crowd(office: Office) -> Site:
-    """One activity with three who are known, and ten thousand more in their places and waiting."""
-    site = Site(office)
-    row = site.row(0)
+def crowd(service: ActivitiesService) -> ShiftScenario:
+    """An activity with three real sign-ups and 10,000 copies, half of them waitlisted."""
+    scenario = ShiftScenario(service)
+    row = scenario.row(0)
     del row["_id"]
-    made = []
+    copies = []
     for number in range(_MANY):
-        her = id_from("crowd", str(number))
-        mine = {"_id": id_from(site.shift_id, her), "volunteer_id": her}
+        volunteer_id = id_from("crowd", str(number))
+        own_ids = {"_id": id_from(scenario.shift_id, volunteer_id), "volunteer_id": volunteer_id}
         state = {"status": "waitlisted", "queue": number + 1} if number % 2 else {}
-        made.append({**row, **mine, **state, "name_key": f"n{number}", "outbox": []})
-    office.store.sign_ups.rows.insert_many(made, ordered=False)
-    return site
+        copies.append({**row, **own_ids, **state, "name_key": f"n{number}", "outbox": []})
+    service.store.sign_ups.rows.insert_many(copies, ordered=False)
+    return scenario
 
 
 @pytest.fixture
-def watched(office: Office) -> Iterator[Any]:
-    """What MongoDB did since it was asked to watch; call it for the list, which starts anew."""
-    database = office.store.database
+def take_reads(service: ActivitiesService) -> Iterator[Any]:
+    """A function that returns and clears the reads in MongoDB's profiler."""
+    database = service.store.database
     database.command("profile", 2)
 
-    def seen() -> list[Document]:
+    def take() -> list[Document]:
         database.command("profile", 0)
-        found = list(database["system.profile"].find({"op": {"$in": list(_READS)}}))
+        operations = list(database["system.profile"].find({"op": {"$in": list(_READS)}}))
         database.drop_collection("system.profile")
         database.command("profile", 2)
         own = f"{database.name}.system.profile"
-        return [one for one in found if one["ns"] != own and "profile" not in one["command"]]
+        return [
+            operation
+            for operation in operations
+            if operation["ns"] != own and "profile" not in operation["command"]
+        ]
 
-    yield seen
+    yield take
     database.command("profile", 0)
     database.drop_collection("system.profile")
 
 
-def test_volunteer_pages_read_few_documents(crowd: Site, watched: Any) -> None:
+def test_volunteer_pages_read_few_documents(crowd: ShiftScenario, take_reads: Any) -> None:
     code = crowd.code()["url"].removeprefix("http://kindhours.test")
-    browser = reader(crowd.office, crowd.people[0])
+    browser = browser_for(crowd.service, crowd.people[0])
     for path in PAGES:
-        road = path.format(activity=crowd.activity_id, sign_up=crowd.sign_up_ids[0], code=code)
-        watched()
-        browser.get(road)
-        done = watched()
-        assert 0 < len(done) <= _MOST_COMMANDS, (path, [one["command"] for one in done])
-        for one in done:
-            small = one["ns"].rpartition(".")[2] in ("organisations", "activities", "places")
-            assert small or "COLLSCAN" not in one.get("planSummary", ""), (path, one["command"])
-        assert sum(one.get("docsExamined", 0) for one in done) <= _MOST_EXAMINED, path
+        url = path.format(activity=crowd.activity_id, sign_up=crowd.sign_up_ids[0], code=code)
+        take_reads()
+        browser.get(url)
+        done = take_reads()
+        assert 0 < len(done) <= _MAX_COMMANDS, (path, [operation["command"] for operation in done])
+        for operation in done:
+            small = operation["ns"].rpartition(".")[2] in ("organisations", "activities", "places")
+            assert small or "COLLSCAN" not in operation.get("planSummary", ""), (
+                path,
+                operation["command"],
+            )
+        assert sum(operation.get("docsExamined", 0) for operation in done) <= _MAX_DOCUMENTS, path
 
 
-def test_organiser_pages_read_few_documents(crowd: Site, watched: Any) -> None:
-    """Once the counts stand: the first look has made them."""
-    browser = organiser(crowd.office)
+def test_organiser_pages_read_few_documents(crowd: ShiftScenario, take_reads: Any) -> None:
+    """The first request fills the count cache, and the second is measured."""
+    browser = organiser_browser(crowd.service)
     for path in ORGANISER_PAGES:
-        road = path.format(activity=crowd.activity_id, shift=crowd.shift_id)
-        browser.get(road)
-        watched()
-        browser.get(road)
-        done = watched()
-        assert 0 < len(done) <= _MOST_COMMANDS, (path, [one["command"] for one in done])
-        if "q=" not in road:
-            assert sum(one.get("docsExamined", 0) for one in done) <= _MOST_KEYS, path
-            assert sum(one.get("keysExamined", 0) for one in done) <= _MOST_KEYS, path
+        url = path.format(activity=crowd.activity_id, shift=crowd.shift_id)
+        browser.get(url)
+        take_reads()
+        browser.get(url)
+        done = take_reads()
+        assert 0 < len(done) <= _MAX_COMMANDS, (path, [operation["command"] for operation in done])
+        if "q=" not in url:
+            assert sum(operation.get("docsExamined", 0) for operation in done) <= _MAX_KEYS, path
+            assert sum(operation.get("keysExamined", 0) for operation in done) <= _MAX_KEYS, path
 
 
-def test_waitlist_position_is_counted_only_up_to_1000(crowd: Site, watched: Any) -> None:
+def test_waitlist_position_is_counted_only_up_to_1000(
+    crowd: ShiftScenario, take_reads: Any
+) -> None:
     last = id_from("crowd", str(_MANY - 1))
-    watched()
-    page = reader(crowd.office, last).get("/my/shifts")
+    take_reads()
+    page = browser_for(crowd.service, last).get("/my/shifts")
     assert "1000 位以后" in page.text
-    assert sum(one.get("docsExamined", 0) for one in watched()) <= 1100
+    assert sum(operation.get("docsExamined", 0) for operation in take_reads()) <= 1100
 
 
-def test_large_counts_are_cached_briefly(crowd: Site, watched: Any) -> None:
-    """However many look at them, the rows are counted once in so many seconds."""
+def test_large_counts_are_cached_briefly(crowd: ShiftScenario, take_reads: Any) -> None:
+    """Sign-ups are counted once per cache period, however many requests arrive."""
     moment = datetime(2026, 11, 22, tzinfo=UTC)
-    store = Store(crowd.office.store.database, lambda: moment)
-    whole = RosterQuery(activity_id=crowd.activity_id)
-    one = RosterQuery(activity_id=crowd.activity_id, shift_id=crowd.shift_id)
+    store = Store(crowd.service.store.database, lambda: moment)
+    by_activity = RosterQuery(activity_id=crowd.activity_id)
+    by_shift = RosterQuery(activity_id=crowd.activity_id, shift_id=crowd.shift_id)
     reads: list[tuple[int, Callable[[], Any]]] = [
         (2, lambda: store.on_site.counts(crowd.shift_id)),
-        (2, lambda: store.rosters.count_by_status(whole)),
-        (2, lambda: store.rosters.count_by_status(one)),
+        (2, lambda: store.rosters.count_by_status(by_activity)),
+        (2, lambda: store.rosters.count_by_status(by_shift)),
         (
             10,
             lambda: store.organiser_queries.attendance_totals(
-                crowd.activity_id, crowd.office.clock()
+                crowd.activity_id, crowd.service.clock()
             ),
         ),
     ]
     for seconds, read in reads:
         first = read()
-        watched()
+        take_reads()
         moment += timedelta(seconds=seconds, milliseconds=-1)
         assert read() == first
-        assert watched() == []
+        assert take_reads() == []
         moment += timedelta(milliseconds=1)
         assert read() == first
-        assert len(watched()) == 1
+        assert len(take_reads()) == 1
 
 
-def test_small_counts_are_not_cached(office: Office, watched: Any) -> None:
-    site = Site(office)
+def test_small_counts_are_not_cached(service: ActivitiesService, take_reads: Any) -> None:
+    scenario = ShiftScenario(service)
     for _ in range(2):
-        watched()
-        assert office.store.on_site.counts(site.shift_id)["expected"] == len(site.people)
-        assert len(watched()) == 1
+        take_reads()
+        assert service.store.on_site.counts(scenario.shift_id)["expected"] == len(scenario.people)
+        assert len(take_reads()) == 1

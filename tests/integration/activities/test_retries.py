@@ -14,6 +14,7 @@ from tests.integration.activities.commands import (
     Call,
     accept,
     accept_for_the_course,
+    add_people,
     add_photo,
     assign,
     cancel,
@@ -22,30 +23,32 @@ from tests.integration.activities.commands import (
     cancel_series,
     change,
     change_series,
+    check_in,
+    check_in_by_digits,
+    check_out,
     close,
-    come,
-    come_by_digits,
+    confirm_import,
     copy,
     correct,
-    count_results,
-    decide,
     decline,
     decline_invitation,
     delete_view,
     draft,
-    enter,
+    enter_sheet,
     excuse,
-    foresee,
-    go,
     import_,
+    import_form,
     invite,
     join_series,
-    leave,
+    join_waitlist,
+    leave_course,
     leave_series,
+    log_past_activity,
+    mark_present,
     move_role,
     move_shift,
+    preview_edit,
     publish,
-    record,
     remove_photo,
     reopen,
     repeat_weekly,
@@ -53,26 +56,23 @@ from tests.integration.activities.commands import (
     roll_call,
     save_answers,
     save_form,
+    save_results,
     save_view,
+    send_message,
     sign_up,
     sign_up_again,
     summarise,
-    table,
-    take_back,
-    type_back,
+    undo,
     void,
-    vouch,
-    wait,
     withdraw,
     withdraw_while_others_wait,
-    write,
 )
-from tests.integration.activities.harness import Office
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     COUNTY,
     PATHS,
 )
-from tests.integration.activities.scenario import Site, at_once
+from tests.integration.activities.scenario import ShiftScenario, in_parallel
 from tests.integration.shared.repeating import (
     KEY,
     commands_of,
@@ -84,19 +84,19 @@ from tests.integration.shared.repeating import (
 WALK_IN = "0e" * 12
 
 
-# How each bears a repeat: by its id, made of the key; by the mark its record bears
-# (shared/storage/repeats.py); or it only reads.
-COMMANDS: dict[str, tuple[str, list[Callable[[Office], Call]]]] = {
+# Each command is idempotent through an id derived from the key ("id"), a command id stored on
+# its record ("mark"), or because it only reads or sets a fixed state.
+COMMANDS: dict[str, tuple[str, list[Callable[[ActivitiesService], Call]]]] = {
     "POST /activities": ("id", [draft]),
-    "POST /activities/held": ("id", [record]),
+    "POST /activities/held": ("id", [log_past_activity]),
     "PUT /activities/<activity_id>/belongs-to": ("mark", [assign]),
-    "POST /activities/<activity_id>/sign-ups/withdraw": ("mark", [leave]),
+    "POST /activities/<activity_id>/sign-ups/withdraw": ("mark", [leave_course]),
     "POST /sign-ups/<sign_up_id>/excuse": ("mark", [excuse]),
-    "POST /sign-ups/<sign_up_id>/was-there": ("mark", [vouch]),
+    "POST /sign-ups/<sign_up_id>/was-there": ("mark", [mark_present]),
     "POST /activities/<activity_id>/copy": ("id", [copy]),
     "PATCH /activities/<activity_id>": ("mark", [change]),
-    "POST /activities/<activity_id>/effects": ("reads", [foresee]),
-    "POST /activities/<activity_id>/take-back": ("mark", [take_back]),
+    "POST /activities/<activity_id>/effects": ("reads", [preview_edit]),
+    "POST /activities/<activity_id>/take-back": ("mark", [undo]),
     "POST /activities/<activity_id>/publish": ("mark", [publish]),
     "POST /activities/<activity_id>/cancel": ("mark", [cancel]),
     "POST /activities/<activity_id>/reopen": ("mark", [reopen]),
@@ -106,31 +106,31 @@ COMMANDS: dict[str, tuple[str, list[Callable[[Office], Call]]]] = {
     "POST /activities/<activity_id>/repeat": ("id", [repeat_weekly]),
     "PATCH /activities/<activity_id>/series": ("mark", [change_series]),
     "POST /activities/<activity_id>/series/cancel": ("mark", [cancel_series]),
-    "POST /activities/<activity_id>/messages": ("id", [write]),
+    "POST /activities/<activity_id>/messages": ("id", [send_message]),
     "POST /shifts/<shift_id>/invitations": ("mark", [invite]),
     "POST /shifts/<shift_id>/invitations/decline": ("itself", [decline_invitation]),
-    "PUT /activities/<activity_id>/results": ("mark", [count_results]),
+    "PUT /activities/<activity_id>/results": ("mark", [save_results]),
     "PUT /activities/<activity_id>/summary": ("mark", [summarise]),
     "POST /activities/<activity_id>/photos": ("id", [add_photo]),
     "DELETE /activities/<activity_id>/photos/<photo_id>": ("id", [remove_photo]),
     "POST /shifts/<shift_id>/cancel": ("mark", [cancel_one_shift, cancel_last_shift]),
-    "POST /shifts/<shift_id>/sign-ups": ("mark", [sign_up, sign_up_again, wait]),
+    "POST /shifts/<shift_id>/sign-ups": ("mark", [sign_up, sign_up_again, join_waitlist]),
     "POST /sign-ups/<sign_up_id>/withdraw": ("mark", [withdraw, withdraw_while_others_wait]),
     "POST /sign-ups/<sign_up_id>/accept": ("mark", [accept, accept_for_the_course]),
     "POST /sign-ups/<sign_up_id>/decline": ("mark", [decline]),
     "POST /sign-ups/<sign_up_id>/move": ("mark", [move_role, move_shift]),
-    "POST /shifts/<shift_id>/entries": ("mark", [enter]),
-    "POST /shifts/<shift_id>/sheet": ("mark", [type_back]),
+    "POST /shifts/<shift_id>/entries": ("mark", [add_people]),
+    "POST /shifts/<shift_id>/sheet": ("mark", [enter_sheet]),
     "POST /shifts/<shift_id>/series/sign-ups": ("mark", [join_series]),
     "POST /shifts/<shift_id>/series/withdraw": ("mark", [leave_series]),
     "PUT /activities/<activity_id>/sign-up-form": ("mark", [save_form]),
     "PUT /sign-ups/<sign_up_id>/answers": ("mark", [save_answers]),
-    "POST /check-ins": ("mark", [come, come_by_digits]),
-    "POST /check-outs": ("mark", [go]),
+    "POST /check-ins": ("mark", [check_in, check_in_by_digits]),
+    "POST /check-outs": ("mark", [check_out]),
     "POST /shifts/<shift_id>/roll-call": ("mark", [roll_call]),
     "POST /attendances/<attendance_id>/correct": ("mark", [correct]),
     "POST /imports/activities": ("id", [import_]),
-    "POST /imports/activities/<job_id>/decision": ("mark", [decide]),
+    "POST /imports/activities/<job_id>/decision": ("mark", [confirm_import]),
     "PUT /rosters/views": ("id", [save_view]),
     "DELETE /rosters/views/<view_id>": ("id", [delete_view]),
 }
@@ -139,20 +139,22 @@ CASES = [(line, make) for line, (_, makes) in COMMANDS.items() for make in makes
 
 @pytest.mark.parametrize(("line", "make"), CASES, ids=[make.__name__ for _, make in CASES])
 def test_retry_gets_the_first_response(
-    office: Office, line: str, make: Callable[[Office], Call]
+    service: ActivitiesService, line: str, make: Callable[[ActivitiesService], Call]
 ) -> None:
-    call, method = make(office), line.split(" ")[0]
+    call, method = make(service), line.split(" ")[0]
 
     def send(key: dict[str, str]) -> Any:
         if make is import_:
-            return office.client.post(f"/api/v1{call.path}", data=table(), headers=call.by | key)
+            return service.client.post(
+                f"/api/v1{call.path}", data=import_form(), headers=call.by | key
+            )
         if make is add_photo:
             data = {"photo": (io.BytesIO(picture()), "a.png")}
-            return office.client.post(f"/api/v1{call.path}", data=data, headers=call.by | key)
+            return service.client.post(f"/api/v1{call.path}", data=data, headers=call.by | key)
         headers = key | (call.headers or {})
-        return office.ask(method, call.path, call.body, by=call.by, **headers)
+        return service.request(method, call.path, call.body, by=call.by, **headers)
 
-    first, again = two_tries(send, office.store.database, office.clock)
+    first, again = two_tries(send, service.store.database, service.clock)
     assert again == first
 
 
@@ -162,69 +164,73 @@ def picture() -> bytes:
     return written.getvalue()
 
 
-def test_retry_table_lists_every_command(office: Office) -> None:
-    app = create(office.settings, clock=office.clock, own=office.own)
+def test_retry_table_lists_every_command(service: ActivitiesService) -> None:
+    app = create(service.settings, clock=service.clock, own=service.activity_settings)
     assert commands_of(app) == set(COMMANDS)
 
 
-def test_retry_does_not_check_in_a_volunteer_who_was_checked_out(office: Office) -> None:
-    site = Site(office)
-    her, body = site.people[0], {"token": site.code()["url"]}
-    first = office.ask("POST", "/check-ins", body, by=her, **KEY)
-    site.later(seconds=5)
-    site.call({"sign_up_id": site.sign_up_ids[0], "action": "out"})
-    before = state(office.store.database)
-    die_unanswered(office.store.database, office.clock)
-    office.clock.advance(seconds=-50)  # the code still holds
-    again = office.ask("POST", "/check-ins", body, by=her, **KEY)
+def test_retry_does_not_check_in_a_volunteer_who_was_checked_out(
+    service: ActivitiesService,
+) -> None:
+    scenario = ShiftScenario(service)
+    volunteer_id, body = scenario.people[0], {"token": scenario.code()["url"]}
+    first = service.request("POST", "/check-ins", body, by=volunteer_id, **KEY)
+    scenario.advance(seconds=5)
+    scenario.roll_call({"sign_up_id": scenario.sign_up_ids[0], "action": "out"})
+    before = state(service.store.database)
+    die_unanswered(service.store.database, service.clock)
+    service.clock.advance(seconds=-50)  # the code is still valid
+    again = service.request("POST", "/check-ins", body, by=volunteer_id, **KEY)
     assert (again.status_code, again.json) == (200, first.json)
-    assert state(office.store.database) == before
+    assert state(service.store.database) == before
 
 
-def test_different_key_is_a_different_command(office: Office) -> None:
-    call = publish(office)
-    assert office.ask("POST", call.path, by=call.by, **KEY).status_code == 200
+def test_different_key_is_a_different_command(service: ActivitiesService) -> None:
+    call = publish(service)
+    assert service.request("POST", call.path, by=call.by, **KEY).status_code == 200
     other = {"Idempotency-Key": "another"}
-    assert office.ask("POST", call.path, by=call.by, **other).status_code == 409
+    assert service.request("POST", call.path, by=call.by, **other).status_code == 409
 
 
-def test_retry_after_losing_the_role_is_refused(office: Office) -> None:
-    call = publish(office)
-    assert office.ask("POST", call.path, by=call.by, **KEY).status_code == 200
-    die_unanswered(office.store.database, office.clock)
-    elsewhere = office.bearer("0a" * 12, [("organiser", PATHS[COUNTY] + "ff/")])
-    assert office.ask("POST", call.path, by=elsewhere, **KEY).status_code == 403
+def test_retry_after_losing_the_role_is_refused(service: ActivitiesService) -> None:
+    call = publish(service)
+    assert service.request("POST", call.path, by=call.by, **KEY).status_code == 200
+    die_unanswered(service.store.database, service.clock)
+    elsewhere = service.bearer("0a" * 12, [("organiser", PATHS[COUNTY] + "ff/")])
+    assert service.request("POST", call.path, by=elsewhere, **KEY).status_code == 403
 
 
-def test_retry_does_not_undo_a_later_correction(office: Office) -> None:
-    call = correct(office)
+def test_retry_does_not_undo_a_later_correction(service: ActivitiesService) -> None:
+    call = correct(service)
     call.body.pop("revision")
-    voided = office.ask("POST", call.path, call.body, by=call.by, **KEY).json
+    voided = service.request("POST", call.path, call.body, by=call.by, **KEY).json
     back = {"check_out_at": voided["check_out_at"], "reason": "核实后恢复"}
-    restored = office.ask("POST", call.path, back, by=call.by).json
-    before = state(office.store.database)
-    die_unanswered(office.store.database, office.clock)
-    again = office.ask("POST", call.path, call.body, by=call.by, **KEY)
+    restored = service.request("POST", call.path, back, by=call.by).json
+    before = state(service.store.database)
+    die_unanswered(service.store.database, service.clock)
+    again = service.request("POST", call.path, call.body, by=call.by, **KEY)
     assert (voided["void"], restored["void"]) == (True, False)
-    assert (again.status_code, again.json) == (200, restored), "the record as it stands"
-    assert state(office.store.database) == before
+    assert (again.status_code, again.json) == (200, restored), "the current record"
+    assert state(service.store.database) == before
 
 
 @pytest.mark.parametrize("make", [publish, sign_up, withdraw, accept])
 def test_concurrent_retries_run_the_command_once(
-    office: Office, make: Callable[[Office], Call], monkeypatch: pytest.MonkeyPatch
+    service: ActivitiesService,
+    make: Callable[[ActivitiesService], Call],
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    """Each thinks that those before it have died."""
+    """Each request takes over the key as if the earlier ones had crashed."""
     monkeypatch.setattr(idempotency, "_CLAIM_TIMEOUT", timedelta(seconds=-1))
-    call = make(office)
-    office.publish_events()
-    who = (office.bearer(call.by) if isinstance(call.by, str) else call.by) | KEY
+    call = make(service)
+    service.publish_events()
+    auth = (service.bearer(call.by) if isinstance(call.by, str) else call.by) | KEY
 
     def send(_: int) -> Any:
-        client = office.client.application.test_client()
-        return client.post(f"/api/v1{call.path}", json=call.body, headers=who)
+        client = service.client.application.test_client()
+        return client.post(f"/api/v1{call.path}", json=call.body, headers=auth)
 
-    answers = at_once(send, 6)
-    assert {answer.status_code for answer in answers} <= {200, 201}
-    assert len({str(answer.json) for answer in answers}) == 1
-    assert len(office.publish_events()) == 1
+    responses = in_parallel(send, 6)
+    assert {response.status_code for response in responses} <= {200, 201}
+    assert len({str(response.json) for response in responses}) == 1
+    assert len(service.publish_events()) == 1

@@ -1,11 +1,11 @@
 """Every route checks the caller's role, and provisional sessions reach only the listed routes."""
 
 from tests.conftest import SettableClock
-from tests.integration.activities.harness import Office
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.shared.provisional import open_commands, provisional
 from tests.integration.shared.walk import strays
 
-OPEN = {
+OPEN_TO_PROVISIONAL = {
     "POST /api/v1/shifts/<string:shift_id>/sign-ups",
     "POST /api/v1/sign-ups/<string:sign_up_id>/withdraw",
     "POST /api/v1/activities/<string:activity_id>/sign-ups/withdraw",
@@ -24,13 +24,16 @@ OPEN = {
 
 
 def test_provisional_session_reaches_only_the_listed_commands(
-    office: Office, token_keys: tuple[str, str], clock: SettableClock
+    service: ActivitiesService, token_keys: tuple[str, str], clock: SettableClock
 ) -> None:
-    assert open_commands(office.client.application, provisional(token_keys[0], clock)) == OPEN
+    assert (
+        open_commands(service.client.application, provisional(token_keys[0], clock))
+        == OPEN_TO_PROVISIONAL
+    )
 
 
 def test_routes_refuse_callers_without_the_role_or_after_dismissal(
-    office: Office, token_keys: tuple[str, str], clock: SettableClock
+    service: ActivitiesService, token_keys: tuple[str, str], clock: SettableClock
 ) -> None:
-    [counted] = strays(office.client.application, token_keys[0], clock)
+    [counted] = strays(service.client.application, token_keys[0], clock)
     assert int(counted.split()[0]) > 10

@@ -8,58 +8,62 @@ import pytest
 
 from shared.contracts.envelope import format_instant
 from shared.contracts.volunteers import AccessEnded
-from shared.storage import revocations as kept
+from shared.storage import revocations as revocations
 from shared.web import revocation_cache
-from tests.integration.activities.harness import Office
-from tests.integration.activities.scenario import Site
+from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.scenario import ShiftScenario
 
 
-def end(office: Office, volunteer_id: str, **earlier: float) -> None:
-    before = office.clock.now - timedelta(**earlier)
-    told = {
+def revoke_access(service: ActivitiesService, volunteer_id: str, **earlier: float) -> None:
+    before = service.clock.now - timedelta(**earlier)
+    data = {
         "volunteer_id": volunteer_id,
         "session_id": None,
         "before": format_instant(before),
         "until": format_instant(before + timedelta(minutes=15)),
     }
-    office.deliver(AccessEnded, told)
+    service.deliver(AccessEnded, data)
 
 
-def test_check_in_is_refused_right_after_revocation(office: Office) -> None:
-    site = Site(office)
-    first, second = site.people[:2]
-    tokens = {one: office.bearer(one) for one in (first, second)}
-    codes = {"token": site.code()["url"]}
-    site.later(seconds=1)
-    assert office.ask("POST", "/check-ins", codes, by=tokens[first]).status_code == 200
-    site.later(seconds=1)
-    end(office, second)
-    late = office.ask("POST", "/check-ins", codes, by=tokens[second])
+def test_check_in_is_refused_right_after_revocation(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service)
+    first, second = scenario.people[:2]
+    tokens = {person_id: service.bearer(person_id) for person_id in (first, second)}
+    codes = {"token": scenario.code()["url"]}
+    scenario.advance(seconds=1)
+    assert service.request("POST", "/check-ins", codes, by=tokens[first]).status_code == 200
+    scenario.advance(seconds=1)
+    revoke_access(service, second)
+    late = service.request("POST", "/check-ins", codes, by=tokens[second])
     assert (late.status_code, late.json["type"]) == (401, "/problems/not-signed-in")
-    assert office.ask("GET", "/sign-ups/mine", by=tokens[second]).status_code == 401
-    assert office.ask("GET", "/sign-ups/mine", by=tokens[first]).status_code == 200
+    assert service.request("GET", "/sign-ups/mine", by=tokens[second]).status_code == 401
+    assert service.request("GET", "/sign-ups/mine", by=tokens[first]).status_code == 200
 
 
-def test_older_revocation_does_not_override_a_newer_one(office: Office, visitor: Any) -> None:
-    her = Site(office).people[0]
-    office.clock.now += timedelta(minutes=5)
-    old = office.bearer(her)
-    office.clock.now += timedelta(seconds=1)
-    end(office, her)
-    end(office, her, minutes=4)
-    assert office.ask("GET", "/sign-ups/mine", by=old).status_code == 401
-    office.clock.now += timedelta(seconds=1)
-    assert office.ask("GET", "/sign-ups/mine", by=office.bearer(her)).status_code == 200
+def test_older_revocation_does_not_override_a_newer_one(
+    service: ActivitiesService, visitor: Any
+) -> None:
+    volunteer_id = ShiftScenario(service).people[0]
+    service.clock.now += timedelta(minutes=5)
+    old = service.bearer(volunteer_id)
+    service.clock.now += timedelta(seconds=1)
+    revoke_access(service, volunteer_id)
+    revoke_access(service, volunteer_id, minutes=4)
+    assert service.request("GET", "/sign-ups/mine", by=old).status_code == 401
+    service.clock.now += timedelta(seconds=1)
+    assert (
+        service.request("GET", "/sign-ups/mine", by=service.bearer(volunteer_id)).status_code == 200
+    )
 
 
 def test_check_ins_use_the_cached_revocations(
-    office: Office, monkeypatch: pytest.MonkeyPatch
+    service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    site = Site(office, 20)
-    looks: list[Any] = []
-    read: Callable[..., Any] = kept.load_active
-    monkeypatch.setattr(kept, "load_active", lambda *given: looks.append(1) or read(*given))
+    scenario = ShiftScenario(service, 20)
+    loads: list[Any] = []
+    read: Callable[..., Any] = revocations.load_active
+    monkeypatch.setattr(revocations, "load_active", lambda *given: loads.append(1) or read(*given))
     monkeypatch.setattr(revocation_cache, "RELOAD_SECONDS", 3600.0)
-    for her in site.people:
-        site.come(her)
-    assert len(looks) <= 1
+    for volunteer_id in scenario.people:
+        scenario.check_in(volunteer_id)
+    assert len(loads) <= 1

@@ -1,8 +1,7 @@
-"""What test_new_fields.py runs on a copy of the sources where activities have ``meeting_point`` and
-volunteers ``dialect``.
+"""Checks that test_new_fields.py runs on a copy of the sources with two added fields.
 
-As everybody meets it: asked for by the sheet, changed, in the message, on the roster and in its
-export, and on records that are older than the field.
+Activities get ``meeting_point`` and volunteers get ``dialect``. The fields must reach the form,
+change messages, the roster and its export, and older records must still open.
 """
 
 import csv
@@ -10,61 +9,77 @@ import io
 from typing import Any
 
 from services.notifications.messages.domain.builders import build_message
-from tests.integration.activities.browsers import USUAL, fill, organiser
-from tests.integration.activities.harness import Office
+from tests.integration.activities.browsers import (
+    ACTIVITY_FORM,
+    fill_activity_form,
+    organiser_browser,
+)
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import ids
-from tests.integration.activities.scenario import Site
+from tests.integration.activities.scenario import ShiftScenario
 
 
-def test_the_sheet_asks_for_it(office: Office) -> None:
-    sheet = fill(organiser(office).get("/organise/new"), **USUAL, meeting_point="东门花坛")
+def test_publish_form_saves_the_field(service: ActivitiesService) -> None:
+    sheet = fill_activity_form(
+        organiser_browser(service).get("/organise/new"), **ACTIVITY_FORM, meeting_point="东门花坛"
+    )
     sheet.submit("do", value="publish").follow()
-    [activity] = office.store.activities.rows.find()
+    [activity] = service.store.activities.rows.find()
     assert (activity["status"], activity["meeting_point"]) == ("published", "东门花坛")
 
 
-def test_who_signed_up_is_told_of_its_change(office: Office) -> None:
-    activity = office.published(meeting_point="东门花坛")
-    office.sign_up(ids(activity)[0], office.volunteer())
-    office.publish_events()
-    assert office.change(activity, meeting_point="西门岗亭").json["meeting_point"] == "西门岗亭"
-    [told] = [one for one in office.hear() if one["type"].endswith("sign_up_rescheduled")]
-    message = build_message(told, office.own.zone)
+def test_change_message_names_the_field(service: ActivitiesService) -> None:
+    activity = service.create_published(meeting_point="东门花坛")
+    service.sign_up(ids(activity)[0], service.put_volunteer())
+    service.publish_events()
+    assert (
+        service.edit_activity(activity, meeting_point="西门岗亭").json["meeting_point"]
+        == "西门岗亭"
+    )
+    [event] = [
+        event
+        for event in service.publish_and_consume()
+        if event["type"].endswith("sign_up_rescheduled")
+    ]
+    message = build_message(event, service.activity_settings.zone)
     assert message
     assert "有变更：集合地点。" in message.texts["zh"].body
     assert "changed: meeting point." in message.texts["en"].body
 
 
-def test_it_stands_on_the_roster_and_in_its_export(office: Office) -> None:
-    site = Site(office, people=1, meeting_point="东门花坛")
-    assert _on_roster(office, site) == ["东门花坛"] * 2
-    assert _on_roster(office, site, "dialect", "方言") == ["", ""]
-    office.volunteer(site.people[0], dialect="吴语", revision=2)
-    assert _on_roster(office, site, "dialect", "方言") == ["吴语"] * 2
+def test_roster_and_export_show_the_field(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=1, meeting_point="东门花坛")
+    assert _on_roster(service, scenario) == ["东门花坛"] * 2
+    assert _on_roster(service, scenario, "dialect", "方言") == ["", ""]
+    service.put_volunteer(scenario.people[0], dialect="吴语", revision=2)
+    assert _on_roster(service, scenario, "dialect", "方言") == ["吴语"] * 2
 
 
-def test_records_from_before_it_still_show(office: Office) -> None:
-    site = Site(office, people=1)
-    for rows in (office.store.activities.rows, office.store.sign_ups.rows):
+def test_older_records_without_the_field_still_open(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=1)
+    for rows in (service.store.activities.rows, service.store.sign_ups.rows):
         rows.update_many({}, {"$unset": {"meeting_point": ""}})
-    activity = office.ask("GET", f"/activities/{site.activity_id}").json
+    activity = service.request("GET", f"/activities/{scenario.activity_id}").json
     assert activity["meeting_point"] == ""
-    assert _on_roster(office, site) == ["", ""]
-    changed = office.change(activity, meeting_point="西门岗亭")
+    assert _on_roster(service, scenario) == ["", ""]
+    changed = service.edit_activity(activity, meeting_point="西门岗亭")
     assert changed.status_code == 200, changed.json
-    office.hear()
-    assert _on_roster(office, site) == ["西门岗亭"] * 2
+    service.publish_and_consume()
+    assert _on_roster(service, scenario) == ["西门岗亭"] * 2
 
 
 def _on_roster(
-    office: Office, site: Site, name: str = "meeting_point", title: str = "集合地点"
+    service: ActivitiesService,
+    scenario: ShiftScenario,
+    name: str = "meeting_point",
+    title: str = "集合地点",
 ) -> list[Any]:
-    """What the roster and the exported table say."""
-    of_it, by = f"activity_id={site.activity_id}", site.chief()
-    [line] = office.ask("GET", f"/rosters?{of_it}", by=by).json["items"]
-    table = office.ask("GET", f"/rosters/export?format=csv&{of_it}", by=by)
+    """Return the field's value on the roster and in its export."""
+    query, by = f"activity_id={scenario.activity_id}", scenario.organiser_headers()
+    [line] = service.request("GET", f"/rosters?{query}", by=by).json["items"]
+    table = service.request("GET", f"/rosters/export?format=csv&{query}", by=by)
     head, row = csv.reader(io.StringIO(table.data.decode("utf-8-sig")))
-    page = organiser(office).get(f"/office/rosters?show=1&{of_it}")
+    page = organiser_browser(service).get(f"/office/rosters?show=1&{query}")
     assert title in page
     assert (line[name] or "–") in page
     return [line[name], row[head.index(title)]]

@@ -1,4 +1,4 @@
-"""Records for the domain's tests: an activity as the store keeps it."""
+"""Stored activities for the domain tests."""
 
 from datetime import UTC, datetime, timedelta
 from itertools import count
@@ -13,13 +13,13 @@ def at(hours: float) -> datetime:
     return NOW + timedelta(hours=hours)
 
 
-def shift(start: float = 49, end: float = 51, places: int = 3, **more: Any) -> dict[str, Any]:
-    """A shift from so many to so many hours from now."""
+def shift(start: float = 49, end: float = 51, places: int = 3, **overrides: Any) -> dict[str, Any]:
+    """Return a shift; ``start`` and ``end`` are hours from now."""
     roles = [{"name": "志愿者", "places": places}]
-    return {"start": at(start), "end": at(end), "roles": roles} | more
+    return {"start": at(start), "end": at(end), "roles": roles} | overrides
 
 
-def activity(*shifts: dict[str, Any], **more: Any) -> dict[str, Any]:
+def activity(*shifts: dict[str, Any], **overrides: Any) -> dict[str, Any]:
     """A published activity; ids are "1", "2", … in the order of the shifts and their roles."""
     fields = {
         "_id": "a",
@@ -49,4 +49,4 @@ def activity(*shifts: dict[str, Any], **more: Any) -> dict[str, Any]:
         "revision": 2,
     }
     numbers = count(1)
-    return validation.normalise_activity(fields | more, lambda: str(next(numbers)))
+    return validation.normalise_activity(fields | overrides, lambda: str(next(numbers)))

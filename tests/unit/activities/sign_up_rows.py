@@ -1,4 +1,4 @@
-"""A sign-up row as the store keeps it, for tests: a shift from 22:00 to 02:00 over midnight."""
+"""Stored sign-ups for the domain tests, for a shift from 22:00 to 02:00."""
 
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -10,11 +10,11 @@ ZONE = ZoneInfo("Asia/Shanghai")
 START = datetime(2025, 11, 22, 14, 0, tzinfo=UTC)  # 22:00 in Shanghai
 END = START + timedelta(hours=4)
 RULES = CheckInRules(ZONE, pairs_a_day=3, tries=5, tries_window=timedelta(minutes=10))
-SHIFT, ACTIVITY, HER = "b" * 24, "a" * 24, "1" * 24
+SHIFT, ACTIVITY, VOLUNTEER = "b" * 24, "a" * 24, "1" * 24
 
 
-def row(**more: Any) -> dict[str, Any]:
-    """An accepted sign-up; ``more`` says what is different."""
+def row(**overrides: Any) -> dict[str, Any]:
+    """Return an accepted sign-up, with overrides."""
     return {
         "_id": "5" * 24,
         "activity_id": ACTIVITY,
@@ -26,7 +26,7 @@ def row(**more: Any) -> dict[str, Any]:
         "role": "巡逻员",
         "organisation_id": "d" * 24,
         "organisation_path": "/county/town/",
-        "volunteer_id": HER,
+        "volunteer_id": VOLUNTEER,
         "team_ids": [],
         "start": START,
         "end": END,
@@ -37,17 +37,19 @@ def row(**more: Any) -> dict[str, Any]:
         "intervals": [],
         "marks": [],
         "revision": 1,
-        **more,
+        **overrides,
     }
 
 
-def opened(minutes: int, **more: Any) -> dict[str, Any]:
-    """An ``open`` from so many minutes after the start."""
+def opened(minutes: int, **overrides: Any) -> dict[str, Any]:
+    """Return an open check-in, made ``minutes`` after the start."""
     at = START + timedelta(minutes=minutes)
-    return {"attendance_id": "e" * 24, "at": at, "by": "qr", "recorded_by": None, **more}
+    return {"attendance_id": "e" * 24, "at": at, "by": "qr", "recorded_by": None, **overrides}
 
 
-def interval(begin: int, end: int, attendance_id: str = "f" * 24, **more: Any) -> dict[str, Any]:
+def interval(
+    begin: int, end: int, attendance_id: str = "f" * 24, **overrides: Any
+) -> dict[str, Any]:
     """A closed interval, in minutes after the start."""
     return {
         "attendance_id": attendance_id,
@@ -59,5 +61,5 @@ def interval(begin: int, end: int, attendance_id: str = "f" * 24, **more: Any) -
         "reason": None,
         "revision": 1,
         "void": False,
-        **more,
+        **overrides,
     }

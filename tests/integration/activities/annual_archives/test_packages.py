@@ -20,37 +20,39 @@ from shared.privacy.erasure import ServiceData, erase
 from shared.privacy.redaction import Redactor
 from shared.storage.archives import ArchiveStore
 from tests.archives import catalogue, check_access_and_retries, item_text, pdf_text, unpack
-from tests.integration.activities.samples import COUNTY, OTHER, PATHS, problem
+from tests.integration.activities.samples import COUNTY, OTHER, PATHS, problem_type
 
 URL = "/api/v1/archives/activities"
 REQUEST = {"organisation_id": COUNTY, "year": 2026, "fonds": "J001"}
 
 
 class Archivist:
-    def __init__(self, office):
-        self.office, self.database = office, office.store.database
+    def __init__(self, service):
+        self.service, self.database = service, service.store.database
 
     def headers(self, organisation_id=COUNTY):
-        return self.office.bearer(id_from("archivist"), [("coordinator", PATHS[organisation_id])])
+        return self.service.bearer(id_from("archivist"), [("coordinator", PATHS[organisation_id])])
 
     def get(self, path):
-        return self.office.client.get(path, headers=self.headers())
+        return self.service.client.get(path, headers=self.headers())
 
     def request(self, **changes):
-        client = self.office.client.application.test_client()
+        client = self.service.client.application.test_client()
         return client.post(URL, json=REQUEST | changes, headers=self.headers())
 
     def export(self, **changes):
-        self.office.clock.advance(seconds=1)
+        self.service.clock.advance(seconds=1)
         self.path = f"{URL}/{self.request(**changes).json['archive_id']}"
-        build(self.office.context)
+        build(self.service.context)
         return self.get(f"{self.path}/package.zip").data
 
     def activity(self, title, day="2026-12-20", **stored):
         times = {"start": f"{day}T01:00+08:00", "end": f"{day}T03:00+08:00"}
         body = {"title": title, "kind": "宣讲", "organisation_id": COUNTY, **times}
         body["results"] = {"guests": 60, "goods": {"宣传册": 60}, "fen": 12050}
-        response = self.office.ask("POST", "/activities/held", body, by=self.office.organiser())
+        response = self.service.request(
+            "POST", "/activities/held", body, by=self.service.organiser_headers()
+        )
         self.change(response.json["activity_id"], **stored)
         return response.json["activity_id"]
 
@@ -60,17 +62,17 @@ class Archivist:
     def photos(self, activity_id, *images):
         for place, data in enumerate(images):
             photo = {"_id": new_id(), "activity_id": activity_id, "place": place, "digest": place}
-            photo |= {"about": "合影", "data": data, "added_at": self.office.clock()}
-            self.office.store.photos.insert(photo)
+            photo |= {"about": "合影", "data": data, "added_at": self.service.clock()}
+            self.service.store.photos.insert(photo)
 
     def stored_files(self):
         return self.database["archive_files.files"].count_documents({})
 
 
 @pytest.fixture
-def archivist(office):
-    office.clock.now = datetime(2027, 1, 10, tzinfo=UTC)
-    return Archivist(office)
+def archivist(service):
+    service.clock.now = datetime(2027, 1, 10, tzinfo=UTC)
+    return Archivist(service)
 
 
 def jpeg(mode="RGB"):
@@ -94,7 +96,7 @@ def crash():
     raise SystemExit
 
 
-def test_a_year_exported_twice_is_identical_and_a_changed_byte_fails(archivist, office, tmp_path):
+def test_a_year_exported_twice_is_identical_and_a_changed_byte_fails(archivist, service, tmp_path):
     title = "=<b>𠮷家村&讲座😀"
     activity = archivist.activity(
         title, summary="反响很好。", description="普法宣讲。" * 700 + "完"
@@ -102,7 +104,7 @@ def test_a_year_exported_twice_is_identical_and_a_changed_byte_fails(archivist, 
     archivist.photos(activity, jpeg(), jpeg("CMYK"))
     archivist.activity("元旦慰问", "2027-01-01")
     first, first_path = archivist.export(), archivist.path
-    office.clock.advance(days=3)
+    service.clock.advance(days=3)
     assert archivist.export(fonds=" ｊ００１ ") == first
     assert archivist.get(first_path).json["state"] == "replaced"
 
@@ -158,7 +160,7 @@ def test_damage_is_reported_and_nothing_else_is_lost(archivist, tmp_path):
     assert "照片4合影备考照片1已损坏" in item_text(root, catalogue(root)[0])
 
 
-def test_a_build_resumes_and_its_files_expire(archivist, office, tmp_path):
+def test_a_build_resumes_and_its_files_expire(archivist, service, tmp_path):
     archivist.activity("甲"), archivist.activity("乙")
     with before_second_item(crash), pytest.raises(SystemExit):
         archivist.export()
@@ -167,29 +169,29 @@ def test_a_build_resumes_and_its_files_expire(archivist, office, tmp_path):
         archivist.database.archive_parts.find_one(),
     )
     assert (package["state"], package["done"], package["total"]) == ("building", 1, 2)
-    assert problem(archivist.get(f"{archivist.path}/package.zip")) == "archive-unavailable"
+    assert problem_type(archivist.get(f"{archivist.path}/package.zip")) == "archive-unavailable"
     resumed = archivist.export()
     assert archivist.database.archive_parts.find_one(stored["_id"]) == stored
     assert archivist.stored_files() == len([*unpack(resumed, tmp_path).rglob("*.*")])
     assert archivist.export() == resumed
 
     store = ArchiveStore(archivist.database)
-    assert not store.has_work(office.clock())
-    office.clock.advance(days=14)
-    assert store.has_work(office.clock())
-    build(office.context)
+    assert not store.has_work(service.clock())
+    service.clock.advance(days=14)
+    assert store.has_work(service.clock())
+    build(service.context)
     assert (archivist.get(archivist.path).json["state"], archivist.stored_files()) == ("expired", 0)
 
 
-def test_a_build_that_keeps_crashing_fails(archivist, office):
+def test_a_build_that_keeps_crashing_fails(archivist, service):
     for _ in range(MAX_ATTEMPTS):
         with patch.object(ArchiveStore, "numbers", side_effect=OSError), pytest.raises(OSError):
             archivist.export()
-    build(office.context)
+    build(service.context)
     assert archivist.get(archivist.path).json["state"] == "failed"
 
 
-def test_erasure_deletes_packages_and_restarts_builds(archivist, office):
+def test_erasure_deletes_packages_and_restarts_builds(archivist, service):
     def erase_person():
         data = ServiceData("activities", archivist.database, INVENTORY, (), "")
         erase(data, Redactor([new_id()], ["+8613800138000"]))
@@ -211,7 +213,7 @@ def test_concurrent_requests_share_a_package_and_invalid_ones_are_refused(archiv
         ({"fonds": "J002"}, "fonds-differs"),
         ({"retention": {"activities": "Y"}}, "archive-in-progress"),
     ):
-        assert problem(archivist.request(**changes)) == expected
+        assert problem_type(archivist.request(**changes)) == expected
     assert archivist.request(year=2025, fonds="J002", correct_fonds=True).status_code == 202
     first = archivist.get(f"{URL}?limit=1").json
     second = archivist.get(f"{URL}?limit=1&cursor={first['next_cursor']}").json
@@ -219,14 +221,14 @@ def test_concurrent_requests_share_a_package_and_invalid_ones_are_refused(archiv
     assert second["next_cursor"] is None
 
 
-def test_archive_routes_check_access_and_are_idempotent(archivist, office):
-    callers = archivist.headers(), office.organiser(), archivist.headers(OTHER)
-    check_access_and_retries(office.client, URL, REQUEST, archivist.database, *callers)
+def test_archive_routes_check_access_and_are_idempotent(archivist, service):
+    callers = archivist.headers(), service.organiser_headers(), archivist.headers(OTHER)
+    check_access_and_retries(service.client, URL, REQUEST, archivist.database, *callers)
 
 
-def test_both_export_logs_name_the_coordinator(archivist, office, visitor):
-    user = office.volunteer(id_from("archivist"), name="档案员")
+def test_both_export_logs_name_the_coordinator(archivist, service, visitor):
+    user = service.put_volunteer(id_from("archivist"), name="档案员")
     archivist.request(), archivist.get(f"/api/v1/exports/activities?organisation_id={COUNTY}")
-    browser = visitor(office.client.application, user, [("coordinator", PATHS[COUNTY])])
+    browser = visitor(service.client.application, user, [("coordinator", PATHS[COUNTY])])
     for name in ("archives", "move-outs"):
         assert "档案员" in browser.get(f"/activities/parts/{name}").text

@@ -4,101 +4,115 @@ from datetime import timedelta
 from typing import Any
 
 from shared.contracts.activities import AttendanceRecorded
-from tests.integration.activities.harness import Office
-from tests.integration.activities.samples import problem
-from tests.integration.activities.scenario import Site, at_once
+from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.samples import problem_type
+from tests.integration.activities.scenario import ShiftScenario, in_parallel
 
 
-def test_a_check_out_records_the_attendance_once(office: Office) -> None:
-    site = Site(office)
-    her = site.people[0]
-    came = site.come(her)
-    site.later(minutes=95)
-    went = site.go(her)
-    site.later(minutes=1)
-    assert site.go(her) == went
+def test_a_check_out_records_the_attendance_once(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service)
+    volunteer_id = scenario.people[0]
+    came = scenario.check_in(volunteer_id)
+    scenario.advance(minutes=95)
+    went = scenario.check_out(volunteer_id)
+    scenario.advance(minutes=1)
+    assert scenario.check_out(volunteer_id) == went
     assert went["attendance_id"] == came["attendance_id"]
-    [event] = site.recorded()
+    [event] = scenario.attendance_events()
     assert AttendanceRecorded().validate(event["data"]) == {}
-    told = ("attendance_id", "check_in_at", "check_out_at", "checked_in_by", "checked_out_by")
-    assert {field: event["data"][field] for field in told} == {field: went[field] for field in told}
-    assert (event["subject"], event["data"]["volunteer_id"]) == (site.sign_up_ids[0], her)
+    field_names = (
+        "attendance_id",
+        "check_in_at",
+        "check_out_at",
+        "checked_in_by",
+        "checked_out_by",
+    )
+    assert {field: event["data"][field] for field in field_names} == {
+        field: went[field] for field in field_names
+    }
+    assert (event["subject"], event["data"]["volunteer_id"]) == (
+        scenario.sign_up_ids[0],
+        volunteer_id,
+    )
     assert (event["data"]["recorded_by"], event["data"]["void"]) == (None, False)
-    assert site.row()["open"] is None
+    assert scenario.row()["open"] is None
 
 
-def test_interval_across_midnight_keeps_its_length(office: Office) -> None:
-    site = Site(office, people=1, hours=49 + 12, length=4)  # 22:00 to 02:00
-    site.come(site.people[0])
-    site.later(hours=3, minutes=59)
-    site.go(site.people[0])
-    kept = site.row()["intervals"][0]
-    assert kept["check_out_at"] - kept["check_in_at"] == timedelta(hours=3, minutes=59)
-    assert kept["check_in_at"].astimezone(office.own.zone).day == 23
-    assert kept["check_out_at"].astimezone(office.own.zone).day == 24
+def test_interval_across_midnight_keeps_its_length(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=1, hours=49 + 12, length=4)  # 22:00 to 02:00
+    scenario.check_in(scenario.people[0])
+    scenario.advance(hours=3, minutes=59)
+    scenario.check_out(scenario.people[0])
+    interval = scenario.row()["intervals"][0]
+    assert interval["check_out_at"] - interval["check_in_at"] == timedelta(hours=3, minutes=59)
+    assert interval["check_in_at"].astimezone(service.activity_settings.zone).day == 23
+    assert interval["check_out_at"].astimezone(service.activity_settings.zone).day == 24
 
 
-def test_concurrent_check_outs_publish_one_event(office: Office) -> None:
-    site = Site(office, people=1)
-    site.come(site.people[0])
-    body, headers = {"token": site.code()["url"]}, office.bearer(site.people[0])
+def test_concurrent_check_outs_publish_one_event(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=1)
+    scenario.check_in(scenario.people[0])
+    body, headers = {"token": scenario.code()["url"]}, service.bearer(scenario.people[0])
 
     def phone(_: int) -> Any:
-        client = office.client.application.test_client()
+        client = service.client.application.test_client()
         return client.post("/api/v1/check-outs", json=body, headers=headers)
 
-    answers = at_once(phone, 12)
-    assert {answer.status_code for answer in answers} == {200}
-    assert len({str(answer.json) for answer in answers}) == 1
-    assert len(site.recorded()) == 1
-    assert len(site.row()["intervals"]) == 1
+    responses = in_parallel(phone, 12)
+    assert {response.status_code for response in responses} == {200}
+    assert len({str(response.json) for response in responses}) == 1
+    assert len(scenario.attendance_events()) == 1
+    assert len(scenario.row()["intervals"]) == 1
 
 
-def test_each_check_in_and_check_out_pair_publishes_an_event(office: Office) -> None:
-    site = Site(office, people=1)
+def test_each_check_in_and_check_out_pair_publishes_an_event(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=1)
     for _ in range(3):
-        site.come(site.people[0])
-        site.later(minutes=10)
-        site.go(site.people[0])
-    events = site.recorded()
+        scenario.check_in(scenario.people[0])
+        scenario.advance(minutes=10)
+        scenario.check_out(scenario.people[0])
+    events = scenario.attendance_events()
     assert len({event["data"]["attendance_id"] for event in events}) == 3
-    assert len(site.row()["intervals"]) == 3
+    assert len(scenario.row()["intervals"]) == 3
 
 
-def test_each_refusal_has_its_problem_type(office: Office) -> None:
-    site = Site(office)
-    assert problem(site.scan("check-outs", site.people[0])) == "not-checked-in"
-    assert problem(site.scan("check-outs", office.volunteer())) == "not-signed-up"
-    old = site.code()["url"]
-    site.come(site.people[0])
-    site.later(seconds=90)
-    answer = office.ask("POST", "/check-outs", {"token": old}, by=site.people[0])
-    assert problem(answer) == "code-expired"
-    site.later(hours=3, seconds=1)  # the shift's end and the grace are over
-    answer = site.scan("check-outs", site.people[0])
-    assert (answer.status_code, problem(answer)) == (409, "check-out-forgotten")
-    assert site.recorded() == []
+def test_each_refusal_has_its_problem_type(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service)
+    assert problem_type(scenario.scan("check-outs", scenario.people[0])) == "not-checked-in"
+    assert problem_type(scenario.scan("check-outs", service.put_volunteer())) == "not-signed-up"
+    old = scenario.code()["url"]
+    scenario.check_in(scenario.people[0])
+    scenario.advance(seconds=90)
+    response = service.request("POST", "/check-outs", {"token": old}, by=scenario.people[0])
+    assert problem_type(response) == "code-expired"
+    scenario.advance(hours=3, seconds=1)  # the shift's end and the grace are over
+    response = scenario.scan("check-outs", scenario.people[0])
+    assert (response.status_code, problem_type(response)) == (409, "check-out-forgotten")
+    assert scenario.attendance_events() == []
 
 
-def test_check_out_within_the_grace_period_keeps_the_real_time(office: Office) -> None:
-    site = Site(office, people=1)
-    site.come(site.people[0])
-    site.later(hours=3)
-    assert site.go(site.people[0])["check_out_at"].startswith("2026-11-23T05:00")
+def test_check_out_within_the_grace_period_keeps_the_real_time(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=1)
+    scenario.check_in(scenario.people[0])
+    scenario.advance(hours=3)
+    assert scenario.check_out(scenario.people[0])["check_out_at"].startswith("2026-11-23T05:00")
 
 
-def test_lockout_and_own_code_rules_apply_to_check_out(office: Office) -> None:
-    site = Site(office)
-    her, shower = site.people[:2]
-    site.come(her)
-    site.come(shower)
-    good = site.code()["digits"]
-    wrong = {"shift_id": site.shift_id, "digits": f"{(int(good) + 1) % 10**6:06}"}
+def test_lockout_and_own_code_rules_apply_to_check_out(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service)
+    volunteer_id, shower = scenario.people[:2]
+    scenario.check_in(volunteer_id)
+    scenario.check_in(shower)
+    good = scenario.code()["digits"]
+    wrong = {"shift_id": scenario.shift_id, "digits": f"{(int(good) + 1) % 10**6:06}"}
     for _ in range(5):
-        office.ask("POST", "/check-outs", wrong, by=her)
-    right = {"shift_id": site.shift_id, "digits": good}
-    assert problem(office.ask("POST", "/check-outs", right, by=her)) == "too-many-tries"
-    role = office.bearer(shower, [("organiser", "/" + "c0" * 12 + "/")])
-    right["digits"] = site.code(by=role)["digits"]
-    assert problem(office.ask("POST", "/check-outs", right, by=role)) == "own-code"
-    assert site.recorded() == []
+        service.request("POST", "/check-outs", wrong, by=volunteer_id)
+    right = {"shift_id": scenario.shift_id, "digits": good}
+    assert (
+        problem_type(service.request("POST", "/check-outs", right, by=volunteer_id))
+        == "too-many-tries"
+    )
+    headers = service.bearer(shower, [("organiser", "/" + "c0" * 12 + "/")])
+    right["digits"] = scenario.code(by=headers)["digits"]
+    assert problem_type(service.request("POST", "/check-outs", right, by=headers)) == "own-code"
+    assert scenario.attendance_events() == []

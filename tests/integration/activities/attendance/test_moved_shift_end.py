@@ -9,46 +9,46 @@ import pytest
 from services.activities.attendance.operations.after_shift import close_forgotten_check_ins
 from services.activities.sign_ups.store.sign_ups import SignUps
 from shared.storage.mongo import Document
-from tests.integration.activities.harness import Office
-from tests.integration.activities.samples import COUNTY, PATHS, kept
-from tests.integration.activities.scenario import Site
+from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.samples import COUNTY, PATHS, shift_body
+from tests.integration.activities.scenario import ShiftScenario
 
 LENGTH = 2.0
 
 
-class Moving(Site):
+class MovableShift(ShiftScenario):
     """An activity whose only volunteer organises it too. Shift times are hours after ``start``."""
 
-    def __init__(self, office: Office) -> None:
-        super().__init__(office, people=1, length=LENGTH)
-        self.start = office.clock.now
-        self.her = self.people[0]
-        self.role = office.bearer(self.her, [("organiser", PATHS[COUNTY])])
+    def __init__(self, service: ActivitiesService) -> None:
+        super().__init__(service, people=1, length=LENGTH)
+        self.start = service.clock.now
+        self.volunteer_id = self.people[0]
+        self.headers = service.bearer(self.volunteer_id, [("organiser", PATHS[COUNTY])])
 
     def shift(self, hours: float) -> Document:
-        """The shift with its end so many hours after the first start."""
-        end = self.start + (self.office.at(hours=hours) - self.office.clock.now)
-        return kept(self.activity["shifts"][0]) | {"end": end.isoformat()}
+        """Return the shift with its end ``hours`` after the original start."""
+        end = self.start + (self.service.from_now(hours=hours) - self.service.clock.now)
+        return shift_body(self.activity["shifts"][0]) | {"end": end.isoformat()}
 
-    def move(self, hours: float, **more: Any) -> None:
-        """She PATCHes the end; her own row follows."""
-        shift = self.shift(hours) | more
-        answer = self.office.ask(
+    def move(self, hours: float, **overrides: Any) -> None:
+        """Edit the shift's end as the volunteer, and propagate it to the sign-up."""
+        shift = self.shift(hours) | overrides
+        response = self.service.request(
             "PATCH",
             f"/activities/{self.activity_id}",
             {"shifts": [shift]},
-            by=self.role,
+            by=self.headers,
             **{"If-Match": f'"{self.activity["revision"]}"'},
         )
-        assert answer.status_code == 200, answer.json
-        self.activity = dict(answer.json or {})
-        self.office.hear()
+        assert response.status_code == 200, response.json
+        self.activity = dict(response.json or {})
+        self.service.publish_and_consume()
 
-    def forget(self) -> Document:
-        """It is the next day; what the system recorded for her."""
-        self.later(days=1)
-        assert close_forgotten_check_ins(context=self.office.context) == 1
-        [event] = self.recorded()
+    def auto_check_out(self) -> Document:
+        """Run the automatic check-out a day later, and return its event data."""
+        self.advance(days=1)
+        assert close_forgotten_check_ins(context=self.service.context) == 1
+        [event] = self.attendance_events()
         return dict(event["data"])
 
     def hours_until(self, moment: str) -> float:
@@ -57,9 +57,9 @@ class Moving(Site):
 
 
 @pytest.fixture
-def site(office: Office) -> Moving:
-    """The clock stands at the start; the shift is to last two hours."""
-    return Moving(office)
+def scenario(service: ActivitiesService) -> MovableShift:
+    """A two-hour shift, with the clock at its start."""
+    return MovableShift(service)
 
 
 @pytest.mark.parametrize(
@@ -67,99 +67,112 @@ def site(office: Office) -> Moving:
     [([6], 2), ([4, 9], 2), ([1.5], 1.5), ([1.5, 6], 2), ([6, 1.5], 1.5), ([6, 2], 2)],
 )
 def test_a_forgotten_check_out_ends_no_later_than_the_end_at_check_in(
-    site: Moving, moves: Sequence[float], closed: float
+    scenario: MovableShift, moves: Sequence[float], closed: float
 ) -> None:
-    site.come(site.her)
-    site.later(hours=1)
+    scenario.check_in(scenario.volunteer_id)
+    scenario.advance(hours=1)
     for hours in moves:
-        site.move(hours)
-    data = site.forget()
-    assert site.hours_until(data["check_out_at"]) == closed
-    assert site.hours_until(data["shift_end"]) == moves[-1]
+        scenario.move(hours)
+    data = scenario.auto_check_out()
+    assert scenario.hours_until(data["check_out_at"]) == closed
+    assert scenario.hours_until(data["shift_end"]) == moves[-1]
     assert data["checked_out_by"] == "system"
-    assert "forgotten_check_out" in site.row()["marks"]
+    assert "forgotten_check_out" in scenario.row()["marks"]
 
 
-def test_a_real_check_out_counts_to_the_new_end(site: Moving) -> None:
-    site.come(site.her)
-    site.move(6)
-    site.later(hours=6)
-    assert site.hours_until(site.go(site.her)["check_out_at"]) == 6
+def test_a_real_check_out_counts_to_the_new_end(scenario: MovableShift) -> None:
+    scenario.check_in(scenario.volunteer_id)
+    scenario.move(6)
+    scenario.advance(hours=6)
+    assert scenario.hours_until(scenario.check_out(scenario.volunteer_id)["check_out_at"]) == 6
 
 
-def test_check_out_by_roll_call_counts_to_the_new_end(site: Moving) -> None:
-    site.come(site.her)
-    site.move(6)
-    site.later(hours=5)
-    assert site.call({"sign_up_id": site.sign_up_ids[0], "action": "out"}).status_code == 200
-    assert site.hours_until(site.recorded()[0]["data"]["check_out_at"]) == 5
+def test_check_out_by_roll_call_counts_to_the_new_end(scenario: MovableShift) -> None:
+    scenario.check_in(scenario.volunteer_id)
+    scenario.move(6)
+    scenario.advance(hours=5)
+    assert (
+        scenario.roll_call({"sign_up_id": scenario.sign_up_ids[0], "action": "out"}).status_code
+        == 200
+    )
+    assert scenario.hours_until(scenario.attendance_events()[0]["data"]["check_out_at"]) == 5
 
 
-def test_check_in_after_the_edit_uses_the_new_end(site: Moving) -> None:
-    site.move(6)
-    site.come(site.her)
-    assert site.hours_until(site.forget()["check_out_at"]) == 6
+def test_check_in_after_the_edit_uses_the_new_end(scenario: MovableShift) -> None:
+    scenario.move(6)
+    scenario.check_in(scenario.volunteer_id)
+    assert scenario.hours_until(scenario.auto_check_out()["check_out_at"]) == 6
 
 
-def test_each_check_in_uses_the_end_that_applied_at_its_time(site: Moving) -> None:
-    site.come(site.her)
-    site.later(minutes=10)
-    site.move(4)
-    site.go(site.her)
-    site.come(site.her)
-    site.move(6)
-    assert len(site.recorded()) == 0  # the first went out with the move
-    assert site.hours_until(site.forget()["check_out_at"]) == 4
+def test_each_check_in_uses_the_end_that_applied_at_its_time(scenario: MovableShift) -> None:
+    scenario.check_in(scenario.volunteer_id)
+    scenario.advance(minutes=10)
+    scenario.move(4)
+    scenario.check_out(scenario.volunteer_id)
+    scenario.check_in(scenario.volunteer_id)
+    scenario.move(6)
+    assert len(scenario.attendance_events()) == 0  # the edit already published the first attendance
+    assert scenario.hours_until(scenario.auto_check_out()["check_out_at"]) == 4
 
 
 def test_check_in_during_propagation_keeps_the_old_end(
-    site: Moving, monkeypatch: pytest.MonkeyPatch
+    scenario: MovableShift, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     follow = SignUps.save_many
 
     def after_a_check_in(self: SignUps, changes: Any) -> int:
-        if not site.row()["open"]:
-            site.come(site.her)
+        if not scenario.row()["open"]:
+            scenario.check_in(scenario.volunteer_id)
         return follow(self, changes)
 
     monkeypatch.setattr(SignUps, "save_many", after_a_check_in)
-    site.move(6)
-    assert site.hours_until(site.forget()["check_out_at"]) == 2
+    scenario.move(6)
+    assert scenario.hours_until(scenario.auto_check_out()["check_out_at"]) == 2
 
 
 def test_postponing_a_shift_checks_out_early_arrivals(
-    site: Moving,
+    scenario: MovableShift,
 ) -> None:
-    site.later(minutes=-30)
-    site.come(site.her)
-    site.later(minutes=10)
-    site.move(9, start=site.office.at(hours=5).isoformat())
-    row = site.row()
+    scenario.advance(minutes=-30)
+    scenario.check_in(scenario.volunteer_id)
+    scenario.advance(minutes=10)
+    scenario.move(9, start=scenario.service.from_now(hours=5).isoformat())
+    row = scenario.row()
     assert (row["open"], row["status"]) == (None, "accepted")
-    assert site.hours_until(row["intervals"][0]["check_out_at"].isoformat()) == pytest.approx(
+    assert scenario.hours_until(row["intervals"][0]["check_out_at"].isoformat()) == pytest.approx(
         -1 / 3
     )
-    path = f"/sign-ups/{site.sign_up_ids[0]}/withdraw"
-    assert site.office.ask("POST", path, by=site.her).status_code == 200, "nor is she bound to it"
+    path = f"/sign-ups/{scenario.sign_up_ids[0]}/withdraw"
+    assert scenario.service.request("POST", path, by=scenario.volunteer_id).status_code == 200, (
+        "withdrawal works"
+    )
 
 
-def test_attendance_from_before_a_postponement_can_be_corrected(site: Moving) -> None:
-    site.later(minutes=-30)
-    site.come(site.her)
-    site.later(minutes=10)
-    site.go(site.her)
-    site.move(9, start=site.office.at(hours=5).isoformat())
-    site.later(days=1)
-    attendance_id = site.row()["intervals"][0]["attendance_id"]
+def test_attendance_from_before_a_postponement_can_be_corrected(scenario: MovableShift) -> None:
+    scenario.advance(minutes=-30)
+    scenario.check_in(scenario.volunteer_id)
+    scenario.advance(minutes=10)
+    scenario.check_out(scenario.volunteer_id)
+    scenario.move(9, start=scenario.service.from_now(hours=5).isoformat())
+    scenario.advance(days=1)
+    attendance_id = scenario.row()["intervals"][0]["attendance_id"]
 
     def correct(**body: Any) -> int:
         path = f"/attendances/{attendance_id}/correct"
-        told = site.office.ask("POST", path, {"reason": "核实", **body}, by=site.chief())
-        return told.status_code
+        response = scenario.service.request(
+            "POST", path, {"reason": "核实", **body}, by=scenario.organiser_headers()
+        )
+        return response.status_code
 
     assert correct(void=True) == 200
-    stood = site.row()["intervals"][0]["check_out_at"].isoformat()
-    assert correct(check_out_at=stood) == 200, "it counts again, as it stood"
-    assert correct(check_out_at=(site.start + timedelta(hours=8)).isoformat()) == 200
-    assert correct(check_in_at=(site.start - timedelta(hours=1)).isoformat()) == 409, "a new time"
-    assert [event["data"]["void"] for event in site.recorded()][-3:] == [True, False, False]
+    original_end = scenario.row()["intervals"][0]["check_out_at"].isoformat()
+    assert correct(check_out_at=original_end) == 200, "the original times can be restored"
+    assert correct(check_out_at=(scenario.start + timedelta(hours=8)).isoformat()) == 200
+    assert correct(check_in_at=(scenario.start - timedelta(hours=1)).isoformat()) == 409, (
+        "out of range"
+    )
+    assert [event["data"]["void"] for event in scenario.attendance_events()][-3:] == [
+        True,
+        False,
+        False,
+    ]

@@ -5,125 +5,129 @@ from typing import Any
 
 import pytest
 
-from tests.integration.activities.harness import Office
-from tests.integration.activities.samples import COUNTY, PATHS, problem
-from tests.integration.activities.scenario import CHIEF, Site
+from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.samples import COUNTY, PATHS, problem_type
+from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
 
 POINT = {"latitude": 29.4498, "longitude": 119.8855}
-Road = Callable[[Site, Any], str]
+Attempt = Callable[[ShiftScenario, Any], str]
 
 
-def ask(site: Site, path: str, body: Any, her: Any) -> str:
-    return problem(site.office.ask("POST", path, body, by=her))
+def post_refused(scenario: ShiftScenario, path: str, body: Any, headers: Any) -> str:
+    return problem_type(scenario.service.request("POST", path, body, by=headers))
 
 
-def call(site: Site, her: Any, action: str, **more: Any) -> str:
-    """Her own row of a roll; the roll is answered, the row is refused."""
-    row = {"volunteer_id": site.people[0], "action": action, **more}
-    answer: Any = site.call(row, by=her).json
-    return str(answer["rows"][0]["problem"])
+def roll_call_refused(scenario: ShiftScenario, headers: Any, action: str, **overrides: Any) -> str:
+    """Send a roll call row for the caller, and return the row's problem type."""
+    row = {"volunteer_id": scenario.people[0], "action": action, **overrides}
+    response: Any = scenario.roll_call(row, by=headers).json
+    return str(response["rows"][0]["problem"])
 
 
-def roll_in(site: Site, her: Any) -> str:
-    return call(site, her, "in")
+def roll_in(scenario: ShiftScenario, headers: Any) -> str:
+    return roll_call_refused(scenario, headers, "in")
 
 
-def roll_walk_in(site: Site, her: Any) -> str:
-    return call(site, her, "in", walk_in=True)
+def roll_walk_in(scenario: ShiftScenario, headers: Any) -> str:
+    return roll_call_refused(scenario, headers, "in", walk_in=True)
 
 
-def roll_out(site: Site, her: Any) -> str:
-    site.call({"volunteer_id": site.people[0], "action": "in"})
-    site.later(minutes=30)
-    return call(site, her, "out")
+def roll_out(scenario: ShiftScenario, headers: Any) -> str:
+    scenario.roll_call({"volunteer_id": scenario.people[0], "action": "in"})
+    scenario.advance(minutes=30)
+    return roll_call_refused(scenario, headers, "out")
 
 
-def own_token(site: Site, her: Any) -> str:
-    token = site.code(by=her)["url"]
-    return ask(site, "/check-ins", {"token": token}, her)
+def own_token(scenario: ShiftScenario, headers: Any) -> str:
+    token = scenario.code(by=headers)["url"]
+    return post_refused(scenario, "/check-ins", {"token": token}, headers)
 
 
-def own_digits(site: Site, her: Any) -> str:
-    body = {"shift_id": site.shift_id, "digits": site.code(by=her)["digits"]}
-    return ask(site, "/check-ins", body, her)
+def own_digits(scenario: ShiftScenario, headers: Any) -> str:
+    body = {"shift_id": scenario.shift_id, "digits": scenario.code(by=headers)["digits"]}
+    return post_refused(scenario, "/check-ins", body, headers)
 
 
-def own_token_out(site: Site, her: Any) -> str:
-    site.call({"volunteer_id": site.people[0], "action": "in"})
-    site.later(minutes=30)
-    token = site.code(by=her)["url"]
-    return ask(site, "/check-outs", {"token": token}, her)
+def own_token_out(scenario: ShiftScenario, headers: Any) -> str:
+    scenario.roll_call({"volunteer_id": scenario.people[0], "action": "in"})
+    scenario.advance(minutes=30)
+    token = scenario.code(by=headers)["url"]
+    return post_refused(scenario, "/check-outs", {"token": token}, headers)
 
 
-def own_place(site: Site, her: Any) -> str:
-    body = {"shift_id": site.shift_id, **POINT, "accuracy": 5}
-    return ask(site, "/check-ins", body, her)
+def own_location(scenario: ShiftScenario, headers: Any) -> str:
+    body = {"shift_id": scenario.shift_id, **POINT, "accuracy": 5}
+    return post_refused(scenario, "/check-ins", body, headers)
 
 
-def _correct(site: Site, her: Any, **body: Any) -> str:
-    site.call({"volunteer_id": site.people[0], "action": "in"})
-    site.later(minutes=30)
-    site.call({"volunteer_id": site.people[0], "action": "out"})
-    key = site.row()["intervals"][0]["attendance_id"]
+def _correct(scenario: ShiftScenario, headers: Any, **body: Any) -> str:
+    scenario.roll_call({"volunteer_id": scenario.people[0], "action": "in"})
+    scenario.advance(minutes=30)
+    scenario.roll_call({"volunteer_id": scenario.people[0], "action": "out"})
+    key = scenario.row()["intervals"][0]["attendance_id"]
     path = f"/attendances/{key}/correct"
-    return ask(site, path, {"reason": "更正", **body}, her)
+    return post_refused(scenario, path, {"reason": "更正", **body}, headers)
 
 
-def later_end(site: Site, her: Any) -> str:
-    end = site.row()["end"].isoformat()
-    return _correct(site, her, check_out_at=end)
+def later_end(scenario: ShiftScenario, headers: Any) -> str:
+    end = scenario.row()["end"].isoformat()
+    return _correct(scenario, headers, check_out_at=end)
 
 
-def other_times_void(site: Site, her: Any) -> str:
-    return _correct(site, her, void=True)
+def void_own(scenario: ShiftScenario, headers: Any) -> str:
+    return _correct(scenario, headers, void=True)
 
 
-ROADS: dict[Road, str] = {
+EXPECTED_PROBLEMS: dict[Attempt, str] = {
     roll_in: "own-attendance",
     roll_walk_in: "own-attendance",
     roll_out: "own-attendance",
     own_token: "own-code",
     own_digits: "own-code",
     own_token_out: "own-code",
-    own_place: "own-attendance",
+    own_location: "own-attendance",
     later_end: "own-attendance",
-    other_times_void: "own-attendance",
+    void_own: "own-attendance",
 }
 
 
-@pytest.mark.parametrize("road", ROADS, ids=lambda road: road.__name__)
-def test_administrator_cannot_record_their_own_attendance(road: Road, office: Office) -> None:
+@pytest.mark.parametrize("attempt", EXPECTED_PROBLEMS, ids=lambda endpoint: endpoint.__name__)
+def test_administrator_cannot_record_their_own_attendance(
+    attempt: Attempt, service: ActivitiesService
+) -> None:
     where: dict[str, Any] = {"point": POINT, "check_in": {"location": True, "radius": 200}}
-    site = Site(office, 2, places=150, **where)
-    her = office.bearer(site.people[0], [("administrator", "/")])
-    assert site.people[0] != CHIEF
-    assert road(site, her) == ROADS[road]
+    scenario = ShiftScenario(service, 2, places=150, **where)
+    headers = service.bearer(scenario.people[0], [("administrator", "/")])
+    assert scenario.people[0] != OTHER_ORGANISER
+    assert attempt(scenario, headers) == EXPECTED_PROBLEMS[attempt]
 
 
-def test_code_displayed_before_signing_up_cannot_be_used(office: Office) -> None:
-    site = Site(office, people=1, places=3)
-    office.clock.advance(minutes=-10)  # check-in is open, and sign-up is still
-    her = office.volunteer()
-    role = office.bearer(her, [("organiser", PATHS[COUNTY])])
-    token = site.code(by=role)["url"]
-    assert office.sign_up(site.shift_id, her).status_code == 201
-    answer = office.ask("POST", "/check-ins", {"token": token}, by=her)
-    assert (answer.status_code, problem(answer)) == (403, "own-code")
-    assert site.call({"volunteer_id": her, "action": "in"}).json["done"] == 1
+def test_code_displayed_before_signing_up_cannot_be_used(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=1, places=3)
+    service.clock.advance(minutes=-10)  # both check-in and sign-up are open
+    volunteer_id = service.put_volunteer()
+    headers = service.bearer(volunteer_id, [("organiser", PATHS[COUNTY])])
+    token = scenario.code(by=headers)["url"]
+    assert service.sign_up(scenario.shift_id, volunteer_id).status_code == 201
+    response = service.request("POST", "/check-ins", {"token": token}, by=volunteer_id)
+    assert (response.status_code, problem_type(response)) == (403, "own-code")
+    assert scenario.roll_call({"volunteer_id": volunteer_id, "action": "in"}).json["done"] == 1
 
 
-def test_lockout_does_not_reveal_the_correct_digits(office: Office) -> None:
-    site = Site(office, people=2)
-    waiting, here = site.people
-    office.store.sign_ups.rows.update_one(
-        {"_id": site.sign_up_ids[0]}, {"$set": {"status": "waitlisted"}}
+def test_lockout_does_not_reveal_the_correct_digits(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=2)
+    waiting, here = scenario.people
+    service.store.sign_ups.rows.update_one(
+        {"_id": scenario.sign_up_ids[0]}, {"$set": {"status": "waitlisted"}}
     )
-    site.come(here)
-    good = site.code()["digits"]
+    scenario.check_in(here)
+    good = scenario.code()["digits"]
     wrong = f"{(int(good) + 1) % 10**6:06}"
     for guesser in (waiting, here):
-        for road in ("check-ins", "check-outs"):
+        for endpoint in ("check-ins", "check-outs"):
             for digits in [*[wrong] * 6, good]:
-                body = {"shift_id": site.shift_id, "digits": digits}
-                told = problem(office.ask("POST", f"/{road}", body, by=guesser))
-            assert told == "too-many-tries"
+                body = {"shift_id": scenario.shift_id, "digits": digits}
+                last_problem = problem_type(
+                    service.request("POST", f"/{endpoint}", body, by=guesser)
+                )
+            assert last_problem == "too-many-tries"

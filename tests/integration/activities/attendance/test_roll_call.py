@@ -5,51 +5,51 @@ from typing import Any
 import pytest
 from pymongo import monitoring
 
-from tests.integration.activities.harness import Office
-from tests.integration.activities.samples import COUNTY, ORGANISER, TOWN, problem, shift_fields
-from tests.integration.activities.scenario import CHIEF, Site, at_once
+from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.samples import COUNTY, ORGANISER, TOWN, problem_type, shift_fields
+from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario, in_parallel
 
 
-def rows(site: Site, action: str) -> list[dict[str, str]]:
-    return [{"sign_up_id": one, "action": action} for one in site.sign_up_ids]
+def rows(scenario: ShiftScenario, action: str) -> list[dict[str, str]]:
+    return [{"sign_up_id": sign_up_id, "action": action} for sign_up_id in scenario.sign_up_ids]
 
 
-def words(answer: Any) -> list[str]:
-    assert answer.status_code == 200, answer.json
-    found = answer.json["rows"]
-    for word in ("done", "repeated", "refused"):
-        assert answer.json[word] == sum(one["outcome"] == word for one in found)
-    return [one["problem"] or one["outcome"] for one in found]
+def outcomes(response: Any) -> list[str]:
+    assert response.status_code == 200, response.json
+    results = response.json["rows"]
+    for outcome in ("done", "repeated", "refused"):
+        assert response.json[outcome] == sum(row["outcome"] == outcome for row in results)
+    return [row["problem"] or row["outcome"] for row in results]
 
 
-def test_repeated_check_in_and_check_out_record_once(office: Office) -> None:
-    site = Site(office, people=5)
-    first = site.call(*rows(site, "in"))
-    assert words(first) == ["done"] * 5
-    again = site.call(*rows(site, "in"))
-    assert words(again) == ["repeated"] * 5
-    assert [one["attendance"] for one in again.json["rows"]] == [
-        one["attendance"] for one in first.json["rows"]
+def test_repeated_check_in_and_check_out_record_once(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=5)
+    first = scenario.roll_call(*rows(scenario, "in"))
+    assert outcomes(first) == ["done"] * 5
+    again = scenario.roll_call(*rows(scenario, "in"))
+    assert outcomes(again) == ["repeated"] * 5
+    assert [row["attendance"] for row in again.json["rows"]] == [
+        row["attendance"] for row in first.json["rows"]
     ]
-    site.later(minutes=30)
-    out = site.call(*rows(site, "out"))
-    assert words(out) == ["done"] * 5
-    assert words(site.call(*rows(site, "out"))) == ["repeated"] * 5
-    events = site.recorded()
+    scenario.advance(minutes=30)
+    out = scenario.roll_call(*rows(scenario, "out"))
+    assert outcomes(out) == ["done"] * 5
+    assert outcomes(scenario.roll_call(*rows(scenario, "out"))) == ["repeated"] * 5
+    events = scenario.attendance_events()
     assert len(events) == 5
-    assert {event["data"]["recorded_by"] for event in events} == {CHIEF}
+    assert {event["data"]["recorded_by"] for event in events} == {OTHER_ORGANISER}
     assert {event["data"]["checked_in_by"] for event in events} == {"roll_call"}
 
 
-def test_500_volunteers_are_checked_in_with_one_write(office: Office) -> None:
-    site = Site(office, people=1, places=600)
-    template = office.store.sign_ups.rows.find_one({}) or {}
+def test_500_volunteers_are_checked_in_with_one_write(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=1, places=600)
+    template = service.store.sign_ups.rows.find_one({}) or {}
     copies = [
         {**template, "_id": f"{n:024x}", "volunteer_id": f"{n:024x}", "outbox": []}
         for n in range(500)
     ]
-    office.store.sign_ups.rows.insert_many(copies)
-    called = [{"sign_up_id": one["_id"], "action": "in"} for one in copies]
+    service.store.sign_ups.rows.insert_many(copies)
+    called = [{"sign_up_id": row["_id"], "action": "in"} for row in copies]
 
     class Writes(monitoring.CommandListener):
         seen: list[int] = []  # noqa: RUF012
@@ -63,168 +63,197 @@ def test_500_volunteers_are_checked_in_with_one_write(office: Office) -> None:
         def failed(self, event: Any) -> None: ...
 
     monitoring.register(Writes())
-    counted = Office(office.settings, office.clock, office.bearer)
+    counted = ActivitiesService(service.settings, service.clock, service.bearer)
     Writes.seen.clear()
-    answer = counted.ask(
-        "POST", f"/shifts/{site.shift_id}/roll-call", {"rows": called}, by=site.chief()
+    response = counted.request(
+        "POST",
+        f"/shifts/{scenario.shift_id}/roll-call",
+        {"rows": called},
+        by=scenario.organiser_headers(),
     )
     counted.store.database.client.close()
-    assert words(answer) == ["done"] * 500
+    assert outcomes(response) == ["done"] * 500
     assert Writes.seen == [500]
 
 
-def test_refused_rows_do_not_block_the_other_rows(office: Office) -> None:
-    site = Site(office, people=4)
-    update = office.store.sign_ups.rows.update_one
-    update({"_id": site.sign_up_ids[1]}, {"$set": {"status": "waitlisted"}})
-    update({"_id": site.sign_up_ids[2]}, {"$set": {"pairs": {"2026-11-23": 3}}})
-    elsewhere = Site(office, people=1, title="另一个活动", hours=60)
-    office.clock.now = site.row()["start"]
-    answer = site.call(
-        *rows(site, "in"),
+def test_refused_rows_do_not_block_the_other_rows(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=4)
+    update = service.store.sign_ups.rows.update_one
+    update({"_id": scenario.sign_up_ids[1]}, {"$set": {"status": "waitlisted"}})
+    update({"_id": scenario.sign_up_ids[2]}, {"$set": {"pairs": {"2026-11-23": 3}}})
+    elsewhere = ShiftScenario(service, people=1, title="另一个活动", hours=60)
+    service.clock.now = scenario.row()["start"]
+    response = scenario.roll_call(
+        *rows(scenario, "in"),
         {"sign_up_id": "0" * 24, "action": "in"},
         {"sign_up_id": elsewhere.sign_up_ids[0], "action": "in"},
         {"number": "KH-nobody", "action": "in"},
-        {"sign_up_id": site.sign_up_ids[3], "action": "in"},
-        {"sign_up_id": site.sign_up_ids[3], "action": "out"},
+        {"sign_up_id": scenario.sign_up_ids[3], "action": "in"},
+        {"sign_up_id": scenario.sign_up_ids[3], "action": "out"},
     )
-    assert words(answer) == [
+    assert outcomes(response) == [
         "done", "not-accepted", "pairs-used", "done", "not-signed-up", "not-signed-up",
         "no-such-volunteer", "repeated", "called-twice",
     ]  # fmt: skip
-    assert words(site.call({"sign_up_id": site.sign_up_ids[1], "action": "out"})) == [
-        "not-checked-in"
-    ]
+    assert outcomes(
+        scenario.roll_call({"sign_up_id": scenario.sign_up_ids[1], "action": "out"})
+    ) == ["not-checked-in"]
     assert elsewhere.row()["open"] is None
 
 
-def test_organiser_cannot_record_their_own_attendance(office: Office) -> None:
-    site = Site(office, people=2)
-    her = site.people[0]
-    role = office.bearer(her, [("organiser", f"/{COUNTY}/")])
+def test_organiser_cannot_record_their_own_attendance(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=2)
+    volunteer_id = scenario.people[0]
+    headers = service.bearer(volunteer_id, [("organiser", f"/{COUNTY}/")])
     for row in (
-        {"volunteer_id": her, "action": "in"},
-        {"sign_up_id": site.sign_up_ids[0], "action": "in"},
+        {"volunteer_id": volunteer_id, "action": "in"},
+        {"sign_up_id": scenario.sign_up_ids[0], "action": "in"},
     ):
-        assert words(site.call(row, by=role)) == ["own-attendance"]
-    assert words(site.call(*rows(site, "in"), by=role)) == ["own-attendance", "done"]
-    assert words(site.call(*rows(site, "in"))) == ["done", "repeated"]
-    assert words(site.call(*rows(site, "out"), by=role)) == ["own-attendance", "done"]
-    walk_in = {"volunteer_id": CHIEF, "action": "in", "walk_in": True, "over_places": True}
-    office.volunteer(CHIEF)
-    assert words(site.call(walk_in)) == ["own-attendance"]
-    assert office.store.sign_ups.rows.count_documents({"volunteer_id": CHIEF}) == 0
+        assert outcomes(scenario.roll_call(row, by=headers)) == ["own-attendance"]
+    assert outcomes(scenario.roll_call(*rows(scenario, "in"), by=headers)) == [
+        "own-attendance",
+        "done",
+    ]
+    assert outcomes(scenario.roll_call(*rows(scenario, "in"))) == ["done", "repeated"]
+    assert outcomes(scenario.roll_call(*rows(scenario, "out"), by=headers)) == [
+        "own-attendance",
+        "done",
+    ]
+    walk_in = {
+        "volunteer_id": OTHER_ORGANISER,
+        "action": "in",
+        "walk_in": True,
+        "over_places": True,
+    }
+    service.put_volunteer(OTHER_ORGANISER)
+    assert outcomes(scenario.roll_call(walk_in)) == ["own-attendance"]
+    assert service.store.sign_ups.rows.count_documents({"volunteer_id": OTHER_ORGANISER}) == 0
 
 
-def test_walk_in_needs_a_free_place_or_the_organisers_override(office: Office) -> None:
-    site = Site(office, people=1, places=2)
-    numbers = [office.store.people.rows.find_one({"_id": office.volunteer()})["number"]
+def test_walk_in_needs_a_free_place_or_the_organisers_override(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=1, places=2)
+    numbers = [service.store.people.rows.find_one({"_id": service.put_volunteer()})["number"]
                for _ in range(3)]  # fmt: skip
     row = {"number": numbers[0], "action": "in", "walk_in": True}
-    assert words(site.call({**row, "walk_in": False})) == ["not-signed-up"]
-    assert words(site.call(row)) == ["done"]
-    assert words(site.call(row)) == ["repeated"]
+    assert outcomes(scenario.roll_call({**row, "walk_in": False})) == ["not-signed-up"]
+    assert outcomes(scenario.roll_call(row)) == ["done"]
+    assert outcomes(scenario.roll_call(row)) == ["repeated"]
     full = {"number": numbers[1], "action": "in", "walk_in": True}
-    assert words(site.call(full)) == ["shift-full"]
-    assert words(site.call({**full, "over_places": True})) == ["done"]
-    entered = office.store.sign_ups.rows.find_one({"number": numbers[1]})
+    assert outcomes(scenario.roll_call(full)) == ["shift-full"]
+    assert outcomes(scenario.roll_call({**full, "over_places": True})) == ["done"]
+    entered = service.store.sign_ups.rows.find_one({"number": numbers[1]})
     assert {"walk_in", "over_places"} <= set(entered["marks"])
     assert entered["open"]["by"] == "walk_in"
-    assert entered["signed_up_by"] == CHIEF
+    assert entered["signed_up_by"] == OTHER_ORGANISER
 
 
-def test_waitlisted_volunteer_can_be_checked_in_as_a_walk_in(office: Office) -> None:
-    site = Site(office, people=5, places=2)
-    place = f"{site.shift_id}:{site.role_id}"
-    first, second, third = site.people[2:]
+def test_waitlisted_volunteer_can_be_checked_in_as_a_walk_in(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=5, places=2)
+    place = f"{scenario.shift_id}:{scenario.role_id}"
+    first, second, third = scenario.people[2:]
 
     def counted() -> list[int]:
-        found = office.store.places.get(place)
-        assert found is not None
-        return [found[name] for name in ("taken", "waiting")]
+        counter = service.store.places.get(place)
+        assert counter is not None
+        return [counter[name] for name in ("taken", "waiting")]
 
-    def call(who: str, **more: bool) -> list[str]:
-        return words(site.call({"volunteer_id": who, "action": "in", **more}))
+    def call(volunteer_id: str, **overrides: bool) -> list[str]:
+        return outcomes(
+            scenario.roll_call({"volunteer_id": volunteer_id, "action": "in", **overrides})
+        )
 
-    queue = [site.row(at)["queue"] for at in (2, 3, 4)]
+    queue = [scenario.row(index)["queue"] for index in (2, 3, 4)]
     assert call(second) == ["not-accepted"]
     assert call(second, walk_in=True) == ["shift-full"]
-    assert (counted(), site.row(3)["status"]) == ([2, 3], "waitlisted")
+    assert (counted(), scenario.row(3)["status"]) == ([2, 3], "waitlisted")
     assert call(second, walk_in=True, over_places=True) == ["done"]
     assert call(second, walk_in=True, over_places=True) == ["repeated"]
     assert counted() == [3, 2]
-    assert {"walk_in", "over_places"} <= set(site.row(3)["marks"])
-    assert [site.row(at)["queue"] for at in (2, 4)] == [queue[0], queue[2]]
-    # A place becomes free: the organiser gives it to whom she sees, whoever else waits.
-    office.store.places.rows.update_one({"_id": place}, {"$set": {"places": 4}})
+    assert {"walk_in", "over_places"} <= set(scenario.row(3)["marks"])
+    assert [scenario.row(index)["queue"] for index in (2, 4)] == [queue[0], queue[2]]
+    # The organiser can give a free place to a volunteer on site, ahead of the waitlist.
+    service.store.places.rows.update_one({"_id": place}, {"$set": {"places": 4}})
     assert call(third, walk_in=True) == ["done"]
-    assert (counted(), site.row(2)["status"]) == ([4, 1], "waitlisted")
-    kinds = [event["type"].split(".")[1] for event in office.publish_events()]
+    assert (counted(), scenario.row(2)["status"]) == ([4, 1], "waitlisted")
+    kinds = [event["type"].split(".")[1] for event in service.publish_events()]
     assert kinds == ["sign_up_accepted"] * 2
-    assert first == site.row(2)["volunteer_id"]
+    assert first == scenario.row(2)["volunteer_id"]
 
 
-def test_applicant_can_be_checked_in_as_a_walk_in(office: Office) -> None:
-    site = Site(office, people=2, mode="organiser_chooses")
-    call = {"volunteer_id": site.people[0], "action": "in", "walk_in": True}
-    assert words(site.call(call)) == ["done"]
-    counter = office.store.places.get(f"{site.shift_id}:{site.role_id}") or {}
+def test_applicant_can_be_checked_in_as_a_walk_in(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=2, mode="organiser_chooses")
+    call = {"volunteer_id": scenario.people[0], "action": "in", "walk_in": True}
+    assert outcomes(scenario.roll_call(call)) == ["done"]
+    counter = service.store.places.get(f"{scenario.shift_id}:{scenario.role_id}") or {}
     assert [counter[name] for name in ("taken", "applied")] == [1, 1]
 
 
-def test_walk_in_is_refused_before_check_in_opens(office: Office) -> None:
-    site = Site(office, people=3, places=2)
-    site.later(hours=-24)
-    call = {"volunteer_id": site.people[2], "action": "in", "walk_in": True, "over_places": True}
-    assert words(site.call(call)) == ["not-open"]
-    assert site.row(2)["status"] == "waitlisted"
+def test_walk_in_is_refused_before_check_in_opens(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=3, places=2)
+    scenario.advance(hours=-24)
+    call = {
+        "volunteer_id": scenario.people[2],
+        "action": "in",
+        "walk_in": True,
+        "over_places": True,
+    }
+    assert outcomes(scenario.roll_call(call)) == ["not-open"]
+    assert scenario.row(2)["status"] == "waitlisted"
 
 
-def test_concurrent_roll_call_and_self_check_ins_record_each_volunteer_once(office: Office) -> None:
-    site = Site(office, people=20)
-    token = site.code()["url"]
-    app = office.client.application
-    headers = [office.bearer(one) for one in site.people]
-    chief, path = site.chief(), f"/api/v1/shifts/{site.shift_id}/roll-call"
+def test_concurrent_roll_call_and_self_check_ins_record_each_volunteer_once(
+    service: ActivitiesService,
+) -> None:
+    scenario = ShiftScenario(service, people=20)
+    token = scenario.code()["url"]
+    app = service.client.application
+    headers = [service.bearer(person_id) for person_id in scenario.people]
+    organiser, path = scenario.organiser_headers(), f"/api/v1/shifts/{scenario.shift_id}/roll-call"
 
-    def one(at: int) -> int:
+    def send(index: int) -> int:
         client = app.test_client()
-        if at % 5 == 0:
-            answer = client.post(path, json={"rows": rows(site, "in")}, headers=chief)
-            assert answer.json["refused"] == 0, answer.json
+        if index % 5 == 0:
+            response = client.post(path, json={"rows": rows(scenario, "in")}, headers=organiser)
+            assert response.json["refused"] == 0, response.json
         else:
-            answer = client.post("/api/v1/check-ins", json={"token": token}, headers=headers[at])
-        return int(answer.status_code)
+            response = client.post(
+                "/api/v1/check-ins", json={"token": token}, headers=headers[index]
+            )
+        return int(response.status_code)
 
-    assert set(at_once(one, 20)) == {200}
-    assert all(sum(site.row(at)["pairs"].values()) == 1 for at in range(20))
-    assert words(site.call(*rows(site, "out"))) == ["done"] * 20
-    assert len(site.recorded()) == 20
+    assert set(in_parallel(send, 20)) == {200}
+    assert all(sum(scenario.row(index)["pairs"].values()) == 1 for index in range(20))
+    assert outcomes(scenario.roll_call(*rows(scenario, "out"))) == ["done"] * 20
+    assert len(scenario.attendance_events()) == 20
 
 
-def test_daily_check_in_limit_counts_all_shifts(office: Office) -> None:
-    shifts = [shift_fields(office, 49, 1, 1), shift_fields(office, 50, 1, 1)]
-    site = Site(office, people=1, shifts=shifts)
-    second = site.activity["shifts"][1]["shift_id"]
-    row = {"volunteer_id": site.people[0]}
-    for shift_id in (site.shift_id, site.shift_id, second):
+def test_daily_check_in_limit_counts_all_shifts(service: ActivitiesService) -> None:
+    shifts = [shift_fields(service, 49, 1, 1), shift_fields(service, 50, 1, 1)]
+    scenario = ShiftScenario(service, people=1, shifts=shifts)
+    second = scenario.activity["shifts"][1]["shift_id"]
+    row = {"volunteer_id": scenario.people[0]}
+    for shift_id in (scenario.shift_id, scenario.shift_id, second):
         for action in ("in", "out"):
-            assert words(site.call({**row, "action": action}, shift_id=shift_id)) == ["done"]
-    for shift_id in (site.shift_id, second):
-        assert words(site.call({**row, "action": "in"}, shift_id=shift_id)) == ["pairs-used"]
+            assert outcomes(scenario.roll_call({**row, "action": action}, shift_id=shift_id)) == [
+                "done"
+            ]
+    for shift_id in (scenario.shift_id, second):
+        assert outcomes(scenario.roll_call({**row, "action": "in"}, shift_id=shift_id)) == [
+            "pairs-used"
+        ]
 
 
-def test_only_the_activitys_organisers_can_call_the_roll(office: Office) -> None:
-    site = Site(office)
-    row = {"sign_up_id": site.sign_up_ids[0], "action": "in"}
-    assert site.call(row, by=site.people[1]).status_code == 403
-    assert site.call(row, by={"Authorization": "Bearer x"}).status_code == 401
-    elsewhere = office.bearer("7" * 24, [("organiser", "/" + "c2" * 12 + "/")])
-    assert problem(site.call(row, by=elsewhere)) == "out-of-scope"
-    assert site.call(row, by=ORGANISER).status_code == 200
-    assert site.call(row, shift_id="0" * 24).status_code == 404
-    town = office.bearer("8" * 24, [("organiser", f"/{COUNTY}/{TOWN}/")])
-    assert words(site.call(row, by=town)) == ["repeated"]
+def test_only_the_activitys_organisers_can_call_the_roll(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service)
+    row = {"sign_up_id": scenario.sign_up_ids[0], "action": "in"}
+    assert scenario.roll_call(row, by=scenario.people[1]).status_code == 403
+    assert scenario.roll_call(row, by={"Authorization": "Bearer x"}).status_code == 401
+    elsewhere = service.bearer("7" * 24, [("organiser", "/" + "c2" * 12 + "/")])
+    assert problem_type(scenario.roll_call(row, by=elsewhere)) == "out-of-scope"
+    assert scenario.roll_call(row, by=ORGANISER).status_code == 200
+    assert scenario.roll_call(row, shift_id="0" * 24).status_code == 404
+    town = service.bearer("8" * 24, [("organiser", f"/{COUNTY}/{TOWN}/")])
+    assert outcomes(scenario.roll_call(row, by=town)) == ["repeated"]
 
 
 @pytest.mark.parametrize(
@@ -244,7 +273,7 @@ def test_only_the_activitys_organisers_can_call_the_roll(office: Office) -> None
         {"rows": [{"sign_up_id": f"{n:024x}", "action": "in"} for n in range(501)]},
     ],
 )
-def test_invalid_body_is_refused(office: Office, body: Any) -> None:
-    answer = office.ask("POST", f"/shifts/{'b' * 24}/roll-call", body, by="1" * 24)
-    assert answer.status_code == 422, answer.json
-    assert answer.json["errors"]
+def test_invalid_body_is_refused(service: ActivitiesService, body: Any) -> None:
+    response = service.request("POST", f"/shifts/{'b' * 24}/roll-call", body, by="1" * 24)
+    assert response.status_code == 422, response.json
+    assert response.json["errors"]

@@ -5,8 +5,8 @@ from urllib.parse import quote
 
 import pytest
 
-from tests.integration.activities.browsers import reader, words
-from tests.integration.activities.harness import Office
+from tests.integration.activities.browsers import browser_for, main_text
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     COUNTY,
     ORGANISER,
@@ -20,22 +20,22 @@ SAFE = "=&%"
 
 
 def titles(page: object) -> list[str]:
-    """The last letters of the cards' titles, in order."""
-    found = page.html.select(".cards h3")  # type: ignore[attr-defined]
-    return [one.get_text().strip()[-1] for one in found]
+    """Return the last letter of each card's title."""
+    headings = page.html.select(".cards h3")  # type: ignore[attr-defined]
+    return [element.get_text().strip()[-1] for element in headings]
 
 
 @pytest.fixture
-def three(office: Office) -> Office:
-    """A: today, full; B: in two days, another kind and place; C: next week, two shifts."""
-    a = office.published(title="重阳节敬老 A", shifts=[shift_fields(office, 4)])
-    office.sign_up(ids(a)[0], office.volunteer())
-    office.published(
-        title="义诊 B", kind="健康", address="西溪湿地", shifts=[shift_fields(office, 25)]
+def seeded(service: ActivitiesService) -> ActivitiesService:
+    """Three activities. A: today, full. B: tomorrow, another kind and address. C: two shifts."""
+    a = service.create_published(title="重阳节敬老 A", shifts=[shift_fields(service, 4)])
+    service.sign_up(ids(a)[0], service.put_volunteer())
+    service.create_published(
+        title="义诊 B", kind="健康", address="西溪湿地", shifts=[shift_fields(service, 25)]
     )
-    shifts = [shift_fields(office, 6 * 24), shift_fields(office, 9 * 24)]
-    office.published(title="讲座 C", shifts=shifts)
-    return office
+    shifts = [shift_fields(service, 6 * 24), shift_fields(service, 9 * 24)]
+    service.create_published(title="讲座 C", shifts=shifts)
+    return service
 
 
 @pytest.mark.parametrize(
@@ -64,33 +64,38 @@ def three(office: Office) -> Office:
         ("kind=" + "x" * 500, ""),
     ],
 )
-def test_filters_select_the_matching_activities(three: Office, query: str, expected: str) -> None:
-    assert "".join(titles(reader(three).get(f"/activities?{quote(query, safe=SAFE)}"))) == expected
+def test_filters_select_the_matching_activities(
+    seeded: ActivitiesService, query: str, expected: str
+) -> None:
+    assert (
+        "".join(titles(browser_for(seeded).get(f"/activities?{quote(query, safe=SAFE)}")))
+        == expected
+    )
 
 
-def test_near_me_filters_by_the_volunteers_town(three: Office) -> None:
-    here = three.volunteer()
-    elsewhere = three.volunteer(organisation_path="/" + "c2" * 12 + "/")
-    assert titles(reader(three, here).get("/activities?near=1")) == ["A", "B", "C"]
-    nothing = reader(three, elsewhere).get("/activities?near=1")
+def test_near_me_filters_by_the_volunteers_town(seeded: ActivitiesService) -> None:
+    here = seeded.put_volunteer()
+    elsewhere = seeded.put_volunteer(organisation_path="/" + "c2" * 12 + "/")
+    assert titles(browser_for(seeded, here).get("/activities?near=1")) == ["A", "B", "C"]
+    nothing = browser_for(seeded, elsewhere).get("/activities?near=1")
     assert titles(nothing) == []
-    assert "没有符合条件的活动" in words(nothing)
+    assert "没有符合条件的活动" in main_text(nothing)
 
 
-def test_filters_stay_in_the_form_and_can_be_cleared(three: Office) -> None:
+def test_filters_stay_in_the_form_and_can_be_cleared(seeded: ActivitiesService) -> None:
     query = quote("q=义诊&kind=健康&free=1&when=2026-11-22", safe=SAFE)
-    page = reader(three).get(f"/activities?{query}")
+    page = browser_for(seeded).get(f"/activities?{query}")
     form = page.forms[0]
     assert (form["q"].value, form["kind"].value, form["free"].checked) == ("义诊", "健康", True)
     assert form["when"].value == "2026-11-22"
     assert page.html.find("a", href="/activities", string="清除条件")
 
 
-def test_list_pages_keep_the_filters(office: Office) -> None:
+def test_list_pages_keep_the_filters(service: ActivitiesService) -> None:
     for number in range(23):
-        shift = shift_fields(office, 30 + number)
-        office.published(title=f"活动{chr(97 + number)}", shifts=[shift])
-    browser = reader(office)
+        shift = shift_fields(service, 30 + number)
+        service.create_published(title=f"活动{chr(97 + number)}", shifts=[shift])
+    browser = browser_for(service)
     page = browser.get(f"/activities?kind={quote('敬老')}")
     following = page.click("下一页")
     seen = titles(page) + titles(following)
@@ -100,48 +105,55 @@ def test_list_pages_keep_the_filters(office: Office) -> None:
     assert browser.get("/activities?cursor=xx", status=422).html.find("h1")
 
 
-def test_home_page_lists_activities_with_free_places_by_date(three: Office) -> None:
-    page = reader(three).get("/")
+def test_home_page_lists_activities_with_free_places_by_date(seeded: ActivitiesService) -> None:
+    page = browser_for(seeded).get("/")
     assert titles(page) == ["B", "C"]
-    assert "11月22日 周日 10:00" in words(page)
-    assert words(page).count("还有 1 个名额") == 2
-    assert "另有 1 场" in words(page)
+    assert "11月22日 周日 10:00" in main_text(page)
+    assert main_text(page).count("还有 1 个名额") == 2
+    assert "另有 1 场" in main_text(page)
     assert '<!--# include virtual="/hours/parts/public" -->' in page.text
-    assert "我的下一个场次" not in words(page)
+    assert "我的下一个场次" not in main_text(page)
 
 
-def test_empty_home_page_suggests_a_next_step(office: Office) -> None:
-    guest, her = reader(office).get("/"), reader(office, office.volunteer()).get("/")
-    assert "现在没有安排活动" in words(guest)
+def test_empty_home_page_suggests_a_next_step(service: ActivitiesService) -> None:
+    guest, signed_in = (
+        browser_for(service).get("/"),
+        browser_for(service, service.put_volunteer()).get("/"),
+    )
+    assert "现在没有安排活动" in main_text(guest)
     assert guest.html.select_one(".empty a")["href"] == "/register"
-    assert "现在没有安排活动" in words(her)
-    boss = reader(office, ORGANISER, [("organiser", PATHS[COUNTY])]).get("/")
-    assert boss.html.select_one(".empty a")["href"] == "/organise/new"
-    assert "目前没有即将开始的活动" in words(reader(office).get("/activities"))
-    assert "这个月没有活动" in words(reader(office).get("/calendar"))
+    assert "现在没有安排活动" in main_text(signed_in)
+    browser = browser_for(service, ORGANISER, [("organiser", PATHS[COUNTY])]).get("/")
+    assert browser.html.select_one(".empty a")["href"] == "/organise/new"
+    assert "目前没有即将开始的活动" in main_text(browser_for(service).get("/activities"))
+    assert "这个月没有活动" in main_text(browser_for(service).get("/calendar"))
 
 
-def test_home_page_explains_why_no_place_is_free(office: Office) -> None:
-    activity = office.published()
+def test_home_page_explains_why_no_place_is_free(service: ActivitiesService) -> None:
+    activity = service.create_published()
     for _ in range(activity["shifts"][0]["roles"][0]["places"]):
-        office.sign_up(ids(activity)[0], office.volunteer())
-    assert "名额都满了" in words(reader(office).get("/"))
-    office.clock.now = datetime.fromisoformat(activity["shifts"][0]["start"])
-    assert "现在不能报名" in words(reader(office).get("/"))
+        service.sign_up(ids(activity)[0], service.put_volunteer())
+    assert "名额都满了" in main_text(browser_for(service).get("/"))
+    service.clock.now = datetime.fromisoformat(activity["shifts"][0]["start"])
+    assert "现在不能报名" in main_text(browser_for(service).get("/"))
 
 
-def test_home_page_shows_my_next_shift_and_a_timely_check_in_link(office: Office) -> None:
-    activity = office.published()
-    her = office.volunteer()
-    office.sign_up(ids(activity)[0], her)
-    assert "我的下一个场次" in words(reader(office, her).get("/"))
-    assert reader(office, her).get("/").html.find("main").find("a", href="/c") is None
-    office.clock.now += timedelta(hours=48, minutes=30)
-    assert reader(office, her).get("/").html.find("main").find("a", href="/c")
+def test_home_page_shows_my_next_shift_and_a_timely_check_in_link(
+    service: ActivitiesService,
+) -> None:
+    activity = service.create_published()
+    volunteer_id = service.put_volunteer()
+    service.sign_up(ids(activity)[0], volunteer_id)
+    assert "我的下一个场次" in main_text(browser_for(service, volunteer_id).get("/"))
+    assert (
+        browser_for(service, volunteer_id).get("/").html.find("main").find("a", href="/c") is None
+    )
+    service.clock.now += timedelta(hours=48, minutes=30)
+    assert browser_for(service, volunteer_id).get("/").html.find("main").find("a", href="/c")
 
 
-def test_calendar_has_a_table_and_a_list(three: Office) -> None:
-    page = reader(three).get("/calendar?month=2026-11")
+def test_calendar_has_a_table_and_a_list(seeded: ActivitiesService) -> None:
+    page = browser_for(seeded).get("/calendar?month=2026-11")
     table = page.html.find("table")
     assert table.find("th").get_text() == "周一"
     days = {
@@ -153,70 +165,76 @@ def test_calendar_has_a_table_and_a_list(three: Office) -> None:
     assert days["21"] == ["13:00 重阳节敬老 A"]
     assert (days["22"], days["27"]) == (["10:00 义诊 B"], ["09:00 讲座 C"])
     listed = page.html.select(".d-md-none h2")
-    assert [one.get_text() for one in listed] == [
+    assert [element.get_text() for element in listed] == [
         "11月21日 周六 · 今天",
         "11月22日 周日",
         "11月27日 周五",
         "11月30日 周一",
     ]
     december = page.click("下个月")
-    assert "2026年12月" in words(december)
-    assert "这个月没有活动" in words(december)
+    assert "2026年12月" in main_text(december)
+    assert "这个月没有活动" in main_text(december)
 
 
-def test_list_and_calendar_link_to_each_other(three: Office) -> None:
-    listed = reader(three).get("/activities")
+def test_list_and_calendar_link_to_each_other(seeded: ActivitiesService) -> None:
+    listed = browser_for(seeded).get("/activities")
     month = listed.click("按月查看")
     assert titles(month.click("按列表查看")) == titles(listed)
 
 
-def test_overnight_card_shows_both_dates(office: Office) -> None:
-    office.published(shifts=[shift_fields(office, 60, 14)])
-    page = reader(office).get("/activities")
-    assert "11月23日 周一 21:00 –11月24日 周二 11:00" in words(page)
+def test_overnight_card_shows_both_dates(service: ActivitiesService) -> None:
+    service.create_published(shifts=[shift_fields(service, 60, 14)])
+    page = browser_for(service).get("/activities")
+    assert "11月23日 周一 21:00 –11月24日 周二 11:00" in main_text(page)
 
 
-def test_crowded_calendar_day_links_to_its_list(office: Office) -> None:
+def test_crowded_calendar_day_links_to_its_list(service: ActivitiesService) -> None:
     for number in range(6):
-        office.published(title=f"活动{number}", shifts=[shift_fields(office, 49 + number / 4)])
-    page = reader(office, language="en").get("/calendar")
+        service.create_published(
+            title=f"活动{number}", shifts=[shift_fields(service, 49 + number / 4)]
+        )
+    page = browser_for(service, language="en").get("/calendar")
     more = page.html.find("table").find("a", string="3 more")
     assert more["href"] == "/activities?when=2026-11-23"
-    assert len(titles(reader(office).get(more["href"]))) == 6
+    assert len(titles(browser_for(service).get(more["href"]))) == 6
 
 
 @pytest.mark.parametrize("month", ["", "x", "2026-13", "0001-01", "9999-12", "2026-11-01"])
-def test_invalid_month_shows_the_current_month(office: Office, month: str) -> None:
-    assert "2026年11月" in words(reader(office).get(f"/calendar?month={month}"))
+def test_invalid_month_shows_the_current_month(service: ActivitiesService, month: str) -> None:
+    assert "2026年11月" in main_text(browser_for(service).get(f"/calendar?month={month}"))
 
 
-def test_details_page_shows_risks_requirements_and_location(office: Office) -> None:
-    activity = office.published(
+def test_details_page_shows_risks_requirements_and_location(service: ActivitiesService) -> None:
+    activity = service.create_published(
         bodily_risk=True,
         insurance="人保财险，保单 PICC-2026-081",
         bring="手套",
         point={"latitude": 30.25, "longitude": 120.16},
         minimum_age=18,
-        closes_at=office.at(hours=40).isoformat(),
+        closes_at=service.from_now(hours=40).isoformat(),
     )
-    page = reader(office).get(f"/activities/{activity['activity_id']}")
+    page = browser_for(service).get(f"/activities/{activity['activity_id']}")
     for text in ("有人身危险", "PICC-2026-081", "手套", "满 18 岁", "24小时", "报名截止"):
-        assert text in words(page)
+        assert text in main_text(page)
     assert page.html.find("a", href="geo:30.25,120.16")
     assert page.html.find("h1").get_text() == activity["title"]
 
 
-def test_draft_is_visible_only_to_its_organisers(office: Office) -> None:
-    draft = office.draft()
+def test_draft_is_visible_only_to_its_organisers(service: ActivitiesService) -> None:
+    draft = service.create_draft()
     path = f"/activities/{draft['activity_id']}"
-    reader(office).get(path, status=404)
-    organiser = reader(office, "0b" * 12, [("organiser", f"/{COUNTY}/")])
-    assert "这是草稿" in words(organiser.get(path))
+    browser_for(service).get(path, status=404)
+    organiser = browser_for(service, "0b" * 12, [("organiser", f"/{COUNTY}/")])
+    assert "这是草稿" in main_text(organiser.get(path))
 
 
-def test_cancelled_activity_shows_the_reason_and_no_sign_up_form(office: Office) -> None:
-    activity = office.published()
-    office.step(activity, "cancel", {"reason": "台风预警"})
-    page = reader(office, office.volunteer()).get(f"/activities/{activity['activity_id']}")
-    assert "活动已取消。 台风预警" in words(page)
+def test_cancelled_activity_shows_the_reason_and_no_sign_up_form(
+    service: ActivitiesService,
+) -> None:
+    activity = service.create_published()
+    service.post_action(activity, "cancel", {"reason": "台风预警"})
+    page = browser_for(service, service.put_volunteer()).get(
+        f"/activities/{activity['activity_id']}"
+    )
+    assert "活动已取消。 台风预警" in main_text(page)
     assert "/sign-up" not in page.text

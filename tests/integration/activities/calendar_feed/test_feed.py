@@ -7,62 +7,64 @@ from zoneinfo import ZoneInfo
 from icalendar import Calendar
 
 from services.activities.calendar_feed.domain import NoSuchCalendar
-from tests.integration.activities.browsers import form_to, reader
-from tests.integration.activities.harness import Office
-from tests.integration.activities.samples import ids, kept, shift_fields
+from tests.integration.activities.browsers import browser_for, form_to
+from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.samples import ids, shift_body, shift_fields
 
 
-def address(office: Office, volunteer_id: str) -> str:
-    """The feed's address as her page tells it."""
-    page = reader(office, volunteer_id).get("/my/shifts/calendar")
+def feed_path(service: ActivitiesService, volunteer_id: str) -> str:
+    """Return the feed's path from the volunteer's calendar page."""
+    page = browser_for(service, volunteer_id).get("/my/shifts/calendar")
     url = page.html.find("textarea").get_text().strip()
     assert page.html.find("a", href=url.replace("http:", "webcal:"))
     return str(url.removeprefix("http://kindhours.test"))
 
 
-def feed(office: Office, path: str) -> Any:
-    return reader(office).get(path)
+def feed(service: ActivitiesService, path: str) -> Any:
+    return browser_for(service).get(path)
 
 
-def opened(office: Office, path: str) -> tuple[int, str, str]:
-    """What an address gives: its status, kind and text."""
-    answer = reader(office).get(path, expect_errors=True)
-    return answer.status_int, answer.content_type, answer.text
+def fetch(service: ActivitiesService, path: str) -> tuple[int, str, str]:
+    """Return the status, content type and text of the response."""
+    response = browser_for(service).get(path, expect_errors=True)
+    return response.status_int, response.content_type, response.text
 
 
-def events(office: Office, path: str) -> list[Any]:
-    return list(Calendar.from_ical(feed(office, path).body).walk("VEVENT"))
+def events(service: ActivitiesService, path: str) -> list[Any]:
+    return list(Calendar.from_ical(feed(service, path).body).walk("VEVENT"))
 
 
-def test_feed_needs_no_sign_in_and_uses_the_local_time_zone(office: Office) -> None:
-    her, other = office.volunteer(), office.volunteer()
-    activity = office.published(shifts=[shift_fields(office, places=2)])
-    for one in (her, other):
-        office.sign_up(ids(activity)[0], one)
-    answer = feed(office, address(office, her))
-    assert answer.content_type.startswith("text/calendar")
-    file: Any = Calendar.from_ical(answer.body)
+def test_feed_needs_no_sign_in_and_uses_the_local_time_zone(service: ActivitiesService) -> None:
+    volunteer_id, other = service.put_volunteer(), service.put_volunteer()
+    activity = service.create_published(shifts=[shift_fields(service, places=2)])
+    for person_id in (volunteer_id, other):
+        service.sign_up(ids(activity)[0], person_id)
+    response = feed(service, feed_path(service, volunteer_id))
+    assert response.content_type.startswith("text/calendar")
+    file: Any = Calendar.from_ical(response.body)
     assert [str(zone["TZID"]) for zone in file.walk("VTIMEZONE")] == ["Asia/Shanghai"]
-    assert b"TZOFFSETTO:+0800" in answer.body
+    assert b"TZOFFSETTO:+0800" in response.body
     assert (file["METHOD"], file["X-WR-TIMEZONE"]) == ("PUBLISH", "Asia/Shanghai")
     [event] = file.walk("VEVENT")
-    assert b"DTSTART;TZID=Asia/Shanghai:20261123T100000" in answer.body
+    assert b"DTSTART;TZID=Asia/Shanghai:20261123T100000" in response.body
     assert event["DTSTART"].dt == datetime(2026, 11, 23, 10, tzinfo=ZoneInfo("Asia/Shanghai"))
     assert (event["SUMMARY"], event["LOCATION"]) == (activity["title"], activity["address"])
     assert event["STATUS"] == "CONFIRMED"
-    assert other not in answer.text
+    assert other not in response.text
 
 
-def test_a_change_arrives_under_the_same_uid_with_a_higher_sequence(office: Office) -> None:
-    her = office.volunteer()
-    activity = office.published()
-    office.sign_up(ids(activity)[0], her)
-    path = address(office, her)
-    [before] = events(office, path)
-    shift = kept(activity["shifts"][0]) | {"end": office.at(hours=52).isoformat()}
-    assert office.change(activity, shifts=[shift], address="人民公园").status_code == 200
-    office.hear()
-    [after] = events(office, path)
+def test_a_change_arrives_under_the_same_uid_with_a_higher_sequence(
+    service: ActivitiesService,
+) -> None:
+    volunteer_id = service.put_volunteer()
+    activity = service.create_published()
+    service.sign_up(ids(activity)[0], volunteer_id)
+    path = feed_path(service, volunteer_id)
+    [before] = events(service, path)
+    shift = shift_body(activity["shifts"][0]) | {"end": service.from_now(hours=52).isoformat()}
+    assert service.edit_activity(activity, shifts=[shift], address="人民公园").status_code == 200
+    service.publish_and_consume()
+    [after] = events(service, path)
     assert after["UID"] == before["UID"]
     assert after["SEQUENCE"] > before["SEQUENCE"]
     assert after["LAST-MODIFIED"].dt >= before["LAST-MODIFIED"].dt
@@ -70,63 +72,65 @@ def test_a_change_arrives_under_the_same_uid_with_a_higher_sequence(office: Offi
     assert after["DTEND"].dt.hour == 13
 
 
-def test_cancelled_or_withdrawn_shift_is_marked_cancelled(office: Office) -> None:
-    her = office.volunteer()
-    shifts = [shift_fields(office, hours) for hours in (49, 52)]
-    kinds = [office.published(shifts=[shift]) for shift in shifts]
+def test_cancelled_or_withdrawn_shift_is_marked_cancelled(service: ActivitiesService) -> None:
+    volunteer_id = service.put_volunteer()
+    shifts = [shift_fields(service, hours) for hours in (49, 52)]
+    kinds = [service.create_published(shifts=[shift]) for shift in shifts]
     for activity in kinds:
-        office.sign_up(ids(activity)[0], her)
-    path = address(office, her)
-    office.step(kinds[0], "cancel", {"reason": "台风"})
-    office.hear()
-    mine = [row for row in office.rows() if row["activity_id"] == kinds[1]["activity_id"]]
-    page = reader(office, her).get(f"/my/shifts/{mine[0]['_id']}")
+        service.sign_up(ids(activity)[0], volunteer_id)
+    path = feed_path(service, volunteer_id)
+    service.post_action(kinds[0], "cancel", {"reason": "台风"})
+    service.publish_and_consume()
+    sign_ups = [row for row in service.sign_ups() if row["activity_id"] == kinds[1]["activity_id"]]
+    page = browser_for(service, volunteer_id).get(f"/my/shifts/{sign_ups[0]['_id']}")
     form_to(page, "/withdraw").submit()
-    found = events(office, path)
-    assert [(one["STATUS"], int(one["SEQUENCE"])) for one in found] == [("CANCELLED", 2)] * 2
-    assert "台风" in found[0]["DESCRIPTION"]
+    entries = events(service, path)
+    assert [(entry["STATUS"], int(entry["SEQUENCE"])) for entry in entries] == [
+        ("CANCELLED", 2)
+    ] * 2
+    assert "台风" in entries[0]["DESCRIPTION"]
 
 
-def test_waitlisted_shift_is_tentative(office: Office) -> None:
-    activity = office.published()
-    office.sign_up(ids(activity)[0], office.volunteer())
-    her = office.volunteer()
-    office.sign_up(ids(activity)[0], her)
-    path = address(office, her)
-    [event] = events(office, path)
+def test_waitlisted_shift_is_tentative(service: ActivitiesService) -> None:
+    activity = service.create_published()
+    service.sign_up(ids(activity)[0], service.put_volunteer())
+    volunteer_id = service.put_volunteer()
+    service.sign_up(ids(activity)[0], volunteer_id)
+    path = feed_path(service, volunteer_id)
+    [event] = events(service, path)
     assert (event["STATUS"], event["SUMMARY"][:2]) == ("TENTATIVE", "候补")
-    [english] = events(office, path + "&lang=en")
+    [english] = events(service, path + "&lang=en")
     assert english["SUMMARY"].startswith("Waitlist: ")
 
 
-def test_unchanged_feed_gives_304(office: Office) -> None:
-    her = office.volunteer()
-    path = address(office, her)
-    first = feed(office, path)
-    again = reader(office).get(path, headers={"If-None-Match": first.headers["ETag"]})
+def test_unchanged_feed_gives_304(service: ActivitiesService) -> None:
+    volunteer_id = service.put_volunteer()
+    path = feed_path(service, volunteer_id)
+    first = feed(service, path)
+    again = browser_for(service).get(path, headers={"If-None-Match": first.headers["ETag"]})
     assert (again.status_int, again.body) == (304, b"")
 
 
-def test_renewing_the_url_disables_the_old_one(office: Office) -> None:
-    her = office.volunteer()
-    old = address(office, her)
-    form_to(reader(office, her).get("/my/shifts/calendar"), "/renew").submit()
-    new = address(office, her)
+def test_renewing_the_url_disables_the_old_one(service: ActivitiesService) -> None:
+    volunteer_id = service.put_volunteer()
+    old = feed_path(service, volunteer_id)
+    form_to(browser_for(service, volunteer_id).get("/my/shifts/calendar"), "/renew").submit()
+    new = feed_path(service, volunteer_id)
     assert new != old
-    reader(office).get(old, status=404)
-    assert feed(office, new).status_int == 200
+    browser_for(service).get(old, status=404)
+    assert feed(service, new).status_int == 200
 
 
-def test_wrong_key_or_departed_volunteer_gives_404(office: Office) -> None:
-    her = office.volunteer()
-    activity = office.published()
-    office.sign_up(ids(activity)[0], her)
-    path = address(office, her)
+def test_wrong_key_or_departed_volunteer_gives_404(service: ActivitiesService) -> None:
+    volunteer_id = service.put_volunteer()
+    activity = service.create_published()
+    service.sign_up(ids(activity)[0], volunteer_id)
+    path = feed_path(service, volunteer_id)
     key = path.partition("key=")[2]
-    assert [event["SUMMARY"] for event in events(office, path)] == [activity["title"]]
+    assert [event["SUMMARY"] for event in events(service, path)] == [activity["title"]]
     wrong = ("", "x", key[:-1], "A" * 48, key[:-2] + ("AA" if key[-2:] != "AA" else "BB"))
     nothing = (404, "text/plain", NoSuchCalendar().text("en"))
-    for one in wrong:
-        assert opened(office, f"/my/shifts/calendar.ics?key={one}") == nothing, one
-    office.volunteer(her, status="left", revision=2)
-    assert opened(office, path) == nothing
+    for wrong_key in wrong:
+        assert fetch(service, f"/my/shifts/calendar.ics?key={wrong_key}") == nothing, wrong_key
+    service.put_volunteer(volunteer_id, status="left", revision=2)
+    assert fetch(service, path) == nothing

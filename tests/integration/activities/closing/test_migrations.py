@@ -9,7 +9,7 @@ from services.activities.closing import store as closing_store
 from services.activities.store.format import FORMAT
 from shared.storage.format import migrate
 from shared.time.clock import system_clock
-from tests.integration.activities.scenario import Site
+from tests.integration.activities.scenario import ShiftScenario
 
 
 def photo(place):
@@ -17,8 +17,8 @@ def photo(place):
     return {"_id": str(place), "activity_id": "a", "place": place, "digest": place, "data": image}
 
 
-def test_an_interrupted_migration_keeps_every_image(office):
-    store = office.store
+def test_an_interrupted_migration_keeps_every_image(service):
+    store = service.store
     database, old = store.database, [photo(0), photo(1)]
     database.photos.insert_many(old)
     with (
@@ -35,16 +35,18 @@ def test_an_interrupted_migration_keeps_every_image(office):
     assert database.photos.count_documents({"data": {"$exists": True}}) == 0
 
 
-def test_the_upgrade_publishes_the_summaries_of_closed_activities(office):
-    site, database = Site(office), office.store.database
-    site.later(hours=3)
-    office.ask("POST", f"/activities/{site.activity_id}/close", by=office.organiser())
-    office.published()
-    office.publish_events()
+def test_the_upgrade_publishes_the_summaries_of_closed_activities(service):
+    scenario, database = ShiftScenario(service), service.store.database
+    scenario.advance(hours=3)
+    service.request(
+        "POST", f"/activities/{scenario.activity_id}/close", by=service.organiser_headers()
+    )
+    service.create_published()
+    service.publish_events()
     database.activities.update_many({}, {"$set": {"summary": "清理了溪岸。"}})
     database.format.replace_one({"_id": "data"}, {"version": 3, "towards": 3}, upsert=True)
     migrate(database, FORMAT)
-    [event] = office.publish_events()
+    [event] = service.publish_events()
     assert event["type"] == "activities.activity_closed"
-    assert event["data"]["activity_id"] == site.activity_id
+    assert event["data"]["activity_id"] == scenario.activity_id
     assert event["data"]["summary_excerpt"] == "清理了溪岸。"

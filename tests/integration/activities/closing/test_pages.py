@@ -9,17 +9,17 @@ from PIL import Image
 from services.activities.attendance.operations.after_shift import close_forgotten_check_ins
 from services.activities.closing import domain as closing_domain
 from shared import pictures
-from tests.integration.activities.browsers import browser, form_to, words
-from tests.integration.activities.harness import Office
+from tests.integration.activities.browsers import browser_for, form_to, main_text
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, OTHER, PATHS
-from tests.integration.activities.scenario import CHIEF, Site
+from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
 
-_TWO = (("a.png", (40, 30)), ("b.png", (30, 40)))
+_TWO_PHOTOS = (("a.png", (40, 30)), ("b.png", (30, 40)))
 _GPS, _MAKE = 0x8825, 0x010F
 
 
 def picture(kind: str = "JPEG", size: tuple[int, int] = (3000, 1500)) -> bytes:
-    """A picture that says where it was taken and by what, and that it lies on its side."""
+    """Return an image with GPS, camera and rotation metadata."""
     image, written = Image.new("RGB", size, "orange"), io.BytesIO()
     exif = image.getexif()
     exif[_MAKE], exif[0x0112] = "Secret Phone", 6
@@ -28,132 +28,136 @@ def picture(kind: str = "JPEG", size: tuple[int, int] = (3000, 1500)) -> bytes:
     return written.getvalue()
 
 
-class Evening:
-    """Three had places: one never came, one is still in, one was let go; and a chief's browser."""
+class ClosingScenario:
+    """A finished shift: one volunteer is still checked in, one checked out and one was absent."""
 
-    def __init__(self, office: Office) -> None:
-        self.office, self.site = office, Site(office, people=3)
-        self.site.come(self.site.people[0])
-        self.site.come(self.site.people[1])
-        self.site.later(minutes=110)
-        self.site.go(self.site.people[1])
-        self.site.later(minutes=20)
-        self.chief = browser(office, CHIEF, [("organiser", PATHS[COUNTY])])
-        self.base = f"/organise/{self.site.activity_id}"
+    def __init__(self, service: ActivitiesService) -> None:
+        self.service, self.scenario = service, ShiftScenario(service, people=3)
+        self.scenario.check_in(self.scenario.people[0])
+        self.scenario.check_in(self.scenario.people[1])
+        self.scenario.advance(minutes=110)
+        self.scenario.check_out(self.scenario.people[1])
+        self.scenario.advance(minutes=20)
+        self.browser = browser_for(service, OTHER_ORGANISER, [("organiser", PATHS[COUNTY])])
+        self.base = f"/organise/{self.scenario.activity_id}"
 
     def page(self) -> Any:
-        return self.chief.get(f"{self.base}/close")
+        return self.browser.get(f"{self.base}/close")
 
-    def upload(self, data: bytes, name: str = "a.jpg", **more: Any) -> Any:
+    def upload(self, data: bytes, name: str = "a.jpg", **overrides: Any) -> Any:
         form = form_to(self.page(), "/photos")
         form["photo"] = [(name, data)]
-        form["about"] = more.pop("about", "")
-        return form.submit(**more)
+        form["about"] = overrides.pop("about", "")
+        return form.submit(**overrides)
 
 
 @pytest.fixture
-def evening(office: Office) -> Evening:
-    return Evening(office)
+def closing(service: ActivitiesService) -> ClosingScenario:
+    return ClosingScenario(service)
 
 
-def test_page_counts_open_check_ins_and_no_shows(evening: Evening) -> None:
-    text = words(evening.page())
+def test_page_counts_open_check_ins_and_no_shows(closing: ClosingScenario) -> None:
+    text = main_text(closing.page())
     assert "未签退 (1)" in text
     assert "缺席 (1)" in text
-    evening.office.store.activities.rows.update_one({}, {"$set": {"created_by": CHIEF}})
-    mine = evening.chief.get("/organise")
-    assert "待结项" in words(mine)
-    assert "1 人未签退" in words(mine.click("1 人未签退").html and mine)
+    closing.service.store.activities.rows.update_one({}, {"$set": {"created_by": OTHER_ORGANISER}})
+    listing = closing.browser.get("/organise")
+    assert "待结项" in main_text(listing)
+    assert "1 人未签退" in main_text(listing.click("1 人未签退").html and listing)
 
 
-def test_organiser_checks_out_the_remaining_volunteers(evening: Evening) -> None:
-    told = form_to(evening.page(), "/check-out").submit().follow()
-    assert "已签退1人" in words(told)
-    row = evening.site.row(0)
+def test_organiser_checks_out_the_remaining_volunteers(closing: ClosingScenario) -> None:
+    result_page = form_to(closing.page(), "/check-out").submit().follow()
+    assert "已签退1人" in main_text(result_page)
+    row = closing.scenario.row(0)
     assert row["open"] is None
     assert row["intervals"][0]["checked_out_by"] == "roll_call"
 
 
-def test_organiser_cannot_check_themselves_out(evening: Evening) -> None:
-    her = browser(evening.office, evening.site.people[0], [("organiser", PATHS[COUNTY])])
-    page = her.get(f"{evening.base}/close")
-    assert "不能为本人签退" in words(page)
+def test_organiser_cannot_check_themselves_out(closing: ClosingScenario) -> None:
+    browser = browser_for(
+        closing.service, closing.scenario.people[0], [("organiser", PATHS[COUNTY])]
+    )
+    page = browser.get(f"{closing.base}/close")
+    assert "不能为本人签退" in main_text(page)
     form = form_to(page, "/check-out")
-    fields = [("csrf", form["csrf"].value), ("people", evening.site.sign_up_ids[0])]
-    told = her.post(f"{evening.base}/check-out", fields).follow()
-    assert "不能为自己登记" in words(told)
-    assert evening.site.row(0)["open"] is not None
+    fields = [("csrf", form["csrf"].value), ("people", closing.scenario.sign_up_ids[0])]
+    result_page = browser.post(f"{closing.base}/check-out", fields).follow()
+    assert "不能为自己登记" in main_text(result_page)
+    assert closing.scenario.row(0)["open"] is not None
 
 
-def test_a_forgotten_check_out_is_corrected_with_a_reason(evening: Evening) -> None:
-    evening.site.later(hours=2)
-    close_forgotten_check_ins(context=evening.office.context)
-    form = form_to(evening.page(), evening.site.row(0)["intervals"][0]["attendance_id"])
+def test_a_forgotten_check_out_is_corrected_with_a_reason(closing: ClosingScenario) -> None:
+    closing.scenario.advance(hours=2)
+    close_forgotten_check_ins(context=closing.service.context)
+    form = form_to(closing.page(), closing.scenario.row(0)["intervals"][0]["attendance_id"])
     form["check_out_at"], form["reason"] = "2026-11-23T23:59", "同组的人看到她先走了"
-    wrong = form.submit(status=409)
-    assert "2026-11-23T23:59" in wrong.text, "what was typed stays"
+    refused = form.submit(status=409)
+    assert "2026-11-23T23:59" in refused.text, "the form keeps the input"
     form["check_out_at"] = "2026-11-23T11:00"
-    assert "已更正" in words(form.submit().follow())
-    [interval] = evening.site.row(0)["intervals"]
+    assert "已更正" in main_text(form.submit().follow())
+    [interval] = closing.scenario.row(0)["intervals"]
     assert (interval["reason"], interval["revision"]) == ("同组的人看到她先走了", 2)
-    assert "忘记签退，请核对时间 (0)" in words(evening.page())
+    assert "忘记签退，请核对时间 (0)" in main_text(closing.page())
 
 
-def test_organiser_voids_a_wrong_interval(evening: Evening) -> None:
-    evening.site.later(hours=2)
-    close_forgotten_check_ins(context=evening.office.context)
-    form = form_to(evening.page(), evening.site.row(0)["intervals"][0]["attendance_id"])
+def test_organiser_voids_a_wrong_interval(closing: ClosingScenario) -> None:
+    closing.scenario.advance(hours=2)
+    close_forgotten_check_ins(context=closing.service.context)
+    form = form_to(closing.page(), closing.scenario.row(0)["intervals"][0]["attendance_id"])
     form["reason"] = "登记错误，人没有来"
     form.submit("void", value="on").follow()
-    assert evening.site.row(0)["intervals"][0]["void"] is True
+    assert closing.scenario.row(0)["intervals"][0]["void"] is True
 
 
-def test_photo_is_resized_rotated_and_stripped_of_metadata(evening: Evening) -> None:
-    assert "照片已添加" in words(evening.upload(picture(), about="大家在包饺子").follow())
-    page = evening.page()
-    shown = page.html.find("ul", class_="photos").find("img")
-    assert shown["alt"] == "照片：大家在包饺子"
-    found = evening.chief.get(shown["src"])
-    assert found.content_type == "image/jpeg"
-    image = Image.open(io.BytesIO(found.body))
-    assert image.size == (1000, closing_domain.LONGEST_SIDE), "it lay on its side"
+def test_photo_is_resized_rotated_and_stripped_of_metadata(closing: ClosingScenario) -> None:
+    assert "照片已添加" in main_text(closing.upload(picture(), about="大家在包饺子").follow())
+    page = closing.page()
+    thumbnail = page.html.find("ul", class_="photos").find("img")
+    assert thumbnail["alt"] == "照片：大家在包饺子"
+    response = closing.browser.get(thumbnail["src"])
+    assert response.content_type == "image/jpeg"
+    image = Image.open(io.BytesIO(response.body))
+    assert image.size == (1000, closing_domain.LONGEST_SIDE), "the image is rotated"
     assert len(image.getexif()) == 0
-    assert b"Secret Phone" not in found.body
-    # A browser that keeps it asks each time whether it still may: phones are shared.
-    assert found.headers["Cache-Control"] == "private, no-cache"
-    known = {"If-None-Match": found.headers["ETag"]}
-    assert evening.chief.get(shown["src"], headers=known).status_int == 304
-    browser(evening.office, evening.site.people[1]).get(shown["src"], headers=known, status=403)
-    other = browser(evening.office, CHIEF, [("administrator", PATHS[OTHER])])
-    other.get(shown["src"], status=403)
+    assert b"Secret Phone" not in response.body
+    # Phones are shared, so a cached photo is revalidated on each use.
+    assert response.headers["Cache-Control"] == "private, no-cache"
+    known = {"If-None-Match": response.headers["ETag"]}
+    assert closing.browser.get(thumbnail["src"], headers=known).status_int == 304
+    browser_for(closing.service, closing.scenario.people[1]).get(
+        thumbnail["src"], headers=known, status=403
+    )
+    other = browser_for(closing.service, OTHER_ORGANISER, [("administrator", PATHS[OTHER])])
+    other.get(thumbnail["src"], status=403)
 
 
-def test_duplicate_photo_is_stored_once_and_can_be_removed(evening: Evening) -> None:
+def test_duplicate_photo_is_stored_once_and_can_be_removed(closing: ClosingScenario) -> None:
     data = picture("PNG", (40, 30))
     for _ in range(2):
-        evening.upload(data, "a.png").follow()
-    assert len(evening.page().html.find("ul", class_="photos").find_all("img")) == 1
-    removing = form_to(evening.page(), "/remove")
-    assert "照片已删除" in words(removing.submit().follow())
-    assert evening.office.store.database["photos"].count_documents({}) == 0
-    assert evening.office.store.database["photo_files.chunks"].count_documents({}) == 0
+        closing.upload(data, "a.png").follow()
+    assert len(closing.page().html.find("ul", class_="photos").find_all("img")) == 1
+    removing = form_to(closing.page(), "/remove")
+    assert "照片已删除" in main_text(removing.submit().follow())
+    assert closing.service.store.database["photos"].count_documents({}) == 0
+    assert closing.service.store.database["photo_files.chunks"].count_documents({}) == 0
 
 
-def test_multiple_upload_names_the_rejected_file(evening: Evening) -> None:
-    form = form_to(evening.page(), "/photos")
-    form["photo"] = [(name, picture("PNG", size)) for name, size in _TWO]
-    told = form.submit().follow()
-    assert "2张照片已添加" in words(told)
-    assert len(told.html.find("ul", class_="photos").find_all("img")) == 2
-    form = form_to(told, "/photos")
+def test_multiple_upload_names_the_rejected_file(closing: ClosingScenario) -> None:
+    form = form_to(closing.page(), "/photos")
+    form["photo"] = [(name, picture("PNG", size)) for name, size in _TWO_PHOTOS]
+    result_page = form.submit().follow()
+    assert "2张照片已添加" in main_text(result_page)
+    assert len(result_page.html.find("ul", class_="photos").find_all("img")) == 2
+    form = form_to(result_page, "/photos")
     form["photo"] = [("c.png", picture("PNG", (30, 30))), ("bad.png", b"%PDF-1.7")]
     form["about"] = "收摊"
-    wrong = form.submit(status=422)
-    beside = wrong.html.find(id="e-photo").text
+    refused = form.submit(status=422)
+    beside = refused.html.find(id="e-photo").text
     assert "bad.png" in beside
     assert "其余1张已添加" in beside
-    assert form_to(wrong, "/photos")["about"].value == "收摊", "what was typed stays"
-    assert evening.office.store.database["photos"].count_documents({}) == 3
+    assert form_to(refused, "/photos")["about"].value == "收摊", "the form keeps the input"
+    assert closing.service.store.database["photos"].count_documents({}) == 3
 
 
 @pytest.mark.parametrize(
@@ -166,70 +170,72 @@ def test_multiple_upload_names_the_rejected_file(evening: Evening) -> None:
     ],
 )
 def test_file_that_is_not_a_photo_is_refused(
-    evening: Evening, name: str, data: bytes, status: int
+    closing: ClosingScenario, name: str, data: bytes, status: int
 ) -> None:
-    wrong = evening.upload(data, name, status=status)
+    wrong = closing.upload(data, name, status=status)
     assert wrong.html.find("section", id="photos").find(class_="wrong")
-    assert evening.office.store.database["photos"].count_documents({}) == 0
+    assert closing.service.store.database["photos"].count_documents({}) == 0
 
 
 def test_photo_over_the_pixel_limit_is_refused(
-    evening: Evening, monkeypatch: pytest.MonkeyPatch
+    closing: ClosingScenario, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setitem(pictures.MEGAPIXELS, "JPEG", 1)
-    assert "100万像素" in words(evening.upload(picture(), status=413))
+    assert "100万像素" in main_text(closing.upload(picture(), status=413))
 
 
-def test_photo_count_is_limited(evening: Evening) -> None:
-    office, key = evening.office, evening.site.activity_id
-    for place in range(office.own.photos):
+def test_photo_count_is_limited(closing: ClosingScenario) -> None:
+    service, key = closing.service, closing.scenario.activity_id
+    for place in range(service.activity_settings.photos):
         file = {"activity_id": key, "place": place, "digest": str(place), "about": ""}
         size = {"_id": f"{place:024}", "width": 1, "height": 1, "data": b""}
-        office.store.database["photos"].insert_one(file | size)
-    assert "最多20张" in words(evening.upload(picture(), status=409))
+        service.store.database["photos"].insert_one(file | size)
+    assert "最多20张" in main_text(closing.upload(picture(), status=409))
 
 
 def test_closed_activity_shows_summary_and_photos_in_its_archive(
-    evening: Evening,
+    closing: ClosingScenario,
 ) -> None:
-    evening.upload(picture(), about="大家在包饺子").follow()
-    form = form_to(evening.page(), "/summary")
+    closing.upload(picture(), about="大家在包饺子").follow()
+    form = form_to(closing.page(), "/summary")
     form["summary"] = "包了三百个饺子。\n老人都很高兴。"
-    assert "总结已保存" in words(form.submit().follow())
-    archive = form_to(evening.page(), f"{evening.base}/close").submit().follow()
+    assert "总结已保存" in main_text(form.submit().follow())
+    archive = form_to(closing.page(), f"{closing.base}/close").submit().follow()
     assert archive.request.path.endswith("/archive")
-    text = words(archive)
+    text = main_text(archive)
     assert "包了三百个饺子。" in text
     assert archive.html.find("ul", class_="photos").find("img")["alt"] == "照片：大家在包饺子"
-    figures = [one.text for one in archive.html.find("dl", class_="figures").find_all("dd")]
+    figures = [element.text for element in archive.html.find("dl", class_="figures").find_all("dd")]
     assert figures == ["3", "2", "1", "1小时50分"]
-    assert evening.office.store.activities.require(evening.site.activity_id)["status"] == "closed"
-    late = evening.chief.post(
-        f"{evening.base}/summary", {"csrf": form["csrf"].value, "summary": "改"}, status=409
+    assert (
+        closing.service.store.activities.require(closing.scenario.activity_id)["status"] == "closed"
     )
-    assert "已结项" in words(late)
-    done = evening.chief.get("/organise/done?all=1")
-    assert "重阳节敬老" in words(done)
+    late = closing.browser.post(
+        f"{closing.base}/summary", {"csrf": form["csrf"].value, "summary": "改"}, status=409
+    )
+    assert "已结项" in main_text(late)
+    done = closing.browser.get("/organise/done?all=1")
+    assert "重阳节敬老" in main_text(done)
 
 
-def test_closing_form_also_saves_the_summary(evening: Evening) -> None:
-    """The page's script adds it: once the activity is closed it could not be written any more."""
-    form = form_to(evening.page(), f"{evening.base}/close")
-    kept = evening.office.store.activities.require
+def test_closing_form_also_saves_the_summary(closing: ClosingScenario) -> None:
+    """The page's script adds an unsaved summary, which is read-only after closing."""
+    form = form_to(closing.page(), f"{closing.base}/close")
+    load_activity = closing.service.store.activities.require
     for extra, text in (([("do", "count")], "来了很多人"), ([], "来了很多人，都很高兴。")):
-        evening.chief.post(
-            f"{evening.base}/close", [*form.submit_fields(), *extra, ("summary", text)], status=303
+        closing.browser.post(
+            f"{closing.base}/close", [*form.submit_fields(), *extra, ("summary", text)], status=303
         )
-        assert kept(evening.site.activity_id)["summary"] == text
-        form = form_to(evening.page(), f"{evening.base}/close")
-    assert kept(evening.site.activity_id)["status"] == "closed"
+        assert load_activity(closing.scenario.activity_id)["summary"] == text
+        form = form_to(closing.page(), f"{closing.base}/close")
+    assert load_activity(closing.scenario.activity_id)["status"] == "closed"
 
 
-def test_activity_cannot_be_closed_before_it_ends(office: Office) -> None:
-    site = Site(office)
-    chief = browser(office, CHIEF, [("organiser", PATHS[COUNTY])])
-    page = chief.get(f"/organise/{site.activity_id}/close")
+def test_activity_cannot_be_closed_before_it_ends(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service)
+    browser = browser_for(service, OTHER_ORGANISER, [("organiser", PATHS[COUNTY])])
+    page = browser.get(f"/organise/{scenario.activity_id}/close")
     assert page.html.find("button", string="结项") is None
     csrf = form_to(page, "/summary")["csrf"].value
-    wrong = chief.post(f"/organise/{site.activity_id}/close", {"csrf": csrf}, status=409)
-    assert "尚未结束" in words(wrong)
+    wrong = browser.post(f"/organise/{scenario.activity_id}/close", {"csrf": csrf}, status=409)
+    assert "尚未结束" in main_text(wrong)

@@ -5,123 +5,144 @@ from typing import Any
 import pytest
 
 from shared.ids import id_from
-from tests.integration.activities.courses.builders import LEARN, course, give_back, told_of_lessons
-from tests.integration.activities.harness import Office
+from tests.integration.activities.courses.builders import (
+    LEARNER_ROLE,
+    lesson_notices,
+    publish_course,
+    withdraw_from_shift,
+)
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import ids, shift_fields
 
-ROLE = ("role_id", "name", "places", "gives")
+ROLE_FIELDS = ("role_id", "name", "places", "gives")
 
 
-def add(office: Office, made: dict[str, Any], *hours: float) -> dict[str, Any]:
-    """Lessons so many hours from now; the activity as it then is."""
-    made = office.ask("GET", f"/activities/{made['activity_id']}", by=office.organiser()).json
-    kept = [
-        {name: one[name] for name in ("shift_id", "start", "end")}
-        | {"roles": [{name: role[name] for name in ROLE} for role in one["roles"]]}
-        for one in made["shifts"]
-        if one["cancelled"] is None
+def add_lessons(
+    service: ActivitiesService, course: dict[str, Any], *hours: float
+) -> dict[str, Any]:
+    """Add lessons that start in ``hours``; return the activity and the preview's head count."""
+    course = service.request(
+        "GET", f"/activities/{course['activity_id']}", by=service.organiser_headers()
+    ).json
+    existing = [
+        {name: shift[name] for name in ("shift_id", "start", "end")}
+        | {"roles": [{name: role[name] for name in ROLE_FIELDS} for role in shift["roles"]]}
+        for shift in course["shifts"]
+        if shift["cancelled"] is None
     ]
-    fresh = [shift_fields(office, one, roles=[LEARN]) for one in hours]
-    path, seen = f"/activities/{made['activity_id']}/effects", {"If-Match": f'"{made["revision"]}"'}
-    body = {"shifts": [*kept, *fresh]}
-    foreseen = office.ask("POST", path, body, by=office.organiser(), **seen).json
-    changed = office.change(made, **body)
+    fresh = [shift_fields(service, offset, roles=[LEARNER_ROLE]) for offset in hours]
+    path, if_match = (
+        f"/activities/{course['activity_id']}/effects",
+        {"If-Match": f'"{course["revision"]}"'},
+    )
+    body = {"shifts": [*existing, *fresh]}
+    foreseen = service.request("POST", path, body, by=service.organiser_headers(), **if_match).json
+    changed = service.edit_activity(course, **body)
     assert changed.status_code == 200, changed.json
-    return {**changed.json, "told": foreseen["people"]}
+    return {**changed.json, "notified": foreseen["people"]}
 
 
-def standing(office: Office, her: str) -> list[str]:
-    rows = sorted(office.rows(), key=lambda row: row["start"])
-    return [row["status"] for row in rows if row["volunteer_id"] == her]
+def statuses(service: ActivitiesService, volunteer_id: str) -> list[str]:
+    rows = sorted(service.sign_ups(), key=lambda row: row["start"])
+    return [row["status"] for row in rows if row["volunteer_id"] == volunteer_id]
 
 
-def test_learners_join_the_added_lessons_and_are_notified_once(office: Office) -> None:
-    made = course(office)
-    one, other, waits = office.volunteers(3)
-    for her in (one, other, waits):
-        office.sign_up(ids(made)[0], her)
-    office.publish_events()
-    assert add(office, made, 200, 224)["told"] == 3
-    told = office.hear()
-    assert told_of_lessons(told) == [
-        *(("sign_up_accepted", her, 2) for her in sorted((one, other))),
+def test_learners_join_the_added_lessons_and_are_notified_once(service: ActivitiesService) -> None:
+    course = publish_course(service)
+    first, other, waits = service.put_volunteers(3)
+    for volunteer_id in (first, other, waits):
+        service.sign_up(ids(course)[0], volunteer_id)
+    service.publish_events()
+    assert add_lessons(service, course, 200, 224)["notified"] == 3
+    events = service.publish_and_consume()
+    assert lesson_notices(events) == [
+        *(("sign_up_accepted", volunteer_id, 2) for volunteer_id in sorted((first, other))),
         ("sign_up_waitlisted", waits, 2),
     ]
-    assert standing(office, one) == ["accepted"] * 5
-    assert standing(office, waits) == ["waitlisted"] * 5
-    assert len(office.store.people.require(one)["busy"]) == 5
-    office.hand_over(told)
-    assert told_of_lessons(office.publish_events()) == [], "a repeat finds nobody"
+    assert statuses(service, first) == ["accepted"] * 5
+    assert statuses(service, waits) == ["waitlisted"] * 5
+    assert len(service.store.people.require(first)["busy"]) == 5
+    service.consume(events)
+    assert lesson_notices(service.publish_events()) == [], "redelivery notifies nobody"
 
 
 @pytest.mark.parametrize("over", [False, True])
-def test_learners_join_a_lesson_that_replaces_the_last_one(office: Office, over: bool) -> None:
-    """Also where the others are over by then."""
-    made, her = course(office, lessons=2), office.volunteer()
-    office.sign_up(ids(made)[0], her)
+def test_learners_join_a_lesson_that_replaces_the_last_one(
+    service: ActivitiesService, over: bool
+) -> None:
+    """This also holds when the other lessons are over."""
+    course, volunteer_id = publish_course(service, lessons=2), service.put_volunteer()
+    service.sign_up(ids(course)[0], volunteer_id)
     if over:
-        office.clock.now = office.at(hours=60)
-    add(office, made, 200)
-    office.ask(
-        "POST", f"/shifts/{ids(made, 1)[0]}/cancel", {"reason": "停电"}, by=office.organiser()
+        service.clock.now = service.from_now(hours=60)
+    add_lessons(service, course, 200)
+    service.request(
+        "POST",
+        f"/shifts/{ids(course, 1)[0]}/cancel",
+        {"reason": "停电"},
+        by=service.organiser_headers(),
     )
-    office.hear()
-    assert standing(office, her) == ["accepted", "cancelled", "accepted"]
+    service.publish_and_consume()
+    assert statuses(service, volunteer_id) == ["accepted", "cancelled", "accepted"]
 
 
-def test_withdrawn_learners_and_walk_ins_are_not_added(office: Office) -> None:
-    made = course(office)
-    left, excused = office.volunteers(2)
-    for her in (left, excused):
-        office.sign_up(ids(made)[0], her)
-    path = f"/activities/{made['activity_id']}/sign-ups/withdraw"
-    assert office.ask("POST", path, by=left).status_code == 200
-    give_back(office, made, 2, excused)
-    passing = office.volunteer(name="路过的")
-    office.clock.now = office.at(hours=49)
+def test_withdrawn_learners_and_walk_ins_are_not_added(service: ActivitiesService) -> None:
+    course = publish_course(service)
+    left, excused = service.put_volunteers(2)
+    for volunteer_id in (left, excused):
+        service.sign_up(ids(course)[0], volunteer_id)
+    path = f"/activities/{course['activity_id']}/sign-ups/withdraw"
+    assert service.request("POST", path, by=left).status_code == 200
+    withdraw_from_shift(service, course, 2, excused)
+    passing = service.put_volunteer(name="路过的")
+    service.clock.now = service.from_now(hours=49)
     drops_in = {"rows": [{"action": "in", "volunteer_id": passing, "walk_in": True}]}
-    road = f"/shifts/{ids(made)[0]}/roll-call"
-    assert office.ask("POST", road, drops_in, by=office.organiser()).status_code == 200
-    add(office, made, 200)
-    office.hear()
-    assert standing(office, left) == ["withdrawn"] * 3
-    assert standing(office, excused) == ["accepted", "accepted", "withdrawn", "accepted"]
-    assert standing(office, passing) == ["accepted"]
+    url = f"/shifts/{ids(course)[0]}/roll-call"
+    assert service.request("POST", url, drops_in, by=service.organiser_headers()).status_code == 200
+    add_lessons(service, course, 200)
+    service.publish_and_consume()
+    assert statuses(service, left) == ["withdrawn"] * 3
+    assert statuses(service, excused) == ["accepted", "accepted", "withdrawn", "accepted"]
+    assert statuses(service, passing) == ["accepted"]
 
 
-def test_suspended_learner_joins_the_added_lesson_on_return(office: Office) -> None:
-    made, her = course(office), office.volunteer()
-    office.sign_up(ids(made)[0], her)
-    office.volunteer(her, status="suspended", change="suspended", revision=2)
-    add(office, made, 200)
-    office.hear()
-    assert len(standing(office, her)) == 3
-    office.volunteer(her, status="active", change="returned", revision=3)
-    assert standing(office, her) == ["accepted"] * 4
+def test_suspended_learner_joins_the_added_lesson_on_return(service: ActivitiesService) -> None:
+    course, volunteer_id = publish_course(service), service.put_volunteer()
+    service.sign_up(ids(course)[0], volunteer_id)
+    service.put_volunteer(volunteer_id, status="suspended", change="suspended", revision=2)
+    add_lessons(service, course, 200)
+    service.publish_and_consume()
+    assert len(statuses(service, volunteer_id)) == 3
+    service.put_volunteer(volunteer_id, status="active", change="returned", revision=3)
+    assert statuses(service, volunteer_id) == ["accepted"] * 4
 
 
-def test_clashing_added_lesson_keeps_both_sign_ups(office: Office) -> None:
-    """She keeps both and chooses, as when a shift is moved."""
-    made, her = course(office), office.volunteer()
-    office.sign_up(ids(made)[0], her)
-    clash = office.published(title="重阳节敬老", shifts=[shift_fields(office, 200)])
-    assert office.sign_up(ids(clash)[0], her).status_code == 201
-    office.publish_events()
-    made = add(office, made, 200)
-    [told] = [one["data"] for one in office.hear() if "sign_up" in one["type"]]
-    assert (told["overlaps"], told["done_by"]) == ("重阳节敬老", "organiser")
-    assert len(office.store.people.require(her)["busy"]) == 5
-    assert office.row(id_from(ids(made, 3)[0], her))["status"] == "accepted"
+def test_clashing_added_lesson_keeps_both_sign_ups(service: ActivitiesService) -> None:
+    """The learner chooses between the two, as after a rescheduling."""
+    course, volunteer_id = publish_course(service), service.put_volunteer()
+    service.sign_up(ids(course)[0], volunteer_id)
+    clash = service.create_published(title="重阳节敬老", shifts=[shift_fields(service, 200)])
+    assert service.sign_up(ids(clash)[0], volunteer_id).status_code == 201
+    service.publish_events()
+    course = add_lessons(service, course, 200)
+    [event] = [
+        event["data"] for event in service.publish_and_consume() if "sign_up" in event["type"]
+    ]
+    assert (event["overlaps"], event["done_by"]) == ("重阳节敬老", "organiser")
+    assert len(service.store.people.require(volunteer_id)["busy"]) == 5
+    assert service.get_sign_up(id_from(ids(course, 3)[0], volunteer_id))["status"] == "accepted"
 
 
-def test_undoing_an_added_lesson_cancels_its_sign_ups(office: Office) -> None:
-    """Though people are in the new lesson by then: they hear of it."""
-    made, her = course(office), office.volunteer()
-    office.sign_up(ids(made)[0], her)
-    made = add(office, made, 200)
-    office.hear()
-    back = office.step(made, "take-back")
+def test_undoing_an_added_lesson_cancels_its_sign_ups(service: ActivitiesService) -> None:
+    """Learners who already joined the lesson are notified."""
+    course, volunteer_id = publish_course(service), service.put_volunteer()
+    service.sign_up(ids(course)[0], volunteer_id)
+    course = add_lessons(service, course, 200)
+    service.publish_and_consume()
+    back = service.post_action(course, "take-back")
     assert back.status_code == 200, back.json
-    assert told_of_lessons(office.hear()) == [("sign_up_cancelled", her, None)]
-    assert standing(office, her) == ["accepted"] * 3 + ["cancelled"]
-    assert back.json["ends_at"] < made["ends_at"]
+    assert lesson_notices(service.publish_and_consume()) == [
+        ("sign_up_cancelled", volunteer_id, None)
+    ]
+    assert statuses(service, volunteer_id) == ["accepted"] * 3 + ["cancelled"]
+    assert back.json["ends_at"] < course["ends_at"]

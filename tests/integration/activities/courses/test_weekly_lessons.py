@@ -2,39 +2,51 @@
 
 import pytest
 
-from tests.integration.activities.browsers import USUAL, fill, form_to, organiser, words
-from tests.integration.activities.harness import Office
+from tests.integration.activities.browsers import (
+    ACTIVITY_FORM,
+    fill_activity_form,
+    form_to,
+    main_text,
+    organiser_browser,
+)
+from tests.integration.activities.harness import ActivitiesService
 
 
 @pytest.mark.parametrize(("kind", "courses", "lessons"), [("lessons", 1, 4), ("courses", 4, 1)])
 def test_form_offers_weekly_lessons_or_separate_courses(
-    office: Office, kind: str, courses: int, lessons: int
+    service: ActivitiesService, kind: str, courses: int, lessons: int
 ) -> None:
-    """Else whoever came once had the qualification."""
-    sheet = fill(organiser(office).get("/organise/new"), **USUAL, course__qualification="急救证")
+    """With separate courses, attending a single week earns the qualification."""
+    sheet = fill_activity_form(
+        organiser_browser(service).get("/organise/new"),
+        **ACTIVITY_FORM,
+        course__qualification="急救证",
+    )
     sheet["shifts.0.roles.0.gives"] = "training"
     sheet["weeks"] = "3"
     form = form_to(sheet.submit("do", value="publish").follow(), "/repeat")
     assert form["as"].value == "lessons"
     form["as"] = kind
-    answer = form.submit()
+    response = form.submit()
     assert (
-        "课次已添加" in words(answer.follow()) if kind == "lessons" else "已创建：" in answer.text
+        "课次已添加" in main_text(response.follow())
+        if kind == "lessons"
+        else "已创建：" in response.text
     )
-    made = list(office.store.activities.rows.find())
-    assert [len(one["shifts"]) for one in made] == [lessons] * courses
-    starts = sorted(shift["start"] for one in made for shift in one["shifts"])
-    assert [(one - starts[0]).days for one in starts] == [0, 7, 14, 21]
+    activities = list(service.store.activities.rows.find())
+    assert [len(item["shifts"]) for item in activities] == [lessons] * courses
+    starts = sorted(shift["start"] for item in activities for shift in item["shifts"])
+    assert [(start - starts[0]).days for start in starts] == [0, 7, 14, 21]
 
 
-def test_existing_lesson_is_not_added_twice(office: Office) -> None:
-    sheet = fill(organiser(office).get("/organise/new"), **USUAL)
+def test_existing_lesson_is_not_added_twice(service: ActivitiesService) -> None:
+    sheet = fill_activity_form(organiser_browser(service).get("/organise/new"), **ACTIVITY_FORM)
     sheet["shifts.0.roles.0.gives"] = "training"
-    made = sheet.submit("do", value="publish").follow()
-    road = f"{made.request.path}/repeat"
+    page = sheet.submit("do", value="publish").follow()
+    path = f"{page.request.path}/repeat"
     for times, lessons in ((2, 3), (1, 3), (3, 4)):
-        form = form_to(organiser(office).get(f"{road}?times={times}"), "/repeat")
+        form = form_to(organiser_browser(service).get(f"{path}?times={times}"), "/repeat")
         refused = form.submit(status=409 if times == 1 else 303)
         assert ("请增加周数" in refused.text) == (times == 1)
-        [course] = office.store.activities.rows.find()
+        [course] = service.store.activities.rows.find()
         assert len(course["shifts"]) == lessons

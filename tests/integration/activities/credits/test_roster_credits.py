@@ -9,35 +9,37 @@ from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected, HoursCredited
 from shared.ids import new_id
 from shared.storage import outbox
-from tests.integration.activities.harness import Office
-from tests.integration.activities.samples import kinds, problem
-from tests.integration.activities.scenario import Site
+from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.samples import event_names, problem_type
+from tests.integration.activities.scenario import ShiftScenario
 
 ENTRY = "be" * 12
 
 
 @pytest.fixture
-def site(office: Office) -> Site:
-    """A shift from 10:00 to 12:00 where the first came for 30 minutes; it is evening."""
-    made = Site(office, people=2)
-    made.come(made.people[0])
-    made.later(minutes=30)
-    made.go(made.people[0])
-    made.later(hours=8)
-    mark_no_shows(context=office.context)
-    office.publish_events()
-    return made
+def scenario(service: ActivitiesService) -> ShiftScenario:
+    """The evening after a 10:00–12:00 shift that the first volunteer attended for 30 minutes."""
+    scenario = ShiftScenario(service, people=2)
+    scenario.check_in(scenario.people[0])
+    scenario.advance(minutes=30)
+    scenario.check_out(scenario.people[0])
+    scenario.advance(hours=8)
+    mark_no_shows(context=service.context)
+    service.publish_events()
+    return scenario
 
 
-def credit(site: Site, who: str, attendance: str, entry: int = 0, minutes: int = 120) -> Event:
+def credit(
+    scenario: ShiftScenario, volunteer_id: str, attendance: str, entry: int = 0, minutes: int = 120
+) -> Event:
     data = {
         "journal_id": f"{attendance}-{entry:03}",
         "attendance_id": attendance,
-        "volunteer_id": who,
-        "activity_id": site.activity_id,
+        "volunteer_id": volunteer_id,
+        "activity_id": scenario.activity_id,
         "activity_title": "重阳节敬老",
-        "shift_id": site.shift_id,
-        "organisation_id": site.activity["organisation_id"],
+        "shift_id": scenario.shift_id,
+        "organisation_id": scenario.activity["organisation_id"],
         "organisation_path": "/x/",
         "check_in_at": "2026-11-23T10:00:00+08:00",
         "check_out_at": "2026-11-23T12:00:00+08:00",
@@ -47,80 +49,93 @@ def credit(site: Site, who: str, attendance: str, entry: int = 0, minutes: int =
     more = {"minutes_before": 120, "reason": "x"} if entry else {}
     contract = HoursCorrected if entry else HoursCredited
     return outbox.unpack_events(
-        [outbox.outbox_entry(contract, ENTRY, data | more, at=site.office.clock.now)]
+        [outbox.outbox_entry(contract, ENTRY, data | more, at=scenario.service.clock.now)]
     )[0]
 
 
-def line(site: Site, who: str) -> Any:
-    found = site.office.ask("GET", f"/rosters?shift_id={site.shift_id}", by=site.chief()).json
-    return next(one for one in found["items"] if one["volunteer_id"] == who)
+def roster_row(scenario: ShiftScenario, volunteer_id: str) -> Any:
+    response = scenario.service.request(
+        "GET", f"/rosters?shift_id={scenario.shift_id}", by=scenario.organiser_headers()
+    ).json
+    return next(item for item in response["items"] if item["volunteer_id"] == volunteer_id)
 
 
-def test_back_entry_turns_a_no_show_into_attendance(site: Site) -> None:
-    absent = site.people[1]
-    assert line(site, absent)["status"] == "no_show"
-    event = credit(site, absent, ENTRY)
-    site.office.hand_over([event, event])
-    told = line(site, absent)
-    assert (told["status"], told["minutes_present"]) == ("accepted", 120)
-    assert told["marks"] == ["back_entry"]
-    site.office.hand_over([event])
-    assert line(site, absent) == told
-    assert site.office.publish_events() == []
-    mine = site.office.ask("GET", "/sign-ups/mine?past=true", by=absent).json["items"]
-    assert mine[0]["status"] == "accepted"
+def test_back_entry_turns_a_no_show_into_attendance(scenario: ShiftScenario) -> None:
+    absent = scenario.people[1]
+    assert roster_row(scenario, absent)["status"] == "no_show"
+    event = credit(scenario, absent, ENTRY)
+    scenario.service.consume([event, event])
+    row = roster_row(scenario, absent)
+    assert (row["status"], row["minutes_present"]) == ("accepted", 120)
+    assert row["marks"] == ["back_entry"]
+    scenario.service.consume([event])
+    assert roster_row(scenario, absent) == row
+    assert scenario.service.publish_events() == []
+    items = scenario.service.request("GET", "/sign-ups/mine?past=true", by=absent).json["items"]
+    assert items[0]["status"] == "accepted"
 
 
-def test_back_entry_adds_a_volunteer_without_a_sign_up_to_the_roster(site: Site) -> None:
-    her = site.office.volunteer(name="赵六")
-    site.office.hand_over([credit(site, her, ENTRY)])
-    assert (line(site, her)["name"], line(site, her)["minutes_present"]) == ("赵六", 120)
+def test_back_entry_adds_a_volunteer_without_a_sign_up_to_the_roster(
+    scenario: ShiftScenario,
+) -> None:
+    volunteer_id = scenario.service.put_volunteer(name="赵六")
+    scenario.service.consume([credit(scenario, volunteer_id, ENTRY)])
+    assert (
+        roster_row(scenario, volunteer_id)["name"],
+        roster_row(scenario, volunteer_id)["minutes_present"],
+    ) == ("赵六", 120)
 
 
-def test_reversed_back_entry_leaves_a_no_show(site: Site) -> None:
-    absent = site.people[1]
-    entered, taken = credit(site, absent, ENTRY), credit(site, absent, ENTRY, 1, minutes=0)
-    site.office.hand_over([taken])
-    site.office.hand_over([entered])
-    assert line(site, absent)["status"] == "no_show"
-    another = credit(site, absent, "bf" * 12, minutes=60)
-    site.office.hand_over([another])
-    assert line(site, absent)["status"] == "accepted"
+def test_reversed_back_entry_leaves_a_no_show(scenario: ShiftScenario) -> None:
+    absent = scenario.people[1]
+    entered, taken = credit(scenario, absent, ENTRY), credit(scenario, absent, ENTRY, 1, minutes=0)
+    scenario.service.consume([taken])
+    scenario.service.consume([entered])
+    assert roster_row(scenario, absent)["status"] == "no_show"
+    another = credit(scenario, absent, "bf" * 12, minutes=60)
+    scenario.service.consume([another])
+    assert roster_row(scenario, absent)["status"] == "accepted"
 
 
-def test_interval_keeps_the_newest_credited_minutes(site: Site) -> None:
-    key = site.row()["intervals"][0]["attendance_id"]
-    came = site.people[0]
-    events = [credit(site, came, key, 2, minutes=25), credit(site, came, key, minutes=30)]
+def test_interval_keeps_the_newest_credited_minutes(scenario: ShiftScenario) -> None:
+    key = scenario.row()["intervals"][0]["attendance_id"]
+    came = scenario.people[0]
+    events = [credit(scenario, came, key, 2, minutes=25), credit(scenario, came, key, minutes=30)]
     for event in events:
-        site.office.hand_over([event])
-    [interval] = site.row()["intervals"]
+        scenario.service.consume([event])
+    [interval] = scenario.row()["intervals"]
     assert (interval["credited"], interval["revision"]) == (25, 1)
 
 
-def test_back_entry_cannot_be_corrected_in_this_service(site: Site) -> None:
-    site.office.hand_over([credit(site, site.people[1], ENTRY)])
+def test_back_entry_cannot_be_corrected_in_this_service(scenario: ShiftScenario) -> None:
+    scenario.service.consume([credit(scenario, scenario.people[1], ENTRY)])
     body = {"void": True, "reason": "认错人了"}
-    answer = site.office.ask("POST", f"/attendances/{ENTRY}/correct", body, by=site.chief())
-    assert problem(answer) == "entered-afterwards"
+    response = scenario.service.request(
+        "POST", f"/attendances/{ENTRY}/correct", body, by=scenario.organiser_headers()
+    )
+    assert problem_type(response) == "entered-afterwards"
 
 
-def test_voiding_the_only_attendance_makes_a_no_show_until_restored(site: Site) -> None:
-    office, key = site.office, site.row()["intervals"][0]["attendance_id"]
+def test_voiding_the_only_attendance_makes_a_no_show_until_restored(
+    scenario: ShiftScenario,
+) -> None:
+    service, key = scenario.service, scenario.row()["intervals"][0]["attendance_id"]
     path = f"/attendances/{key}/correct"
-    office.ask("POST", path, {"void": True, "reason": "认错人了"}, by=site.chief())
-    assert mark_no_shows(context=office.context) == 1
-    assert kinds(office.publish_events()) == ["attendance_recorded", "no_show_marked"]
-    assert line(site, site.people[0])["status"] == "no_show"
+    service.request(
+        "POST", path, {"void": True, "reason": "认错人了"}, by=scenario.organiser_headers()
+    )
+    assert mark_no_shows(context=service.context) == 1
+    assert event_names(service.publish_events()) == ["attendance_recorded", "no_show_marked"]
+    assert roster_row(scenario, scenario.people[0])["status"] == "no_show"
     back = {"check_out_at": "2026-11-23T11:00:00+08:00", "reason": "核实"}
-    assert office.ask("POST", path, back, by=site.chief()).status_code == 200
-    assert line(site, site.people[0])["status"] == "accepted"
+    assert service.request("POST", path, back, by=scenario.organiser_headers()).status_code == 200
+    assert roster_row(scenario, scenario.people[0])["status"] == "accepted"
 
 
-def test_credit_for_an_unknown_activity_is_ignored(site: Site) -> None:
-    event = credit(site, stranger := new_id(), new_id())
+def test_credit_for_an_unknown_activity_is_ignored(scenario: ShiftScenario) -> None:
+    event = credit(scenario, stranger := new_id(), new_id())
     event["data"]["activity_id"] = new_id()
-    site.office.hand_over([event])
-    rows = site.office.context.store.database["sign_ups"]
-    assert rows.count_documents({}) == len(site.people)
+    scenario.service.consume([event])
+    rows = scenario.service.context.store.database["sign_ups"]
+    assert rows.count_documents({}) == len(scenario.people)
     assert rows.find_one({"volunteer_id": stranger}) is None

@@ -6,8 +6,8 @@ import pytest
 from webtest import Upload
 
 from services.activities.import_export.operations.importer import import_activities
-from tests.integration.activities.browsers import form_to, reader, words
-from tests.integration.activities.harness import Office
+from tests.integration.activities.browsers import browser_for, form_to, main_text
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, shift_fields
 from tests.tables import read_table
 
@@ -18,42 +18,44 @@ HREF = "/office/activities/import"
 
 
 @pytest.fixture
-def browser(office: Office) -> Any:
-    return reader(office, ORGANISER, [("coordinator", PATHS[COUNTY])])
+def browser(service: ActivitiesService) -> Any:
+    return browser_for(service, ORGANISER, [("coordinator", PATHS[COUNTY])])
 
 
 def upload(browser: Any, text: str, name: str = "计划.csv") -> Any:
-    """The page of the job."""
+    """Upload a file and return the import job's page."""
     form = browser.get(HREF).forms[0]
     form["organisation_id"] = TOWN
     form["file"] = Upload(name, text.encode(), "text/csv")
     return form.submit().follow()
 
 
-def work(office: Office) -> None:
-    import_activities(context=office.context)
+def run_import_job(service: ActivitiesService) -> None:
+    import_activities(context=service.context)
 
 
-def test_file_is_previewed_and_then_imported(office: Office, browser: Any) -> None:
+def test_file_is_previewed_and_then_imported(service: ActivitiesService, browser: Any) -> None:
     page = upload(browser, GOOD)
-    assert "正在检查" in words(page)
+    assert "正在检查" in main_text(page)
     assert page.html.find("meta", {"http-equiv": "refresh"})
-    work(office)
+    run_import_job(service)
     page = browser.get(page.request.path)
     assert not page.html.find("meta", {"http-equiv": "refresh"})
-    assert "尚未导入任何内容" in words(page)
-    assert office.store.activities.rows.count_documents({}) == 0
+    assert "尚未导入任何内容" in main_text(page)
+    assert service.store.activities.rows.count_documents({}) == 0
     form_to(page, "/decide").submit()
-    assert "正在检查" in words(browser.get(page.request.path))
-    work(office)
-    assert "导入完成。" in words(browser.get(page.request.path))
-    assert office.store.activities.rows.count_documents({"organisation_id": TOWN}) == 2
-    assert "计划.csv" in words(browser.get(HREF))
+    assert "正在检查" in main_text(browser.get(page.request.path))
+    run_import_job(service)
+    assert "导入完成。" in main_text(browser.get(page.request.path))
+    assert service.store.activities.rows.count_documents({"organisation_id": TOWN}) == 2
+    assert "计划.csv" in main_text(browser.get(HREF))
 
 
-def test_invalid_rows_are_listed_and_valid_rows_can_be_imported(office: Office, browser: Any) -> None:
+def test_invalid_rows_are_listed_and_valid_rows_can_be_imported(
+    service: ActivitiesService, browser: Any
+) -> None:
     page = upload(browser, MIXED, "<script>.csv")
-    work(office)
+    run_import_job(service)
     page = browser.get(page.request.path)
     assert "&lt;script&gt;.csv" in page.text
     assert "<script>.csv" not in page.text
@@ -65,8 +67,8 @@ def test_invalid_rows_are_listed_and_valid_rows_can_be_imported(office: Office, 
     assert read_table("problems.csv", sheet.body).rows[0].cells["行 Row"] == "4"
     assert page.click("下载错误表（Excel）").body.startswith(b"PK")
     form_to(page, "/decide").submit()
-    work(office)
-    assert office.store.activities.rows.count_documents({}) == 2
+    run_import_job(service)
+    assert service.store.activities.rows.count_documents({}) == 2
 
 
 def test_unreadable_file_shows_a_field_error(browser: Any) -> None:
@@ -82,10 +84,10 @@ def test_unreadable_file_shows_a_field_error(browser: Any) -> None:
     assert page.html.find(id="e-mapping")
 
 
-def test_unknown_headings_are_matched_on_the_page(office: Office, browser: Any) -> None:
+def test_unknown_headings_are_matched_on_the_page(service: ActivitiesService, browser: Any) -> None:
     text = "历年台账\n做了什么,哪天,地点,{经办}\n敬老,2019-03-05,不详,330603197105011428\n"
     page = upload(browser, text)
-    assert "活动名称、活动类别、日期" in words(page)
+    assert "活动名称、活动类别、日期" in main_text(page)
     assert "3306031971" not in page.text
     decide, csrf = f"{page.request.path}/decide", {"csrf": browser.cookies["csrf"]}
     browser.post(decide, csrf, status=409)
@@ -94,22 +96,22 @@ def test_unknown_headings_are_matched_on_the_page(office: Office, browser: Any) 
     form["column_0"] = form["column_1"] = "title"
     assert "做了什么" in form.submit(status=422).html.find(id="e-column_1").text
     form["column_1"], form["column_2"] = "date", ""
-    assert "缺少必填列：活动类别" in words(form.submit(status=422))
+    assert "缺少必填列：活动类别" in main_text(form.submit(status=422))
     form["all_kind"] = "{助老}"
     path = form.submit().follow().request.path
     assert form.submit().follow().request.path == path
-    work(office)
+    run_import_job(service)
     form = browser.get(path).click("对应各列").forms[0]
     assert (form["column_0"].value, form["all_kind"].value) == ("title", "{助老}")
     form["all_past"] = "archive"
     form.submit()
     browser.post(f"{path}/decide", csrf, status=409)
-    work(office)
+    run_import_job(service)
     form_to(browser.get(path).follow(), "/decide").submit()
-    work(office)
-    [activity] = office.store.activities.rows.find()
+    run_import_job(service)
+    [activity] = service.store.activities.rows.find()
     assert (activity["title"], activity["kind"], activity["address"]) == ("敬老", "{助老}", "")
-    assert not office.store.database["imports"].count_documents({"file": {"$exists": True}})
+    assert not service.store.database["imports"].count_documents({"file": {"$exists": True}})
 
 
 def test_file_over_one_megabyte_is_accepted(browser: Any) -> None:
@@ -118,7 +120,7 @@ def test_file_over_one_megabyte_is_accepted(browser: Any) -> None:
         for number in range(5_000)
     )
     assert len(long.encode()) > 1024 * 1024
-    assert "0 / 5002 行" in words(upload(browser, long))
+    assert "0 / 5002 行" in main_text(upload(browser, long))
 
 
 def test_template_downloads_as_xlsx_and_csv(browser: Any) -> None:
@@ -127,37 +129,41 @@ def test_template_downloads_as_xlsx_and_csv(browser: Any) -> None:
     assert page.click("CSV 模板").body.decode("utf-8-sig").startswith("编号,活动名称")
 
 
-def test_only_coordinators_in_scope_can_access_an_import(office: Office, browser: Any) -> None:
+def test_only_coordinators_in_scope_can_access_an_import(
+    service: ActivitiesService, browser: Any
+) -> None:
     page = upload(browser, GOOD)
-    work(office)
-    other = reader(office, "0e" * 12, [("coordinator", PATHS[OTHER])])
+    run_import_job(service)
+    other = browser_for(service, "0e" * 12, [("coordinator", PATHS[OTHER])])
     other.get(page.request.path, status=403)
     assert "计划.csv" not in other.get(HREF).text
     csrf = other.cookies["csrf"]
     other.post(f"{page.request.path}/decide", {"csrf": csrf}, status=403)
-    reader(office, "0d" * 12, [("organiser", PATHS[COUNTY])]).get(HREF, status=403)
-    work(office)
-    assert office.store.activities.rows.count_documents({}) == 0
+    browser_for(service, "0d" * 12, [("organiser", PATHS[COUNTY])]).get(HREF, status=403)
+    run_import_job(service)
+    assert service.store.activities.rows.count_documents({}) == 0
 
 
-def test_office_to_do_list_shows_pending_work(office: Office, browser: Any) -> None:
+def test_office_to_do_list_shows_pending_work(service: ActivitiesService, browser: Any) -> None:
     part = "/activities/parts/office"
     assert "名单待确认导入" not in browser.get(part).text
     page = upload(browser, GOOD)
-    work(office)
+    run_import_job(service)
     assert "份活动名单待确认导入" in browser.get(part).text
-    activity = office.published(mode="organiser_chooses", shifts=[shift_fields(office, places=3)])
-    for person in office.volunteers(2):
-        office.sign_up(activity["shifts"][0]["shift_id"], person)
-    told = browser.get(part)
-    assert "份报名待审核" in told.text
-    assert told.click(href="status=applied").html.select("tbody strong")
+    activity = service.create_published(
+        mode="organiser_chooses", shifts=[shift_fields(service, places=3)]
+    )
+    for person in service.put_volunteers(2):
+        service.sign_up(activity["shifts"][0]["shift_id"], person)
+    result_page = browser.get(part)
+    assert "份报名待审核" in result_page.text
+    assert result_page.click(href="status=applied").html.select("tbody strong")
     form_to(browser.get(page.request.path), "/decide").submit()
-    office.clock.advance(hours=100)
-    office.store.activities.rows.update_one(
+    service.clock.advance(hours=100)
+    service.store.activities.rows.update_one(
         {"_id": activity["activity_id"]}, {"$set": {"status": "ended"}}
     )
-    later = reader(office, ORGANISER, [("coordinator", PATHS[COUNTY])]).get(part).text
+    later = browser_for(service, ORGANISER, [("coordinator", PATHS[COUNTY])]).get(part).text
     assert ">1</strong><span>个活动已结束" in later
     assert "名单待确认导入" not in later
-    assert reader(office, "0d" * 12).get(part).body == b""
+    assert browser_for(service, "0d" * 12).get(part).body == b""

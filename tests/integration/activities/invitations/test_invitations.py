@@ -8,39 +8,39 @@ from tests.integration.activities.samples import OTHER, PATHS, ids, shift_fields
 from tests.pages import open_browser
 
 
-def invite(office, activity, *people):
+def invite(service, activity, *people):
     path = f"/shifts/{ids(activity)[0]}/invitations"
-    return office.ask("POST", path, {"volunteer_ids": people}, by=office.organiser())
+    return service.request("POST", path, {"volunteer_ids": people}, by=service.organiser_headers())
 
 
-def listed(office, activity, name):
+def listed(service, activity, name):
     path = f"/shifts/{ids(activity)[0]}/{name}"
-    return office.ask("GET", path, by=office.organiser()).json["items"]
+    return service.request("GET", path, by=service.organiser_headers()).json["items"]
 
 
-def notified(office):
-    events = office.publish_events()
+def notified(service):
+    events = service.publish_events()
     return sorted(e["data"]["volunteer_id"] for e in events if e["type"] == InvitationSent.type)
 
 
-def browser(office, headers):
-    return open_browser(office.client.application, headers["Authorization"].split()[1], "en")
+def browser(service, headers):
+    return open_browser(service.client.application, headers["Authorization"].split()[1], "en")
 
 
-def test_only_eligible_and_free_people_are_suggested_or_invited(office):
-    activity = office.published(
+def test_only_eligible_and_free_people_are_suggested_or_invited(service):
+    activity = service.create_published(
         qualifications=["急救"],
         minimum_age=18,
         maximum_age=60,
-        shifts=[shift_fields(office, places=5)],
+        shifts=[shift_fields(service, places=5)],
     )
-    [shift] = office.store.activities.get(activity["activity_id"])["shifts"]
-    slots = sorted(weekly_slots(shift, office.context.zone))
+    [shift] = service.store.activities.get(activity["activity_id"])["shifts"]
+    slots = sorted(weekly_slots(shift, service.context.zone))
 
     def person(**fields):
-        return office.volunteer(qualifications=["急救"], **fields)
+        return service.put_volunteer(qualifications=["急救"], **fields)
 
-    expires_today = [{"name": "急救", "until": office.context.today.isoformat()}]
+    expires_today = [{"name": "急救", "until": service.context.today.isoformat()}]
     unsuitable = {
         "qualification_missing": person(qualification_expiry=expires_today),
         "too_young": person(birth_date="2012-01-01"),
@@ -53,37 +53,39 @@ def test_only_eligible_and_free_people_are_suggested_or_invited(office):
         "busy": person(),
         "signed_up": person(),
     }
-    office.sign_up(ids(office.published())[0], unsuitable["busy"])
-    office.sign_up(shift["shift_id"], unsuitable["signed_up"])
+    service.sign_up(ids(service.create_published())[0], unsuitable["busy"])
+    service.sign_up(shift["shift_id"], unsuitable["signed_up"])
     plain, available = person(), person(availability=slots)
 
-    suggestions = listed(office, activity, "suggestions")
+    suggestions = listed(service, activity, "suggestions")
     assert [row["volunteer_id"] for row in suggestions] == [available, plain]
     assert suggestions[0]["reasons"] == ["qualified", "available", "same_organisation", "no_clash"]
-    result = invite(office, activity, plain, plain, available, *unsuitable.values()).json
+    result = invite(service, activity, plain, plain, available, *unsuitable.values()).json
     assert {row["reason"]: row["volunteer_id"] for row in result["skipped"]} == unsuitable
-    assert result["invited"] == notified(office) == sorted([plain, available])
-    assert listed(office, activity, "suggestions") == []
-    refused = office.sign_up(shift["shift_id"], unsuitable["qualification_missing"])
+    assert result["invited"] == notified(service) == sorted([plain, available])
+    assert listed(service, activity, "suggestions") == []
+    refused = service.sign_up(shift["shift_id"], unsuitable["qualification_missing"])
     assert refused.status_code == 409
 
 
-def test_concurrent_invitations_respect_the_limits(office):
-    person, activities = office.volunteer(), [office.published() for _ in range(6)]
+def test_concurrent_invitations_respect_the_limits(service):
+    person, activities = service.put_volunteer(), [service.create_published() for _ in range(6)]
     twice_each = [activity for activity in activities for _ in range(2)]
     with ThreadPoolExecutor(4) as pool:
-        results = list(pool.map(lambda activity: invite(office, activity, person).json, twice_each))
+        results = list(
+            pool.map(lambda activity: invite(service, activity, person).json, twice_each)
+        )
     reasons = sorted(row["reason"] for result in results for row in result["skipped"])
     assert reasons == ["already_invited"] * 5 + ["limit_reached"] * 2
-    assert notified(office) == [person] * 5
-    office.clock.now = office.at(days=7)
-    assert invite(office, office.published(), person).json["invited"] == [person]
+    assert notified(service) == [person] * 5
+    service.clock.now = service.from_now(days=7)
+    assert invite(service, service.create_published(), person).json["invited"] == [person]
 
 
-def test_invitations_are_sent_and_answered_on_pages(office):
-    activity = office.published(shifts=[shift_fields(office, places=1)])
-    people = first, second, third = office.volunteers(3)
-    page = browser(office, office.organiser()).get(f"/organise/{activity['activity_id']}")
+def test_invitations_are_sent_and_answered_on_pages(service):
+    activity = service.create_published(shifts=[shift_fields(service, places=1)])
+    people = first, second, third = service.put_volunteers(3)
+    page = browser(service, service.organiser_headers()).get(f"/organise/{activity['activity_id']}")
     page = page.click("Invite volunteers")
     form = next(form for form in page.forms.values() if "note" in form.fields)
     form["volunteer_ids"] = []
@@ -92,29 +94,29 @@ def test_invitations_are_sent_and_answered_on_pages(office):
     assert "Invitations sent: 3." in form.submit().follow()
 
     def reply(person, action):
-        page = browser(office, office.bearer(person)).get("/my/shifts")
+        page = browser(service, service.bearer(person)).get("/my/shifts")
         assert "&lt;b&gt;{note}" in page
         next(form for form in page.forms.values() if form.action.endswith(action)).submit(
             status=303
         )
-        assert office.ask("GET", "/sign-ups/invitations", by=person).json["items"] == []
+        assert service.request("GET", "/sign-ups/invitations", by=person).json["items"] == []
         return page
 
     reply(first, "sign-up")
     reply(second, "decline")
     assert "now full" in reply(third, "sign-up")
-    assert [row["status"] for row in office.rows()] == ["accepted", "waitlisted"]
+    assert [row["status"] for row in service.sign_ups()] == ["accepted", "waitlisted"]
     replies = {
-        row["volunteer_id"]: row["status"] for row in listed(office, activity, "invitations")
+        row["volunteer_id"]: row["status"] for row in listed(service, activity, "invitations")
     }
     assert replies == {first: "signed_up", second: "declined", third: "signed_up"}
-    assert invite(office, activity, office.volunteer()).status_code == 409
+    assert invite(service, activity, service.put_volunteer()).status_code == 409
 
 
-def test_cancelling_an_activity_ends_its_invitations(office):
-    activity, person = office.published(), office.volunteer()
-    invite(office, activity, person)
-    assert len(office.ask("GET", "/sign-ups/invitations", by=person).json["items"]) == 1
-    office.step(activity, "cancel", {"reason": "台风"})
-    assert office.ask("GET", "/sign-ups/invitations", by=person).json["items"] == []
-    assert invite(office, activity, office.volunteer()).status_code == 409
+def test_cancelling_an_activity_ends_its_invitations(service):
+    activity, person = service.create_published(), service.put_volunteer()
+    invite(service, activity, person)
+    assert len(service.request("GET", "/sign-ups/invitations", by=person).json["items"]) == 1
+    service.post_action(activity, "cancel", {"reason": "台风"})
+    assert service.request("GET", "/sign-ups/invitations", by=person).json["items"] == []
+    assert invite(service, activity, service.put_volunteer()).status_code == 409

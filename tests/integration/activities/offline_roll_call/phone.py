@@ -1,4 +1,4 @@
-"""An organiser's phone, and reading what came of its taps."""
+"""A simulated phone for offline roll call, and helpers to read its sync results."""
 
 from datetime import timedelta
 from typing import Any
@@ -9,44 +9,50 @@ from services.activities.offline_roll_call.operations.download import prepare_ro
 from services.activities.offline_roll_call.operations.sync import Batch, SyncResult, sync_taps
 from shared.security.auth import Grant, Identity
 from tests.integration.activities.samples import COUNTY, PATHS
-from tests.integration.activities.scenario import CHIEF, Site
+from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
 
-BOSS = Identity(CHIEF, "KH0B", (Grant("organiser", PATHS[COUNTY]),))
+ORGANISER_IDENTITY = Identity(OTHER_ORGANISER, "KH0B", (Grant("organiser", PATHS[COUNTY]),))
 
 
 class Phone:
-    """An organiser's phone: it takes the roster along, keeps taps, and sends them."""
+    """An organiser's phone that downloads the roster, queues taps and syncs them."""
 
-    def __init__(self, site: Site, by: Identity = BOSS, *, wrong: timedelta = timedelta()) -> None:
-        self.site, self.by, self.wrong = site, by, wrong
-        self.roster = prepare_roster(site.shift_id, by, context=site.office.context)
+    def __init__(
+        self,
+        scenario: ShiftScenario,
+        by: Identity = ORGANISER_IDENTITY,
+        *,
+        clock_offset: timedelta = timedelta(),
+    ) -> None:
+        self.scenario, self.by, self.clock_offset = scenario, by, clock_offset
+        self.roster = prepare_roster(scenario.shift_id, by, context=scenario.service.context)
         self.prepared_at = self.now
         self.taps: list[Tap] = []
 
     @property
     def now(self) -> Any:
-        return self.site.office.clock.now + self.wrong
+        return self.scenario.service.clock.now + self.clock_offset
 
-    def tap(self, action: str, person: int | None = 0, **more: Any) -> None:
-        name = {} if person is None else {"sign_up_id": self.site.sign_up_ids[person]}
+    def tap(self, action: str, person: int | None = 0, **overrides: Any) -> None:
+        name = {} if person is None else {"sign_up_id": self.scenario.sign_up_ids[person]}
         tap_id = f"{len(self.taps):024x}"
-        self.taps.append(Tap(tap_id, action, self.now, **name | more))
+        self.taps.append(Tap(tap_id, action, self.now, **name | overrides))
 
     def send(self, *taps: Tap) -> SyncResult:
         batch = Batch(
-            self.site.shift_id,
+            self.scenario.shift_id,
             self.roster["prepared"],
             self.prepared_at,
             self.now,
             taps or self.taps,
             self.by,
         )
-        return sync_taps(batch, context=self.site.office.context)
+        return sync_taps(batch, context=self.scenario.service.context)
 
 
-def words(synced: SyncResult) -> list[str]:
-    return [word(one.outcome) for one in synced.results]
+def outcomes(synced: SyncResult) -> list[str]:
+    return [_outcome_name(result.outcome) for result in synced.results]
 
 
-def word(outcome: Outcome) -> str:
+def _outcome_name(outcome: Outcome) -> str:
     return type(outcome.refusal).__name__ if outcome.refusal else outcome.status

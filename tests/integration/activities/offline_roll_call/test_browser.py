@@ -11,9 +11,9 @@ from werkzeug.serving import BaseWSGIServer, make_server
 
 from services.activities.offline_roll_call.operations.download import personal_codes
 from shared.pages import cookies
-from tests.integration.activities.harness import Office
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, PATHS
-from tests.integration.activities.scenario import CHIEF, Site
+from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
 
 pytestmark = pytest.mark.system
 
@@ -41,19 +41,19 @@ class Server:
 
 
 @pytest.fixture
-def server(office: Office) -> Iterator[Server]:
-    made = Server(office.client.application)
-    yield made
-    made.stop()
+def server(service: ActivitiesService) -> Iterator[Server]:
+    server = Server(service.client.application)
+    yield server
+    server.stop()
 
 
 @pytest.fixture
-def context(office: Office, chromium: Browser, server: Server) -> Iterator[Any]:
+def context(service: ActivitiesService, chromium: Browser, server: Server) -> Iterator[Any]:
     """An organiser's phone, signed in."""
-    made = chromium.new_context(locale="zh-CN", viewport={"width": 390, "height": 800})
-    made.set_default_timeout(10_000)
-    token = office.bearer(CHIEF, [("organiser", PATHS[COUNTY])])["Authorization"]
-    made.add_cookies(
+    context = chromium.new_context(locale="zh-CN", viewport={"width": 390, "height": 800})
+    context.set_default_timeout(10_000)
+    token = service.bearer(OTHER_ORGANISER, [("organiser", PATHS[COUNTY])])["Authorization"]
+    context.add_cookies(
         [
             {
                 "name": cookies.SESSION,
@@ -62,24 +62,24 @@ def context(office: Office, chromium: Browser, server: Server) -> Iterator[Any]:
             }
         ]
     )
-    yield made
-    made.close()
+    yield context
+    context.close()
 
 
-def open_(context: Any, address: str) -> Page:
-    """A page whose script must not stumble."""
+def open_(context: Any, url: str) -> Page:
+    """Open a page; a script error fails the test."""
     page: Page = context.new_page()
     page.on("pageerror", lambda fault: pytest.fail(str(fault)))
-    page.goto(address)
+    page.goto(url)
     return page
 
 
 def test_taps_survive_the_outage_and_a_closed_page(
-    office: Office, server: Server, context: Any
+    service: ActivitiesService, server: Server, context: Any
 ) -> None:
-    site = Site(office, people=4)
-    address = server.address(f"/onsite/{site.shift_id}/kept")
-    page = open_(context, address)
+    scenario = ShiftScenario(service, people=4)
+    url = server.address(f"/onsite/{scenario.shift_id}/kept")
+    page = open_(context, url)
     page.get_by_role("button", name="下载名单到本机").click()
     expect(page.get_by_text("共 4 人")).to_be_visible()
     expect(page.get_by_text("本页可离线打开")).to_be_visible()
@@ -88,7 +88,7 @@ def test_taps_survive_the_outage_and_a_closed_page(
     page.get_by_role("button", name="签到: 李003").click()
     page.get_by_role("button", name="撤销: 李003").click()
     page.close()
-    page = open_(context, address)  # out of the service worker
+    page = open_(context, url)  # served by the service worker
     expect(page.get_by_text("待发送：1")).to_be_visible()
     page.get_by_role("searchbox").fill("李001")
     page.get_by_role("button", name="签到: 李001").click()
@@ -96,15 +96,15 @@ def test_taps_survive_the_outage_and_a_closed_page(
     page.get_by_role("button", name="签到: 李002").click()
     page.get_by_role("button", name="立即发送").click()
     expect(page.get_by_text("现在没有网络")).to_be_visible()
-    assert all(row["open"] is None for row in office.rows())
+    assert all(row["open"] is None for row in service.sign_ups())
     withdrawn = {"$set": {"status": "withdrawn"}}
-    office.store.sign_ups.rows.update_one({"_id": site.sign_up_ids[1]}, withdrawn)
-    site.come(site.people[2])
+    service.store.sign_ups.rows.update_one({"_id": scenario.sign_up_ids[1]}, withdrawn)
+    scenario.check_in(scenario.people[2])
     server.start()
     page.get_by_role("button", name="立即发送").click()
     expect(page.get_by_text("全部已发送")).to_be_visible()
-    assert site.row(0)["open"]["by"] == "offline"
-    assert site.row(3)["open"] is None
+    assert scenario.row(0)["open"]["by"] == "offline"
+    assert scenario.row(3)["open"] is None
     conflicts = page.locator("[data-conflicts] li")
     expect(conflicts).to_have_count(2)
     expect(conflicts.nth(0)).to_contain_text("已取消报名")
@@ -115,18 +115,18 @@ def test_taps_survive_the_outage_and_a_closed_page(
 
 
 def test_personal_code_is_recognised_offline(
-    office: Office, server: Server, context: Any
+    service: ActivitiesService, server: Server, context: Any
 ) -> None:
-    site = Site(office, people=2)
-    page = open_(context, server.address(f"/onsite/{site.shift_id}/kept"))
+    scenario = ShiftScenario(service, people=2)
+    page = open_(context, server.address(f"/onsite/{scenario.shift_id}/kept"))
     page.get_by_role("button", name="下载名单到本机").click()
     expect(page.get_by_text("共 2 人")).to_be_visible()
-    today = office.clock.now.astimezone(office.own.zone).date()
-    code = personal_codes(office.own).generate(site.people[1], today)
-    mark = page.evaluate("code => OfflineStore.hash(code)", code)
-    roster = page.evaluate("shift => OfflineStore.roster(shift)", site.shift_id)
-    assert [person["id"] for person in roster["people"] if mark in person["marks"]] == [
-        site.sign_up_ids[1]
+    today = service.clock.now.astimezone(service.activity_settings.zone).date()
+    code = personal_codes(service.activity_settings).generate(scenario.people[1], today)
+    code_hash = page.evaluate("code => OfflineStore.hash(code)", code)
+    roster = page.evaluate("shift => OfflineStore.roster(shift)", scenario.shift_id)
+    assert [person["id"] for person in roster["people"] if code_hash in person["marks"]] == [
+        scenario.sign_up_ids[1]
     ]
     server.stop()
     for _ in range(2):  # a code held before the camera is seen more than once
@@ -136,42 +136,44 @@ def test_personal_code_is_recognised_offline(
     server.start()
     page.get_by_role("button", name="立即发送").click()
     expect(page.get_by_text("全部已发送")).to_be_visible()
-    assert site.row(1)["open"]["by"] == "offline"
+    assert scenario.row(1)["open"]["by"] == "offline"
     page.evaluate(
         "shift => OfflineStore.taps(shift)"
         ".map(t => (t.state = 'waiting', OfflineStore.put(shift, t)))",
-        site.shift_id,
-    )  # as if the answer had been lost on the way
+        scenario.shift_id,
+    )  # as if the response had been lost
     page.get_by_role("button", name="立即发送").or_(page.locator("[data-do=send]")).first.evaluate(
         "button => button.click()"
     )
     expect(page.get_by_text("全部已发送")).to_be_visible()
-    assert site.row(1)["intervals"] == []
+    assert scenario.row(1)["intervals"] == []
 
 
-def test_tap_on_the_roll_updates_one_row(office: Office, server: Server, context: Any) -> None:
-    site = Site(office, people=3)
-    page = open_(context, server.address(f"/onsite/{site.shift_id}/roll"))
+def test_tap_on_the_roll_updates_one_row(
+    service: ActivitiesService, server: Server, context: Any
+) -> None:
+    scenario = ShiftScenario(service, people=3)
+    page = open_(context, server.address(f"/onsite/{scenario.shift_id}/roll"))
     page.get_by_role("button", name="签到: 李001").click()
     expect(page.get_by_role("button", name="签退: 李001")).to_be_focused()
     expect(page.locator("[data-count=there]")).to_have_text("1")
-    assert site.row(1)["open"]["by"] == "roll_call"
+    assert scenario.row(1)["open"]["by"] == "roll_call"
     page.get_by_role("searchbox").fill("李002")
     expect(page.locator(".person")).to_have_count(1)
     server.stop()
     page.get_by_role("button", name="签到: 李002").click()
     expect(page.get_by_text("本次操作未保存")).to_be_visible()
     server.start()
-    assert site.row(2)["open"] is None
+    assert scenario.row(2)["open"] is None
 
 
 def test_screen_refreshes_the_code_automatically(
-    office: Office, server: Server, context: Any
+    service: ActivitiesService, server: Server, context: Any
 ) -> None:
-    site = Site(office, people=1)
-    page = open_(context, server.address(f"/onsite/{site.shift_id}/screen"))
+    scenario = ShiftScenario(service, people=1)
+    page = open_(context, server.address(f"/onsite/{scenario.shift_id}/screen"))
     first = page.locator("[data-digits]").inner_text()
-    site.later(seconds=31)
+    scenario.advance(seconds=31)
     expect(page.locator("[data-digits]")).not_to_have_text(first)
-    site.come(site.people[0])
+    scenario.check_in(scenario.people[0])
     expect(page.locator("[data-count=there]")).to_have_text("1")

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.integration.activities.harness import Office
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     COUNTY,
     OTHER,
@@ -34,41 +34,43 @@ from tests.integration.activities.samples import (
         ("status=cancelled", []),
     ],
 )
-def test_filters_select_the_matching_activities(office: Office, query: str, expected: list[str]) -> None:
-    a = office.published(title="重阳节敬老 A")
-    office.published(
+def test_filters_select_the_matching_activities(
+    service: ActivitiesService, query: str, expected: list[str]
+) -> None:
+    a = service.create_published(title="重阳节敬老 A")
+    service.create_published(
         title="义诊 B",
         kind="健康",
         point={"latitude": 30.2501, "longitude": 120.1602},
-        shifts=[shift_fields(office, 80)],
+        shifts=[shift_fields(service, 80)],
     )
-    mine = activity_fields(office, organisation_id=OTHER, title="讲座 C")
-    mine["shifts"] = [shift_fields(office, 90)]
-    by = office.organiser(PATHS[OTHER])
-    third = office.ask("POST", "/activities", mine, by=by).json["activity_id"]
-    office.ask("POST", f"/activities/{third}/publish", by=by)
-    office.sign_up(ids(a)[0], office.volunteer())
-    answer = office.ask("GET", f"/activities?{query}")
-    assert answer.status_code == 200, answer.json
-    assert [item["title"][-1] for item in answer.json["items"]] == expected
+    body = activity_fields(service, organisation_id=OTHER, title="讲座 C")
+    body["shifts"] = [shift_fields(service, 90)]
+    by = service.organiser_headers(PATHS[OTHER])
+    third = service.request("POST", "/activities", body, by=by).json["activity_id"]
+    service.request("POST", f"/activities/{third}/publish", by=by)
+    service.sign_up(ids(a)[0], service.put_volunteer())
+    response = service.request("GET", f"/activities?{query}")
+    assert response.status_code == 200, response.json
+    assert [item["title"][-1] for item in response.json["items"]] == expected
 
 
-def test_cursor_pages_through_all_activities(office: Office) -> None:
-    made = [office.published(title=f"活动{n}")["activity_id"] for n in range(5)]
+def test_cursor_pages_through_all_activities(service: ActivitiesService) -> None:
+    activity_ids = [service.create_published(title=f"活动{n}")["activity_id"] for n in range(5)]
     seen, cursor = [], ""
     while True:
-        page = office.ask("GET", f"/activities?limit=2{cursor}").json
+        page = service.request("GET", f"/activities?limit=2{cursor}").json
         seen += [item["activity_id"] for item in page["items"]]
         if page["next_cursor"] is None:
             break
         cursor = f"&cursor={page['next_cursor']}"
-    assert seen == sorted(made)
-    assert office.ask("GET", "/activities?cursor=xx").status_code == 422
+    assert seen == sorted(activity_ids)
+    assert service.request("GET", "/activities?cursor=xx").status_code == 422
 
 
-def test_title_with_punctuation_is_found_by_search(office: Office) -> None:
+def test_title_with_punctuation_is_found_by_search(service: ActivitiesService) -> None:
     title = "春风行动（第①期）"
-    office.published(title=title)
-    for typed in (title, "春风行动(第1期)", "春风行动"):
-        found = office.ask("GET", f"/activities?q={typed}").json["items"]
-        assert [one["title"] for one in found] == [title], typed
+    service.create_published(title=title)
+    for text in (title, "春风行动(第1期)", "春风行动"):
+        items = service.request("GET", f"/activities?q={text}").json["items"]
+        assert [item["title"] for item in items] == [title], text

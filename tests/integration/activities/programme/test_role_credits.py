@@ -7,70 +7,89 @@ from typing import Any
 
 import pytest
 
-from tests.integration.activities.harness import Office
-from tests.integration.activities.samples import activity_fields, ids, kept, problem, shift_fields
-from tests.integration.activities.scenario import Site
+from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.samples import (
+    activity_fields,
+    ids,
+    problem_type,
+    shift_body,
+    shift_fields,
+)
+from tests.integration.activities.scenario import ShiftScenario
 
-LEARN = {"name": "学员", "places": 5, "gives": "training"}
-HELP = {"name": "来宾", "places": 5, "gives": "nothing"}
+LEARNER_ROLE = {"name": "学员", "places": 5, "gives": "training"}
+GUEST_ROLE = {"name": "来宾", "places": 5, "gives": "nothing"}
 
 
-def lesson(office: Office, **role: str) -> dict[str, Any]:
-    return shift_fields(office, roles=[LEARN | role])
+def lesson(service: ActivitiesService, **role: str) -> dict[str, Any]:
+    return shift_fields(service, roles=[LEARNER_ROLE | role])
 
 
-def test_attendance_event_has_the_credit_type(office: Office) -> None:
-    told = []
+def test_attendance_event_has_the_credit_type(service: ActivitiesService) -> None:
+    credit_types = []
     for gives in ("training", "service"):
-        site = Site(office, people=1, shifts=[lesson(office, gives=gives)])
-        site.come(site.people[0])
-        site.later(hours=1)
-        site.go(site.people[0])
-        told += [event["data"]["gives"] for event in site.recorded()]
-    assert told == ["training", "service"]
+        scenario = ShiftScenario(service, people=1, shifts=[lesson(service, gives=gives)])
+        scenario.check_in(scenario.people[0])
+        scenario.advance(hours=1)
+        scenario.check_out(scenario.people[0])
+        credit_types += [event["data"]["gives"] for event in scenario.attendance_events()]
+    assert credit_types == ["training", "service"]
 
 
 @pytest.mark.parametrize(("gives", "zh"), [("training", "培训"), ("service", "服务时长")])
-def test_roster_and_export_show_the_credit_type(office: Office, gives: str, zh: str) -> None:
-    site = Site(office, people=1, shifts=[lesson(office, gives=gives)])
-    asked = f"?activity_id={site.activity_id}"
-    [line] = office.ask("GET", f"/rosters{asked}", by=office.organiser()).json["items"]
+def test_roster_and_export_show_the_credit_type(
+    service: ActivitiesService, gives: str, zh: str
+) -> None:
+    scenario = ShiftScenario(service, people=1, shifts=[lesson(service, gives=gives)])
+    query = f"?activity_id={scenario.activity_id}"
+    [line] = service.request("GET", f"/rosters{query}", by=service.organiser_headers()).json[
+        "items"
+    ]
     assert line["gives"] == gives
-    table = office.ask("GET", f"/rosters/export{asked}&format=csv", by=office.organiser())
+    table = service.request(
+        "GET", f"/rosters/export{query}&format=csv", by=service.organiser_headers()
+    )
     [row] = csv.DictReader(io.StringIO(table.text.removeprefix("\ufeff")))
     assert row["所得"] == zh
 
 
-def test_credit_type_is_fixed_after_publication(office: Office) -> None:
-    draft = office.draft(shifts=[lesson(office)])
-    shift = kept(draft["shifts"][0])
-    same = office.change(draft, shifts=[shift])
+def test_credit_type_is_fixed_after_publication(service: ActivitiesService) -> None:
+    draft = service.create_draft(shifts=[lesson(service)])
+    shift = shift_body(draft["shifts"][0])
+    same = service.edit_activity(draft, shifts=[shift])
     assert same.json["shifts"][0]["roles"][0]["gives"] == "training"
     shift["roles"][0]["gives"] = "service"
-    changed = office.change(same.json, shifts=[shift])
+    changed = service.edit_activity(same.json, shifts=[shift])
     assert changed.json["shifts"][0]["roles"][0]["gives"] == "service"
-    public = office.step(changed.json, "publish").json
+    public = service.post_action(changed.json, "publish").json
     shift["roles"][0]["gives"] = "nothing"
-    refused = office.change(public, shifts=[shift])
-    assert (refused.status_code, problem(refused)) == (409, "fixed")
+    refused = service.edit_activity(public, shifts=[shift])
+    assert (refused.status_code, problem_type(refused)) == (409, "fixed")
     del shift["roles"][0]["gives"]
-    more = office.change(public, shifts=[{**shift, "roles": [*shift["roles"], HELP]}])
-    assert [one["gives"] for one in more.json["shifts"][0]["roles"]] == ["service", "nothing"]
+    more = service.edit_activity(public, shifts=[{**shift, "roles": [*shift["roles"], GUEST_ROLE]}])
+    assert [role["gives"] for role in more.json["shifts"][0]["roles"]] == ["service", "nothing"]
 
 
-def test_unknown_credit_type_is_refused(office: Office) -> None:
-    body = activity_fields(office, shifts=[lesson(office, gives="money")])
-    assert office.ask("POST", "/activities", body, by=office.organiser()).status_code == 422
+def test_unknown_credit_type_is_refused(service: ActivitiesService) -> None:
+    body = activity_fields(service, shifts=[lesson(service, gives="money")])
+    assert (
+        service.request("POST", "/activities", body, by=service.organiser_headers()).status_code
+        == 422
+    )
 
 
-def test_checked_in_volunteer_cannot_move_to_another_credit_type(office: Office) -> None:
-    site = Site(office, people=1, shifts=[lesson(office, gives="service")])
-    shift = kept(site.activity["shifts"][0])
-    office.clock.now -= timedelta(hours=1)
-    more = office.change(site.activity, shifts=[{**shift, "roles": [*shift["roles"], HELP]}]).json
-    office.clock.now += timedelta(hours=1)
+def test_checked_in_volunteer_cannot_move_to_another_credit_type(
+    service: ActivitiesService,
+) -> None:
+    scenario = ShiftScenario(service, people=1, shifts=[lesson(service, gives="service")])
+    shift = shift_body(scenario.activity["shifts"][0])
+    service.clock.now -= timedelta(hours=1)
+    more = service.edit_activity(
+        scenario.activity, shifts=[{**shift, "roles": [*shift["roles"], GUEST_ROLE]}]
+    ).json
+    service.clock.now += timedelta(hours=1)
     _, other = ids(more, role=1)
-    site.come(site.people[0])
-    road = f"/sign-ups/{site.sign_up_ids[0]}/move"
-    refused = office.ask("POST", road, {"role_id": other}, by=site.chief())
-    assert (refused.status_code, problem(refused)) == (409, "gives-other")
+    scenario.check_in(scenario.people[0])
+    path = f"/sign-ups/{scenario.sign_up_ids[0]}/move"
+    refused = service.request("POST", path, {"role_id": other}, by=scenario.organiser_headers())
+    assert (refused.status_code, problem_type(refused)) == (409, "gives-other")

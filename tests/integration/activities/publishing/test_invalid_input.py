@@ -5,18 +5,18 @@ from typing import Any
 
 import pytest
 
-from tests.integration.activities.harness import Office
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import activity_fields
 
 ROLE = {"name": "A", "places": 1}
 
 
-def shift(**more: Any) -> dict[str, Any]:
+def shift(**overrides: Any) -> dict[str, Any]:
     times = {"start": "2026-12-01T09:00:00+08:00", "end": "2026-12-01T11:00:00+08:00"}
-    return {"shifts": [times | {"roles": [ROLE]} | more]}
+    return {"shifts": [times | {"roles": [ROLE]} | overrides]}
 
 
-WRONG: list[tuple[dict[str, Any], str]] = [
+INVALID_FIELDS: list[tuple[dict[str, Any], str]] = [
     ({"title": None}, "title"),
     ({"title": "   "}, "title"),
     ({"title": "x" * 101}, "title"),
@@ -72,44 +72,49 @@ WRONG: list[tuple[dict[str, Any], str]] = [
 
 
 @pytest.mark.parametrize("language", ["zh", "en"])
-@pytest.mark.parametrize(("wrong", "field"), WRONG)
-def test_invalid_field_is_named_in_the_callers_language(office: Office, wrong: dict[str, Any], field: str, language: str) -> None:
-    answer = office.client.post(
+@pytest.mark.parametrize(("wrong", "field"), INVALID_FIELDS)
+def test_invalid_field_is_named_in_the_callers_language(
+    service: ActivitiesService, wrong: dict[str, Any], field: str, language: str
+) -> None:
+    response = service.client.post(
         "/api/v1/activities",
-        data=json.dumps(activity_fields(office) | wrong),
+        data=json.dumps(activity_fields(service) | wrong),
         content_type="application/json",
-        headers=office.organiser() | {"Accept-Language": language},
+        headers=service.organiser_headers() | {"Accept-Language": language},
     )
-    assert answer.status_code == 422, answer.json
-    assert answer.mimetype == "application/problem+json"
-    told = {one["field"]: one["message"] for one in (answer.json or {})["errors"]}
-    assert field in told
-    chinese = any("\u4e00" <= sign <= "\u9fff" for sign in told[field])
-    assert chinese == (language == "zh"), told[field]
-    assert office.store.activities.rows.count_documents({}) == 0
+    assert response.status_code == 422, response.json
+    assert response.mimetype == "application/problem+json"
+    messages = {error["field"]: error["message"] for error in (response.json or {})["errors"]}
+    assert field in messages
+    chinese = any("\u4e00" <= sign <= "\u9fff" for sign in messages[field])
+    assert chinese == (language == "zh"), messages[field]
+    assert service.store.activities.rows.count_documents({}) == 0
 
 
 @pytest.mark.parametrize("missing", ["title", "kind", "organisation_id"])
-def test_missing_required_field_is_named(office: Office, missing: str) -> None:
-    body = activity_fields(office)
+def test_missing_required_field_is_named(service: ActivitiesService, missing: str) -> None:
+    body = activity_fields(service)
     del body[missing]
-    answer = office.ask("POST", "/activities", body, by=office.organiser())
-    assert [one["field"] for one in (answer.json or {})["errors"]] == [missing]
+    response = service.request("POST", "/activities", body, by=service.organiser_headers())
+    assert [error["field"] for error in (response.json or {})["errors"]] == [missing]
 
 
 @pytest.mark.parametrize(
     "raw",
     [b"", b"{", b"\xff\xfe", b"[]", b'"x"', b"[" * 100_000, b'{"a":' * 20_000 + b"1"],
 )
-def test_body_that_is_not_a_json_object_is_refused(office: Office, raw: bytes) -> None:
-    headers = office.organiser()
-    answer = office.client.post(
+def test_body_that_is_not_a_json_object_is_refused(service: ActivitiesService, raw: bytes) -> None:
+    headers = service.organiser_headers()
+    response = service.client.post(
         "/api/v1/activities", data=raw, content_type="application/json", headers=headers
     )
-    assert answer.status_code in (400, 422)
-    assert answer.mimetype == "application/problem+json"
+    assert response.status_code in (400, 422)
+    assert response.mimetype == "application/problem+json"
 
 
-def test_oversized_body_is_refused(office: Office) -> None:
-    body = activity_fields(office, description="长" * 600_000)
-    assert office.ask("POST", "/activities", body, by=office.organiser()).status_code == 413
+def test_oversized_body_is_refused(service: ActivitiesService) -> None:
+    body = activity_fields(service, description="长" * 600_000)
+    assert (
+        service.request("POST", "/activities", body, by=service.organiser_headers()).status_code
+        == 413
+    )

@@ -4,8 +4,14 @@ from typing import Any
 
 import pytest
 
-from tests.integration.activities.browsers import USUAL, browser, fill, form_to, organiser
-from tests.integration.activities.harness import Office
+from tests.integration.activities.browsers import (
+    ACTIVITY_FORM,
+    browser_for,
+    fill_activity_form,
+    form_to,
+    organiser_browser,
+)
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     COUNTY,
     ORGANISER,
@@ -13,7 +19,7 @@ from tests.integration.activities.samples import (
     PATHS,
     TOWN,
     activity_fields,
-    problem,
+    problem_type,
 )
 
 TASK, PROJECT, PLACE = "d1" * 12, "d2" * 12, "d3" * 12
@@ -21,166 +27,178 @@ HALL = {"latitude": 29.45, "longitude": 119.89, "radius": 80}
 
 
 @pytest.fixture
-def known(office: Office) -> Office:
-    """An office with a plan item of the county, a project and a place of the town."""
-    office.case(TASK, "task", organisation_id=COUNTY, organisation_path=PATHS[COUNTY])
-    office.case(PROJECT, "project", title="寸草心")
-    office.case(PLACE, "place", title="青禾村妇女之家", address="青禾村8号", place=HALL)
-    return office
+def seeded(service: ActivitiesService) -> ActivitiesService:
+    """The service with a county plan item, and a project and a place of the town."""
+    service.put_case(TASK, "task", organisation_id=COUNTY, organisation_path=PATHS[COUNTY])
+    service.put_case(PROJECT, "project", title="寸草心")
+    service.put_case(PLACE, "place", title="青禾村妇女之家", address="青禾村8号", place=HALL)
+    return service
 
 
-def send(office: Office, **fields: Any) -> Any:
-    return office.ask(
-        "POST", "/activities", activity_fields(office, **fields), by=office.organiser()
+def post_draft(service: ActivitiesService, **fields: Any) -> Any:
+    return service.request(
+        "POST", "/activities", activity_fields(service, **fields), by=service.organiser_headers()
     )
 
 
-def test_links_appear_in_the_response_and_the_event(known: Office) -> None:
-    made = known.published(belongs_to=[TASK, PROJECT], place_id=PLACE)
-    told = known.publish_events()[-1]["data"]
-    for one in (made, told):
-        assert (one["belongs_to"], one["place_id"]) == ([TASK, PROJECT], PLACE)
-    assert known.published()["belongs_to"] == []
+def test_links_appear_in_the_response_and_the_event(seeded: ActivitiesService) -> None:
+    activity = seeded.create_published(belongs_to=[TASK, PROJECT], place_id=PLACE)
+    data = seeded.publish_events()[-1]["data"]
+    for record in (activity, data):
+        assert (record["belongs_to"], record["place_id"]) == ([TASK, PROJECT], PLACE)
+    assert seeded.create_published()["belongs_to"] == []
 
 
-def test_place_supplies_a_missing_address_and_location(known: Office) -> None:
-    made = send(known, place_id=PLACE, address="").json
-    assert made["address"] == "青禾村8号"
-    assert made["point"] == {"latitude": 29.45, "longitude": 119.89}
-    assert made["check_in"] == {"location": False, "radius": 80}
-    own = send(known, place_id=PLACE, address="村口大树下").json
+def test_place_supplies_a_missing_address_and_location(seeded: ActivitiesService) -> None:
+    activity = post_draft(seeded, place_id=PLACE, address="").json
+    assert activity["address"] == "青禾村8号"
+    assert activity["point"] == {"latitude": 29.45, "longitude": 119.89}
+    assert activity["check_in"] == {"location": False, "radius": 80}
+    own = post_draft(seeded, place_id=PLACE, address="村口大树下").json
     assert own["address"] == "村口大树下"
-    moved = known.change(known.draft(), place_id=PLACE).json
+    moved = seeded.edit_activity(seeded.create_draft(), place_id=PLACE).json
     assert moved["address"] == "青禾村8号"
 
 
-def test_only_open_cases_in_the_organisers_scope_can_be_linked(known: Office) -> None:
-    foreign = known.case("d4" * 12, "task", organisation_path=PATHS[OTHER])
-    done = known.case("d5" * 12, "task", status="done")
+def test_only_open_cases_in_the_organisers_scope_can_be_linked(seeded: ActivitiesService) -> None:
+    foreign = seeded.put_case("d4" * 12, "task", organisation_path=PATHS[OTHER])
+    done = seeded.put_case("d5" * 12, "task", status="done")
     for wrong in ([foreign], [done], [PLACE], ["d9" * 12]):
-        refused = send(known, belongs_to=wrong)
-        assert (refused.status_code, problem(refused)) == (422, "unknown-case"), wrong
+        refused = post_draft(seeded, belongs_to=wrong)
+        assert (refused.status_code, problem_type(refused)) == (422, "unknown-case"), wrong
         assert "belongs_to.0" in refused.text
-    assert send(known, place_id=TASK).status_code == 422
+    assert post_draft(seeded, place_id=TASK).status_code == 422
 
 
-def test_existing_link_to_a_closed_case_is_kept(known: Office) -> None:
-    made = known.draft(belongs_to=[TASK])
-    known.case(TASK, "task", status="done", revision=2)
-    assert known.change(made, belongs_to=[TASK], title="新名称").status_code == 200
+def test_existing_link_to_a_closed_case_is_kept(seeded: ActivitiesService) -> None:
+    activity = seeded.create_draft(belongs_to=[TASK])
+    seeded.put_case(TASK, "task", status="done", revision=2)
+    assert seeded.edit_activity(activity, belongs_to=[TASK], title="新名称").status_code == 200
 
 
-def test_form_lists_the_last_used_plan_item_first_and_preselects_none(known: Office) -> None:
-    sheet = fill(organiser(known).get("/organise/new"), **USUAL | {"address": ""})
+def test_form_lists_the_last_used_plan_item_first_and_preselects_none(
+    seeded: ActivitiesService,
+) -> None:
+    sheet = fill_activity_form(
+        organiser_browser(seeded).get("/organise/new"), **ACTIVITY_FORM | {"address": ""}
+    )
     sheet["place_id"] = PLACE
     sheet.set("belongs_to", TASK, 0)
     sheet.submit("do", value="publish").follow()
-    [made] = known.store.activities.rows.find()
-    assert (made["belongs_to"], made["address"]) == ([TASK], "青禾村8号")
-    known.case("d9" * 12, "task", title="A first by name")
-    again = organiser(known).get("/organise/new").forms["sheet"]
+    [activity] = seeded.store.activities.rows.find()
+    assert (activity["belongs_to"], activity["address"]) == ([TASK], "青禾村8号")
+    seeded.put_case("d9" * 12, "task", title="A first by name")
+    again = organiser_browser(seeded).get("/organise/new").forms["sheet"]
     assert again.get("belongs_to", 0).value == ""
     assert again.get("belongs_to", 0).options[1][0] == TASK
     assert again["place_id"].value == ""
 
 
-def test_activity_list_filters_by_place(known: Office) -> None:
-    here, elsewhere = known.published(place_id=PLACE), known.published(title="别处的活动")
-    listed = known.ask("GET", f"/activities?place_id={PLACE}").json["items"]
-    assert [one["activity_id"] for one in listed] == [here["activity_id"]]
-    page = known.client.get(f"/activities?place={PLACE}").text
+def test_activity_list_filters_by_place(seeded: ActivitiesService) -> None:
+    here, elsewhere = (
+        seeded.create_published(place_id=PLACE),
+        seeded.create_published(title="别处的活动"),
+    )
+    listed = seeded.request("GET", f"/activities?place_id={PLACE}").json["items"]
+    assert [item["activity_id"] for item in listed] == [here["activity_id"]]
+    page = seeded.client.get(f"/activities?place={PLACE}").text
     assert "在“青禾村妇女之家”举办的活动" in page
     assert elsewhere["title"] not in page
 
 
-def test_form_hides_the_link_fields_when_there_are_no_cases(office: Office) -> None:
-    page = organiser(office).get("/organise/new")
+def test_form_hides_the_link_fields_when_there_are_no_cases(service: ActivitiesService) -> None:
+    page = organiser_browser(service).get("/organise/new")
     assert "belongs_to" not in page.text
     assert "place_id" not in page.text
 
 
-def held(office: Office, **fields: Any) -> dict[str, Any]:
-    """An activity that was held yesterday."""
-    made = office.published(**fields)
-    office.clock.now = office.at(days=4)
-    return made
+def finished_activity(service: ActivitiesService, **fields: Any) -> dict[str, Any]:
+    """Publish an activity and move the clock past its end."""
+    activity = service.create_published(**fields)
+    service.clock.now = service.from_now(days=4)
+    return activity
 
 
-def test_organiser_assigns_an_unlinked_activity_to_a_plan_item(known: Office) -> None:
-    """Also after it was held, and with the item that was chosen for the last one of its kind."""
-    known.published(belongs_to=[TASK])
-    made = held(known, belongs_to=[PROJECT], title="村口义剪")
-    known.publish_events()
-    mine = organiser(known)
-    assert "1 个活动还没有归入工作计划" in mine.get("/activities/parts/unassigned").text
-    page = mine.get("/organise/unassigned")
-    form = form_to(page, made["activity_id"])
+def test_organiser_assigns_an_unlinked_activity_to_a_plan_item(seeded: ActivitiesService) -> None:
+    """The item last used for this kind of activity is offered first."""
+    seeded.create_published(belongs_to=[TASK])
+    activity = finished_activity(seeded, belongs_to=[PROJECT], title="村口义剪")
+    seeded.publish_events()
+    browser = organiser_browser(seeded)
+    assert "1 个活动还没有归入工作计划" in browser.get("/activities/parts/unassigned").text
+    page = browser.get("/organise/unassigned")
+    form = form_to(page, activity["activity_id"])
     assert (form["belongs_to"].value, form["belongs_to"].options[1][0]) == ("", TASK)
     form["belongs_to"] = TASK
     assert "已归入计划" in form.submit().follow().text
-    told = known.publish_events()[-1]["data"]
-    assert (told["belongs_to"], told["changes"]) == ([TASK, PROJECT], ["belongs_to"])
-    assert "村口义剪" not in mine.get("/organise/unassigned").text
-    assert mine.get("/activities/parts/unassigned").text.strip() == ""
+    data = seeded.publish_events()[-1]["data"]
+    assert (data["belongs_to"], data["changes"]) == ([TASK, PROJECT], ["belongs_to"])
+    assert "村口义剪" not in browser.get("/organise/unassigned").text
+    assert browser.get("/activities/parts/unassigned").text.strip() == ""
 
 
-def test_plan_items_of_the_activitys_year_are_offered(known: Office) -> None:
-    """An item of the year before would count it nowhere."""
-    made = known.published(belongs_to=[TASK, PROJECT])
-    copied, mine = f"/organise/new?from={made['activity_id']}", organiser(known)
-    known.clock.now = known.at(days=60)
+def test_plan_items_of_the_activitys_year_are_offered(seeded: ActivitiesService) -> None:
+    """An activity linked to last year's item would be counted in no report."""
+    activity = seeded.create_published(belongs_to=[TASK, PROJECT])
+    copied, browser = f"/organise/new?from={activity['activity_id']}", organiser_browser(seeded)
+    seeded.clock.now = seeded.from_now(days=60)
     for page in ("/organise/new", copied):
-        assert mine.get(page).forms["sheet"].get("belongs_to", 0).value == "", page
+        assert browser.get(page).forms["sheet"].get("belongs_to", 0).value == "", page
     same = {"organisation_id": COUNTY, "organisation_path": PATHS[COUNTY]}
-    following = known.case("d8" * 12, "task", year=2027, **same)
-    assert mine.get(copied).forms["sheet"].get("belongs_to", 0).value == following
-    [latest] = known.store.copies.open_cases("task", [PATHS[COUNTY]], 1)
+    following = seeded.put_case("d8" * 12, "task", year=2027, **same)
+    assert browser.get(copied).forms["sheet"].get("belongs_to", 0).value == following
+    [latest] = seeded.store.copies.open_cases("task", [PATHS[COUNTY]], 1)
     assert latest["_id"] == following
-    late = known.published(belongs_to=[TASK], title="去年的工作")
-    known.clock.now = known.at(days=4)
-    form = form_to(mine.get("/organise/unassigned"), late["activity_id"])
+    late = seeded.create_published(belongs_to=[TASK], title="去年的工作")
+    seeded.clock.now = seeded.from_now(days=4)
+    form = form_to(browser.get("/organise/unassigned"), late["activity_id"])
     assert [key for key, _, _ in form["belongs_to"].options] == ["", following]
 
 
-def test_last_years_activities_can_be_assigned_in_january(known: Office) -> None:
-    """When its report is written."""
-    made = held(known, title="岁末慰问")
-    known.clock.now = known.at(days=60)
-    mine = organiser(known)
-    assert mine.get("/activities/parts/unassigned").text.strip() == ""
-    assert "2026年有 1 个活动" in mine.get("/activities/parts/unassigned?year=2026").text
-    form = form_to(mine.get("/organise/unassigned?year=2026"), made["activity_id"])
+def test_last_years_activities_can_be_assigned_in_january(seeded: ActivitiesService) -> None:
+    """The annual report is written in January."""
+    activity = finished_activity(seeded, title="岁末慰问")
+    seeded.clock.now = seeded.from_now(days=60)
+    browser = organiser_browser(seeded)
+    assert browser.get("/activities/parts/unassigned").text.strip() == ""
+    assert "2026年有 1 个活动" in browser.get("/activities/parts/unassigned?year=2026").text
+    form = form_to(browser.get("/organise/unassigned?year=2026"), activity["activity_id"])
     form["belongs_to"] = TASK
     assert "2026年已开始的活动都已归入工作计划" in form.submit().follow().text
 
 
-def test_project_is_not_replaced_by_another_with_the_same_title(known: Office) -> None:
-    known.case("d6" * 12, "project", title="寸草心")
-    assert known.store.copies.open_case_ids_for_year(2027, [PROJECT]) == [PROJECT]
+def test_project_is_not_replaced_by_another_with_the_same_title(seeded: ActivitiesService) -> None:
+    seeded.put_case("d6" * 12, "project", title="寸草心")
+    assert seeded.store.copies.open_case_ids_for_year(2027, [PROJECT]) == [PROJECT]
 
 
-def test_assigning_validates_the_case_caller_and_status(known: Office) -> None:
-    path = f"/activities/{held(known)['activity_id']}/belongs-to"
-    by = known.organiser()
-    assert problem(known.ask("PUT", path, {"belongs_to": [PLACE]}, by=by)) == "unknown-case"
-    assert known.ask("PUT", path, {"belongs_to": [TASK]}, by=known.volunteer()).status_code == 403
-    done = known.ask("PUT", path, {"belongs_to": [TASK, TASK]}, by=by).json
+def test_assigning_validates_the_case_caller_and_status(seeded: ActivitiesService) -> None:
+    path = f"/activities/{finished_activity(seeded)['activity_id']}/belongs-to"
+    by = seeded.organiser_headers()
+    assert (
+        problem_type(seeded.request("PUT", path, {"belongs_to": [PLACE]}, by=by)) == "unknown-case"
+    )
+    assert (
+        seeded.request("PUT", path, {"belongs_to": [TASK]}, by=seeded.put_volunteer()).status_code
+        == 403
+    )
+    done = seeded.request("PUT", path, {"belongs_to": [TASK, TASK]}, by=by).json
     assert done["belongs_to"] == [TASK]
-    draft = f"/activities/{known.draft()['activity_id']}/belongs-to"
-    assert known.ask("PUT", draft, {"belongs_to": []}, by=by).status_code == 409
+    draft = f"/activities/{seeded.create_draft()['activity_id']}/belongs-to"
+    assert seeded.request("PUT", draft, {"belongs_to": []}, by=by).status_code == 409
 
 
-def test_no_reminder_appears_when_the_office_has_no_plan(office: Office) -> None:
-    held(office)
-    assert organiser(office).get("/activities/parts/unassigned").text.strip() == ""
+def test_no_reminder_appears_when_the_office_has_no_plan(service: ActivitiesService) -> None:
+    finished_activity(service)
+    assert organiser_browser(service).get("/activities/parts/unassigned").text.strip() == ""
 
 
-def test_plan_items_with_the_same_title_are_distinguished(known: Office) -> None:
-    """The nearest one stands first."""
-    own = known.case("d6" * 12, "task")
-    known.case("d7" * 12, "task", title="只有一项", organisation_path=PATHS[COUNTY])
-    mine = browser(known, ORGANISER, [("organiser", PATHS[TOWN])])
-    options = mine.get("/organise/new").forms["sheet"].get("belongs_to", 0).options
+def test_plan_items_with_the_same_title_are_distinguished(seeded: ActivitiesService) -> None:
+    """The item of the nearest organisation comes first."""
+    own = seeded.put_case("d6" * 12, "task")
+    seeded.put_case("d7" * 12, "task", title="只有一项", organisation_path=PATHS[COUNTY])
+    browser = browser_for(seeded, ORGANISER, [("organiser", PATHS[TOWN])])
+    options = browser.get("/organise/new").forms["sheet"].get("belongs_to", 0).options
     assert [key for key, _, _ in options] == ["", "d7" * 12, own, TASK]
     assert options[1][2] == "2026 只有一项"
     assert "（" in options[2][2]
@@ -188,13 +206,16 @@ def test_plan_items_with_the_same_title_are_distinguished(known: Office) -> None
 
 
 @pytest.mark.parametrize("has_next_plan", [True, False])
-def test_dates_of_a_series_join_the_item_of_their_year(known, has_next_plan):
+def test_dates_of_a_series_join_the_item_of_their_year(seeded, has_next_plan):
     county = {"organisation_id": COUNTY, "organisation_path": PATHS[COUNTY]}
-    following = [known.case("d8" * 12, "task", year=2027, **county)] if has_next_plan else []
-    first = known.published(belongs_to=[TASK, PROJECT])
-    known.ask(
-        "POST", f"/activities/{first['activity_id']}/repeat", {"times": 8}, by=known.organiser()
+    following = [seeded.put_case("d8" * 12, "task", year=2027, **county)] if has_next_plan else []
+    first = seeded.create_published(belongs_to=[TASK, PROJECT])
+    seeded.request(
+        "POST",
+        f"/activities/{first['activity_id']}/repeat",
+        {"times": 8},
+        by=seeded.organiser_headers(),
     )
-    weeks = list(known.store.activities.rows.find().sort("starts_at"))
+    weeks = list(seeded.store.activities.rows.find().sort("starts_at"))
     assert weeks[1]["belongs_to"] == [TASK, PROJECT]
     assert weeks[-1]["belongs_to"] == [PROJECT, *following]

@@ -2,7 +2,7 @@
 
 from shared.contracts.volunteers import VolunteerChanged
 from shared.ids import id_from
-from tests.integration.activities.harness import Office
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import volunteer_state
 
 TEAM = "7e" * 12
@@ -14,8 +14,8 @@ PEOPLE = (
 )
 
 
-def people(office: Office) -> None:
-    """The first four of ``office.volunteers`` get names of their own; two are in a team."""
+def name_volunteers(service: ActivitiesService) -> None:
+    """Give the first four sample volunteers distinct names, and put two in a team."""
     states = [
         volunteer_state(
             id_from("v", str(n)),
@@ -28,4 +28,4 @@ def people(office: Office) -> None:
         )
         for n, (name, pinyin, phone) in enumerate(PEOPLE)
     ]
-    office.deliver(VolunteerChanged, *states)
+    service.deliver(VolunteerChanged, *states)

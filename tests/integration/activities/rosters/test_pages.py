@@ -6,8 +6,8 @@ import pytest
 
 from services.activities.rosters import views as rosters_views
 from shared.storage.mongo import Document
-from tests.integration.activities.browsers import form_to, reader, words
-from tests.integration.activities.harness import Office
+from tests.integration.activities.browsers import browser_for, form_to, main_text
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     COUNTY,
     ORGANISER,
@@ -22,85 +22,93 @@ COORDINATOR = [("coordinator", PATHS[COUNTY])]
 
 
 @pytest.fixture
-def browser(office: Office, many: Document) -> Any:
+def browser(service: ActivitiesService, full_activity: Document) -> Any:
     """A coordinator of the county; there are 8 accepted and 2 waiting."""
-    return reader(office, ORGANISER, COORDINATOR)
+    return browser_for(service, ORGANISER, COORDINATOR)
 
 
 def names(page: Any) -> list[str]:
     return [cell.text for cell in page.html.select("tbody strong")]
 
 
-def test_page_shows_no_personal_data_before_a_search(office: Office, browser: Any) -> None:
+def test_page_shows_no_personal_data_before_a_search(
+    service: ActivitiesService, browser: Any
+) -> None:
     page = browser.get("/office/rosters")
     assert "李0" not in page.text
     assert "请选择条件后点击" in page.text
-    assert office.store.database["looks"].count_documents({}) == 0
+    assert service.store.database["looks"].count_documents({}) == 0
 
 
-def test_search_shows_all_rows_with_counts_and_is_logged(office: Office, browser: Any) -> None:
+def test_search_shows_all_rows_with_counts_and_is_logged(
+    service: ActivitiesService, browser: Any
+) -> None:
     page = browser.get("/office/rosters").forms[0].submit()
     assert len(names(page)) == 10
-    assert "共 10 人次：已录取 8、候补 2" in words(page)
+    assert "共 10 人次：已录取 8、候补 2" in main_text(page)
     assert "13800138000" in page.text
-    [look] = office.store.database["looks"].find()
-    assert (look["form"], look["rows"], look["whole_phones"]) == ("page", 10, 10)
+    [log_entry] = service.store.database["looks"].find()
+    assert (log_entry["form"], log_entry["rows"], log_entry["whole_phones"]) == ("page", 10, 10)
 
 
-def test_filters_apply_and_stay_in_the_form(browser: Any, many: Document) -> None:
+def test_filters_apply_and_stay_in_the_form(browser: Any, full_activity: Document) -> None:
     form = browser.get("/office/rosters").forms[0]
-    form["activity_id"] = many["activity_id"]
+    form["activity_id"] = full_activity["activity_id"]
     form.set("status", True, index=2)
     form["sort"] = "-start"
     page = form.submit()
     assert len(names(page)) == 2
-    assert page.forms[0]["activity_id"].value == many["activity_id"]
-    assert page.forms[0]["shift_id"].options[1][0] == ids(many)[0]
+    assert page.forms[0]["activity_id"].value == full_activity["activity_id"]
+    assert page.forms[0]["shift_id"].options[1][0] == ids(full_activity)[0]
     assert page.forms[0]["sort"].value == "-start"
     page.forms[0]["q"] = "没有的人"
     assert "没有符合条件的人" in page.forms[0].submit().text
 
 
 def test_activity_choices_are_those_nearest_to_now(
-    office: Office, monkeypatch: pytest.MonkeyPatch
+    service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """A plan far ahead does not crowd out today; of a chosen organisation there are its own."""
+    """Distant activities do not displace near ones; an organisation filter narrows the choices."""
     for hours in (500, 400, 50, 300):
-        fields = [shift_fields(office, hours=hours)]
-        office.published(title=f"{hours} 小时后", organisation_id=COUNTY, shifts=fields)
-    office.published(title="镇里的", organisation_id=TOWN, shifts=[shift_fields(office, hours=600)])
+        fields = [shift_fields(service, hours=hours)]
+        service.create_published(title=f"{hours} 小时后", organisation_id=COUNTY, shifts=fields)
+    service.create_published(
+        title="镇里的", organisation_id=TOWN, shifts=[shift_fields(service, hours=600)]
+    )
     monkeypatch.setattr(rosters_views, "MAX_CHOICES", 4)
-    desk = reader(office, ORGANISER, COORDINATOR)
+    browser = browser_for(service, ORGANISER, COORDINATOR)
 
     def offered(query: str) -> list[str]:
-        form = desk.get(f"/office/rosters{query}").forms[0]
+        form = browser.get(f"/office/rosters{query}").forms[0]
         return [label.split(" · ")[0] for _, _, label in form["activity_id"].options][1:]
 
     assert offered("") == ["300 小时后", "50 小时后"]
     assert offered(f"?organisation_id={TOWN}") == ["镇里的"]
 
 
-def test_date_filter_is_local_and_includes_the_last_day(office: Office, browser: Any) -> None:
-    day = f"{office.at(hours=49):%Y-%m-%d}"
+def test_date_filter_is_local_and_includes_the_last_day(
+    service: ActivitiesService, browser: Any
+) -> None:
+    day = f"{service.from_now(hours=49):%Y-%m-%d}"
     assert len(names(browser.get(f"/office/rosters?from={day}&to={day}"))) == 10
-    before = f"{office.at(hours=24):%Y-%m-%d}"
+    before = f"{service.from_now(hours=24):%Y-%m-%d}"
     assert "没有符合条件的人" in browser.get(f"/office/rosters?to={before}").text
 
 
-def test_invalid_filter_shows_a_field_error(office: Office, browser: Any) -> None:
+def test_invalid_filter_shows_a_field_error(service: ActivitiesService, browser: Any) -> None:
     page = browser.get("/office/rosters", params={"from": "gestern"}, status=422)
     assert page.html.find(id="e-from").text == "日期无效，请按 2026-05-04 的格式填写。"
     page = browser.get("/office/rosters", params={"phone_tail": "x", "q": "李"}, status=422)
     assert page.html.find(id="e-phone_tail").text == "请输入电话号码的最后2到11位数字。"
     assert page.forms[0]["q"].value == "李"
-    assert office.store.database["looks"].count_documents({}) == 0
+    assert service.store.database["looks"].count_documents({}) == 0
 
 
-def test_roster_is_paged(office: Office, browser: Any) -> None:
-    people = office.volunteers(60)
-    activity = office.published(shifts=[shift_fields(office, places=60, hours=200)])
+def test_roster_is_paged(service: ActivitiesService, browser: Any) -> None:
+    people = service.put_volunteers(60)
+    activity = service.create_published(shifts=[shift_fields(service, places=60, hours=200)])
     for person in people:
-        assert office.sign_up(ids(activity)[0], person).status_code == 201
+        assert service.sign_up(ids(activity)[0], person).status_code == 201
     page = browser.get(f"/office/rosters?activity_id={activity['activity_id']}")
     assert len(names(page)) == 50
     second = page.click("下一页")
@@ -109,26 +117,28 @@ def test_roster_is_paged(office: Office, browser: Any) -> None:
     assert len(names(second.click("回到第一页"))) == 50
 
 
-def test_export_has_the_same_rows_and_is_logged(office: Office, browser: Any) -> None:
+def test_export_has_the_same_rows_and_is_logged(service: ActivitiesService, browser: Any) -> None:
     page = browser.get("/office/rosters?status=waitlisted")
     sheet = page.click("导出 CSV")
     assert sheet.content_type == "text/csv"
     assert len(sheet.body.decode("utf-8-sig").splitlines()) == 3
     book = page.click("导出 Excel")
     assert book.body.startswith(b"PK")
-    forms = [look["form"] for look in office.store.database["looks"].find()]
+    forms = [log_entry["form"] for log_entry in service.store.database["looks"].find()]
     assert sorted(forms) == ["csv", "page", "xlsx"]
-    noted = words(page.click("访问记录"))
+    noted = main_text(page.click("访问记录"))
     assert "导出 XLSX" in noted
     assert "在线查看" in noted
 
 
-def test_unknown_export_format_shows_an_error(browser: Any, office: Office) -> None:
+def test_unknown_export_format_shows_an_error(browser: Any, service: ActivitiesService) -> None:
     page = browser.get("/office/rosters/export.xml?status=accepted", status=422)
     assert "导出失败" in page.text
 
 
-def test_a_view_is_saved_opened_replaced_and_deleted(office: Office, browser: Any) -> None:
+def test_a_view_is_saved_opened_replaced_and_deleted(
+    service: ActivitiesService, browser: Any
+) -> None:
     page = browser.get("/office/rosters?status=accepted&status=waitlisted&sort=-start")
     save = form_to(page, "/office/rosters/views")
     save["name"] = "<b>本周</b>"
@@ -138,20 +148,22 @@ def test_a_view_is_saved_opened_replaced_and_deleted(office: Office, browser: An
     opened = page.click("本周")
     assert len(names(opened)) == 10
     assert opened.forms[1]["sort"].value == "-start"
-    other = reader(office, "0b" * 12, COORDINATOR).get("/office/rosters")
+    other = browser_for(service, "0b" * 12, COORDINATOR).get("/office/rosters")
     assert "本周" not in other.text
     page = form_to(opened, "/delete").submit().follow()
     assert "我保存的查询" not in page.text
 
 
-def test_saved_views_need_a_name_and_are_limited_in_number(office: Office, browser: Any) -> None:
+def test_saved_views_need_a_name_and_are_limited_in_number(
+    service: ActivitiesService, browser: Any
+) -> None:
     save = form_to(browser.get("/office/rosters?status=accepted"), "/office/rosters/views")
     page = save.submit(status=422)
     assert page.html.find(id="e-name")
     form = form_to(page, "/office/rosters/views")
     assert form["status"].value == "accepted"
     for number in range(30):
-        office.store.roster_views.save(ORGANISER, f"v{number}", {})
+        service.store.roster_views.save(ORGANISER, f"v{number}", {})
     form["name"] = "one more"
     page = form.submit(status=409)
     assert "最多保存30个" in page.text
@@ -159,27 +171,33 @@ def test_saved_views_need_a_name_and_are_limited_in_number(office: Office, brows
     assert form.submit().status_code == 303
 
 
-def test_access_and_masking_depend_on_the_users_role(office: Office, many: Document) -> None:
-    stranger = reader(office, "0c" * 12)
+def test_access_and_masking_depend_on_the_users_role(
+    service: ActivitiesService, full_activity: Document
+) -> None:
+    stranger = browser_for(service, "0c" * 12)
     assert "您无权处理" in stranger.get("/office/rosters?show=1", status=403).text
     team, leader = "7e" * 12, "0d" * 12
-    office.team(team, leader_ids=[leader])
-    office.volunteer(many["person_in_charge"]["volunteer_id"], team_ids=[team], revision=9)
-    member = office.rows()[0]["volunteer_id"]
-    office.volunteer(member, name="李某", team_ids=[team], revision=9)
-    page = reader(office, leader).get(f"/office/rosters?team_id={team}")
+    service.put_team(team, leader_ids=[leader])
+    service.put_volunteer(
+        full_activity["person_in_charge"]["volunteer_id"], team_ids=[team], revision=9
+    )
+    member = service.sign_ups()[0]["volunteer_id"]
+    service.put_volunteer(member, name="李某", team_ids=[team], revision=9)
+    page = browser_for(service, leader).get(f"/office/rosters?team_id={team}")
     assert names(page) == ["李某"]
     assert "138****8000" in page.text
     assert "13800138000" not in page.text
-    elsewhere = reader(office, "0e" * 12, [("coordinator", PATHS[OTHER])])
+    elsewhere = browser_for(service, "0e" * 12, [("coordinator", PATHS[OTHER])])
     wrong = elsewhere.get(f"/office/rosters?organisation_id={TOWN}", status=403)
-    assert "李" not in words(wrong)
+    assert "李" not in main_text(wrong)
     assert elsewhere.get("/office/rosters/looks").status_code == 200
     assert "您无权查看" in stranger.get("/office/rosters/looks", status=403).text
 
 
-def test_root_administrator_must_choose_an_organisation(office: Office, many: Document) -> None:
-    everywhere = reader(office, "0f" * 12, [("administrator", "/")])
+def test_root_administrator_must_choose_an_organisation(
+    service: ActivitiesService, full_activity: Document
+) -> None:
+    everywhere = browser_for(service, "0f" * 12, [("administrator", "/")])
     page = everywhere.get("/office/rosters?show=1", status=422)
     assert page.html.find(id="e-organisation_id")
     form = page.forms[0]
@@ -187,7 +205,9 @@ def test_root_administrator_must_choose_an_organisation(office: Office, many: Do
     assert len(names(form.submit())) == 10
 
 
-def test_page_is_available_in_english(office: Office, many: Document) -> None:
-    page = reader(office, ORGANISER, COORDINATOR, "en").get("/office/rosters?status=waitlisted")
-    assert "2 sign-ups: waitlisted 2" in words(page)
-    assert "not checked in" in words(page)
+def test_page_is_available_in_english(service: ActivitiesService, full_activity: Document) -> None:
+    page = browser_for(service, ORGANISER, COORDINATOR, "en").get(
+        "/office/rosters?status=waitlisted"
+    )
+    assert "2 sign-ups: waitlisted 2" in main_text(page)
+    assert "not checked in" in main_text(page)

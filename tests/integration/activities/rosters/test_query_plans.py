@@ -25,8 +25,8 @@ PAGES = {
 }
 
 
-class Finds(monitoring.CommandListener):
-    """The finds and aggregates a store sends, to be explained."""
+class QueryRecorder(monitoring.CommandListener):
+    """A recorder of the find and aggregate commands that a store sends."""
 
     def __init__(self) -> None:
         self.sent: list[dict[str, Any]] = []
@@ -42,9 +42,9 @@ class Finds(monitoring.CommandListener):
 
 
 @pytest.fixture(scope="module")
-def launch(mongo_uri: str) -> Iterator[tuple[Store, Finds]]:
-    """A launch event with 10,000 sign-ups among 2,000 others of the county."""
-    name, finds = "test_activities_roster_pages", Finds()
+def large_store(mongo_uri: str) -> Iterator[tuple[Store, QueryRecorder]]:
+    """A store with 10,000 sign-ups for one activity and 2,000 for another."""
+    name, finds = "test_activities_roster_pages", QueryRecorder()
     settings = Settings("activities", mongo_uri, name, "", "", "http://x")
     store = Store(connect(settings))
     store.database.client.drop_database(name)
@@ -78,14 +78,14 @@ def _row(activity_id: str, shift_id: str, number: int, chance: random.Random) ->
     }
 
 
-def explained(store: Store, finds: Finds) -> tuple[int, int, set[str]]:
-    """(index keys read, documents read, stages) of everything sent since the last time."""
+def explain_queries(store: Store, finds: QueryRecorder) -> tuple[int, int, set[str]]:
+    """Explain and clear the recorded commands; return keys read, documents read and stages."""
     keys = documents = 0
     stages: set[str] = set()
     sent, finds.sent = finds.sent, []
     for command in sent:
-        told = store.database.command("explain", command, verbosity="executionStats")
-        plan = told["stages"][0]["$cursor"] if "stages" in told else told
+        explanation = store.database.command("explain", command, verbosity="executionStats")
+        plan = explanation["stages"][0]["$cursor"] if "stages" in explanation else explanation
         keys += plan["executionStats"]["totalKeysExamined"]
         documents += plan["executionStats"]["totalDocsExamined"]
         stages |= set(_stages(plan["queryPlanner"]["winningPlan"]))
@@ -101,18 +101,18 @@ def _stages(plan: dict[str, Any]) -> Iterator[str]:
 
 
 @pytest.mark.parametrize("scope", PAGES)
-@pytest.mark.parametrize("sort", [sign + word for word in SORTS for sign in ("", "-")])
+@pytest.mark.parametrize("sort", [sign + field for field in SORTS for sign in ("", "-")])
 def test_each_page_reads_its_own_rows_only(
-    launch: tuple[Store, Finds], scope: str, sort: str
+    large_store: tuple[Store, QueryRecorder], scope: str, sort: str
 ) -> None:
-    store, finds = launch
+    store, finds = large_store
     query, after, seen, pages = PAGES[scope], None, [], 0
     while True:
         finds.sent.clear()
         rows, after = store.rosters.page(query, sort, after, LIMIT)
         seen += rows
         if pages in (0, 1, 50, 99):
-            keys, documents, stages = explained(store, finds)
+            keys, documents, stages = explain_queries(store, finds)
             assert documents <= LIMIT + 1, (pages, documents)
             assert keys <= LIMIT + 10, (pages, keys)
             assert not {"COLLSCAN", "SORT"} & stages, stages
@@ -129,13 +129,15 @@ def test_each_page_reads_its_own_rows_only(
 
 
 @pytest.mark.parametrize("scope", PAGES)
-def test_status_filter_sorted_by_name_uses_an_index(launch: tuple[Store, Finds], scope: str) -> None:
-    store, finds = launch
+def test_status_filter_sorted_by_name_uses_an_index(
+    large_store: tuple[Store, QueryRecorder], scope: str
+) -> None:
+    store, finds = large_store
     finds.sent.clear()
     query = replace(PAGES[scope], statuses=("no_show",))
     rows, after = store.rosters.page(query, "name", None, LIMIT)
     more, _ = store.rosters.page(query, "name", after, LIMIT)
-    keys, documents, stages = explained(store, finds)
+    keys, documents, stages = explain_queries(store, finds)
     assert documents <= 2 * (LIMIT + 1)
     assert keys <= 2 * (LIMIT + 10)
     assert not {"COLLSCAN", "SORT"} & stages
@@ -145,62 +147,66 @@ def test_status_filter_sorted_by_name_uses_an_index(launch: tuple[Store, Finds],
 @pytest.mark.parametrize(
     "query", [RosterQuery(team_id=TEAM), RosterQuery(organisation_ids=(COUNTY,))]
 )
-def test_team_and_subtree_rosters_sorted_by_start_use_an_index(launch: tuple[Store, Finds], query: RosterQuery) -> None:
-    store, finds = launch
+def test_team_and_subtree_rosters_sorted_by_start_use_an_index(
+    large_store: tuple[Store, QueryRecorder], query: RosterQuery
+) -> None:
+    store, finds = large_store
     finds.sent.clear()
     _, after = store.rosters.page(query, "start", None, LIMIT)
     store.rosters.page(query, "start", after, LIMIT)
-    keys, documents, stages = explained(store, finds)
+    keys, documents, stages = explain_queries(store, finds)
     assert documents <= 2 * (LIMIT + 1)
     assert keys <= 2 * (LIMIT + 10)
     assert not {"COLLSCAN", "SORT"} & stages
 
 
 @pytest.mark.parametrize("scope", PAGES)
-def test_counting_reads_only_the_index(launch: tuple[Store, Finds], scope: str) -> None:
-    store, finds = launch
+def test_counting_reads_only_the_index(
+    large_store: tuple[Store, QueryRecorder], scope: str
+) -> None:
+    store, finds = large_store
     finds.sent.clear()
     counts, counted_all = store.rosters.count_by_status(PAGES[scope])
     assert (sum(counts.values()), counted_all) == (ROWS, True)
-    keys, documents, stages = explained(store, finds)
+    keys, documents, stages = explain_queries(store, finds)
     assert documents == 0
     assert keys <= ROWS + 10
     assert "COLLSCAN" not in stages
 
 
-def test_count_stops_at_its_limit(launch: tuple[Store, Finds]) -> None:
-    store, _ = launch
+def test_count_stops_at_its_limit(large_store: tuple[Store, QueryRecorder]) -> None:
+    store, _ = large_store
     counts, counted_all = store.rosters.count_by_status(RosterQuery(organisation_ids=(COUNTY,)))
     assert (sum(counts.values()), counted_all) == (MAX_COUNTED + 1, False)
 
 
-def test_after_shift_jobs_use_their_indexes(launch: tuple[Store, Finds]) -> None:
-    store, finds = launch
+def test_after_shift_jobs_use_their_indexes(large_store: tuple[Store, QueryRecorder]) -> None:
+    store, finds = large_store
     late = START + timedelta(days=9)
     change = {"$set": {"closes_at": START}}
     store.sign_ups.rows.update_many({"volunteer_id": {"$lt": f"{50:024x}"}}, change)
     finds.sent.clear()
     assert store.attendance.list_forgotten_check_outs(late, 20) == []
     assert 0 < len(store.attendance.list_no_shows(late, 20)) <= 20
-    keys, documents, stages = explained(store, finds)
+    keys, documents, stages = explain_queries(store, finds)
     assert documents <= 20
     assert keys <= 60
     assert not {"COLLSCAN", "SORT"} & stages
 
 
 def test_organisation_roster_is_paged_and_counted_by_one_index(
-    launch: tuple[Store, Finds],
+    large_store: tuple[Store, QueryRecorder],
 ) -> None:
-    store, finds = launch
-    office = RosterQuery(organisation_ids=(COUNTY,), statuses=("accepted", "no_show"))
-    _, after = store.rosters.page(office, "name", None, LIMIT)
+    store, finds = large_store
+    service = RosterQuery(organisation_ids=(COUNTY,), statuses=("accepted", "no_show"))
+    _, after = store.rosters.page(service, "name", None, LIMIT)
     finds.sent.clear()
-    store.rosters.page(office, "name", after, LIMIT)
-    keys, documents, stages = explained(store, finds)
+    store.rosters.page(service, "name", after, LIMIT)
+    keys, documents, stages = explain_queries(store, finds)
     assert documents <= LIMIT + 1
-    assert keys <= 2 * LIMIT, "others than the asked for stand between them"
+    assert keys <= 2 * LIMIT, "keys of other statuses are skipped"
     assert "SORT" not in stages
-    store.rosters.count_by_status(office)
-    keys, documents, _ = explained(store, finds)
+    store.rosters.count_by_status(service)
+    keys, documents, _ = explain_queries(store, finds)
     assert keys > ROWS / 2
-    assert documents == 0, "counted by reading rows"
+    assert documents == 0, "counting reads no documents"

@@ -4,48 +4,50 @@ from typing import Any
 
 import pytest
 
-from tests.integration.activities.harness import Office
-from tests.integration.activities.rosters.people import TEAM, people
-from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, problem
-from tests.integration.activities.scenario import CHIEF, Site
+from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.rosters.people import TEAM, name_volunteers
+from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, problem_type
+from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
 
 
 @pytest.fixture
-def site(office: Office) -> Site:
-    made = Site(office, people=4)
-    people(office)
-    office.team(TEAM, leader_ids=[made.people[3]])
-    return made
+def scenario(service: ActivitiesService) -> ShiftScenario:
+    scenario = ShiftScenario(service, people=4)
+    name_volunteers(service)
+    service.put_team(TEAM, leader_ids=[scenario.people[3]])
+    return scenario
 
 
-def ask(site: Site, by: Any = None, **query: Any) -> Any:
-    words = "&".join(f"{name}={value}" for name, value in query.items())
-    return site.office.ask("GET", f"/rosters?{words}", by=by or site.chief())
+def search(scenario: ShiftScenario, by: Any = None, **query: Any) -> Any:
+    query_string = "&".join(f"{name}={value}" for name, value in query.items())
+    return scenario.service.request(
+        "GET", f"/rosters?{query_string}", by=by or scenario.organiser_headers()
+    )
 
 
-def names(answer: Any) -> list[str]:
-    assert answer.status_code == 200, answer.json
-    return [item["name"] for item in answer.json["items"]]
+def names(response: Any) -> list[str]:
+    assert response.status_code == 200, response.json
+    return [item["name"] for item in response.json["items"]]
 
 
-def test_row_shows_the_volunteer_and_their_attendance(site: Site) -> None:
-    site.come(site.people[0])
-    site.later(minutes=40)
-    site.go(site.people[0])
-    site.come(site.people[0])
-    answer = ask(site, activity_id=site.activity_id)
-    assert names(answer) == ["Anna Smith", "单于凤", "王芳", "王小芳"]
-    assert answer.json["counts"] == {"accepted": 4}
-    line = answer.json["items"][3]
+def test_row_shows_the_volunteer_and_their_attendance(scenario: ShiftScenario) -> None:
+    scenario.check_in(scenario.people[0])
+    scenario.advance(minutes=40)
+    scenario.check_out(scenario.people[0])
+    scenario.check_in(scenario.people[0])
+    response = search(scenario, activity_id=scenario.activity_id)
+    assert names(response) == ["Anna Smith", "单于凤", "王芳", "王小芳"]
+    assert response.json["counts"] == {"accepted": 4}
+    line = response.json["items"][3]
     assert (line["phone"], line["number"]) == ("13812340001", "KH0000")
     assert (line["present"], line["minutes_present"]) == (True, 40)
-    assert [one["check_out_at"] is None for one in line["attendances"]] == [False, True]
+    assert [interval["check_out_at"] is None for interval in line["attendances"]] == [False, True]
     assert line["check_in_at"] == line["attendances"][0]["check_in_at"]
     assert "outbox" not in line
 
 
 @pytest.mark.parametrize(
-    ("text", "found"),
+    ("text", "expected"),
     [
         ("芳", ["王芳", "王小芳"]),
         ("小芳", ["王小芳"]),
@@ -60,48 +62,52 @@ def test_row_shows_the_volunteer_and_their_attendance(site: Site) -> None:
         ("王(", []),
     ],
 )
-def test_search_matches_part_of_a_name_pinyin_or_number(site: Site, text: str, found: list[str]) -> None:
-    assert names(ask(site, activity_id=site.activity_id, q=text)) == found
+def test_search_matches_part_of_a_name_pinyin_or_number(
+    scenario: ShiftScenario, text: str, expected: list[str]
+) -> None:
+    assert names(search(scenario, activity_id=scenario.activity_id, q=text)) == expected
 
 
-def test_filters_select_the_matching_rows(site: Site) -> None:
-    here = {"activity_id": site.activity_id}
-    assert names(ask(site, **here, phone_tail="0002")) == ["单于凤"]
-    assert names(ask(site, **here, phone_tail="13812340001")) == ["王小芳"]
-    assert names(ask(site, **here, team_id=TEAM)) == ["单于凤", "王小芳"]
-    assert len(names(ask(site, shift_id=site.shift_id))) == 4
-    assert names(ask(site, shift_id=site.shift_id, status="no_show,withdrawn")) == []
-    assert len(names(ask(site, organisation_id=COUNTY))) == 4
-    assert len(names(ask(site, organisation_id=TOWN, status="accepted"))) == 4
-    assert len(names(ask(site))) == 4  # all my subtrees
-    site.come(site.people[0])
-    site.come(site.people[2])
-    site.go(site.people[2])
-    assert names(ask(site, **here, presence="in")) == ["王小芳"]
-    assert names(ask(site, **here, presence="came")) == ["王芳", "王小芳"]
-    answer = ask(site, **here, presence="absent", status="accepted")
-    assert (names(answer), answer.json["counts"]) == (["Anna Smith", "单于凤"], {"accepted": 2})
+def test_filters_select_the_matching_rows(scenario: ShiftScenario) -> None:
+    here = {"activity_id": scenario.activity_id}
+    assert names(search(scenario, **here, phone_tail="0002")) == ["单于凤"]
+    assert names(search(scenario, **here, phone_tail="13812340001")) == ["王小芳"]
+    assert names(search(scenario, **here, team_id=TEAM)) == ["单于凤", "王小芳"]
+    assert len(names(search(scenario, shift_id=scenario.shift_id))) == 4
+    assert names(search(scenario, shift_id=scenario.shift_id, status="no_show,withdrawn")) == []
+    assert len(names(search(scenario, organisation_id=COUNTY))) == 4
+    assert len(names(search(scenario, organisation_id=TOWN, status="accepted"))) == 4
+    assert len(names(search(scenario))) == 4  # all of the caller's subtrees
+    scenario.check_in(scenario.people[0])
+    scenario.check_in(scenario.people[2])
+    scenario.check_out(scenario.people[2])
+    assert names(search(scenario, **here, presence="in")) == ["王小芳"]
+    assert names(search(scenario, **here, presence="came")) == ["王芳", "王小芳"]
+    response = search(scenario, **here, presence="absent", status="accepted")
+    assert (names(response), response.json["counts"]) == (["Anna Smith", "单于凤"], {"accepted": 2})
     start = "2026-11-23T02:00:00Z"
-    assert len(names(ask(site, **{"from": start}, organisation_id=TOWN))) == 4
-    assert names(ask(site, to=start, organisation_id=TOWN)) == []
+    assert len(names(search(scenario, **{"from": start}, organisation_id=TOWN))) == 4
+    assert names(search(scenario, to=start, organisation_id=TOWN)) == []
 
 
 @pytest.mark.parametrize("sort", ["name", "start", "status", "check_in"])
 @pytest.mark.parametrize("sign", ["", "-"])
-def test_pages_add_up_to_the_full_list_in_every_sort_order(site: Site, sort: str, sign: str) -> None:
-    for at in (2, 0):
-        site.come(site.people[at])
-        site.later(minutes=1)
+def test_pages_add_up_to_the_full_list_in_every_sort_order(
+    scenario: ShiftScenario, sort: str, sign: str
+) -> None:
+    for index in (2, 0):
+        scenario.check_in(scenario.people[index])
+        scenario.advance(minutes=1)
     change = {"$set": {"status": "declined"}}
-    site.office.store.sign_ups.rows.update_one({"_id": site.sign_up_ids[1]}, change)
-    for scope in ({"activity_id": site.activity_id}, {"organisation_id": COUNTY}):
-        whole = names(ask(site, **scope, sort=sign + sort))
+    scenario.service.store.sign_ups.rows.update_one({"_id": scenario.sign_up_ids[1]}, change)
+    for scope in ({"activity_id": scenario.activity_id}, {"organisation_id": COUNTY}):
+        whole = names(search(scenario, **scope, sort=sign + sort))
         paged, cursor = [], ""
         while cursor is not None:
-            answer = ask(site, **scope, sort=sign + sort, limit=1, **_cursor(cursor))
-            paged += names(answer)
-            assert (answer.json["counts"] is None) is bool(cursor)
-            cursor = answer.json["next_cursor"]
+            response = search(scenario, **scope, sort=sign + sort, limit=1, **_cursor(cursor))
+            paged += names(response)
+            assert (response.json["counts"] is None) is bool(cursor)
+            cursor = response.json["next_cursor"]
         assert paged == whole
         assert sorted(whole) == ["Anna Smith", "单于凤", "王小芳", "王芳"]
     expected = {
@@ -119,17 +125,17 @@ def _cursor(cursor: str) -> dict[str, str]:
     return {"cursor": cursor} if cursor else {}
 
 
-def test_role_decides_roster_access_and_phone_masking(site: Site) -> None:
-    office, here = site.office, {"activity_id": site.activity_id}
+def test_role_decides_roster_access_and_phone_masking(scenario: ShiftScenario) -> None:
+    service, here = scenario.service, {"activity_id": scenario.activity_id}
 
     def phones(by: Any, **query: Any) -> list[str]:
-        answer = ask(site, by, **query)
-        assert answer.status_code == 200, answer.json
-        return [item["phone"] for item in answer.json["items"] if item["phone"]]
+        response = search(scenario, by, **query)
+        assert response.status_code == 200, response.json
+        return [item["phone"] for item in response.json["items"] if item["phone"]]
 
     whole, masked = ["13812340002", "13812340001"], ["138****0002", "138****0001"]
-    leader = site.people[3]
-    town = office.bearer("8" * 24, [("organiser", PATHS[TOWN])])
+    leader = scenario.people[3]
+    town = service.bearer("8" * 24, [("organiser", PATHS[TOWN])])
     assert phones(ORGANISER, **here)[:1] == whole[:1]  # the person in charge
     assert phones(town, **here)[:1] == whole[:1]
     assert phones(leader, team_id=TEAM) == masked
@@ -137,52 +143,64 @@ def test_role_decides_roster_access_and_phone_masking(site: Site) -> None:
     assert phones(town, team_id=TEAM) == whole
     for by, query in (
         (leader, here),
-        (site.people[0], here),
-        (site.people[0], {"team_id": TEAM}),
-        (site.people[0], {}),
+        (scenario.people[0], here),
+        (scenario.people[0], {"team_id": TEAM}),
+        (scenario.people[0], {}),
         (town, {"organisation_id": COUNTY}),
         (town, {"organisation_id": OTHER}),
-        (office.bearer("9" * 24, [("administrator", PATHS[OTHER])]), here),
-        (office.bearer("9" * 24, [("administrator", PATHS[OTHER])]), {"team_id": TEAM}),
+        (service.bearer("9" * 24, [("administrator", PATHS[OTHER])]), here),
+        (service.bearer("9" * 24, [("administrator", PATHS[OTHER])]), {"team_id": TEAM}),
     ):
-        assert ask(site, by, **query).status_code == 403, query
-    assert ask(site, {"Authorization": "x"}, **here).status_code == 401
+        assert search(scenario, by, **query).status_code == 403, query
+    assert search(scenario, {"Authorization": "x"}, **here).status_code == 401
 
 
-def test_masked_digits_cannot_be_discovered_by_search(site: Site) -> None:
-    leader = site.people[3]
-    assert names(ask(site, leader, team_id=TEAM, phone_tail="0001")) == ["王小芳"]
-    answer = ask(site, leader, team_id=TEAM, phone_tail="40001")
-    assert (answer.status_code, problem(answer)) == (422, "tail-too-long")
+def test_masked_digits_cannot_be_discovered_by_search(scenario: ShiftScenario) -> None:
+    leader = scenario.people[3]
+    assert names(search(scenario, leader, team_id=TEAM, phone_tail="0001")) == ["王小芳"]
+    response = search(scenario, leader, team_id=TEAM, phone_tail="40001")
+    assert (response.status_code, problem_type(response)) == (422, "tail-too-long")
 
 
-def test_each_access_is_logged_and_coordinators_read_the_log(site: Site) -> None:
+def test_each_access_is_logged_and_coordinators_read_the_log(scenario: ShiftScenario) -> None:
     since = "2026-11-23T01:00:00Z"
-    ask(site, activity_id=site.activity_id, q="wang", limit=1, **{"from": since})
-    ask(site, site.people[3], team_id=TEAM)
-    ask(site, site.people[0], team_id=TEAM)  # refused: nothing seen, nothing to note
-    office = site.office
-    office.ask("GET", f"/rosters/export?format=csv&activity_id={site.activity_id}", by=ORGANISER)
-    coordinator = office.bearer("6" * 24, [("coordinator", PATHS[TOWN])])
-    answer = office.ask("GET", "/rosters/looks?limit=2", by=coordinator)
-    first = answer.json["items"]
-    cursor = answer.json["next_cursor"]
-    answer = office.ask("GET", f"/rosters/looks?limit=2&cursor={cursor}", by=coordinator)
-    last = answer.json["items"]
-    assert answer.json["next_cursor"] is None
-    told = [(one["by"], one["form"], one["rows"], one["whole_phones"]) for one in first + last]
-    assert told == [
-        (ORGANISER, "csv", 4, 4),
-        (site.people[3], "page", 2, 0),
-        (CHIEF, "page", 1, 1),
+    search(scenario, activity_id=scenario.activity_id, q="wang", limit=1, **{"from": since})
+    search(scenario, scenario.people[3], team_id=TEAM)
+    search(scenario, scenario.people[0], team_id=TEAM)  # refused, so not logged
+    service = scenario.service
+    service.request(
+        "GET", f"/rosters/export?format=csv&activity_id={scenario.activity_id}", by=ORGANISER
+    )
+    coordinator = service.bearer("6" * 24, [("coordinator", PATHS[TOWN])])
+    response = service.request("GET", "/rosters/looks?limit=2", by=coordinator)
+    first = response.json["items"]
+    cursor = response.json["next_cursor"]
+    response = service.request("GET", f"/rosters/looks?limit=2&cursor={cursor}", by=coordinator)
+    last = response.json["items"]
+    assert response.json["next_cursor"] is None
+    log_entries = [
+        (entry["by"], entry["form"], entry["rows"], entry["whole_phones"]) for entry in first + last
     ]
-    asked = {"activity_id": site.activity_id, "text": "wang", "since": "2026-11-23T01:00:00+00:00"}
-    assert last[0]["filter"] == asked
-    mine = office.ask("GET", f"/rosters/looks?by={CHIEF}", by=coordinator).json["items"]
-    assert [one["by"] for one in mine] == [CHIEF]
-    elsewhere = office.bearer("6" * 24, [("coordinator", PATHS[OTHER])])
-    assert office.ask("GET", "/rosters/looks", by=elsewhere).json["items"] == []
-    assert office.ask("GET", "/rosters/looks", by=site.chief()).status_code == 403
+    assert log_entries == [
+        (ORGANISER, "csv", 4, 4),
+        (scenario.people[3], "page", 2, 0),
+        (OTHER_ORGANISER, "page", 1, 1),
+    ]
+    filters = {
+        "activity_id": scenario.activity_id,
+        "text": "wang",
+        "since": "2026-11-23T01:00:00+00:00",
+    }
+    assert last[0]["filter"] == filters
+    items = service.request("GET", f"/rosters/looks?by={OTHER_ORGANISER}", by=coordinator).json[
+        "items"
+    ]
+    assert [entry["by"] for entry in items] == [OTHER_ORGANISER]
+    elsewhere = service.bearer("6" * 24, [("coordinator", PATHS[OTHER])])
+    assert service.request("GET", "/rosters/looks", by=elsewhere).json["items"] == []
+    assert (
+        service.request("GET", "/rosters/looks", by=scenario.organiser_headers()).status_code == 403
+    )
 
 
 @pytest.mark.parametrize(
@@ -211,13 +229,15 @@ def test_each_access_is_logged_and_coordinators_read_the_log(site: Site) -> None
         ({"sick": "1"}, 422),
     ],
 )
-def test_invalid_query_is_refused(site: Site, query: dict[str, str], status: int) -> None:
-    answer = ask(site, **query)
-    assert answer.status_code == status, answer.json
-    assert answer.mimetype == "application/problem+json"
+def test_invalid_query_is_refused(
+    scenario: ShiftScenario, query: dict[str, str], status: int
+) -> None:
+    response = search(scenario, **query)
+    assert response.status_code == status, response.json
+    assert response.mimetype == "application/problem+json"
 
 
-def test_root_administrator_must_choose_a_scope(site: Site) -> None:
-    root = site.office.bearer("5" * 24, [("administrator", "/")])
-    assert problem(ask(site, root)) == "choose-roster"
-    assert len(names(ask(site, root, organisation_id=COUNTY))) == 4
+def test_root_administrator_must_choose_a_scope(scenario: ShiftScenario) -> None:
+    root = scenario.service.bearer("5" * 24, [("administrator", "/")])
+    assert problem_type(search(scenario, root)) == "choose-roster"
+    assert len(names(search(scenario, root, organisation_id=COUNTY))) == 4

@@ -7,134 +7,160 @@ from typing import Any
 import pytest
 from pypdf import PdfReader
 
-from tests.integration.activities.browsers import organiser, words
-from tests.integration.activities.harness import Office
+from tests.integration.activities.browsers import main_text, organiser_browser
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import shift_fields
-from tests.integration.activities.scenario import Site
+from tests.integration.activities.scenario import ShiftScenario
 
 ROLES = [{"name": "引导", "places": 2}, {"name": "打扫", "places": 3}]
 
 
 @pytest.fixture
-def site(office: Office) -> Site:
-    made = Site(office, people=0, shifts=[shift_fields(office) | {"roles": ROLES}])
-    roles = made.activity["shifts"][0]["roles"]
-    for at, her in enumerate(office.volunteers(3)):
-        office.sign_up(made.shift_id, her, roles[at % 2]["role_id"])
-    office.publish_events()
-    return made
+def scenario(service: ActivitiesService) -> ShiftScenario:
+    scenario = ShiftScenario(service, people=0, shifts=[shift_fields(service) | {"roles": ROLES}])
+    roles = scenario.activity["shifts"][0]["roles"]
+    for index, volunteer_id in enumerate(service.put_volunteers(3)):
+        service.sign_up(scenario.shift_id, volunteer_id, roles[index % 2]["role_id"])
+    service.publish_events()
+    return scenario
 
 
-def text_of(answer: Any) -> str:
-    assert (answer.status_code, answer.mimetype) == (200, "application/pdf"), answer.text
-    return "".join(page.extract_text() for page in PdfReader(BytesIO(answer.data)).pages)
+def text_of(response: Any) -> str:
+    assert (response.status_code, response.mimetype) == (200, "application/pdf"), response.text
+    return "".join(page.extract_text() for page in PdfReader(BytesIO(response.data)).pages)
 
 
-def printed(site: Site) -> str:
-    return text_of(site.office.ask("GET", f"/shifts/{site.shift_id}/sheet", by=site.chief()))
+def print_sheet(scenario: ShiftScenario) -> str:
+    return text_of(
+        scenario.service.request(
+            "GET", f"/shifts/{scenario.shift_id}/sheet", by=scenario.organiser_headers()
+        )
+    )
 
 
-def typed(site: Site, *rows: Any) -> list[Any]:
-    path = f"/shifts/{site.shift_id}/sheet"
-    answer = site.office.ask("POST", path, {"rows": list(rows)}, by=site.chief())
-    assert answer.status_code == 200, answer.json
-    return [row["problem"] or row["outcome"] for row in answer.json["rows"]]
+def enter_rows(scenario: ShiftScenario, *rows: Any) -> list[Any]:
+    path = f"/shifts/{scenario.shift_id}/sheet"
+    response = scenario.service.request(
+        "POST", path, {"rows": list(rows)}, by=scenario.organiser_headers()
+    )
+    assert response.status_code == 200, response.json
+    return [row["problem"] or row["outcome"] for row in response.json["rows"]]
 
 
-def test_sheet_lists_each_role_and_has_a_signature_column(site: Site) -> None:
-    text = printed(site)
-    for word in ("引导", "打扫", "签名", "李000", "李002", "名单以外", site.activity["title"]):
-        assert word in text, word
+def test_sheet_lists_each_role_and_has_a_signature_column(scenario: ShiftScenario) -> None:
+    text = print_sheet(scenario)
+    for expected_text in (
+        "引导",
+        "打扫",
+        "签名",
+        "李000",
+        "李002",
+        "名单以外",
+        scenario.activity["title"],
+    ):
+        assert expected_text in text, expected_text
     assert "13800138000" not in text
 
 
-def test_entered_sheet_records_attendance_with_its_times(site: Site) -> None:
-    office = site.office
-    printed(site)
-    start = office.rows()[0]["start"]
-    office.clock.now = office.at(hours=54)
-    ids = [row["_id"] for row in office.rows()]
+def test_entered_sheet_records_attendance_with_its_times(scenario: ShiftScenario) -> None:
+    service = scenario.service
+    print_sheet(scenario)
+    start = service.sign_ups()[0]["start"]
+    service.clock.now = service.from_now(hours=54)
+    ids = [row["_id"] for row in service.sign_ups()]
 
-    def line(**more: Any) -> dict[str, Any]:
-        at = {"came_at": start, "left_at": start.replace(hour=start.hour + 1)}
+    def line(**overrides: Any) -> dict[str, Any]:
+        times = {"came_at": start, "left_at": start.replace(hour=start.hour + 1)}
         return {
-            name: t.isoformat() if isinstance(t, datetime) else t for name, t in (at | more).items()
+            name: t.isoformat() if isinstance(t, datetime) else t
+            for name, t in (times | overrides).items()
         }
 
     rows = [
         line(sign_up_id=ids[0]),
         line(sign_up_id=ids[1], left_at=None),
-        line(written="王桂花 女 62岁", role_id=site.role_id),
+        line(written="王桂花 女 62岁", role_id=scenario.role_id),
     ]
-    assert typed(site, *rows) == ["done"] * 3
-    before = office.rows()
-    assert typed(site, *rows) == ["done"] * 3, "a resubmission replays the first outcomes"
-    assert office.rows() == before
-    recorded = [one["data"] for one in site.recorded()]
+    assert enter_rows(scenario, *rows) == ["done"] * 3
+    before = service.sign_ups()
+    assert enter_rows(scenario, *rows) == ["done"] * 3, "a resubmission replays the first outcomes"
+    assert service.sign_ups() == before
+    recorded = [event["data"] for event in scenario.attendance_events()]
     assert [event["sign_up_id"] for event in recorded].count(ids[0]) == 1
-    first = next(one for one in recorded if one["sign_up_id"] == ids[0])
+    first = next(event for event in recorded if event["sign_up_id"] == ids[0])
     assert datetime.fromisoformat(first["check_in_at"]) == start
 
 
-def test_sheet_must_be_printed_before_it_is_entered(site: Site) -> None:
-    row = {"sign_up_id": site.office.rows()[0]["_id"], "came_at": site.office.at().isoformat()}
+def test_sheet_must_be_printed_before_it_is_entered(scenario: ShiftScenario) -> None:
+    row = {
+        "sign_up_id": scenario.service.sign_ups()[0]["_id"],
+        "came_at": scenario.service.from_now().isoformat(),
+    }
     assert (
-        site.office.ask(
-            "POST", f"/shifts/{site.shift_id}/sheet", {"rows": [row]}, by=site.chief()
+        scenario.service.request(
+            "POST",
+            f"/shifts/{scenario.shift_id}/sheet",
+            {"rows": [row]},
+            by=scenario.organiser_headers(),
         ).status_code
         == 409
     )
 
 
-def test_organiser_prints_and_enters_the_sheet_on_the_pages(site: Site) -> None:
-    office = site.office
-    browser = organiser(office)
-    page = browser.get(f"/onsite/{site.shift_id}/sheet")
-    assert "签名" in words(page)
-    office.clock.now = office.at(hours=51.5)
-    form = browser.get(f"/onsite/{site.shift_id}/paper").forms["sheet"]
+def test_organiser_prints_and_enters_the_sheet_on_the_pages(scenario: ShiftScenario) -> None:
+    service = scenario.service
+    browser = organiser_browser(service)
+    page = browser.get(f"/onsite/{scenario.shift_id}/sheet")
+    assert "签名" in main_text(page)
+    service.clock.now = service.from_now(hours=51.5)
+    form = browser.get(f"/onsite/{scenario.shift_id}/paper").forms["sheet"]
     for box in form.fields["signed"][:2]:
         box.checked = True
     form["more"] = "王桂花 女 62岁"
     preview = form.submit()
-    assert not any(row["intervals"] for row in office.rows())
-    told = preview.forms["sheet"].submit()
-    assert "已录入 3 人" in words(told), words(told)
-    assert sum(bool(row["intervals"]) for row in office.rows()) == 3
+    assert not any(row["intervals"] for row in service.sign_ups())
+    result_page = preview.forms["sheet"].submit()
+    assert "已录入 3 人" in main_text(result_page), main_text(result_page)
+    assert sum(bool(row["intervals"]) for row in service.sign_ups()) == 3
 
 
-def test_poster_links_to_the_public_page(site: Site) -> None:
-    path = f"/activities/{site.activity_id}/poster.pdf"
-    text = text_of(site.office.client.get(path))
-    assert site.activity["title"] in text
-    assert f"/activities/{site.activity_id}" in text
+def test_poster_links_to_the_public_page(scenario: ShiftScenario) -> None:
+    path = f"/activities/{scenario.activity_id}/poster.pdf"
+    text = text_of(scenario.service.client.get(path))
+    assert scenario.activity["title"] in text
+    assert f"/activities/{scenario.activity_id}" in text
 
 
-def test_page_downloads_the_sheet_as_pdf(site: Site) -> None:
-    """Also with somebody on it who has no phone."""
+def test_page_downloads_the_sheet_as_pdf(scenario: ShiftScenario) -> None:
+    """The sheet includes a person without a phone."""
     body = {"people": [{"written": "王桂花 女 62岁"}], "word": "当面同意"}
-    body["role_id"] = site.role_id
-    path = f"/shifts/{site.shift_id}/entries"
-    site.office.store.places.rows.update_many({}, {"$set": {"places": 9}})
-    entered = site.office.ask("POST", path, body, by=site.chief()).json["rows"][0]
+    body["role_id"] = scenario.role_id
+    path = f"/shifts/{scenario.shift_id}/entries"
+    scenario.service.store.places.rows.update_many({}, {"$set": {"places": 9}})
+    entered = scenario.service.request("POST", path, body, by=scenario.organiser_headers()).json[
+        "rows"
+    ][0]
     assert entered["outcome"] == "done", entered
-    answer = organiser(site.office).get(f"/onsite/{site.shift_id}/sheet.pdf")
-    assert answer.content_type == "application/pdf"
-    assert "签名" in "".join(p.extract_text() for p in PdfReader(BytesIO(answer.body)).pages)
+    response = organiser_browser(scenario.service).get(f"/onsite/{scenario.shift_id}/sheet.pdf")
+    assert response.content_type == "application/pdf"
+    assert "签名" in "".join(p.extract_text() for p in PdfReader(BytesIO(response.body)).pages)
 
 
-def test_a_line_with_an_impossible_time_records_nothing(site: Site) -> None:
-    office = site.office
-    printed(site)
-    before = office.rows()
+def test_a_line_with_an_impossible_time_records_nothing(scenario: ShiftScenario) -> None:
+    service = scenario.service
+    print_sheet(scenario)
+    before = service.sign_ups()
     start = before[0]["start"]
-    office.clock.now = start + timedelta(minutes=30)
+    service.clock.now = start + timedelta(minutes=30)
     for hours, problem in ((1, "tap-after-sending"), (-0.1, "left-before-arrival")):
         times = {
             "came_at": start.isoformat(),
             "left_at": (start + timedelta(hours=hours)).isoformat(),
         }
-        new = {"written": "王桂花 女 62", "role_id": site.role_id}
-        assert typed(site, times | new, times | {"sign_up_id": before[0]["_id"]}) == [problem] * 2
-    assert office.rows() == before
-    assert office.store.people.rows.find_one({"name": "王桂花"}) is None
+        new = {"written": "王桂花 女 62", "role_id": scenario.role_id}
+        assert (
+            enter_rows(scenario, times | new, times | {"sign_up_id": before[0]["_id"]})
+            == [problem] * 2
+        )
+    assert service.sign_ups() == before
+    assert service.store.people.rows.find_one({"name": "王桂花"}) is None

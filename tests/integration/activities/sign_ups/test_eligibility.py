@@ -5,8 +5,8 @@ from typing import Any
 import pytest
 
 from shared.ids import new_id
-from tests.integration.activities.harness import Office
-from tests.integration.activities.samples import ids, problem
+from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.samples import ids, problem_type
 
 
 @pytest.mark.parametrize(
@@ -26,47 +26,48 @@ from tests.integration.activities.samples import ids, problem
     ],
 )
 def test_sign_up_checks_age_qualification_team_and_status(
-    office: Office, limits: dict[str, Any], person: dict[str, Any], expected: str | None
+    service: ActivitiesService, limits: dict[str, Any], person: dict[str, Any], expected: str | None
 ) -> None:
     """The shift is on 2026-11-23 in Shanghai."""
-    office.team("7e" * 12)
-    shift_id, _ = ids(office.published(**limits))
-    answer = office.sign_up(shift_id, office.volunteer(**person))
+    service.put_team("7e" * 12)
+    shift_id, _ = ids(service.create_published(**limits))
+    response = service.sign_up(shift_id, service.put_volunteer(**person))
     if expected is None:
-        assert answer.status_code == 201, answer.json
+        assert response.status_code == 201, response.json
     else:
-        assert problem(answer) == expected
+        assert problem_type(response) == expected
 
 
-def test_sign_up_is_allowed_only_within_the_window(office: Office) -> None:
-    activity = office.published(
-        opens_at=office.at(hours=1).isoformat(), closes_at=office.at(hours=2).isoformat()
+def test_sign_up_is_allowed_only_within_the_window(service: ActivitiesService) -> None:
+    activity = service.create_published(
+        opens_at=service.from_now(hours=1).isoformat(),
+        closes_at=service.from_now(hours=2).isoformat(),
     )
     shift_id, _ = ids(activity)
-    person = office.volunteer()
-    early = office.sign_up(shift_id, person)
-    assert problem(early) == "window-not-open"
+    person = service.put_volunteer()
+    early = service.sign_up(shift_id, person)
+    assert problem_type(early) == "window-not-open"
     assert "2026-11-21 10:00" in early.json["detail"]
-    office.clock.advance(hours=2)
-    assert problem(office.sign_up(shift_id, person)) == "window-closed"
-    office.clock.advance(minutes=-1)
-    assert office.sign_up(shift_id, person).status_code == 201
+    service.clock.advance(hours=2)
+    assert problem_type(service.sign_up(shift_id, person)) == "window-closed"
+    service.clock.advance(minutes=-1)
+    assert service.sign_up(shift_id, person).status_code == 201
 
 
-def test_sign_up_is_refused_after_the_shift_begins(office: Office) -> None:
-    shift_id, _ = ids(office.published())
-    office.clock.advance(hours=49)
-    assert problem(office.sign_up(shift_id, office.volunteer())) == "shift-begun"
+def test_sign_up_is_refused_after_the_shift_begins(service: ActivitiesService) -> None:
+    shift_id, _ = ids(service.create_published())
+    service.clock.advance(hours=49)
+    assert problem_type(service.sign_up(shift_id, service.put_volunteer())) == "shift-begun"
 
 
-def test_draft_or_unknown_shift_gives_404(office: Office) -> None:
-    person = office.volunteer()
-    for shift_id in (ids(office.draft())[0], new_id(), "nonsense"):
-        answer = office.sign_up(shift_id, person)
-        assert (answer.status_code, problem(answer)) == (404, "no-such-shift")
+def test_draft_or_unknown_shift_gives_404(service: ActivitiesService) -> None:
+    person = service.put_volunteer()
+    for shift_id in (ids(service.create_draft())[0], new_id(), "nonsense"):
+        response = service.sign_up(shift_id, person)
+        assert (response.status_code, problem_type(response)) == (404, "no-such-shift")
 
 
-def test_volunteer_not_yet_replicated_gets_503(office: Office) -> None:
-    shift_id, _ = ids(office.published())
-    answer = office.sign_up(shift_id, new_id())
-    assert (answer.status_code, answer.headers["Retry-After"]) == (503, "1")
+def test_volunteer_not_yet_replicated_gets_503(service: ActivitiesService) -> None:
+    shift_id, _ = ids(service.create_published())
+    response = service.sign_up(shift_id, new_id())
+    assert (response.status_code, response.headers["Retry-After"]) == (503, "1")

@@ -6,16 +6,21 @@ from services.activities.sign_ups.operations.waitlist import sweep_waitlists
 from services.notifications.messages.domain.builders import build_message
 from shared.contracts import hours_rewards
 from shared.ids import id_from
-from tests.integration.activities.browsers import browser, organiser, words
-from tests.integration.activities.courses.builders import LEARN, Course, course, give_back
-from tests.integration.activities.publishing.series_builders import Kitchen, read
+from tests.integration.activities.browsers import browser_for, main_text, organiser_browser
+from tests.integration.activities.courses.builders import (
+    LEARNER_ROLE,
+    CourseRun,
+    publish_course,
+    withdraw_from_shift,
+)
+from tests.integration.activities.publishing.series_builders import SeriesEditor, get_activity
 from tests.integration.activities.samples import (
     COUNTY,
     PATHS,
     TOWN,
     ids,
-    kept,
-    problem,
+    problem_type,
+    shift_body,
     shift_fields,
 )
 
@@ -24,31 +29,33 @@ ELIGIBLE = {"qualifications": ["驾驶证"], "team_ids": [TEAM], "birth_date": "
 REQUIRED = {"qualifications": ["驾驶证"], "team_ids": [TEAM], "minimum_age": 18, "maximum_age": 60}
 
 
-def roster(office, activity):
+def roster(service, activity):
     path = f"/rosters?shift_id={ids(activity)[0]}"
-    lines = office.ask("GET", path, by=office.organiser()).json["items"]
+    lines = service.request("GET", path, by=service.organiser_headers()).json["items"]
     return {line["volunteer_id"]: (line["status"], line["marks"]) for line in lines}
 
 
-def statuses(office, volunteer_id):
-    rows = office.store.sign_ups.rows.find({"volunteer_id": volunteer_id}).sort("start")
+def statuses(service, volunteer_id):
+    rows = service.store.sign_ups.rows.find({"volunteer_id": volunteer_id}).sort("start")
     return [row["status"] for row in rows]
 
 
-def messages(office, kind="sign_up_eligibility_changed"):
-    events = [event for event in office.hear() if event["type"].endswith(kind)]
-    return [build_message(event, office.own.zone).texts["en"].body for event in events]
+def messages(service, kind="sign_up_eligibility_changed"):
+    events = [event for event in service.publish_and_consume() if event["type"].endswith(kind)]
+    return [
+        build_message(event, service.activity_settings.zone).texts["en"].body for event in events
+    ]
 
 
-def decide(office, activity, volunteer_id, step, body=None):
+def decide(service, activity, volunteer_id, step, body=None):
     path = f"/sign-ups/{id_from(ids(activity)[0], volunteer_id)}/{step}"
-    return office.ask("POST", path, body, by=office.organiser())
+    return service.request("POST", path, body, by=service.organiser_headers())
 
 
-def full_course(office):
-    activity, people = course(office), office.volunteers(3)
+def full_course(service):
+    activity, people = publish_course(service), service.put_volunteers(3)
     for volunteer_id in people:
-        office.sign_up(ids(activity)[0], volunteer_id)
+        service.sign_up(ids(activity)[0], volunteer_id)
     return activity, people[0], people[2]
 
 
@@ -61,188 +68,205 @@ def full_course(office):
         ({"birth_date": "1950-01-01"}, "too_old"),
     ],
 )
-def test_the_waitlist_passes_over_a_volunteer_until_eligible_again(office, change, mark):
-    office.team(TEAM)
-    activity = office.published(shifts=[shift_fields(office, places=1)], **REQUIRED)
-    first, second, third = people = [office.volunteer(**ELIGIBLE) for _ in range(3)]
+def test_the_waitlist_passes_over_a_volunteer_until_eligible_again(service, change, mark):
+    service.put_team(TEAM)
+    activity = service.create_published(shifts=[shift_fields(service, places=1)], **REQUIRED)
+    first, second, third = people = [service.put_volunteer(**ELIGIBLE) for _ in range(3)]
     for volunteer_id in people:
-        office.sign_up(ids(activity)[0], volunteer_id)
+        service.sign_up(ids(activity)[0], volunteer_id)
     for _ in range(2):
-        office.volunteer(second, revision=2, **ELIGIBLE | change)
-    give_back(office, activity, 0, first)
-    assert roster(office, activity)[second] == ("waitlisted", [mark])
-    assert statuses(office, third) == ["accepted"]
-    [message] = messages(office)
+        service.put_volunteer(second, revision=2, **ELIGIBLE | change)
+    withdraw_from_shift(service, activity, 0, first)
+    assert roster(service, activity)[second] == ("waitlisted", [mark])
+    assert statuses(service, third) == ["accepted"]
+    [message] = messages(service)
     assert "cannot move up" in message
-    give_back(office, activity, 0, third)
-    page = browser(office, first).get(f"/activities/{activity['activity_id']}")
-    assert "还有 1 个名额" in words(page)
-    office.volunteer(second, revision=3, **ELIGIBLE)
-    sweep_waitlists(context=office.context)
-    assert roster(office, activity)[second] == ("accepted", [])
+    withdraw_from_shift(service, activity, 0, third)
+    page = browser_for(service, first).get(f"/activities/{activity['activity_id']}")
+    assert "还有 1 个名额" in main_text(page)
+    service.put_volunteer(second, revision=3, **ELIGIBLE)
+    sweep_waitlists(context=service.context)
+    assert roster(service, activity)[second] == ("accepted", [])
 
 
-def test_a_new_requirement_flags_and_notifies_but_drops_nobody(office):
-    activity, volunteer_id = office.published(), office.volunteer()
-    row = office.sign_up(ids(activity)[0], volunteer_id).json
-    office.change(activity, qualifications=["急救证"])
-    [message] = messages(office)
+def test_a_new_requirement_flags_and_notifies_but_drops_nobody(service):
+    activity, volunteer_id = service.create_published(), service.put_volunteer()
+    row = service.sign_up(ids(activity)[0], volunteer_id).json
+    service.edit_activity(activity, qualifications=["急救证"])
+    [message] = messages(service)
     assert "you need the qualification “急救证”" in message
-    assert roster(office, activity)[volunteer_id] == ("accepted", ["qualification_missing"])
-    staff = organiser(office)
+    assert roster(service, activity)[volunteer_id] == ("accepted", ["qualification_missing"])
+    staff = organiser_browser(service)
     for path in (f"/organise/{activity['activity_id']}", f"/onsite/{ids(activity)[0]}/roll"):
-        assert "缺少所需资格" in words(staff.get(path))
+        assert "缺少所需资格" in main_text(staff.get(path))
     assert "不再符合报名条件" in staff.get("/activities/parts/office").text
-    own_page = browser(office, volunteer_id).get(f"/my/shifts/{row['sign_up_id']}")
-    assert "缺少所需资格" in words(own_page)
-    office.step(activity, "take-back")
-    assert messages(office)[0].endswith("again.")
-    assert roster(office, activity)[volunteer_id] == ("accepted", [])
+    own_page = browser_for(service, volunteer_id).get(f"/my/shifts/{row['sign_up_id']}")
+    assert "缺少所需资格" in main_text(own_page)
+    service.post_action(activity, "take-back")
+    assert messages(service)[0].endswith("again.")
+    assert roster(service, activity)[volunteer_id] == ("accepted", [])
 
 
-def test_a_shift_postponed_past_a_birthday_is_rechecked(office):
-    activity = office.published(maximum_age=59)
-    volunteer_id = office.volunteer(birth_date=f"{office.at(days=5):1966-%m-%d}")
-    office.sign_up(ids(activity)[0], volunteer_id)
-    times = {"start": office.at(days=9).isoformat(), "end": office.at(days=9.1).isoformat()}
-    office.change(activity, shifts=[kept(activity["shifts"][0]) | times])
-    office.hear()
-    assert roster(office, activity)[volunteer_id] == ("accepted", ["too_old"])
+def test_a_shift_postponed_past_a_birthday_is_rechecked(service):
+    activity = service.create_published(maximum_age=59)
+    volunteer_id = service.put_volunteer(birth_date=f"{service.from_now(days=5):1966-%m-%d}")
+    service.sign_up(ids(activity)[0], volunteer_id)
+    times = {
+        "start": service.from_now(days=9).isoformat(),
+        "end": service.from_now(days=9.1).isoformat(),
+    }
+    service.edit_activity(activity, shifts=[shift_body(activity["shifts"][0]) | times])
+    service.publish_and_consume()
+    assert roster(service, activity)[volunteer_id] == ("accepted", ["too_old"])
 
 
-def test_the_preview_names_people_in_later_weeks_too(office):
-    kitchen = Kitchen(office)
-    office.sign_up(kitchen.shifts(2)[0]["shift_id"], office.volunteer(name="赵无证"))
-    assert kitchen.send("POST", "effects", qualifications=["健康证"]).json["people"] == 0
-    effects = kitchen.send("POST", "effects?series=true", qualifications=["健康证"]).json
+def test_the_preview_names_people_in_later_weeks_too(service):
+    series_editor = SeriesEditor(service)
+    service.sign_up(series_editor.shifts(2)[0]["shift_id"], service.put_volunteer(name="赵无证"))
+    assert series_editor.send("POST", "effects", qualifications=["健康证"]).json["people"] == 0
+    effects = series_editor.send("POST", "effects?series=true", qualifications=["健康证"]).json
     assert (effects["people"], effects["ineligible"]) == (1, 1)
     assert effects["affected"][0]["name"] == "赵无证"
-    kitchen.edit_week(1, address="老年大学")
-    form = organiser(office).get(f"/organise/{kitchen.ids[0]}/edit").forms["sheet"]
+    series_editor.edit_week(1, address="老年大学")
+    form = organiser_browser(service).get(f"/organise/{series_editor.ids[0]}/edit").forms["sheet"]
     form["qualifications"], form["address"], form["following"] = "健康证", "新食堂", True
     preview = form.submit("do", index=0)
-    assert "赵无证" in words(preview)
-    assert "缺少所需资格" in words(preview)
+    assert "赵无证" in main_text(preview)
+    assert "缺少所需资格" in main_text(preview)
     assert "保持不变：2026-11-30" in preview.forms["sheet"].submit("do", index=0).follow().text
 
 
-def test_accepting_moving_and_restoring_run_the_same_check(office):
-    shifts = [shift_fields(office, places=3), shift_fields(office, 73)]
-    activity = office.published(qualifications=["驾驶证"], mode="organiser_chooses", shifts=shifts)
-    applicant, accepted = office.volunteer(**ELIGIBLE), office.volunteer(**ELIGIBLE)
+def test_accepting_moving_and_restoring_run_the_same_check(service):
+    shifts = [shift_fields(service, places=3), shift_fields(service, 73)]
+    activity = service.create_published(
+        qualifications=["驾驶证"], mode="organiser_chooses", shifts=shifts
+    )
+    applicant, accepted = service.put_volunteer(**ELIGIBLE), service.put_volunteer(**ELIGIBLE)
     for volunteer_id in (applicant, accepted):
-        office.sign_up(ids(activity)[0], volunteer_id)
-    decide(office, activity, accepted, "accept")
+        service.sign_up(ids(activity)[0], volunteer_id)
+    decide(service, activity, accepted, "accept")
     for volunteer_id in (applicant, accepted):
-        office.volunteer(volunteer_id, revision=2)
-    assert problem(decide(office, activity, applicant, "accept")) == "qualification-missing"
-    move = decide(office, activity, accepted, "move", {"shift_id": ids(activity, 1)[0]})
-    assert problem(move) == "qualification-missing"
-    office.volunteer(accepted, status="suspended", revision=3)
-    office.volunteer(accepted, revision=4)
-    assert roster(office, activity)[accepted] == ("waitlisted", ["qualification_missing"])
+        service.put_volunteer(volunteer_id, revision=2)
+    assert problem_type(decide(service, activity, applicant, "accept")) == "qualification-missing"
+    move = decide(service, activity, accepted, "move", {"shift_id": ids(activity, 1)[0]})
+    assert problem_type(move) == "qualification-missing"
+    service.put_volunteer(accepted, status="suspended", revision=3)
+    service.put_volunteer(accepted, revision=4)
+    assert roster(service, activity)[accepted] == ("waitlisted", ["qualification_missing"])
 
 
-def test_a_revocation_outlasts_corrections_and_late_events(office):
-    school = Course(office)
-    attendance, *_ = [school.attend(lesson) for lesson in range(3)]
-    [passed] = school.passes()
-    duty = office.published(qualifications=["急救证"])
-    office.sign_up(ids(duty)[0], school.her)
-    training = {"training_id": passed["data"]["pass_id"], "volunteer_id": school.her}
+def test_a_revocation_outlasts_corrections_and_late_events(service):
+    course_run = CourseRun(service)
+    attendance, *_ = [course_run.attend(lesson) for lesson in range(3)]
+    [passed] = course_run.passes()
+    duty = service.create_published(qualifications=["急救证"])
+    service.sign_up(ids(duty)[0], course_run.volunteer_id)
+    training = {"training_id": passed["data"]["pass_id"], "volunteer_id": course_run.volunteer_id}
     training |= {"title": "急救培训", "reason": "核实"}
-    office.deliver(hours_rewards.TrainingRevoked, training | {"decision": 1})
-    school.correct(attendance, void=True)
-    [corrected] = school.passes()
-    assert "remains revoked" in build_message(corrected, office.own.zone).texts["en"].body
-    assert roster(office, duty)[school.her] == ("accepted", ["qualification_missing"])
-    office.deliver(hours_rewards.TrainingReinstated, training | {"decision": 2})
-    office.deliver(hours_rewards.TrainingRevoked, training | {"decision": 1})
-    assert roster(office, duty)[school.her] == ("accepted", [])
+    service.deliver(hours_rewards.TrainingRevoked, training | {"decision": 1})
+    course_run.correct(attendance, void=True)
+    [corrected] = course_run.passes()
+    assert (
+        "remains revoked"
+        in build_message(corrected, service.activity_settings.zone).texts["en"].body
+    )
+    assert roster(service, duty)[course_run.volunteer_id] == ("accepted", ["qualification_missing"])
+    service.deliver(hours_rewards.TrainingReinstated, training | {"decision": 2})
+    service.deliver(hours_rewards.TrainingRevoked, training | {"decision": 1})
+    assert roster(service, duty)[course_run.volunteer_id] == ("accepted", [])
 
 
-def test_waitlist_promotion_covers_the_whole_course(office):
-    activity, learner, waiting = full_course(office)
-    give_back(office, activity, 1, learner)
-    extra = shift_fields(office, 200, roles=[LEARN | {"places": 3}])
-    office.change(activity, shifts=[*map(kept, activity["shifts"]), extra])
-    office.hear()
-    assert statuses(office, waiting) == ["waitlisted"] * 4
-    assert office.sign_up(ids(activity, 1)[0], learner).json["status"] == "accepted"
-    office.ask("POST", f"/activities/{activity['activity_id']}/sign-ups/withdraw", by=learner)
-    assert statuses(office, waiting) == ["accepted"] * 4
+def test_waitlist_promotion_covers_the_whole_course(service):
+    activity, learner, waiting = full_course(service)
+    withdraw_from_shift(service, activity, 1, learner)
+    extra = shift_fields(service, 200, roles=[LEARNER_ROLE | {"places": 3}])
+    service.edit_activity(activity, shifts=[*map(shift_body, activity["shifts"]), extra])
+    service.publish_and_consume()
+    assert statuses(service, waiting) == ["waitlisted"] * 4
+    assert service.sign_up(ids(activity, 1)[0], learner).json["status"] == "accepted"
+    service.request("POST", f"/activities/{activity['activity_id']}/sign-ups/withdraw", by=learner)
+    assert statuses(service, waiting) == ["accepted"] * 4
 
 
-def test_one_free_lesson_is_offered_only_to_the_learners(office):
-    activity, learner, _ = full_course(office)
-    give_back(office, activity, 1, learner)
-    newcomer, path = browser(office, office.volunteer()), f"/activities/{activity['activity_id']}"
-    assert "还有 1 个名额" not in words(newcomer.get(path)) + words(newcomer.get("/"))
-    assert "还有 1 个名额" in words(browser(office, learner).get(path))
+def test_one_free_lesson_is_offered_only_to_the_learners(service):
+    activity, learner, _ = full_course(service)
+    withdraw_from_shift(service, activity, 1, learner)
+    newcomer, path = (
+        browser_for(service, service.put_volunteer()),
+        f"/activities/{activity['activity_id']}",
+    )
+    assert "还有 1 个名额" not in main_text(newcomer.get(path)) + main_text(newcomer.get("/"))
+    assert "还有 1 个名额" in main_text(browser_for(service, learner).get(path))
 
 
-def test_a_late_promotion_says_how_much_of_the_course_is_left(office):
-    activity, learner, _ = full_course(office)
-    give_back(office, activity, 2, learner)
-    office.clock.now = office.at(hours=80)
-    sweep_waitlists(context=office.context)
-    assert "1 of the 3 lessons. You must attend 2 to pass" in messages(office, "moved_up")[0]
+def test_a_late_promotion_says_how_much_of_the_course_is_left(service):
+    activity, learner, _ = full_course(service)
+    withdraw_from_shift(service, activity, 2, learner)
+    service.clock.now = service.from_now(hours=80)
+    sweep_waitlists(context=service.context)
+    assert "1 of the 3 lessons. You must attend 2 to pass" in messages(service, "moved_up")[0]
 
 
-def test_a_course_application_is_not_accepted_for_too_few_lessons_to_pass(office):
-    activity, applicant = course(office, 2, mode="organiser_chooses"), office.volunteer()
-    office.sign_up(ids(activity)[0], applicant)
-    clash = office.published(shifts=[shift_fields(office, 73)])
-    office.sign_up(ids(clash)[0], applicant)
-    assert problem(decide(office, activity, applicant, "accept")) == "times-overlap"
-    give_back(office, clash, 0, applicant)
-    decide(office, activity, applicant, "decline", {})
-    decide(office, activity, applicant, "accept")
-    assert statuses(office, applicant).count("accepted") == 2
+def test_a_course_application_is_not_accepted_for_too_few_lessons_to_pass(service):
+    activity, applicant = (
+        publish_course(service, 2, mode="organiser_chooses"),
+        service.put_volunteer(),
+    )
+    service.sign_up(ids(activity)[0], applicant)
+    clash = service.create_published(shifts=[shift_fields(service, 73)])
+    service.sign_up(ids(clash)[0], applicant)
+    assert problem_type(decide(service, activity, applicant, "accept")) == "times-overlap"
+    withdraw_from_shift(service, clash, 0, applicant)
+    decide(service, activity, applicant, "decline", {})
+    decide(service, activity, applicant, "accept")
+    assert statuses(service, applicant).count("accepted") == 2
 
 
-def test_closing_an_organisation_cancels_and_reopening_restores(office):
-    shifts = [shift_fields(office), shift_fields(office, 200)]
-    activity = office.published(organisation_id=TOWN, shifts=shifts)
-    draft, called_off = office.draft(organisation_id=TOWN), office.published(organisation_id=TOWN)
-    office.step(called_off, "cancel", {"reason": "台风"})
-    volunteer_id = office.volunteer()
+def test_closing_an_organisation_cancels_and_reopening_restores(service):
+    shifts = [shift_fields(service), shift_fields(service, 200)]
+    activity = service.create_published(organisation_id=TOWN, shifts=shifts)
+    draft, called_off = (
+        service.create_draft(organisation_id=TOWN),
+        service.create_published(organisation_id=TOWN),
+    )
+    service.post_action(called_off, "cancel", {"reason": "台风"})
+    volunteer_id = service.put_volunteer()
     for number in range(2):
-        office.sign_up(ids(activity, number)[0], volunteer_id)
-    administrator = browser(office, office.volunteer(), [("administrator", PATHS[TOWN])])
+        service.sign_up(ids(activity, number)[0], volunteer_id)
+    administrator = browser_for(service, service.put_volunteer(), [("administrator", PATHS[TOWN])])
     preview = "/activities/parts/closure?organisation_id="
     assert activity["activity_id"] in administrator.get(preview + TOWN).text
     assert not administrator.get(preview + COUNTY).text
     for _ in range(2):
-        office.organisation(TOWN, status="closed", revision=2)
-    assert len(messages(office, "sign_up_cancelled")) == 2
-    assert problem(office.sign_up(ids(activity)[0], office.volunteer())) == "not-open"
-    assert problem(office.step(draft, "publish")) == "organisation-closed"
-    assert problem(office.step(called_off, "take-back")) == "organisation-closed"
-    office.clock.now = office.at(hours=100)
-    office.organisation(TOWN, revision=3)
-    office.organisation(TOWN, status="closed", revision=2)
-    office.hear()
-    assert statuses(office, volunteer_id) == ["cancelled", "accepted"]
-    assert read(office, called_off["activity_id"])["status"] == "cancelled"
+        service.put_organisation(TOWN, status="closed", revision=2)
+    assert len(messages(service, "sign_up_cancelled")) == 2
+    assert problem_type(service.sign_up(ids(activity)[0], service.put_volunteer())) == "not-open"
+    assert problem_type(service.post_action(draft, "publish")) == "organisation-closed"
+    assert problem_type(service.post_action(called_off, "take-back")) == "organisation-closed"
+    service.clock.now = service.from_now(hours=100)
+    service.put_organisation(TOWN, revision=3)
+    service.put_organisation(TOWN, status="closed", revision=2)
+    service.publish_and_consume()
+    assert statuses(service, volunteer_id) == ["cancelled", "accepted"]
+    assert get_activity(service, called_off["activity_id"])["status"] == "cancelled"
 
 
-def test_a_merger_hands_over_upcoming_activities_and_lets_running_ones_finish(office):
-    shifts = [shift_fields(office), shift_fields(office, 200)]
-    running = office.published(organisation_id=TOWN, shifts=shifts)
-    upcoming = office.published(organisation_id=TOWN, shifts=[shift_fields(office, 300)])
+def test_a_merger_hands_over_upcoming_activities_and_lets_running_ones_finish(service):
+    shifts = [shift_fields(service), shift_fields(service, 200)]
+    running = service.create_published(organisation_id=TOWN, shifts=shifts)
+    upcoming = service.create_published(organisation_id=TOWN, shifts=[shift_fields(service, 300)])
     activities, volunteer_id = (
-        [running, upcoming, office.draft(organisation_id=TOWN)],
-        office.volunteer(),
+        [running, upcoming, service.create_draft(organisation_id=TOWN)],
+        service.put_volunteer(),
     )
-    office.sign_up(ids(upcoming)[0], volunteer_id)
-    office.clock.now = office.at(hours=100)
+    service.sign_up(ids(upcoming)[0], volunteer_id)
+    service.clock.now = service.from_now(hours=100)
     for revision, status, successor in ((2, "closed", COUNTY), (3, "active", None)):
-        office.organisation(TOWN, status=status, successor_id=successor, revision=revision)
-        office.hear()
+        service.put_organisation(TOWN, status=status, successor_id=successor, revision=revision)
+        service.publish_and_consume()
         owner = successor or TOWN
-        rows = [office.store.activities.require(row["activity_id"]) for row in activities]
+        rows = [service.store.activities.require(row["activity_id"]) for row in activities]
         assert [row["organisation_id"] for row in rows] == [TOWN, owner, owner]
         assert [row["status"] for row in rows] == ["published", "published", "draft"]
-        sign_up = office.store.database["sign_ups"].find_one({"volunteer_id": volunteer_id})
+        sign_up = service.store.database["sign_ups"].find_one({"volunteer_id": volunteer_id})
         assert (sign_up["status"], sign_up["organisation_id"]) == ("accepted", owner)

@@ -4,8 +4,8 @@ import pytest
 
 from services.activities.sign_ups.operations.emergency_contacts import delete_expired_contacts
 from shared.ids import id_from
-from tests.integration.activities.browsers import form_to, organiser, reader, words
-from tests.integration.activities.samples import COUNTY, ORGANISER, PATHS, ids, problem
+from tests.integration.activities.browsers import browser_for, form_to, main_text, organiser_browser
+from tests.integration.activities.samples import COUNTY, ORGANISER, PATHS, ids, problem_type
 
 SIZE, NOTE = id_from("question", "尺码"), id_from("question", "备注")
 QUESTIONS = [{"text": "尺码", "options": ["M", "L"], "required": True}, {"text": "备注"}]
@@ -14,26 +14,28 @@ BODY = {"answers": {SIZE: "M", NOTE: "=1+1"}, "emergency_contact": CONTACT}
 TEAM = "7e" * 12
 
 
-def save_form(office, activity, questions):
+def save_form(service, activity, questions):
     body = {"questions": questions, "emergency_contact": "required"}
-    return office.ask(
+    return service.request(
         "PUT", f"/activities/{activity['activity_id']}/sign-up-form", body, by=ORGANISER
     )
 
 
-def join(office, activity, **changes):
-    person = office.volunteer(team_ids=[TEAM])
-    return office.ask("POST", f"/shifts/{ids(activity)[0]}/sign-ups", BODY | changes, by=person)
+def join(service, activity, **changes):
+    person = service.put_volunteer(team_ids=[TEAM])
+    return service.request(
+        "POST", f"/shifts/{ids(activity)[0]}/sign-ups", BODY | changes, by=person
+    )
 
 
 @pytest.fixture
-def activity(office):
-    activity = office.published()
-    assert save_form(office, activity, QUESTIONS).status_code == 200
+def activity(service):
+    activity = service.create_published()
+    assert save_form(service, activity, QUESTIONS).status_code == 200
     return activity
 
 
-def test_bad_input_is_named_and_writes_nothing(office, activity):
+def test_bad_input_is_named_and_writes_nothing(service, activity):
     for changes, expected in (
         ({"answers": {SIZE: " "}}, "answer-missing"),
         ({"answers": {SIZE: "XL"}}, "unknown-option"),
@@ -41,63 +43,71 @@ def test_bad_input_is_named_and_writes_nothing(office, activity):
         ({"emergency_contact": None}, "emergency-contact-missing"),
         ({"emergency_contact": CONTACT | {"phone": "139123"}}, "phone-unreadable"),
     ):
-        assert problem(join(office, activity, **changes)) == expected
+        assert problem_type(join(service, activity, **changes)) == expected
     for answers in ([], {SIZE: {"$gt": ""}}, {SIZE: "M", NOTE: "长" * 201}):
-        assert join(office, activity, answers=answers).status_code == 422
-    assert problem(save_form(office, activity, QUESTIONS * 2)) == "duplicate-question"
-    assert join(office, activity).json["status"] == "accepted"
+        assert join(service, activity, answers=answers).status_code == 422
+    assert problem_type(save_form(service, activity, QUESTIONS * 2)) == "duplicate-question"
+    assert join(service, activity).json["status"] == "accepted"
 
 
-def test_answers_outlive_their_question_and_are_hidden_from_team_leaders(office, activity):
-    join(office, activity)
-    save_form(office, activity, QUESTIONS[:1])
+def test_answers_outlive_their_question_and_are_hidden_from_team_leaders(service, activity):
+    join(service, activity)
+    save_form(service, activity, QUESTIONS[:1])
     query = f"activity_id={activity['activity_id']}"
-    head, row = office.ask(
+    head, row = service.request(
         "GET", f"/rosters/export?format=csv&{query}", by=ORGANISER
     ).text.splitlines()
     assert head.endswith("问：尺码,问：备注")
     assert row.endswith("M,'=1+1")
-    leader = office.volunteer()
-    office.team(TEAM, leader_ids=[leader])
+    leader = service.put_volunteer()
+    service.put_team(TEAM, leader_ids=[leader])
     for path in ("/rosters?", "/rosters/export?format=csv&"):
         for by in (ORGANISER, leader):
-            response = office.ask("GET", f"{path}{query}&team_id={TEAM}", by=by)
+            response = service.request("GET", f"{path}{query}&team_id={TEAM}", by=by)
             assert (response.status_code, "=1+1" in response.text) == (200, by == ORGANISER)
 
 
-def test_only_the_person_in_charge_sees_contacts_until_they_expire(office, activity):
-    sign_up_id, key = join(office, activity).json["sign_up_id"], activity["activity_id"]
-    [row] = office.ask("GET", f"/activities/{key}/emergency-contacts", by=ORGANISER).json["items"]
+def test_only_the_person_in_charge_sees_contacts_until_they_expire(service, activity):
+    sign_up_id, key = join(service, activity).json["sign_up_id"], activity["activity_id"]
+    [row] = service.request("GET", f"/activities/{key}/emergency-contacts", by=ORGANISER).json[
+        "items"
+    ]
     assert row["emergency_contact"]["phone"] == "+8613912345678"
-    assert office.store.database["looks"].count_documents({"form": "emergency"}) == 1
-    administrator = reader(office, office.volunteer(), [("administrator", PATHS[COUNTY])])
+    assert service.store.database["looks"].count_documents({"form": "emergency"}) == 1
+    administrator = browser_for(
+        service, service.put_volunteer(), [("administrator", PATHS[COUNTY])]
+    )
     for text in (
         administrator.get(f"/organise/{key}/emergency-contacts").text,
         administrator.get(f"/organise/{key}").text,
         administrator.get(f"/office/rosters/export.csv?activity_id={key}").text,
-        office.ask("GET", f"/sign-ups/{sign_up_id}", by=office.organiser()).text,
-        office.ask("GET", f"/rosters?activity_id={key}", by=office.organiser()).text,
-        str(office.publish_events()),
+        service.request("GET", f"/sign-ups/{sign_up_id}", by=service.organiser_headers()).text,
+        service.request("GET", f"/rosters?activity_id={key}", by=service.organiser_headers()).text,
+        str(service.publish_events()),
     ):
         assert "13912345678" not in text
     for days, is_stored in ((9, True), (1, False)):
-        office.clock.advance(days=days)
-        delete_expired_contacts(context=office.context)
-        assert ("emergency_contact" in office.row(sign_up_id)) == is_stored
+        service.clock.advance(days=days)
+        delete_expired_contacts(context=service.context)
+        assert ("emergency_contact" in service.get_sign_up(sign_up_id)) == is_stored
 
 
-def test_later_weeks_follow_the_form_unless_they_have_their_own(office, activity):
-    weeks = office.step(activity, "repeat", {"times": 2, "publish": True}).json["items"]
-    save_form(office, weeks[1], [])
-    save_form(office, activity, QUESTIONS[:1])
-    forms = [office.ask("GET", f"/activities/{w['activity_id']}/sign-up-form").json for w in weeks]
+def test_later_weeks_follow_the_form_unless_they_have_their_own(service, activity):
+    weeks = service.post_action(activity, "repeat", {"times": 2, "publish": True}).json["items"]
+    save_form(service, weeks[1], [])
+    save_form(service, activity, QUESTIONS[:1])
+    forms = [
+        service.request("GET", f"/activities/{w['activity_id']}/sign-up-form").json for w in weeks
+    ]
     assert [len(form["questions"]) for form in forms] == [1, 0]
 
 
-def test_questions_are_set_answered_and_corrected_on_the_pages(office):
-    key = office.published()["activity_id"]
-    one_tap = form_to(reader(office, office.volunteer()).get(f"/activities/{key}"), "/sign-up")
-    editor = organiser(office).get(f"/organise/{key}/questions").forms["questions"]
+def test_questions_are_set_answered_and_corrected_on_the_pages(service):
+    key = service.create_published()["activity_id"]
+    one_tap = form_to(
+        browser_for(service, service.put_volunteer()).get(f"/activities/{key}"), "/sign-up"
+    )
+    editor = organiser_browser(service).get(f"/organise/{key}/questions").forms["questions"]
     editor["questions.2.options"], editor["questions.2.required"] = "中，偏小\r\n<大>", True
     editor = editor.submit(status=422).forms["questions"]
     editor["questions.2.text"], editor["emergency_contact"] = "尺码", "optional"
@@ -108,6 +118,6 @@ def test_questions_are_set_answered_and_corrected_on_the_pages(office):
     form[f"answers.{SIZE}"] = "<大>"
     form["emergency_contact.name"], form["emergency_contact.phone"] = CONTACT.values()
     form.submit(status=303)
-    page = organiser(office).get(f"/organise/{key}")
-    assert "尺码 <大>" in words(page)
-    assert "张建国" in words(page.click("紧急联系人"))
+    page = organiser_browser(service).get(f"/organise/{key}")
+    assert "尺码 <大>" in main_text(page)
+    assert "张建国" in main_text(page.click("紧急联系人"))

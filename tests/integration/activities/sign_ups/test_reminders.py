@@ -7,16 +7,16 @@ import pytest
 
 from services.activities.sign_ups.domain.reminder_times import remind_at
 from services.activities.sign_ups.operations.reminders import remind
-from tests.integration.activities.harness import Office
-from tests.integration.activities.samples import ids, kept, kinds, shift_fields
-from tests.integration.activities.scenario import Site
+from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.samples import event_names, ids, shift_body, shift_fields
+from tests.integration.activities.scenario import ShiftScenario
 
 ZONE = ZoneInfo("Asia/Shanghai")
 
 
-def told(office: Office) -> list[str]:
-    remind(context=office.context)
-    return kinds(office.publish_events())
+def run_reminders(service: ActivitiesService) -> list[str]:
+    remind(context=service.context)
+    return event_names(service.publish_events())
 
 
 @pytest.mark.parametrize(
@@ -32,66 +32,74 @@ def told(office: Office) -> list[str]:
         ("2026-11-23 14:00", 3 * 24 * 60, "2026-11-19 20:00"),
     ],
 )
-def test_reminder_comes_in_daytime_before_the_withdrawal_deadline(start: str, binds: int, when: str) -> None:
+def test_reminder_comes_in_daytime_before_the_withdrawal_deadline(
+    start: str, binds: int, when: str
+) -> None:
     moment = datetime.strptime(start, "%Y-%m-%d %H:%M").replace(tzinfo=ZONE).astimezone(UTC)
-    found = remind_at(moment, binds, 24 * 60, ZONE)
-    assert found is not None
-    assert f"{found.astimezone(ZONE):%Y-%m-%d %H:%M}" == when
-    assert found <= moment - timedelta(minutes=binds)
+    reminder_time = remind_at(moment, binds, 24 * 60, ZONE)
+    assert reminder_time is not None
+    assert f"{reminder_time.astimezone(ZONE):%Y-%m-%d %H:%M}" == when
+    assert reminder_time <= moment - timedelta(minutes=binds)
     assert remind_at(moment, binds, 0, ZONE) is None
 
 
-def test_volunteer_is_reminded_once(office: Office) -> None:
-    activity = office.published(withdrawal_minutes=60, bring="雨衣")
-    office.sign_up(ids(activity)[0], office.volunteer())
-    office.publish_events()
-    assert told(office) == []
-    office.clock.now = office.at(hours=26)
-    remind(context=office.context)
-    [event] = office.publish_events()
+def test_volunteer_is_reminded_once(service: ActivitiesService) -> None:
+    activity = service.create_published(withdrawal_minutes=60, bring="雨衣")
+    service.sign_up(ids(activity)[0], service.put_volunteer())
+    service.publish_events()
+    assert run_reminders(service) == []
+    service.clock.now = service.from_now(hours=26)
+    remind(context=service.context)
+    [event] = service.publish_events()
     assert (event["type"], event["data"]["bring"]) == ("activities.sign_up_reminded", "雨衣")
     assert "withdraw_until" in event["data"]
-    assert told(office) == []
+    assert run_reminders(service) == []
 
 
-def test_late_sign_up_gets_a_reminder_only_after_a_postponement(office: Office) -> None:
-    activity = office.published(withdrawal_minutes=60)
-    office.clock.now = office.at(hours=30)
-    office.sign_up(ids(activity)[0], office.volunteer())
-    office.publish_events()
-    assert told(office) == []
-    [row] = office.store.database["sign_ups"].find()
-    assert (row["remind_at"], row["revision"]) == (None, 1)  # no fact, no revision: `verify`
-    shift = kept(activity["shifts"][0])
-    later = {"start": office.at(days=5).isoformat(), "end": office.at(days=5.1).isoformat()}
-    office.change(activity, shifts=[shift | later])
-    office.hear()
-    office.clock.now = office.at(days=4.5)
-    assert told(office) == ["sign_up_reminded"]
+def test_late_sign_up_gets_a_reminder_only_after_a_postponement(service: ActivitiesService) -> None:
+    activity = service.create_published(withdrawal_minutes=60)
+    service.clock.now = service.from_now(hours=30)
+    service.sign_up(ids(activity)[0], service.put_volunteer())
+    service.publish_events()
+    assert run_reminders(service) == []
+    [row] = service.store.database["sign_ups"].find()
+    assert (row["remind_at"], row["revision"]) == (
+        None,
+        1,
+    )  # `verify` expects an event per revision
+    shift = shift_body(activity["shifts"][0])
+    later = {
+        "start": service.from_now(days=5).isoformat(),
+        "end": service.from_now(days=5.1).isoformat(),
+    }
+    service.edit_activity(activity, shifts=[shift | later])
+    service.publish_and_consume()
+    service.clock.now = service.from_now(days=4.5)
+    assert run_reminders(service) == ["sign_up_reminded"]
 
 
-def test_message_to_a_role_is_visible_to_later_sign_ups(office: Office) -> None:
+def test_message_to_a_role_is_visible_to_later_sign_ups(service: ActivitiesService) -> None:
     roles = [{"name": "引导", "places": 3}, {"name": "打扫", "places": 3}]
-    site = Site(office, people=0, shifts=[shift_fields(office) | {"roles": roles}])
-    guide, cleaner = (role["role_id"] for role in site.activity["shifts"][0]["roles"])
-    first, second, later = office.volunteers(3)
-    office.sign_up(site.shift_id, first, guide)
-    office.sign_up(site.shift_id, second, cleaner)
+    scenario = ShiftScenario(service, people=0, shifts=[shift_fields(service) | {"roles": roles}])
+    guide, cleaner = (role["role_id"] for role in scenario.activity["shifts"][0]["roles"])
+    first, second, later = service.put_volunteers(3)
+    service.sign_up(scenario.shift_id, first, guide)
+    service.sign_up(scenario.shift_id, second, cleaner)
     body = {"text": "请穿红马甲", "role": "引导"}
-    path = f"/activities/{site.activity_id}/messages"
-    sent = office.ask("POST", path, body, by=site.chief())
+    path = f"/activities/{scenario.activity_id}/messages"
+    sent = service.request("POST", path, body, by=scenario.organiser_headers())
     assert (sent.status_code, sent.json["people"], sent.json["role"]) == (201, 1, "引导")
-    rows = [office.sign_up(site.shift_id, later, guide).json["sign_up_id"]]
-    rows.append(next(row["_id"] for row in office.rows() if row["volunteer_id"] == second))
-    shown = [office.store.messages.list_for_sign_up(office.row(row), 9) for row in rows]
-    assert [[one["text"] for one in texts] for texts in shown] == [["请穿红马甲"], []]
+    rows = [service.sign_up(scenario.shift_id, later, guide).json["sign_up_id"]]
+    rows.append(next(row["_id"] for row in service.sign_ups() if row["volunteer_id"] == second))
+    visible = [service.store.messages.list_for_sign_up(service.get_sign_up(row), 9) for row in rows]
+    assert [[message["text"] for message in texts] for texts in visible] == [["请穿红马甲"], []]
 
 
-def test_fixing_a_typo_in_the_title_notifies_nobody(office: Office) -> None:
-    activity = office.published(title="重阳节敬老服努")
-    office.sign_up(ids(activity)[0], office.volunteer())
-    office.publish_events()
-    mended = office.change(activity, title="重阳节敬老服务").json
-    assert kinds(office.hear()) == ["activity_changed"]
-    office.change(mended, title="冬至包饺子")
-    assert kinds(office.hear()) == ["activity_changed", "sign_up_rescheduled"]
+def test_fixing_a_typo_in_the_title_notifies_nobody(service: ActivitiesService) -> None:
+    activity = service.create_published(title="重阳节敬老服努")
+    service.sign_up(ids(activity)[0], service.put_volunteer())
+    service.publish_events()
+    corrected = service.edit_activity(activity, title="重阳节敬老服务").json
+    assert event_names(service.publish_and_consume()) == ["activity_changed"]
+    service.edit_activity(corrected, title="冬至包饺子")
+    assert event_names(service.publish_and_consume()) == ["activity_changed", "sign_up_rescheduled"]

@@ -24,26 +24,26 @@ AT = datetime(2025, 11, 22, 1, 0, 0, tzinfo=UTC)  # the first second of a step
 
 @given(MOMENTS, st.booleans(), st.integers(0, 29_999))
 def test_code_is_valid_for_at_least_30_seconds(
-    shown: datetime, shared_day: bool, later: int
+    displayed_at: datetime, shared_day: bool, later: int
 ) -> None:
-    code = CODES.at(SHIFT, shown, shared_day=shared_day)
-    now = shown + timedelta(milliseconds=later)
+    code = CODES.at(SHIFT, displayed_at, shared_day=shared_day)
+    now = displayed_at + timedelta(milliseconds=later)
     assert CODES.read_token(CODES.token(code), now) == code
     assert CODES.read_digits(SHIFT, CODES.digits(code), now) == code
 
 
 @given(MOMENTS, st.integers(60, 100_000))
-def test_code_expires_within_60_seconds(shown: datetime, later: int) -> None:
-    code = CODES.at(SHIFT, shown, shared_day=False)
+def test_code_expires_within_60_seconds(displayed_at: datetime, later: int) -> None:
+    code = CODES.at(SHIFT, displayed_at, shared_day=False)
     with pytest.raises(CodeExpired):
-        CODES.read_token(CODES.token(code), shown + timedelta(seconds=later))
+        CODES.read_token(CODES.token(code), displayed_at + timedelta(seconds=later))
 
 
 @given(MOMENTS, st.integers(33, 100_000))
-def test_a_code_from_the_future_is_refused(shown: datetime, earlier: int) -> None:
-    code = CODES.at(SHIFT, shown, shared_day=False)
+def test_a_code_from_the_future_is_refused(displayed_at: datetime, earlier: int) -> None:
+    code = CODES.at(SHIFT, displayed_at, shared_day=False)
     with pytest.raises(CodeExpired):
-        CODES.read_token(CODES.token(code), shown - timedelta(seconds=earlier))
+        CODES.read_token(CODES.token(code), displayed_at - timedelta(seconds=earlier))
 
 
 def test_server_clocks_may_differ_by_two_seconds() -> None:
@@ -55,10 +55,10 @@ def test_server_clocks_may_differ_by_two_seconds() -> None:
 
 def test_expired_code_is_explained_in_both_languages() -> None:
     code = CODES.at(SHIFT, AT, shared_day=False)
-    with pytest.raises(CodeExpired) as found:
+    with pytest.raises(CodeExpired) as refusal:
         CODES.read_token(CODES.token(code), AT + timedelta(minutes=5))
-    assert "截图无效" in found.value.text("zh")
-    assert "screenshot" in found.value.text("en")
+    assert "截图无效" in refusal.value.text("zh")
+    assert "screenshot" in refusal.value.text("en")
 
 
 @given(st.integers(0, TOKEN_LENGTH - 1), st.sampled_from("AZaz09-_"))
@@ -78,12 +78,12 @@ def test_arbitrary_text_is_refused_as_a_token(token: str) -> None:
 
 
 @given(st.text(max_size=12))
-def test_arbitrary_text_is_refused_as_digits(typed: str) -> None:
+def test_arbitrary_text_is_refused_as_digits(text: str) -> None:
     good = {CODES.digits(CODES.at(SHIFT, AT, shared_day=shared)) for shared in (False, True)}
-    if typed in good:
+    if text in good:
         return
     with pytest.raises(WrongDigits):
-        CODES.read_digits(SHIFT, typed, AT + timedelta(seconds=3))
+        CODES.read_digits(SHIFT, text, AT + timedelta(seconds=3))
 
 
 def test_digits_are_valid_for_one_shift_only() -> None:

@@ -21,12 +21,10 @@ def north(metres: float) -> Point:
 
 
 @given(POINTS, POINTS)
-def test_distance_is_symmetric_and_at_most_half_the_equator(
-    one: Point, other: Point
-) -> None:
-    there = distance_metres(one, other)
-    assert 0 <= there <= 20_016_000
-    assert there == pytest.approx(distance_metres(other, one), abs=1e-3)
+def test_distance_is_symmetric_and_at_most_half_the_equator(point: Point, other: Point) -> None:
+    distance = distance_metres(point, other)
+    assert 0 <= distance <= 20_016_000
+    assert distance == pytest.approx(distance_metres(other, point), abs=1e-3)
 
 
 def test_distance_matches_known_values() -> None:
@@ -44,9 +42,9 @@ def test_position_within_radius_plus_accuracy_is_accepted(away: float, accuracy:
 
 @pytest.mark.parametrize(("away", "accuracy"), [(202, 0), (252, 50), (5_000, 100)])
 def test_position_outside_the_radius_is_refused(away: float, accuracy: float) -> None:
-    with pytest.raises(TooFarAway) as no:
+    with pytest.raises(TooFarAway) as refusal:
         check_distance(north(away), accuracy, SQUARE, radius=200, max_error=100)
-    assert str(round(away)) in no.value.text("zh")
+    assert str(round(away)) in refusal.value.text("zh")
 
 
 def test_inaccurate_position_is_refused() -> None:

@@ -27,7 +27,7 @@ MINUTE = timedelta(minutes=1)
 
 
 @pytest.mark.parametrize(
-    ("found", "refusal"),
+    ("sign_up", "refusal"),
     [
         (None, NotSignedUp),
         (row(status="applied"), NotAccepted),
@@ -41,10 +41,12 @@ MINUTE = timedelta(minutes=1)
         (row(pairs={"2025-11-22": 3}), PairsUsed),
     ],
 )
-def test_each_refusal_has_a_message_in_both_languages(found: Any, refusal: type[Exception]) -> None:
-    no = check_in_refusal(found, START, RULES)
-    assert type(no) is refusal
-    assert "{" not in no.text("zh") + no.text("en")  # type: ignore[union-attr]
+def test_each_refusal_has_a_message_in_both_languages(
+    sign_up: Any, refusal: type[Exception]
+) -> None:
+    error = check_in_refusal(sign_up, START, RULES)
+    assert type(error) is refusal
+    assert "{" not in error.text("zh") + error.text("en")  # type: ignore[union-attr]
 
 
 @given(st.integers(-60, 239))
@@ -54,14 +56,14 @@ def test_check_in_is_open_from_an_hour_before_the_start_until_the_end(minute: in
 
 @given(st.integers(-10_000, -61) | st.integers(240, 10_000))
 def test_check_in_is_refused_outside_the_window(minute: int) -> None:
-    no = check_in_refusal(row(), START + minute * MINUTE, RULES)
-    assert type(no) is (TooEarly if minute < 0 else TooLate)
+    refusal = check_in_refusal(row(), START + minute * MINUTE, RULES)
+    assert type(refusal) is (TooEarly if minute < 0 else TooLate)
 
 
 def test_refusal_shows_local_time() -> None:
-    no = check_in_refusal(row(), START - 61 * MINUTE, RULES)
-    assert no is not None
-    assert "2025-11-22 21:00" in no.text("zh")
+    refusal = check_in_refusal(row(), START - 61 * MINUTE, RULES)
+    assert refusal is not None
+    assert "2025-11-22 21:00" in refusal.text("zh")
 
 
 def test_repeated_check_in_is_not_refused_after_the_end() -> None:
@@ -86,9 +88,9 @@ def test_daily_limit_includes_other_shifts() -> None:
 
 def test_wrong_digits_cause_a_temporary_lockout() -> None:
     guessed = row(tries={"since": START, "count": 5})
-    no = lockout_refusal(guessed, START + 4 * MINUTE, RULES)
-    assert isinstance(no, TooManyTries)
-    assert no.seconds == 360
+    refusal = lockout_refusal(guessed, START + 4 * MINUTE, RULES)
+    assert isinstance(refusal, TooManyTries)
+    assert refusal.seconds == 360
     assert lockout_refusal(guessed, START + 10 * MINUTE, RULES) is None
     assert lockout_refusal(row(tries={"since": START, "count": 4}), START, RULES) is None
     assert lockout_refusal(row(), START, RULES) is None

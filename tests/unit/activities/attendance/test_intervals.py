@@ -27,7 +27,7 @@ from services.activities.sign_ups.domain.intervals import (
 )
 from shared.contracts.activities import AttendanceRecorded
 from shared.refusal import Changed, Refusal
-from tests.unit.activities.sign_up_rows import END, HER, START, ZONE, interval, opened, row
+from tests.unit.activities.sign_up_rows import END, START, VOLUNTEER, ZONE, interval, opened, row
 
 MINUTE = timedelta(minutes=1)
 LATER = END + timedelta(days=1)
@@ -35,8 +35,8 @@ MINUTES = st.integers(-120, 400)
 ORGANISER = "9" * 24
 
 
-def correct(found: dict[str, Any], correction: Correction, by: str = ORGANISER) -> Any:
-    return apply_correction(found, "f" * 24, correction, by=by, now=LATER, zone=ZONE)
+def correct(sign_up: dict[str, Any], correction: Correction, by: str = ORGANISER) -> Any:
+    return apply_correction(sign_up, "f" * 24, correction, by=by, now=LATER, zone=ZONE)
 
 
 def test_check_out_is_allowed_repeated_or_refused_by_state() -> None:
@@ -51,14 +51,14 @@ def test_check_out_is_allowed_repeated_or_refused_by_state() -> None:
 
 
 def test_interval_across_midnight_keeps_its_length() -> None:
-    found = close_interval(opened(0), START + 200 * MINUTE, "qr", None)
-    assert found["check_out_at"] - found["check_in_at"] == 200 * MINUTE
+    closed = close_interval(opened(0), START + 200 * MINUTE, "qr", None)
+    assert closed["check_out_at"] - closed["check_in_at"] == 200 * MINUTE
 
 
 @given(MINUTES, MINUTES)
 def test_an_interval_is_never_negative(begin: int, end: int) -> None:
-    found = close_interval(opened(begin), START + end * MINUTE, "qr", None)
-    assert found["check_out_at"] >= found["check_in_at"] == START + begin * MINUTE
+    closed = close_interval(opened(begin), START + end * MINUTE, "qr", None)
+    assert closed["check_out_at"] >= closed["check_in_at"] == START + begin * MINUTE
 
 
 @pytest.mark.parametrize(
@@ -68,15 +68,15 @@ def test_an_interval_is_never_negative(begin: int, end: int) -> None:
 def test_interval_names_the_organiser_who_recorded_it(
     by_opener: Any, by_closer: Any, recorded_by: Any
 ) -> None:
-    found = close_interval(opened(0, recorded_by=by_opener), END, "roll_call", by_closer)
-    assert found["recorded_by"] == recorded_by
+    closed = close_interval(opened(0, recorded_by=by_opener), END, "roll_call", by_closer)
+    assert closed["recorded_by"] == recorded_by
 
 
 def test_forgotten_check_out_closes_at_shift_end_with_a_valid_event() -> None:
     forgetful = row(open=opened(30))
-    found = auto_close_interval(forgetful)
-    assert (found["check_out_at"], found["checked_out_by"]) == (END, "system")
-    assert AttendanceRecorded().validate(attendance_data(forgetful, found)) == {}
+    closed = auto_close_interval(forgetful)
+    assert (closed["check_out_at"], closed["checked_out_by"]) == (END, "system")
+    assert AttendanceRecorded().validate(attendance_data(forgetful, closed)) == {}
 
 
 @given(MINUTES, MINUTES, MINUTES, MINUTES)
@@ -84,16 +84,16 @@ def test_accepted_correction_is_inside_the_window_and_overlaps_nothing(
     begin: int, end: int, other_begin: int, other_length: int
 ) -> None:
     other = interval(other_begin, other_begin + abs(other_length), "0" * 24)
-    found = row(intervals=[interval(0, 60), other])
-    wish = Correction("点错", START + begin * MINUTE, START + end * MINUTE)
+    sign_up = row(intervals=[interval(0, 60), other])
+    correction = Correction("点错", START + begin * MINUTE, START + end * MINUTE)
     try:
-        new = correct(found, wish)
+        new = correct(sign_up, correction)
     except Refusal:
         return
     if new is None:
         assert (begin, end) == (0, 60)
         return
-    assert found["opens_at"] <= new["check_in_at"] <= new["check_out_at"] <= found["closes_at"]
+    assert sign_up["opens_at"] <= new["check_in_at"] <= new["check_out_at"] <= sign_up["closes_at"]
     assert (
         new["check_out_at"] <= other["check_in_at"] or other["check_out_at"] <= new["check_in_at"]
     )
@@ -115,7 +115,7 @@ def test_correction_voids_and_restores_an_interval() -> None:
 
 
 @pytest.mark.parametrize(
-    ("wish", "refusal"),
+    ("correction", "refusal"),
     [
         (Correction("x", START, START - MINUTE), CheckOutBeforeCheckIn),
         (Correction("x", START - 61 * MINUTE, START), OutsideShift),
@@ -124,22 +124,24 @@ def test_correction_voids_and_restores_an_interval() -> None:
         (Correction("x", START, START + 30 * MINUTE, revision=7), Changed),
     ],
 )
-def test_invalid_correction_times_are_refused(wish: Correction, refusal: type[Refusal]) -> None:
-    found = row(intervals=[interval(0, 60), interval(100, 120, "0" * 24)])
-    with pytest.raises(refusal) as no:
-        correct(found, wish)
-    assert "{" not in no.value.text("zh") + no.value.text("en")
+def test_invalid_correction_times_are_refused(
+    correction: Correction, refusal: type[Refusal]
+) -> None:
+    sign_up = row(intervals=[interval(0, 60), interval(100, 120, "0" * 24)])
+    with pytest.raises(refusal) as error:
+        correct(sign_up, correction)
+    assert "{" not in error.value.text("zh") + error.value.text("en")
 
 
 def test_own_future_unknown_and_overlapping_corrections_are_refused() -> None:
-    found = row(intervals=[interval(0, 60)], open=opened(100))
+    sign_up = row(intervals=[interval(0, 60)], open=opened(100))
     with pytest.raises(OwnAttendance):
-        correct(found, Correction("x", void=True), by=HER)
+        correct(sign_up, Correction("x", void=True), by=VOLUNTEER)
     with pytest.raises(NotOverYet):
         apply_correction(
-            found, "f" * 24, Correction("x", check_out_at=END), by="x", now=START, zone=ZONE
+            sign_up, "f" * 24, Correction("x", check_out_at=END), by="x", now=START, zone=ZONE
         )
     with pytest.raises(NoSuchAttendance):
-        apply_correction(found, "e" * 24, Correction("x"), by="x", now=LATER, zone=ZONE)
+        apply_correction(sign_up, "e" * 24, Correction("x"), by="x", now=LATER, zone=ZONE)
     with pytest.raises(OverlapsAnother):
-        correct(found, Correction("x", check_out_at=START + 101 * MINUTE))
+        correct(sign_up, Correction("x", check_out_at=START + 101 * MINUTE))

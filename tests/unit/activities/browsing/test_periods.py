@@ -17,7 +17,7 @@ def local(text: str) -> datetime:
 
 
 @pytest.mark.parametrize(
-    ("now", "word", "begin", "end"),
+    ("now", "period", "begin", "end"),
     [
         (SUNDAY, "today", "2026-11-22T23:30", "2026-11-23T00:00"),
         (SUNDAY, "week", "2026-11-22T23:30", "2026-11-23T00:00"),
@@ -33,10 +33,12 @@ def local(text: str) -> datetime:
         (MONDAY, "2026-12-01", "2026-12-01T00:00", "2026-12-02T00:00"),
     ],
 )
-def test_period_name_gives_its_start_and_end(now: datetime, word: str, begin: str, end: str) -> None:
-    assert parse_period(word, now) == (local(begin), local(end))
+def test_period_name_gives_its_start_and_end(
+    now: datetime, period: str, begin: str, end: str
+) -> None:
+    assert parse_period(period, now) == (local(begin), local(end))
 
 
-@pytest.mark.parametrize("word", ["", "x", "2026-02-30", "0001-01-01", "9999-12-31", "$gt"])
-def test_unknown_period_applies_no_filter(word: str) -> None:
-    assert parse_period(word, MONDAY) is None
+@pytest.mark.parametrize("period", ["", "x", "2026-02-30", "0001-01-01", "9999-12-31", "$gt"])
+def test_unknown_period_applies_no_filter(period: str) -> None:
+    assert parse_period(period, MONDAY) is None

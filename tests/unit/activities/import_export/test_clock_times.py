@@ -57,7 +57,7 @@ from shared.refusal import Invalid
     ],
 )
 def test_common_time_formats_are_parsed(text: str, times: str) -> None:
-    assert [f"{one.hour}:{one:%M}" for one in parse_times(text)] == times.split()
+    assert [f"{moment.hour}:{moment:%M}" for moment in parse_times(text)] == times.split()
 
 
 @pytest.mark.parametrize(
@@ -94,18 +94,16 @@ def test_durations_are_parsed_to_minutes(text: str, minutes: int) -> None:
 
 @settings(max_examples=300, deadline=None, derandomize=True)
 @given(st.integers(0, 1439), st.integers(1, 720), st.sampled_from("-~至到–"))
-def test_formatted_shift_times_are_parsed_back(
-    start: int, length: int, to: str
-) -> None:
-    """In 24 hours, and in the words for the parts of the day."""
+def test_formatted_shift_times_are_parsed_back(start: int, length: int, to: str) -> None:
+    """Both the 12-hour and the 24-hour format are parsed."""
     begins = datetime(2027, 3, 12) + timedelta(minutes=start)  # noqa: DTZ001  a clock's face
     ends = begins + timedelta(minutes=length)
     expected = [begins.time(), ends.time()]
-    spoken = to.join(f"{one:%I:%M %p}" for one in (begins, ends))
+    spoken = to.join(f"{moment:%I:%M %p}" for moment in (begins, ends))
     assert parse_times(spoken) == expected
     try:
         assert parse_times(f"{begins:%H:%M}{to}{ends:%H:%M}") == expected
-    except TimesUnclear:  # a morning's shift that would end the next day
+    except TimesUnclear:  # a morning shift that would end the next day
         assert ends.time() <= begins.time() < time(13)
 
 

@@ -39,10 +39,10 @@ MOMENTS = {
 }
 
 
-def row(**more: Any) -> dict[str, Any]:
-    """A row's values; its days and times as they stand in the cells."""
+def row(**overrides: Any) -> dict[str, Any]:
+    """Return a row's values, parsing dates and times as the importer does."""
     usual = {"title": "义诊", "kind": "健康", "date": "2026-12-01", "times": "09:00-12:00"}
-    cells = {**dict.fromkeys(column.name for column in COLUMNS), **usual, "places": 5, **more}
+    cells = {**dict.fromkeys(column.name for column in COLUMNS), **usual, "places": 5, **overrides}
     return {
         name: MOMENTS[name](str(value), ()) if value and name in MOMENTS else value
         for name, value in cells.items()
@@ -50,16 +50,16 @@ def row(**more: Any) -> dict[str, Any]:
 
 
 def shifts(*rows: dict[str, Any]) -> list[tuple[str, str]]:
-    found = activity_from_rows(rows, ZONE, NOW)["shifts"]
-    return [(f"{s['start']:%d %H:%M}", f"{s['end']:%d %H:%M}") for s in found]
+    shifts = activity_from_rows(rows, ZONE, NOW)["shifts"]
+    return [(f"{s['start']:%d %H:%M}", f"{s['end']:%d %H:%M}") for s in shifts]
 
 
 def test_a_future_row_becomes_a_draft_in_local_time() -> None:
-    found = activity_from_rows([row(latitude=31.2, longitude=121.4)], ZONE, NOW)
-    assert found["status"] == "draft"
-    assert found["point"] == {"latitude": 31.2, "longitude": 121.4}
-    assert found["shifts"][0]["start"] == datetime(2026, 12, 1, 1, 0, tzinfo=UTC)
-    assert found["shifts"][0]["roles"] == [{"name": "志愿者", "places": 5}]
+    activity = activity_from_rows([row(latitude=31.2, longitude=121.4)], ZONE, NOW)
+    assert activity["status"] == "draft"
+    assert activity["point"] == {"latitude": 31.2, "longitude": 121.4}
+    assert activity["shifts"][0]["start"] == datetime(2026, 12, 1, 1, 0, tzinfo=UTC)
+    assert activity["shifts"][0]["roles"] == [{"name": "志愿者", "places": 5}]
 
 
 @pytest.mark.parametrize(
@@ -83,23 +83,25 @@ def test_a_future_row_becomes_a_draft_in_local_time() -> None:
         ),
     ],
 )
-def test_date_and_time_columns_are_combined_into_a_shift(more: dict[str, Any], times: tuple[str, str]) -> None:
+def test_date_and_time_columns_are_combined_into_a_shift(
+    more: dict[str, Any], times: tuple[str, str]
+) -> None:
     assert shifts(row(**more)) == [times]
 
 
 def test_row_can_set_the_credit_type_of_its_role() -> None:
     gives = next(column for column in COLUMNS if column.name == "gives")
-    found = activity_from_rows([row(gives=gives.value("培训", ()))], ZONE, NOW)["shifts"][0][
+    roles = activity_from_rows([row(gives=gives.value("培训", ()))], ZONE, NOW)["shifts"][0][
         "roles"
     ]
-    assert found == [{"name": "志愿者", "places": 5, "gives": "training"}]
+    assert roles == [{"name": "志愿者", "places": 5, "gives": "training"}]
     with pytest.raises(CellUnreadable):
         gives.value("金钱", ())
 
 
 def test_time_zone_column_overrides_the_default() -> None:
-    found = activity_from_rows([row(timezone=ZoneInfo("Europe/London"))], ZONE, NOW)["shifts"][0]
-    assert found["start"] == datetime(2026, 12, 1, 9, 0, tzinfo=UTC)
+    shift = activity_from_rows([row(timezone=ZoneInfo("Europe/London"))], ZONE, NOW)["shifts"][0]
+    assert shift["start"] == datetime(2026, 12, 1, 9, 0, tzinfo=UTC)
     column = next(column for column in COLUMNS if column.name == "timezone")
     assert column.value("Europe/London", ()) == ZoneInfo("Europe/London")
     for wrong in ("Mars/North", "../../etc/passwd", "/etc/passwd", "America"):
@@ -109,8 +111,8 @@ def test_time_zone_column_overrides_the_default() -> None:
 
 def test_rows_of_one_activity_become_its_shifts_and_roles() -> None:
     rows = [row(role="引导"), row(role="急救", places=1), row(date=date(2026, 12, 2), title=None)]
-    found = activity_from_rows(rows, ZONE, NOW)["shifts"]
-    assert [[r["name"] for r in shift["roles"]] for shift in found] == [
+    shifts = activity_from_rows(rows, ZONE, NOW)["shifts"]
+    assert [[r["name"] for r in shift["roles"]] for shift in shifts] == [
         ["引导", "急救"],
         ["志愿者"],
     ]
@@ -141,11 +143,13 @@ def test_rows_of_one_activity_become_its_shifts_and_roles() -> None:
         ({"places": 0}, PlacesMissing, "places"),
         ({"latitude": 31.2}, HalfPoint, "latitude"),
         ({"latitude": 131.2, "longitude": 31.0}, HalfPoint, "latitude"),
-        ({"date": date(2026, 11, 21)}, InThePast, "date"),  # 9:00 in Shanghai is this very moment
+        ({"date": date(2026, 11, 21)}, InThePast, "date"),  # 9:00 in Shanghai is NOW
         ({"date": date(2011, 1, 22)}, InThePast, "date"),
     ],
 )
-def test_invalid_row_is_refused_with_its_field(more: dict[str, Any], refusal: Any, field: str) -> None:
+def test_invalid_row_is_refused_with_its_field(
+    more: dict[str, Any], refusal: Any, field: str
+) -> None:
     with pytest.raises(refusal) as refused:
         activity_from_rows([row(**more)], ZONE, NOW)
     assert refused.value.field == field
@@ -157,10 +161,10 @@ def test_archive_import_closes_past_activities_with_or_without_times() -> None:
     assert timed["ended_at"] == datetime(2026, 11, 20, 4, 0, tzinfo=UTC)
     period = row(date=date(2011, 6, 6), end_date=date(2012, 6, 4), past="archive", times=None)
     period["places"] = None
-    found = activity_from_rows([period], ZONE, NOW)
-    assert found["shifts"] == []
-    assert found["starts_at"] == datetime(2011, 6, 5, 16, 0, tzinfo=UTC)
-    assert found["ends_at"] == datetime(2012, 6, 4, 16, 0, tzinfo=UTC)
+    activity = activity_from_rows([period], ZONE, NOW)
+    assert activity["shifts"] == []
+    assert activity["starts_at"] == datetime(2011, 6, 5, 16, 0, tzinfo=UTC)
+    assert activity["ends_at"] == datetime(2012, 6, 4, 16, 0, tzinfo=UTC)
 
 
 def test_archive_import_refuses_running_and_drafts_future_activities() -> None:

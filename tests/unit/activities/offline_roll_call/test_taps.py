@@ -36,15 +36,15 @@ SHANGHAI = ZoneInfo("Asia/Shanghai")
 def test_changing_the_phone_clock_never_adds_minutes(
     came: timedelta, left: timedelta, before: timedelta, after: timedelta, moved: timedelta
 ) -> None:
-    """``before`` and ``after`` being how wrong the clock is until ``moved``, and from then on."""
+    """The clock's offset is ``before`` until ``moved``, and ``after`` from then on."""
 
-    def shown(true: datetime) -> datetime:
+    def phone_time(true: datetime) -> datetime:
         return true + (before if true < PREPARED + moved else after)
 
     clocks = ClockReadings(PREPARED, PREPARED + before, SENT, SENT + after)
     begin, end = sorted((PREPARED + came, PREPARED + left))
-    counted_in = clocks.to_server_time(Tap("1", "in", shown(begin)))
-    counted_out = clocks.to_server_time(Tap("2", "out", shown(end)))
+    counted_in = clocks.to_server_time(Tap("1", "in", phone_time(begin)))
+    counted_out = clocks.to_server_time(Tap("2", "out", phone_time(end)))
     assert begin <= counted_in <= SENT
     assert PREPARED <= counted_out <= end
     if before == after:
@@ -65,25 +65,27 @@ def test_check_in_and_check_out_taps_are_paired_into_visits() -> None:
         at = PREPARED + timedelta(minutes=minute)
         return Tap(name, action, at), at
 
-    found = pair_into_visits(
+    visits = pair_into_visits(
         [tap("c", "in", 30), tap("b", "out", 20), tap("a", "in", 10), tap("z", "out", 5)]
     )
-    assert [(one.tap.tap_id, one.out and one.out.tap_id) for one in found] == [
+    assert [(visit.tap.tap_id, visit.out and visit.out.tap_id) for visit in visits] == [
         ("z", None), ("a", "b"), ("c", None),
     ]  # fmt: skip
 
 
-@given(person=st.binary(min_size=12, max_size=12), turned=st.integers(4, 39), by=st.integers(1, 63))
+@given(
+    person=st.binary(min_size=12, max_size=12), position=st.integers(4, 39), by=st.integers(1, 63)
+)
 def test_personal_code_with_one_changed_character_is_refused(
-    person: bytes, turned: int, by: int
+    person: bytes, position: int, by: int
 ) -> None:
     letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
     codes, at = PersonalCodes(b"key", SHANGHAI), datetime(2026, 11, 22, 1, tzinfo=UTC)
     code = codes.generate(person.hex(), date(2026, 11, 22))
     assert (codes.read(code, at), len(code)) == (person.hex(), 40)
-    other = letters[(letters.index(code[turned]) + by) % 64]
+    other = letters[(letters.index(code[position]) + by) % 64]
     with pytest.raises(PersonalCodeNotOurs):
-        codes.read(code[:turned] + other + code[turned + 1 :], at)
+        codes.read(code[:position] + other + code[position + 1 :], at)
 
 
 @pytest.mark.parametrize("broken", ["", "KH1-", "KH1-中文", "kh1-" + "A" * 36, "A" * 5000, "=" * 9])
@@ -95,7 +97,7 @@ def test_malformed_personal_code_or_roster_token_is_refused(broken: str) -> None
 
 
 def test_roster_token_is_readable_only_with_its_key() -> None:
-    note = RosterDownload("a1" * 12, "b2" * 12, PREPARED.replace(microsecond=123_000))
-    assert read_roster_token(sign_roster_token(note, b"key"), b"key") == note
+    download = RosterDownload("a1" * 12, "b2" * 12, PREPARED.replace(microsecond=123_000))
+    assert read_roster_token(sign_roster_token(download, b"key"), b"key") == download
     with pytest.raises(NoPreparation):
-        read_roster_token(sign_roster_token(note, b"key"), b"another")
+        read_roster_token(sign_roster_token(download, b"key"), b"another")

@@ -12,21 +12,21 @@ from tests.unit.activities.activity_records import NOW, activity, at, shift
 from tests.unit.activities.sign_ups.test_rules import row
 
 OTHER = {"name": "别的", "places": 9}
-FRESH = iter(f"new{n}" for n in range(1000))
+NEW_IDS = iter(f"new{n}" for n in range(1000))
 
 
 def merged(old: dict[str, Any], **fields: Any) -> dict[str, Any]:
-    return edit_rules.merge(old, fields, lambda: next(FRESH))
+    return edit_rules.merge(old, fields, lambda: next(NEW_IDS))
 
 
 def counters(taken: int = 0, waiting: int = 0, applied: int = 0) -> dict[str, Any]:
     return {"1:2": {"places": 3, "taken": taken, "waiting": waiting, "applied": applied}}
 
 
-def same(old: dict[str, Any], **more: Any) -> dict[str, Any]:
-    """The first shift of an activity as it is sent back, with other values."""
-    found = old["shifts"][0]
-    return {name: found[name] for name in ("shift_id", "start", "end", "roles")} | more
+def first_shift(old: dict[str, Any], **overrides: Any) -> dict[str, Any]:
+    """Return the activity's first shift as in an edit request, with overrides."""
+    shift = old["shifts"][0]
+    return {name: shift[name] for name in ("shift_id", "start", "end", "roles")} | overrides
 
 
 def places(number: int) -> list[dict[str, Any]]:
@@ -47,7 +47,7 @@ def test_check_returns_the_changed_field_names(fields: dict[str, Any], expected:
 
 
 @pytest.mark.parametrize(
-    ("change", "count", "no", "field"),
+    ("change", "count", "refusal", "field"),
     [
         (
             {"roles": places(1)},
@@ -63,14 +63,14 @@ def test_check_returns_the_changed_field_names(fields: dict[str, Any], expected:
     ],
 )
 def test_shift_edits_respect_existing_sign_ups_and_the_clock(
-    change: dict[str, Any], count: dict[str, Any], no: type[Refusal] | None, field: str | None
+    change: dict[str, Any], count: dict[str, Any], refusal: type[Refusal] | None, field: str | None
 ) -> None:
     old = activity()
-    new = merged(old, shifts=[same(old, **change)])
-    if no is None:
+    new = merged(old, shifts=[first_shift(old, **change)])
+    if refusal is None:
         assert edit_rules.check_change(old, new, count, NOW) == ["shifts"]
         return
-    with pytest.raises(no) as refused:
+    with pytest.raises(refusal) as refused:
         edit_rules.check_change(old, new, count, NOW)
     assert refused.value.field == field
 
@@ -78,42 +78,52 @@ def test_shift_edits_respect_existing_sign_ups_and_the_clock(
 def test_running_shift_can_be_extended_but_its_start_cannot_move() -> None:
     old = activity()
     during = at(50)
-    longer = merged(old, shifts=[same(old, end=at(53))])
+    longer = merged(old, shifts=[first_shift(old, end=at(53))])
     assert edit_rules.check_change(old, longer, counters(3), during) == ["shifts"]
     with pytest.raises(lifecycle.InThePast):
-        edit_rules.check_change(old, merged(old, shifts=[same(old, start=at(50.5))]), {}, during)
+        edit_rules.check_change(
+            old, merged(old, shifts=[first_shift(old, start=at(50.5))]), {}, during
+        )
     with pytest.raises(lifecycle.InThePast):
-        edit_rules.check_change(old, merged(old, shifts=[same(old, end=at(49.5))]), {}, during)
+        edit_rules.check_change(
+            old, merged(old, shifts=[first_shift(old, end=at(49.5))]), {}, during
+        )
 
 
 def test_edit_keeps_cancelled_shifts() -> None:
     old = activity(shift(cancelled="雨"), shift(60, 61))
     new = merged(
-        old, shifts=[same(old), same(old, shift_id=old["shifts"][1]["shift_id"], roles=[])]
+        old,
+        shifts=[
+            first_shift(old),
+            first_shift(old, shift_id=old["shifts"][1]["shift_id"], roles=[]),
+        ],
     )
-    assert [one["cancelled"] for one in new["shifts"]] == ["雨", None]
+    assert [shift["cancelled"] for shift in new["shifts"]] == ["雨", None]
     assert new["starts_at"] == at(49)
 
 
 def test_unknown_and_duplicate_ids_are_refused() -> None:
     old = activity()
     with pytest.raises(edit_rules.UnknownShift):
-        merged(old, shifts=[same(old, shift_id="foreign")])
+        merged(old, shifts=[first_shift(old, shift_id="foreign")])
     with pytest.raises(edit_rules.UnknownShift):
-        merged(old, shifts=[same(old, roles=[{"role_id": "foreign", "name": "a", "places": 1}])])
-    twice = merged(old, shifts=[same(old), same(old)])
+        merged(
+            old, shifts=[first_shift(old, roles=[{"role_id": "foreign", "name": "a", "places": 1}])]
+        )
+    twice = merged(old, shifts=[first_shift(old), first_shift(old)])
     with pytest.raises(validation.ShiftTwice):
         validation.validate_activity(twice, 24, 100)
 
 
 def test_cancelled_or_finished_shift_cannot_be_cancelled() -> None:
-    held = activity()
-    gone = lifecycle.with_shift_cancelled(held, "1", "雨", NOW)
+    published = activity()
+    gone = lifecycle.with_shift_cancelled(published, "1", "雨", NOW)
     assert validation.span(gone) == {"starts_at": None, "ends_at": None}
     with pytest.raises(lifecycle.AlreadyOver):
-        lifecycle.with_shift_cancelled({**held, "shifts": gone}, "1", "雨", NOW)
+        lifecycle.with_shift_cancelled({**published, "shifts": gone}, "1", "雨", NOW)
     with pytest.raises(lifecycle.AlreadyOver):
-        lifecycle.with_shift_cancelled(held, "1", "雨", at(51))
+        lifecycle.with_shift_cancelled(published, "1", "雨", at(51))
 
 
 TARGET = {
@@ -128,7 +138,7 @@ TARGET = {
 
 
 @pytest.mark.parametrize(
-    ("mine", "busy", "cancelled", "fate"),
+    ("sign_up", "busy", "cancelled", "fate"),
     [
         (row(1, 2), [(5, 6, "r")], None, edit_effects.UPDATED),
         (row(1, 2), [(1, 2, "r")], None, edit_effects.RETRY_LATER),
@@ -142,27 +152,27 @@ TARGET = {
     ],
 )
 def test_edit_updates_cancels_or_restores_a_sign_up(
-    mine: dict[str, Any], busy: list[Any], cancelled: str | None, fate: str
+    sign_up: dict[str, Any], busy: list[Any], cancelled: str | None, fate: str
 ) -> None:
     entries: list[Any] = []
     for start, end, name in busy:
         entries = rules.add_busy_time(entries, row(start, end, name), NOW)
-    held = {"shift_id": mine["shift_id"], "end": at(6), "cancelled": cancelled}
-    now = {"status": "published", "shifts": [held]}
-    assert edit_effects.decide_outcome(mine, now, TARGET, {"busy": entries}) == fate
+    stored_shift = {"shift_id": sign_up["shift_id"], "end": at(6), "cancelled": cancelled}
+    now = {"status": "published", "shifts": [stored_shift]}
+    assert edit_effects.decide_outcome(sign_up, now, TARGET, {"busy": entries}) == fate
 
 
 def test_cancellation_spares_a_shift_that_had_already_ended() -> None:
-    mine = row(1, 2)
+    sign_up = row(1, 2)
     for since, fate in ((at(3), edit_effects.CANCELLED), (at(6), edit_effects.UPDATED)):
-        shift_ = {"shift_id": mine["shift_id"], "end": at(6), "cancelled": None}
+        shift_ = {"shift_id": sign_up["shift_id"], "end": at(6), "cancelled": None}
         off = {"status": "cancelled", "reason": "雨", "cancelled_at": since, "shifts": [shift_]}
-        assert edit_effects.decide_outcome(mine, off, TARGET, None) == fate
+        assert edit_effects.decide_outcome(sign_up, off, TARGET, None) == fate
 
 
 def test_volunteer_is_notified_only_of_changes_that_affect_them() -> None:
-    mine = TARGET | {"address": "公园", "start": at(4)}
-    assert edit_effects.changes_to_notify(mine, TARGET) == ["address", "start"]
+    sign_up = TARGET | {"address": "公园", "start": at(4)}
+    assert edit_effects.changes_to_notify(sign_up, TARGET) == ["address", "start"]
     assert edit_effects.changes_to_notify(TARGET, TARGET) == []
     assert edit_effects.changes_to_notify(TARGET, TARGET | {"withdrawal_minutes": 90}) == [
         "withdrawal_minutes"

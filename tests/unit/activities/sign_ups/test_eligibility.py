@@ -30,13 +30,15 @@ def test_age_counts_completed_years(born: str, day: str, age: int) -> None:
 
 
 def test_age_uses_the_local_date_of_the_shift() -> None:
-    """16:30 in Greenwich is past midnight in Shanghai: there she is 18."""
+    """16:30 UTC is after midnight in Shanghai, where the volunteer has turned 18."""
     late = {"shift_id": "late", "start": datetime(2026, 11, 22, 16, 30, tzinfo=UTC)}
     person = ADULT | {"birth_date": "2008-11-23"}
-    held = activity(minimum_age=18)
-    eligibility.Requirements(held, ZONE, youngest=6).check(person, late)
+    published = activity(minimum_age=18)
+    eligibility.Requirements(published, ZONE, youngest=6).check(person, late)
     with pytest.raises(eligibility.TooYoung):
-        eligibility.Requirements(held, ZoneInfo("Europe/London"), youngest=6).check(person, late)
+        eligibility.Requirements(published, ZoneInfo("Europe/London"), youngest=6).check(
+            person, late
+        )
 
 
 def test_young_children_are_flagged_as_accompanied() -> None:
@@ -46,7 +48,7 @@ def test_young_children_are_flagged_as_accompanied() -> None:
 
 
 @pytest.mark.parametrize(
-    ("held", "now", "no"),
+    ("published", "now", "refusal"),
     [
         (activity(), at(48.99), None),
         (activity(), at(49), eligibility.ShiftBegun),
@@ -59,29 +61,31 @@ def test_young_children_are_flagged_as_accompanied() -> None:
         (activity(shift(cancelled="雨"), shift(60, 61)), NOW, eligibility.NotOpen),
     ],
 )
-def test_sign_up_is_allowed_only_within_the_window(held: dict, now: datetime, no: type[Refusal] | None) -> None:  # type: ignore[type-arg]
-    if no is None:
-        eligibility.check_window(held, held["shifts"][0], now, ZONE)
+def test_sign_up_is_allowed_only_within_the_window(
+    published: dict, now: datetime, refusal: type[Refusal] | None
+) -> None:  # type: ignore[type-arg]
+    if refusal is None:
+        eligibility.check_window(published, published["shifts"][0], now, ZONE)
     else:
-        with pytest.raises(no):
-            eligibility.check_window(held, held["shifts"][0], now, ZONE)
+        with pytest.raises(refusal):
+            eligibility.check_window(published, published["shifts"][0], now, ZONE)
 
 
 def test_walk_in_is_allowed_from_check_in_opening_until_shift_end() -> None:
-    held, early = activity(), timedelta(minutes=30)
-    first = held["shifts"][0]
+    published, early = activity(), timedelta(minutes=30)
+    first = published["shifts"][0]
     for come in (first["start"] - early, first["end"] - timedelta(minutes=1)):
-        eligibility.check_walk_in(held, first, come, early)
+        eligibility.check_walk_in(published, first, come, early)
     for come in (first["start"] - early - timedelta(minutes=1), first["end"]):
         with pytest.raises(eligibility.NotOpen):
-            eligibility.check_walk_in(held, first, come, early)
+            eligibility.check_walk_in(published, first, come, early)
 
 
 def test_role_is_optional_only_when_the_shift_has_one() -> None:
-    one, two = {"role_id": "1"}, {"role_id": "2"}
-    assert eligibility.choose_role({"roles": [one]}, None) == one
-    assert eligibility.choose_role({"roles": [one, two]}, "2") == two
+    first, two = {"role_id": "1"}, {"role_id": "2"}
+    assert eligibility.choose_role({"roles": [first]}, None) == first
+    assert eligibility.choose_role({"roles": [first, two]}, "2") == two
     with pytest.raises(eligibility.ChooseRole):
-        eligibility.choose_role({"roles": [one, two]}, None)
+        eligibility.choose_role({"roles": [first, two]}, None)
     with pytest.raises(eligibility.UnknownRole):
-        eligibility.choose_role({"roles": [one]}, "2")
+        eligibility.choose_role({"roles": [first]}, "2")

@@ -16,7 +16,7 @@ ZONE = ZoneInfo("Asia/Shanghai")
 GRACE = timedelta(minutes=30)
 
 
-def row(start: float, end: float, name: str = "r", **more: Any) -> dict[str, Any]:
+def row(start: float, end: float, name: str = "r", **overrides: Any) -> dict[str, Any]:
     return {
         "_id": name,
         "shift_id": "s" + name,
@@ -26,23 +26,28 @@ def row(start: float, end: float, name: str = "r", **more: Any) -> dict[str, Any
         "status": "accepted",
         "open": None,
         "intervals": [],
-    } | more
+    } | overrides
 
 
 @pytest.mark.parametrize(
     ("start", "end", "clashes"),
     [(1, 2, False), (2, 4, True), (3, 3.5, True), (0, 9, True), (4, 5, False), (1, 2.01, True)],
 )
-def test_overlapping_shifts_clash_and_adjacent_shifts_do_not(start: float, end: float, clashes: bool) -> None:
+def test_overlapping_shifts_clash_and_adjacent_shifts_do_not(
+    start: float, end: float, clashes: bool
+) -> None:
     busy = rules.add_busy_time([], row(2, 4, "other"), NOW)
     assert (rules.find_clash(busy, row(start, end)) is not None) is clashes
 
 
 def test_clash_refusal_names_the_other_activity() -> None:
     busy = rules.add_busy_time([], row(2, 4, "other"), NOW)
-    with pytest.raises(rules.TimesOverlap) as no:
+    with pytest.raises(rules.TimesOverlap) as refusal:
         rules.reserve_busy_time(busy, row(3, 5), NOW, ZONE)
-    assert no.value.text("zh") == "时间与已报名的“讲座”（2026-11-21 11:00至2026-11-21 13:00）重叠。"
+    assert (
+        refusal.value.text("zh")
+        == "时间与已报名的“讲座”（2026-11-21 11:00至2026-11-21 13:00）重叠。"
+    )
 
 
 def test_sign_up_does_not_clash_with_itself() -> None:
@@ -54,8 +59,8 @@ def test_sign_up_does_not_clash_with_itself() -> None:
 def test_past_busy_times_are_dropped() -> None:
     busy = rules.add_busy_time([], row(-3, 0, "old"), NOW)
     busy = rules.add_busy_time(busy, row(-3, 0.1, "now"), NOW)
-    kept = rules.add_busy_time(busy, row(5, 6), NOW)
-    assert [entry["sign_up_id"] for entry in kept] == ["now", "r"]
+    remaining = rules.add_busy_time(busy, row(5, 6), NOW)
+    assert [entry["sign_up_id"] for entry in remaining] == ["now", "r"]
 
 
 @given(
@@ -63,23 +68,25 @@ def test_past_busy_times_are_dropped() -> None:
         st.tuples(st.integers(0, 200), st.integers(1, 20), st.booleans()), min_size=1, max_size=40
     )
 )
-def test_reserved_busy_times_never_overlap(asked: list[tuple[int, int, bool]]) -> None:
+def test_reserved_busy_times_never_overlap(requests: list[tuple[int, int, bool]]) -> None:
     busy: list[Any] = []
-    for number, (start, length, leave) in enumerate(asked):
-        wanted = row(start, start + length, str(number))
+    for number, (start, length, leave) in enumerate(requests):
+        candidate = row(start, start + length, str(number))
         try:
-            busy = rules.reserve_busy_time(busy, wanted, datetime(2020, 1, 1, tzinfo=UTC), ZONE)
+            busy = rules.reserve_busy_time(busy, candidate, datetime(2020, 1, 1, tzinfo=UTC), ZONE)
         except rules.TimesOverlap:
-            assert any(e["start"] < wanted["end"] and wanted["start"] < e["end"] for e in busy)
+            assert any(
+                e["start"] < candidate["end"] and candidate["start"] < e["end"] for e in busy
+            )
             continue
         if leave:
-            busy = rules.remove_busy_time(busy, wanted)
-    held = sorted((entry["start"], entry["end"]) for entry in busy)
-    assert all(one[1] <= other[0] for one, other in pairwise(held))
+            busy = rules.remove_busy_time(busy, candidate)
+    periods = sorted((entry["start"], entry["end"]) for entry in busy)
+    assert all(earlier[1] <= later[0] for earlier, later in pairwise(periods))
 
 
 @pytest.mark.parametrize(
-    ("status", "minutes_before", "fine"),
+    ("status", "minutes_before", "is_allowed"),
     [
         ("accepted", 60, True),
         ("accepted", 59, False),
@@ -88,21 +95,23 @@ def test_reserved_busy_times_never_overlap(asked: list[tuple[int, int, bool]]) -
         ("waitlisted", -1, False),
     ],
 )
-def test_withdrawal_deadline_applies_only_to_accepted_volunteers(status: str, minutes_before: int, fine: bool) -> None:
+def test_withdrawal_deadline_applies_only_to_accepted_volunteers(
+    status: str, minutes_before: int, is_allowed: bool
+) -> None:
     now = at(49) - timedelta(minutes=minutes_before)
-    asked = row(49, 51, status=status)
+    sign_up = row(49, 51, status=status)
     call = {"name": "王", "phone": "123"}
-    until = rules.withdraw_until(activity(), asked, GRACE)
-    if fine:
-        rules.check_withdrawal(asked, until, call, now, ZONE)
+    until = rules.withdraw_until(activity(), sign_up, GRACE)
+    if is_allowed:
+        rules.check_withdrawal(sign_up, until, call, now, ZONE)
     else:
-        with pytest.raises(rules.TooLateToWithdraw) as no:
-            rules.check_withdrawal(asked, until, call, now, ZONE)
-        assert "王" in no.value.text("en")
+        with pytest.raises(rules.TooLateToWithdraw) as refusal:
+            rules.check_withdrawal(sign_up, until, call, now, ZONE)
+        assert "王" in refusal.value.text("en")
 
 
 @pytest.mark.parametrize(
-    ("old", "walk_in", "no"),
+    ("old", "walk_in", "refusal"),
     [
         (None, False, None),
         ("withdrawn", False, None),
@@ -117,10 +126,12 @@ def test_withdrawal_deadline_applies_only_to_accepted_volunteers(status: str, mi
         ("no_show", False, rules.AlreadySignedUp),
     ],
 )
-def test_earlier_status_decides_whether_a_volunteer_can_sign_up_again(old: str | None, walk_in: bool, no: type[Exception] | None) -> None:
+def test_earlier_status_decides_whether_a_volunteer_can_sign_up_again(
+    old: str | None, walk_in: bool, refusal: type[Exception] | None
+) -> None:
     before = None if old is None else row(1, 2, status=old)
-    if no is None:
+    if refusal is None:
         rules.check_can_sign_up_again(before, walk_in=walk_in)
     else:
-        with pytest.raises(no):
+        with pytest.raises(refusal):
             rules.check_can_sign_up_again(before, walk_in=walk_in)
