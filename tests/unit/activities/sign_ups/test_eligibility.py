@@ -1,6 +1,7 @@
 """Eligibility rules: age on the local date, the sign-up window and the choice of role."""
 
 from datetime import UTC, date, datetime, timedelta
+from typing import Any
 from zoneinfo import ZoneInfo
 
 import pytest
@@ -89,3 +90,112 @@ def test_role_is_optional_only_when_the_shift_has_one() -> None:
         eligibility.choose_role({"roles": [first, two]}, None)
     with pytest.raises(eligibility.UnknownRole):
         eligibility.choose_role({"roles": [first]}, "2")
+
+
+SIGN_UP = {"shift_id": "1"}  # for the shift of ``activity()``, on 2026-11-23
+
+
+def requirements(**limits: Any) -> eligibility.Requirements:
+    return eligibility.Requirements(activity(**limits), ZONE, 6, frozenset({"dissolved"}))
+
+
+@pytest.mark.parametrize(
+    ("limits", "details", "unmet"),
+    [
+        ({}, {"birth_date": "2020-11-23"}, []),
+        ({}, {"birth_date": "2020-11-24"}, ["too_young"]),
+        ({"minimum_age": 3}, {"birth_date": "2020-11-24"}, ["too_young"]),
+        ({"minimum_age": 18}, {"birth_date": "2008-11-23"}, []),
+        ({"minimum_age": 18}, {"birth_date": "2012-01-01"}, ["too_young"]),
+        ({"maximum_age": 60}, {}, []),
+        ({"maximum_age": 60}, {"birth_date": "1965-11-24"}, []),
+        ({"maximum_age": 60}, {"birth_date": "1965-11-23"}, ["too_old"]),
+        ({"team_ids": ["a", "b"]}, {"team_ids": ["b"]}, []),
+        ({"team_ids": ["a"]}, {"team_ids": ["b"]}, ["not_in_team"]),
+        ({"team_ids": ["dissolved"]}, {"team_ids": ["dissolved"]}, ["not_in_team"]),
+        ({"team_ids": ["a"]}, {"team_ids": ["dissolved"]}, ["not_in_team"]),
+        ({"qualifications": ["急救"]}, {"qualifications": ["急救"]}, []),
+        (
+            {"qualifications": ["急救", "驾驶"]},
+            {"qualifications": ["急救"]},
+            ["qualification_missing"],
+        ),
+        ({"team_ids": ["a"], "maximum_age": 30}, {}, ["not_in_team", "too_old"]),
+    ],
+)
+def test_unmet_requirements_are_listed(
+    limits: dict[str, Any], details: dict[str, Any], unmet: list[str]
+) -> None:
+    assert requirements(**limits).unmet(ADULT | details, SIGN_UP) == unmet
+    assert requirements(**limits).are_met(ADULT | details, SIGN_UP) is (not unmet)
+
+
+@pytest.mark.parametrize("status", ["suspended", "left"])
+def test_inactive_volunteer_is_not_eligible(status: str) -> None:
+    assert not requirements().are_met(ADULT | {"status": status}, SIGN_UP)
+    with pytest.raises(eligibility.NotActive):
+        requirements().check(ADULT | {"status": status}, SIGN_UP)
+
+
+@pytest.mark.parametrize(
+    ("fields", "unmet"),
+    [
+        ({"team_waived": True}, []),
+        ({"word": "电话中同意"}, []),
+        ({"marks": ["walk_in"]}, []),
+        ({"team_waived": False, "marks": ["walk_in"]}, ["not_in_team"]),
+    ],
+)
+def test_organiser_can_waive_the_team_requirement(fields: dict[str, Any], unmet: list[str]) -> None:
+    assert requirements(team_ids=["a"]).unmet(ADULT, SIGN_UP | fields) == unmet
+
+
+def test_age_is_checked_on_the_current_date_of_the_chosen_shift() -> None:
+    limits = requirements(minimum_age=18, shifts=[shift(), shift(73, 75), shift(97, 99)])
+    turns_18_on_second_day = ADULT | {"birth_date": "2008-11-24"}
+    assert [
+        limits.are_met(turns_18_on_second_day, {"shift_id": chosen["shift_id"], "start": NOW})
+        for chosen in limits.activity["shifts"]
+    ] == [False, True, True]
+
+
+def test_child_is_unaccompanied_from_the_threshold_birthday() -> None:
+    ten_today = ADULT | {"birth_date": "2016-11-21"}
+    assert eligibility.initial_flags({"start": NOW}, ten_today, ZONE, 10) == []
+
+
+@pytest.mark.parametrize(
+    ("published", "now", "refusal"),
+    [
+        (activity(), at(50), eligibility.ShiftBegun),
+        (activity(closes_at=at(10)), at(11), eligibility.WindowClosed),
+        (activity(status="draft"), NOW, eligibility.NotOpen),
+    ],
+)
+def test_sign_up_stays_closed_after_the_window_and_for_drafts(
+    published: dict[str, Any], now: datetime, refusal: type[Refusal]
+) -> None:
+    with pytest.raises(refusal):
+        eligibility.check_window(published, published["shifts"][0], now, ZONE)
+
+
+def test_walk_in_is_allowed_for_an_ended_activity_but_not_a_cancelled_one() -> None:
+    def check(stored: dict[str, Any], hours: float = 50) -> None:
+        eligibility.check_walk_in(stored, stored["shifts"][0], at(hours), timedelta())
+
+    check(activity(status="ended"))
+    for stored in (
+        activity(status="cancelled"),
+        activity(shift(cancelled="雨"), shift(60, 61), status="ended"),
+    ):
+        with pytest.raises(eligibility.NotOpen):
+            check(stored)
+    with pytest.raises(eligibility.NotOpen):
+        check(activity(), hours=52)
+
+
+def test_volunteer_can_be_added_only_until_the_shift_ends() -> None:
+    eligibility.check_not_ended(shift(), at(50.99))
+    for now in (at(51), at(52)):
+        with pytest.raises(eligibility.ShiftOver):
+            eligibility.check_not_ended(shift(), now)

@@ -135,3 +135,90 @@ def test_earlier_status_decides_whether_a_volunteer_can_sign_up_again(
     else:
         with pytest.raises(refusal):
             rules.check_can_sign_up_again(before, walk_in=walk_in)
+
+
+def test_volunteer_declined_with_permission_can_sign_up_again() -> None:
+    rules.check_can_sign_up_again(row(1, 2, status="declined", ended={"again": True}))
+    with pytest.raises(rules.WasDeclined):
+        rules.check_can_sign_up_again(row(1, 2, status="declined", ended={"again": False}))
+    with pytest.raises(rules.AlreadySignedUp):
+        rules.check_can_sign_up_again(row(1, 2, status="waitlisted"))
+
+
+def test_busy_times_are_identified_by_sign_up_id() -> None:
+    busy = [rules.busy_entry(row(2, 4, name)) for name in ("id-a", "id-b", "id-c")]
+    middle = row(2, 4, "ID-B".lower())  # equal to the stored id, but another object
+    assert rules.remove_busy_time(busy, middle) == [busy[0], busy[2]]
+    assert [rules.find_clash([entry], middle) for entry in busy] == [busy[0], None, busy[2]]
+
+
+def test_busy_time_that_ended_earlier_is_dropped() -> None:
+    busy = [rules.busy_entry(row(-3, -1, "old"))]
+    assert rules.add_busy_time(busy, row(5, 6), NOW) == [rules.busy_entry(row(5, 6))]
+
+
+def attended(check_out: float, *, void: bool = False, **overrides: Any) -> dict[str, Any]:
+    return row(49, 51, intervals=[{"check_out_at": at(check_out), "void": void}], **overrides)
+
+
+@pytest.mark.parametrize(
+    ("sign_up", "refusal"),
+    [
+        (row(49, 51, status="withdrawn"), rules.NotLive),
+        (row(49, 51, open={"at": at(49)}), rules.HasAttendance),
+        (attended(50), rules.HasAttendance),
+        (attended(50, opens_at=at(48)), rules.HasAttendance),
+        (attended(48, opens_at=at(48)), rules.HasAttendance),
+    ],
+)
+def test_inactive_or_attended_sign_up_cannot_be_withdrawn(
+    sign_up: dict[str, Any], refusal: type[Exception]
+) -> None:
+    assert rules.withdraw_until(activity(), sign_up, GRACE) is None
+    with pytest.raises(refusal):
+        rules.check_withdrawal(sign_up, None, {}, NOW, ZONE)
+
+
+def test_void_attendance_or_one_before_a_postponement_does_not_block_withdrawal() -> None:
+    assert rules.may_be_released(attended(50, void=True))
+    assert rules.may_be_released(attended(47, opens_at=at(48)))
+
+
+@pytest.mark.parametrize(
+    ("overrides", "deadline"),
+    [
+        ({}, 48),
+        ({"withdrawal_minutes": 120}, 47),
+        ({"bound_at": at(0)}, 48),
+        ({"bound_at": at(48)}, 48.5),
+        ({"bound_at": at(48.75)}, 49),
+    ],
+)
+def test_late_acceptance_extends_the_withdrawal_deadline_up_to_the_start(
+    overrides: dict[str, Any], deadline: float
+) -> None:
+    assert rules.withdraw_until(activity(), row(49, 51, **overrides), GRACE) == at(deadline)
+
+
+def test_clashing_sign_up_can_be_withdrawn_until_the_start() -> None:
+    busy = [rules.busy_entry(row(50, 52, "other"))]
+    assert rules.withdraw_until(activity(), row(49, 51), GRACE, busy) == at(49)
+
+
+def test_withdrawal_before_the_deadline_is_allowed() -> None:
+    contact = {"name": "王", "phone": "123"}
+    rules.check_withdrawal(row(49, 51), at(48), contact, at(47), ZONE)
+    with pytest.raises(rules.TooLateToWithdraw):
+        rules.check_withdrawal(row(49, 51), at(48), contact, at(48.5), ZONE)
+
+
+def test_only_pending_or_declined_sign_ups_can_be_accepted() -> None:
+    for status in ("applied", "declined"):
+        rules.check_application(row(1, 2, status=status))
+    for status in ("accepted", "waitlisted", "withdrawn", "cancelled"):
+        with pytest.raises(rules.NotAnApplication):
+            rules.check_application(row(1, 2, status=status))
+
+
+def test_active_count_adds_accepted_waitlisted_and_pending() -> None:
+    assert rules.count_active_sign_ups({"taken": 3, "waiting": 5, "applied": 9}) == 17
