@@ -141,8 +141,8 @@ def test_undo_is_limited_to_the_organisers_own_recent_taps(service: ActivitiesSe
 
 def test_refused_tap_shows_the_reason_on_the_volunteers_row(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service, people=2)
-    page = staff_browser(service).get(onsite_path(scenario, "/roll"))
     scenario.advance(hours=-2)
+    page = staff_browser(service).get(onsite_path(scenario, "/roll"))
     early = page.forms
     assert early
     refused = tap(page, scenario.sign_up_ids[0], "签到")
