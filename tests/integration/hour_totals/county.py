@@ -15,7 +15,7 @@ from shared.messaging.outcomes import Done
 from shared.settings import Settings
 from shared.storage import mongo, outbox
 from tests.conftest import SettableClock
-from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.harness import Office
 from tests.integration.activities.samples import COUNTY, PATHS, TOWN
 from tests.integration.hours.service import SETTINGS, HoursService, organisation, person
 
@@ -35,7 +35,7 @@ class County:
         settings = make_settings("activities")
         store = ActivitiesStore(mongo.connect(settings))
         store.prepare()
-        self.office = ActivitiesService(settings, clock, bearer, store=store)
+        self.office = Office(settings, clock, bearer, store=store)
         banking = make_settings("hours")
         self.bank = HoursService(mongo.connect(banking), SETTINGS, clock)
         self.bank.store.prepare()
@@ -65,7 +65,7 @@ class County:
         """Hand over all that waits, until nobody has anything to say."""
         while events := self.office.publish_events():
             self._credit(events)
-            self.office.consume(self._said())
+            self.office.hand_over(self._said())
 
     def _credit(self, events: Sequence[Event]) -> None:
         for name, handler in self.bank.handlers.items():

@@ -16,7 +16,7 @@ from shared.ids import id_from
 from shared.settings import Settings
 from tests.conftest import SettableClock
 from tests.integration.activities.samples import TOWN, shift_fields
-from tests.integration.activities.scenario import ShiftScenario
+from tests.integration.activities.scenario import Site
 from tests.integration.hour_totals.county import County
 from tests.tables import read_table
 
@@ -42,7 +42,7 @@ def county(
 
 
 @pytest.fixture
-def site(county: County, drawn: Random) -> ShiftScenario:
+def site(county: County, drawn: Random) -> Site:
     """A shift a day, over the end of a month, each at another time; everybody signed up."""
     held = [
         shift_fields(
@@ -50,12 +50,12 @@ def site(county: County, drawn: Random) -> ShiftScenario:
         )
         for day in range(DAYS)
     ]
-    made = ShiftScenario(county.office, PEOPLE, shifts=held)
+    made = Site(county.office, PEOPLE, shifts=held)
     county.know(made.people)
     return made
 
 
-def serve(site: ShiftScenario, shift: dict[str, Any], drawn: Random) -> None:
+def serve(site: Site, shift: dict[str, Any], drawn: Random) -> None:
     """Everybody comes and goes at any second, once or twice, or not at all."""
     starts = datetime.fromisoformat(shift["start"]).astimezone(UTC)
     taps = []
@@ -68,16 +68,16 @@ def serve(site: ShiftScenario, shift: dict[str, Any], drawn: Random) -> None:
             times[-1] += 1800  # later than the shift
         taps += [(at, who, ("in", "out")[turn % 2]) for turn, at in enumerate(times)]
     for at, who, way in sorted(taps):
-        site.service.clock.now = starts + timedelta(seconds=at, milliseconds=drawn.randrange(1000))
+        site.office.clock.now = starts + timedelta(seconds=at, milliseconds=drawn.randrange(1000))
         call = {"sign_up_id": id_from(shift["shift_id"], who), "action": way}
-        answer = site.roll_call(call, shift_id=shift["shift_id"])
+        answer = site.call(call, shift_id=shift["shift_id"])
         assert answer.json["done"] == 1, answer.json
 
 
-def mend(site: ShiftScenario, shift: dict[str, Any], drawn: Random) -> None:
+def mend(site: Site, shift: dict[str, Any], drawn: Random) -> None:
     """An organiser takes some of it back, or corrects it."""
-    site.service.clock.now = datetime.fromisoformat(shift["end"]) + timedelta(hours=4)
-    rows = site.service.store.sign_ups.rows.find({"shift_id": shift["shift_id"]})
+    site.office.clock.now = datetime.fromisoformat(shift["end"]) + timedelta(hours=4)
+    rows = site.office.store.sign_ups.rows.find({"shift_id": shift["shift_id"]})
     for row in rows:
         for one in row["intervals"]:
             if drawn.random() < 0.15:
@@ -88,24 +88,19 @@ def mend(site: ShiftScenario, shift: dict[str, Any], drawn: Random) -> None:
                     left = one["check_out_at"] - timedelta(seconds=drawn.randrange(30))
                     body["check_out_at"] = max(left, one["check_in_at"]).isoformat()
                 path = f"/attendances/{one['attendance_id']}/correct"
-                assert (
-                    site.service.request(
-                        "POST", path, body, by=site.organiser_headers()
-                    ).status_code
-                    == 200
-                )
+                assert site.office.ask("POST", path, body, by=site.chief()).status_code == 200
 
 
-def of_activities(site: ShiftScenario, who: str) -> tuple[int, int]:
+def of_activities(site: Site, who: str) -> tuple[int, int]:
     """(minutes that count, shifts she came to) as her phone and the roster say."""
-    rows = list(site.service.store.sign_ups.rows.find({"volunteer_id": who}))
+    rows = list(site.office.store.sign_ups.rows.find({"volunteer_id": who}))
     given = {row["_id"]: attendance_views.summarise_attendance(row) for row in rows}
     for row in rows:
         for one in given[row["_id"]].intervals:
             if row["start"] - GRACE <= one["check_in_at"] and one["check_out_at"] <= row["end"]:
                 assert one["minutes"] == one["credited"]
     path = f"/rosters?activity_id={site.activity_id}&limit=200"
-    lines = site.service.request("GET", path, by=site.organiser_headers()).json["items"]
+    lines = site.office.ask("GET", path, by=site.chief()).json["items"]
     mine = [one for one in lines if one["volunteer_id"] == who and one["check_in_at"]]
     assert len(mine) == sum(bool(one.intervals) for one in given.values())
     for line in mine:
@@ -147,9 +142,7 @@ def of_export(county: County) -> dict[str, tuple[int, int]]:
     return found
 
 
-def test_all_say_the_same_of_weeks_of_service(
-    county: County, site: ShiftScenario, drawn: Random
-) -> None:
+def test_all_say_the_same_of_weeks_of_service(county: County, site: Site, drawn: Random) -> None:
     for shift in site.activity["shifts"]:
         serve(site, shift, drawn)
         mend(site, shift, drawn)
@@ -166,8 +159,8 @@ def test_all_say_the_same_of_weeks_of_service(
     together = tuple(map(sum, zip(*sums, strict=True)))
     year = county.ask("GET", f"records/year?organisation_id={TOWN}&year=2026").json
     assert (year["minutes"], year["attendances"]) == together
-    file = site.service.store.organiser_queries.attendance_totals(
-        site.activity_id, site.service.clock.now
+    file = site.office.store.organiser_queries.attendance_totals(
+        site.activity_id, site.office.clock.now
     )
     assert (file["credited"], file["came"]) == together
     assert together[1] > DAYS * PEOPLE // 2
