@@ -1,4 +1,4 @@
-"""Activities and the hour bank together: what one publishes the other hears, as on the bus."""
+"""The activities and hours services together, exchanging events as they do on the bus."""
 
 from collections.abc import Callable, Sequence
 from typing import Any
@@ -19,12 +19,12 @@ from tests.integration.activities.harness import Office
 from tests.integration.activities.samples import COUNTY, PATHS, TOWN
 from tests.integration.hours.service import SETTINGS, HoursService, organisation, person
 
-OFFICER = "0c" * 12
+COORDINATOR_ID = "0c" * 12
 SIGNS = {"responsible": "陈月华", "handler": "李敏", "contact": "人民路 12 号"}
 
 
 class County:
-    """Who asks one service may ask the other with the same token."""
+    """Clients for both services, which accept the same tokens."""
 
     def __init__(
         self,
@@ -36,46 +36,48 @@ class County:
         store = ActivitiesStore(mongo.connect(settings))
         store.prepare()
         self.office = Office(settings, clock, bearer, store=store)
-        banking = make_settings("hours")
-        self.bank = HoursService(mongo.connect(banking), SETTINGS, clock)
-        self.bank.store.prepare()
-        self.hours: FlaskClient = wsgi.create(banking, clock=clock, own=SETTINGS).test_client()
+        hours_settings = make_settings("hours")
+        self.ledger = HoursService(mongo.connect(hours_settings), SETTINGS, clock)
+        self.ledger.store.prepare()
+        self.hours: FlaskClient = wsgi.create(
+            hours_settings, clock=clock, own=SETTINGS
+        ).test_client()
         units = (organisation(f"妇联{key[:2]}", PATHS[key]) for key in (COUNTY, TOWN))
-        self.bank.replicate(OrganisationChanged, *units)
-        self.officer = bearer(OFFICER, [("coordinator", PATHS[COUNTY])])
-        self.ask("PUT", f"certificates/issuers/{COUNTY}", SIGNS)
+        self.ledger.replicate(OrganisationChanged, *units)
+        self.officer = bearer(COORDINATOR_ID, [("coordinator", PATHS[COUNTY])])
+        self.call_hours("PUT", f"certificates/issuers/{COUNTY}", SIGNS)
 
-    def know(self, people: Sequence[str]) -> None:
-        """Tell the bank of volunteers."""
-        told = (
-            person(one, PATHS[TOWN], number=f"{at:012}", phone="+8613800138000")
-            for at, one in enumerate(people)
+    def replicate_people(self, people: Sequence[str]) -> None:
+        """Replicate volunteers to the hours service."""
+        events = (
+            person(person_id, PATHS[TOWN], number=f"{index:012}", phone="+8613800138000")
+            for index, person_id in enumerate(people)
         )
-        self.bank.replicate(VolunteerRegistered, *told)
+        self.ledger.replicate(VolunteerRegistered, *events)
 
-    def ask(self, method: str, path: str, body: Any = None, *, by: Any = None) -> Any:
-        """What the hour bank answers; an officer asks unless somebody else does."""
-        answer = self.hours.open(
+    def call_hours(self, method: str, path: str, body: Any = None, *, by: Any = None) -> Any:
+        """Call the hours API, by default as the county's coordinator."""
+        response = self.hours.open(
             f"/api/v1/{path}", method=method, json=body, headers=by or self.officer
         )
-        assert answer.status_code < 300, answer.text
-        return answer
+        assert response.status_code < 300, response.text
+        return response
 
-    def tell(self) -> None:
-        """Hand over all that waits, until nobody has anything to say."""
+    def exchange_events(self) -> None:
+        """Exchange events between the services until none is pending."""
         while events := self.office.publish_events():
             self._credit(events)
-            self.office.hand_over(self._said())
+            self.office.hand_over(self._pending_hours_events())
 
     def _credit(self, events: Sequence[Event]) -> None:
-        for name, handler in self.bank.handlers.items():
+        for name, handler in self.ledger.handlers.items():
             types = {kind.type for kind in SUBSCRIPTIONS[name]}
-            if mine := [event for event in events if event["type"] in types]:
-                found = process_events(name, handler, mine)
-                assert found == [Done()] * len(mine), found
+            if subscribed := [event for event in events if event["type"] in types]:
+                outcomes = process_events(name, handler, subscribed)
+                assert outcomes == [Done()] * len(subscribed), outcomes
 
-    def _said(self) -> list[Event]:
-        records = outbox.pending(self.bank.database, "journals", 100_000)
+    def _pending_hours_events(self) -> list[Event]:
+        records = outbox.pending(self.ledger.database, "journals", 100_000)
         if records:
-            outbox.clear(self.bank.database, "journals", records)
+            outbox.clear(self.ledger.database, "journals", records)
         return [event for record in records for event in outbox.unpack_events(record["outbox"])]

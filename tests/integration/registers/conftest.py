@@ -1,4 +1,4 @@
-"""A store on its own database, what it hears, and the service's web application."""
+"""Fixtures for the registers service: its store, web application and event consumers."""
 
 import random
 from collections.abc import Callable, Iterator, Sequence
@@ -25,31 +25,31 @@ from tests.shared_apps import Standing, emptied
 
 @pytest.fixture(scope="session")
 def settings(mongo_uri: str, token_keys: tuple[str, str]) -> Settings:
-    """One database for all tests of registers: indexes take longer than most tests."""
+    """Share one database between all tests: creating its indexes takes longer than most tests."""
     name = f"test_registers_{new_id()}"
     return Settings("registers", mongo_uri, name, "", token_keys[1], "http://kindhours.test")
 
 
 @pytest.fixture(scope="session")
-def standing(settings: Settings) -> Iterator[Standing]:
+def shared_app(settings: Settings) -> Iterator[Standing]:
     """The web application for all tests of registers."""
-    first = Store(connect(settings))
-    first.prepare()
-    yield Standing(wsgi, first, lambda clock: wsgi.create(settings, clock=clock))
-    first.database.client.drop_database(settings.mongo_database)
-    first.database.client.close()
+    first_store = Store(connect(settings))
+    first_store.prepare()
+    yield Standing(wsgi, first_store, lambda clock: wsgi.create(settings, clock=clock))
+    first_store.database.client.drop_database(settings.mongo_database)
+    first_store.database.client.close()
 
 
 @pytest.fixture
-def store(standing: Standing) -> Store:
-    """A store without a past."""
-    emptied(standing.store.database)
-    return Store(standing.store.database)
+def store(shared_app: Standing) -> Store:
+    """Return a store on the emptied database."""
+    emptied(shared_app.store.database)
+    return Store(shared_app.store.database)
 
 
 @pytest.fixture
-def app(standing: Standing, store: Store, clock: SettableClock) -> Flask:
-    return standing.on(store, clock)
+def app(shared_app: Standing, store: Store, clock: SettableClock) -> Flask:
+    return shared_app.on(store, clock)
 
 
 @pytest.fixture
@@ -62,22 +62,22 @@ Deliver = Callable[..., None]
 
 @pytest.fixture
 def deliver(store: Store) -> Deliver:
-    """Give events to every handler that hears them, as the bus does; all must be taken."""
-    found = handlers(context_of(store=store, settings=RegistersSettings()))
+    """Deliver events to every subscribed handler, and require that each accepts them."""
+    consumers = handlers(context_of(store=store, settings=RegistersSettings()))
 
-    def give(events: Sequence[Event], *, batch: int = 400) -> None:
-        for name, handler in found.items():
+    def deliver_events(events: Sequence[Event], *, batch: int = 400) -> None:
+        for name, handler in consumers.items():
             types = {kind.type for kind in SUBSCRIPTIONS[name]}
-            mine = [event for event in events if event["type"] in types]
-            for start in range(0, len(mine), batch):
-                outcomes = process_events(name, handler, mine[start : start + batch])
-                assert all(isinstance(one, Done) for one in outcomes), outcomes
+            subscribed = [event for event in events if event["type"] in types]
+            for start in range(0, len(subscribed), batch):
+                outcomes = process_events(name, handler, subscribed[start : start + batch])
+                assert all(isinstance(outcome, Done) for outcome in outcomes), outcomes
 
-    return give
+    return deliver_events
 
 
-def in_disorder(events: Sequence[Event], seed: int = 7) -> list[Event]:
-    """All of them two times, shuffled."""
-    found = [*events, *events]
-    random.Random(seed).shuffle(found)
-    return found
+def shuffled_twice(events: Sequence[Event], seed: int = 7) -> list[Event]:
+    """Return every event twice, in random order."""
+    doubled = [*events, *events]
+    random.Random(seed).shuffle(doubled)
+    return doubled

@@ -1,4 +1,4 @@
-"""A county in the volunteers service, whose events reach the registers service when a test says."""
+"""A county in the volunteers service, whose events a test delivers to the registers service."""
 
 from datetime import timedelta
 
@@ -25,12 +25,12 @@ _REPLICATORS = {
 class Federation:
     """A county with two towns, two villages in the first, and a county desk with its head."""
 
-    def __init__(self, house, office, clock):
-        self.house, self.office, self._clock = house, office, clock
+    def __init__(self, volunteers_app, office, clock):
+        self.volunteers_app, self.office, self._clock = volunteers_app, office, clock
         self._handlers, self._delivered = handlers(office.context), set()
-        self._root = house.signed_in("root")
+        self._root = volunteers_app.signed_in("root")
         self.tick()
-        self.county = self.add_organisation("county", house.org("试点市"))
+        self.county = self.add_organisation("county", volunteers_app.org("试点市"))
         self.town, self.other_town = (self.add_organisation("town", self.county) for _ in range(2))
         self.village, self.other_village = (
             self.add_organisation("village", self.town) for _ in range(2)
@@ -39,14 +39,16 @@ class Federation:
         self.head = self.add_member()
 
     def tick(self):
-        self._clock.now = self.house.clock.now = self.house.clock.now + timedelta(seconds=1)
+        self._clock.now = self.volunteers_app.clock.now = self.volunteers_app.clock.now + timedelta(
+            seconds=1
+        )
 
     def change(self, method, path, body=None):
         """Make a change as the city's administrator, without delivering its events."""
         self.tick()
-        response = self.house.call(method, path, json=body, headers=self._root)
+        response = self.volunteers_app.call(method, path, json=body, headers=self._root)
         assert response.status_code < 300, response.json
-        follow_moves(context=self.house.context)
+        follow_moves(context=self.volunteers_app.context)
         self.tick()
         return response.json if response.data else None
 
@@ -54,7 +56,9 @@ class Federation:
         """Deliver the new events as one batch for each handler, arranged by ``order``."""
         for collection, name in _REPLICATORS.items():
             types = {contract.type for contract in SUBSCRIPTIONS[name]}
-            events = [event for event in self.house.events(collection) if event["type"] in types]
+            events = [
+                event for event in self.volunteers_app.events(collection) if event["type"] in types
+            ]
             new = order([event for event in events if event["id"] not in self._delivered])
             self._delivered |= {event["id"] for event in new}
             if new:
@@ -68,7 +72,7 @@ class Federation:
     def merge_organisation(self, organisation_id, successor_id, revision=1):
         self.tick()
         data = {"organisation_id": organisation_id, "successor_id": successor_id}
-        merge_organisation(data | {"revision": revision}, context=self.house.context)
+        merge_organisation(data | {"revision": revision}, context=self.volunteers_app.context)
         self.tick()
 
     def register(self, home=None, **details):
@@ -115,14 +119,16 @@ class Federation:
         desk_id = desk_id or self.county
         seat = self.office.propose(self.user(self._clerk), self.user(person_id), desk_id)
         desk = self.office.context.store.desks.tree().by_id.get(desk_id)
-        confirmer = desk.members[0].id if desk and desk.members else self.house.who("root")["_id"]
+        confirmer = (
+            desk.members[0].id if desk and desk.members else self.volunteers_app.who("root")["_id"]
+        )
         self.office.ok(self.user(confirmer), f"{seat}/confirm", {})
         self.tick()
         return seat
 
     def user(self, person_id):
         """Return the identity that a new token of the person would carry."""
-        person = self.house.store.people.get(person_id)
+        person = self.volunteers_app.store.people.get(person_id)
         grants = tuple(Grant(row["role"], row["organisation_path"]) for row in person["grants"])
         return Identity(person_id, person["number"], grants, name=person["name"])
 
@@ -166,9 +172,9 @@ def volunteers_service(mongo_uri, token_keys):
 
 @pytest.fixture
 def federation(volunteers_service, office, clock):
-    house = volunteers_service
-    founders = [person["_id"] for person in house.founded.people]
-    organisations = [row["_id"] for row in house.founded.organisations.values()]
-    house.store.database.people.delete_many({"_id": {"$nin": founders}})
-    house.store.database.organisations.delete_many({"_id": {"$nin": organisations}})
-    return Federation(house, office, clock)
+    volunteers_app = volunteers_service
+    founders = [person["_id"] for person in volunteers_app.founded.people]
+    organisations = [row["_id"] for row in volunteers_app.founded.organisations.values()]
+    volunteers_app.store.database.people.delete_many({"_id": {"$nin": founders}})
+    volunteers_app.store.database.organisations.delete_many({"_id": {"$nin": organisations}})
+    return Federation(volunteers_app, office, clock)

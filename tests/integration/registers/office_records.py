@@ -10,9 +10,9 @@ from services.registers.store import Store
 from shared.contracts import volunteers
 from shared.storage.outbox import unpack_events
 from tests.integration.registers.conftest import Deliver
-from tests.unit.registers.sample_events import ABOVE, PATH, TOWN, VILLAGE, event
+from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH, event
 
-HER, OTHER, ELSEWHERE = "a" * 24, "b" * 24, f"/{'e' * 24}/"
+USER_ID, OTHER_USER_ID, ELSEWHERE = "a" * 24, "b" * 24, f"/{'e' * 24}/"
 TASK = {
     "title": "家教巡回报告", "organisation_id": VILLAGE, "year": 2026, "first_month": 3,
     "last_month": 11, "sessions": 40, "people": 10000,
@@ -25,32 +25,38 @@ PLACE = {
     "title": "青禾村妇女之家", "organisation_id": VILLAGE, "type": "women",
     "address": "青禾村8号", "point": "119.8902，29.4501", "radius": 100, "sign": True,
 }  # fmt: skip
-Ask = Callable[..., Any]
+Api = Callable[..., Any]
 
 
 @pytest.fixture(autouse=True)
-def tree(deliver: Deliver) -> None:
-    """A town with a village, and two people in it."""
-    for key, path, name in ((TOWN, ABOVE, "湖镇"), (VILLAGE, PATH, "青禾村")):
-        known = {"organisation_id": key, "path": path, "name": name, "status": "active"}
-        deliver([event(volunteers.OrganisationChanged, **known)])
-    for key, number in ((HER, "V1"), (OTHER, "V2")):
-        known = {"volunteer_id": key, "number": number, "organisation_id": VILLAGE}
-        deliver([event(volunteers.VolunteerRegistered, **known)])
+def organisation_tree(deliver: Deliver) -> None:
+    """Replicate a town, its village and two people who live there."""
+    for key, path, name in ((TOWN, TOWN_PATH, "湖镇"), (VILLAGE, VILLAGE_PATH, "青禾村")):
+        data = {"organisation_id": key, "path": path, "name": name, "status": "active"}
+        deliver([event(volunteers.OrganisationChanged, **data)])
+    for key, number in ((USER_ID, "V1"), (OTHER_USER_ID, "V2")):
+        data = {"volunteer_id": key, "number": number, "organisation_id": VILLAGE}
+        deliver([event(volunteers.VolunteerRegistered, **data)])
 
 
 @pytest.fixture
-def ask(client: FlaskClient, bearer: Callable[..., dict[str, str]]) -> Ask:
-    def asked(
-        way: str, path: str, body: Any = None, grants: Any = (("organiser", PATH),), **more: str
+def api(client: FlaskClient, bearer: Callable[..., dict[str, str]]) -> Api:
+    def request(
+        method: str,
+        path: str,
+        body: Any = None,
+        grants: Any = (("organiser", VILLAGE_PATH),),
+        **extra_headers: str,
     ) -> Any:
-        headers = {} if grants is None else bearer(HER, list(grants), "en")
-        return client.open(f"/api/v1/{path}", method=way, json=body, headers=headers | more)
+        headers = {} if grants is None else bearer(USER_ID, list(grants), "en")
+        return client.open(
+            f"/api/v1/{path}", method=method, json=body, headers=headers | extra_headers
+        )
 
-    return asked
+    return request
 
 
-def told(store: Store, path: str) -> list[dict[str, Any]]:
-    """What the others were told about the only one."""
+def published_data(store: Store, path: str) -> list[dict[str, Any]]:
+    """Return the data of the events that the collection's only record has published."""
     [row] = store.database[path].find()
-    return [one["data"] for one in unpack_events(row["outbox"])]
+    return [item["data"] for item in unpack_events(row["outbox"])]

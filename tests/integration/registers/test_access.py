@@ -1,4 +1,4 @@
-"""The whole matrix: every route of this service times everybody who may come."""
+"""The access matrix: every API route of the service against every role."""
 
 from collections.abc import Callable
 
@@ -13,7 +13,7 @@ from tests.integration.registers.conftest import Deliver
 from tests.integration.shared.walk import strays
 from tests.moving import SHARED_ROUTES
 from tests.unit.registers import sample_events
-from tests.unit.registers.sample_events import ABOVE, TOWN, event
+from tests.unit.registers.sample_events import TOWN, TOWN_PATH, event
 
 ROLES = ("volunteer", "organiser", "coordinator", "administrator")
 _PHOTO = f"/api/v1/reports/2026/photos/{TOWN}"
@@ -43,11 +43,11 @@ ROUTES = {
     "POST /api/v1/reports/<string:year>/take-back": "/api/v1/reports/2026/take-back",
 }
 FOR_ORGANISERS = ("/api/v1/forms/", "/api/v1/plans/", "/api/v1/registers/")
-"""The others are for coordinators."""
+"""The other routes need a coordinator."""
 
 
 def test_the_matrix_names_every_route(app: Flask) -> None:
-    found = {
+    routes = {
         f"{method} {rule.rule}"
         for rule in app.url_map.iter_rules()
         if rule.rule.startswith("/api/v1/")
@@ -59,35 +59,35 @@ def test_the_matrix_names_every_route(app: Flask) -> None:
         and not rule.rule.startswith(_AWARDS)
         for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}
     }
-    assert found == set(ROUTES)
+    assert routes == set(ROUTES)
 
 
 @pytest.mark.usefixtures("answers_as_documented")
 @pytest.mark.parametrize("route", ROUTES)
-def test_who_may(
+def test_route_admits_only_its_roles(
     route: str, app: Flask, bearer: Callable[..., dict[str, str]], deliver: Deliver
 ) -> None:
-    known = {"organisation_id": TOWN, "path": ABOVE, "level": "town", "status": "active"}
-    deliver([event(sample_events.volunteers.OrganisationChanged, **known)])
+    data = {"organisation_id": TOWN, "path": TOWN_PATH, "level": "town", "status": "active"}
+    deliver([event(sample_events.volunteers.OrganisationChanged, **data)])
     path, method, client = ROUTES[route], route.partition(" ")[0], app.test_client()
     body = {} if method == "POST" else None
-    for one in ROLES:
-        who = bearer("0" * 24, [] if one == "volunteer" else [(one, ABOVE)])
+    for role in ROLES:
+        headers = bearer("0" * 24, [] if role == "volunteer" else [(role, TOWN_PATH)])
         allowed = (
-            one
+            role
             in ROLES[
                 1
                 if path.startswith(FOR_ORGANISERS) and method != "PATCH" and "export" not in path
                 else 2 :
             ]
         )
-        answer = client.open(path, method=method, headers=who, json=body)
-        assert (answer.status_code != 403) is allowed, (one, answer.json)
+        response = client.open(path, method=method, headers=headers, json=body)
+        assert (response.status_code != 403) is allowed, (role, response.json)
     assert client.open(path, method=method).status_code == 401
 
 
-def test_nobody_is_let_in_without_the_role_or_after_her_dismissal(
+def test_no_route_admits_a_caller_whose_role_is_missing_or_revoked(
     client: FlaskClient, token_keys: tuple[str, str], clock: SettableClock
 ) -> None:
-    [counted] = strays(client.application, token_keys[0], clock)
-    assert int(counted.split()[0]) > 2
+    [summary] = strays(client.application, token_keys[0], clock)
+    assert int(summary.split()[0]) > 2

@@ -1,4 +1,4 @@
-"""The small world: made once, put back as it was after each test."""
+"""The dataset is built once per module, and restored after each test."""
 
 from collections.abc import Iterator
 
@@ -7,33 +7,33 @@ import pytest
 from deploy.verify.readers import Databases, Document, open_databases
 from shared.contracts.catalogue import SERVICES
 from shared.ids import new_id
-from tests.integration.verify.dataset import World
-from tests.integration.verify.ledgers import write_past
+from tests.integration.verify.dataset import Dataset
+from tests.integration.verify.ledgers import write_history
 
 Snapshot = dict[tuple[str, str], list[Document]]
 
 
 @pytest.fixture(scope="module")
-def made(mongo_uri: str) -> Iterator[World]:
+def module_dataset(mongo_uri: str) -> Iterator[Dataset]:
     names = {service: f"test_{service}_{new_id()}" for service in SERVICES}
     databases = open_databases(mongo_uri, names)
-    yield World(databases)
+    yield Dataset(databases)
     for service, name in names.items():
         databases.of(service).client.drop_database(name)
 
 
 @pytest.fixture
-def world(made: World) -> Iterator[World]:
-    before = _snapshot(made.databases)
-    yield made
-    after = _snapshot(made.databases)
+def dataset(module_dataset: Dataset) -> Iterator[Dataset]:
+    before = _snapshot(module_dataset.databases)
+    yield module_dataset
+    after = _snapshot(module_dataset.databases)
     for service, collection in before.keys() | after.keys():
-        kept = before.get((service, collection), [])
-        if kept != after.get((service, collection), []):
-            rows = made.databases.of(service)[collection]
+        documents = before.get((service, collection), [])
+        if documents != after.get((service, collection), []):
+            rows = module_dataset.databases.of(service)[collection]
             rows.delete_many({})
-            if kept:
-                rows.insert_many(kept)
+            if documents:
+                rows.insert_many(documents)
 
 
 def _snapshot(databases: Databases) -> Snapshot:
@@ -45,7 +45,7 @@ def _snapshot(databases: Databases) -> Snapshot:
 
 
 @pytest.fixture
-def sealed(world: World) -> World:
-    """The world with a past in both books: books.py."""
-    write_past(world)
-    return world
+def sealed_dataset(dataset: Dataset) -> Dataset:
+    """Return the dataset with a sealed history in both ledgers."""
+    write_history(dataset)
+    return dataset

@@ -1,4 +1,4 @@
-"""A small world in the services' databases, made by the services' own handlers."""
+"""A small consistent dataset in the services' databases, written by their own handlers."""
 
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -31,20 +31,20 @@ PEOPLE = [id_from("person", str(number)) for number in range(4)]
 ORGANISATION = id_from("organisation")
 
 
-class World:
-    """Everybody was at a shift from 9 to 11; ``attend`` adds more."""
+class Dataset:
+    """Four volunteers who each attended a shift from 9 to 11. ``attend`` adds more."""
 
     def __init__(self, databases: Databases) -> None:
         self.databases = databases
         self.activities = ActivitiesStore(self.databases.activities)
         store = HoursStore(self.databases.hours)
         messages = NotificationsStore(self.databases.notifications)
-        for one in (self.activities, store, messages):
-            one.prepare()
+        for service_store in (self.activities, store, messages):
+            service_store.prepare()
         self._credit = hours.handlers(
             context_of(store=store, clock=lambda: START, settings=HoursSettings())
         )["hours.credit_attendance"]
-        self._tell = notifications.handlers(context_of(store=messages, url=""), by=tuple)[
+        self._notify = notifications.handlers(context_of(store=messages, url=""), by=tuple)[
             "notifications.tell_volunteer"
         ]
         keys = VolunteerSettings(
@@ -58,9 +58,8 @@ class World:
         self._copy_people()
         self.attended = [self.attend(person, START) for person in PEOPLE]
 
-    def attend(self, person: str, start: datetime, hours: int = 2, **more: Any) -> str:
-        """Come to a shift of its own and stay to its end; returns the attendance's id. ``more`` of
-        the row."""
+    def attend(self, person: str, start: datetime, hours: int = 2, **fields: Any) -> str:
+        """Record attendance at a new shift and return its id. ``fields`` go into the sign-up."""
         shift_id = id_from("shift", str(start), str(hours))
         interval = {
             "attendance_id": new_id(),
@@ -73,24 +72,24 @@ class World:
             "revision": 1,
             "void": False,
         }
-        row = _row(person, shift_id, start, hours) | {"intervals": [interval], **more}
+        row = _row(person, shift_id, start, hours) | {"intervals": [interval], **fields}
         self.accept(row)
         self.databases.activities["sign_ups"].insert_one(row)
         self.record(row, interval)
         return str(interval["attendance_id"])
 
     def accept(self, row: dict[str, Any]) -> None:
-        """Publish that she has the place, and tell her."""
+        """Publish the accepted sign-up, and notify the volunteer."""
         data = sign_up_data({**row, "address": "东湖南门"})
-        told = [outbox.outbox_entry(SignUpAccepted, row["_id"], data, at=START)]
+        entries = [outbox.outbox_entry(SignUpAccepted, row["_id"], data, at=START)]
         outbox.archive_messages(
-            self.databases.activities, outbox.build_messages([{"outbox": told}])
+            self.databases.activities, outbox.build_messages([{"outbox": entries}])
         )
-        tell = "notifications.tell_volunteer"
-        self._deliver(tell, self._tell, told, self.databases.notifications)
+        handler_name = "notifications.tell_volunteer"
+        self._deliver(handler_name, self._notify, entries, self.databases.notifications)
 
     def void(self, attendance_id: str) -> None:
-        """Take an attendance back, as a correction does."""
+        """Void an attendance, as a correction does."""
         rows = self.databases.activities["sign_ups"]
         rows.update_one(
             {"intervals.attendance_id": attendance_id},
@@ -101,30 +100,32 @@ class World:
         self.record(row, row["intervals"][0] | {"reason": "没有来"})
 
     def record(self, row: dict[str, Any], interval: dict[str, Any]) -> None:
-        """Publish the fact, credit it, publish what that said, tell it."""
+        """Publish the attendance, credit it, and deliver the resulting events."""
         data = attendance_data(row, interval)
-        facts = [outbox.outbox_entry(AttendanceRecorded, row["_id"], data, at=START)]
+        recorded = [outbox.outbox_entry(AttendanceRecorded, row["_id"], data, at=START)]
         outbox.archive_messages(
-            self.databases.activities, outbox.build_messages([{"outbox": facts}])
+            self.databases.activities, outbox.build_messages([{"outbox": recorded}])
         )
-        self._deliver("hours.credit_attendance", self._credit, facts, self.databases.hours)
+        self._deliver("hours.credit_attendance", self._credit, recorded, self.databases.hours)
         records = outbox.pending(self.databases.hours, "journals", 100)
-        if not records:  # the hours wait
+        if not records:  # the credit is deferred
             return
         outbox.archive_messages(self.databases.hours, outbox.build_messages(records))
         outbox.clear(self.databases.hours, "journals", records)
-        told = [fact for record in records for fact in record["outbox"]]
-        credited = [entry for entry in told if entry["type"].startswith("hours.hours_")]
+        entries = [entry for record in records for entry in record["outbox"]]
+        credited = [entry for entry in entries if entry["type"].startswith("hours.hours_")]
         self._deliver(
             "volunteers.replicate_service", self._replicate, credited, self.databases.volunteers
         )
         self._deliver(
-            "notifications.tell_volunteer", self._tell, told, self.databases.notifications
+            "notifications.tell_volunteer", self._notify, entries, self.databases.notifications
         )
 
-    def _deliver(self, name: str, handler: Handler, facts: list[OutboxEntry], database: Db) -> None:
-        events = outbox.unpack_events(facts)
-        assert all(isinstance(one, Done) for one in process_events(name, handler, events))
+    def _deliver(
+        self, name: str, handler: Handler, recorded: list[OutboxEntry], database: Db
+    ) -> None:
+        events = outbox.unpack_events(recorded)
+        assert all(isinstance(outcome, Done) for outcome in process_events(name, handler, events))
 
     def _copy_people(self) -> None:
         self.databases.volunteers["organisations"].create_index("outbox.id", name="outbox")

@@ -1,4 +1,4 @@
-"""Two books with a past, in the small world, and ways to tamper with them."""
+"""A history for both ledgers of the dataset, and ways to tamper with it."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -18,31 +18,30 @@ from services.hours.time_credits.domain.journals import (
 from services.hours.time_credits.operations import post_time_credits
 from shared.storage.mongo import Document
 from tests.contexts import context_of
-from tests.integration.verify.dataset import ORGANISATION, PEOPLE, START, World
+from tests.integration.verify.dataset import ORGANISATION, PEOPLE, START, Dataset
 from tests.unit.hours.attendances import ZONE
 
 LI = volunteer_wallet(PEOPLE[0])
-Cheat = Callable[[World], None]
+Tampering = Callable[[Dataset], None]
 
 
-def write_past(world: World) -> None:
-    """Four credits have earned, one was taken back, something was donated; both books are sealed
-    twice, and two pages were written since."""
-    world.databases.hours["organisations"].insert_one({"_id": ORGANISATION, "parent_id": None})
-    store = Store(world.databases.hours, {1: bytes(32)})
-    credits_ = [store.journals.find(f"{one}-000") or {} for one in world.attended]
-    earns = [build_earning(one, 120, START) for one in credits_]
+def write_history(dataset: Dataset) -> None:
+    """Post four earnings, a reversal and donations, with two checkpoints and two later blocks."""
+    dataset.databases.hours["organisations"].insert_one({"_id": ORGANISATION, "parent_id": None})
+    store = Store(dataset.databases.hours, {1: bytes(32)})
+    credits_ = [store.journals.find(f"{key}-000") or {} for key in dataset.attended]
+    earns = [build_earning(credit, 120, START) for credit in credits_]
     post(store, *earns)
     seal_books(context=context_of(store=store, clock=lambda: START, zone=ZONE))
-    post(store, build_earning_reversal(earns[3], "没有来", START), give("1", 100))
-    world.attend(PEOPLE[1], START + timedelta(days=2))
+    post(store, build_earning_reversal(earns[3], "没有来", START), build_donation("1", 100))
+    dataset.attend(PEOPLE[1], START + timedelta(days=2))
     seal_books(context=context_of(store=store, clock=lambda: START + timedelta(days=1), zone=ZONE))
-    post(store, give("2", 5))
-    world.attend(PEOPLE[2], START + timedelta(days=3))
+    post(store, build_donation("2", 5))
+    dataset.attend(PEOPLE[2], START + timedelta(days=3))
 
 
-def give(key: str, minutes: int) -> Document:
-    """A donation from LI's wallet, which has 120 and gives 105."""
+def build_donation(key: str, minutes: int) -> Document:
+    """Build a donation from LI's wallet, which earns 120 minutes and donates 105 in all."""
     lines = {LI: -minutes, pool_wallet(ORGANISATION): minutes}
     return build_time_credit_journal(f"donate:{key}", "donate", lines, at=START)
 
@@ -54,30 +53,30 @@ def post(store: Store, *journals: Document) -> None:
     store.transaction(write)
 
 
-def change(collection: str, key: str, **fields: Any) -> Cheat:
-    """Sets fields of one document of the hour bank."""
+def change(collection: str, key: str, **fields: Any) -> Tampering:
+    """Return a tampering that sets fields of a document in the hours database."""
 
-    def work(world: World) -> None:
-        done = world.databases.hours[collection].update_one({"_id": key}, {"$set": fields})
-        assert done.modified_count == 1
+    def tamper(dataset: Dataset) -> None:
+        result = dataset.databases.hours[collection].update_one({"_id": key}, {"$set": fields})
+        assert result.modified_count == 1
 
-    return work
-
-
-def remove(collection: str, *keys: str) -> Cheat:
-    """Deletes documents of the hour bank."""
-
-    def work(world: World) -> None:
-        done = world.databases.hours[collection].delete_many({"_id": {"$in": list(keys)}})
-        assert done.deleted_count == len(keys)
-
-    return work
+    return tamper
 
 
-def insert(collection: str, document: Document) -> Cheat:
-    """Slips a document in."""
+def remove(collection: str, *keys: str) -> Tampering:
+    """Return a tampering that deletes documents from the hours database."""
 
-    def work(world: World) -> None:
-        world.databases.hours[collection].insert_one(dict(document))
+    def tamper(dataset: Dataset) -> None:
+        result = dataset.databases.hours[collection].delete_many({"_id": {"$in": list(keys)}})
+        assert result.deleted_count == len(keys)
 
-    return work
+    return tamper
+
+
+def insert(collection: str, document: Document) -> Tampering:
+    """Return a tampering that inserts a document into the hours database."""
+
+    def tamper(dataset: Dataset) -> None:
+        dataset.databases.hours[collection].insert_one(dict(document))
+
+    return tamper

@@ -1,4 +1,4 @@
-"""I1 and I3 of hours that were entered afterwards: sound ones pass, each broken one is found."""
+"""Invariants I1 and I3 for back-entries: a valid one passes, each kind of damage is reported."""
 
 import hashlib
 from collections.abc import Callable
@@ -15,19 +15,22 @@ from shared.ids import id_from
 from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document
 from tests.contexts import context_of
-from tests.integration.verify.dataset import ORGANISATION, PEOPLE, START, World
+from tests.integration.verify.dataset import ORGANISATION, PEOPLE, START, Dataset
 
 FILER, APPROVER = PEOPLE[1], PEOPLE[2]
 PROOF = b"%PDF-1.7 names"
 
 
 @pytest.fixture
-def entry(world: World) -> str:
-    """The first person was at another shift, filed and proven afterwards; returns its id."""
-    store, sha256 = Store(world.databases.hours, {1: b"m" * 32}), hashlib.sha256(PROOF).hexdigest()
+def entry(dataset: Dataset) -> str:
+    """File and approve a back-entry with proof for the first volunteer, and return its id."""
+    store, sha256 = (
+        Store(dataset.databases.hours, {1: b"m" * 32}),
+        hashlib.sha256(PROOF).hexdigest(),
+    )
     begin = START + timedelta(hours=4)
-    facts = {"sha256": sha256, "kind": "application/pdf", "bytes": len(PROOF), "at": START}
-    file_id = store.proofs.save(PROOF, facts, START)
+    metadata = {"sha256": sha256, "kind": "application/pdf", "bytes": len(PROOF), "at": START}
+    file_id = store.proofs.save(PROOF, metadata, START)
     store.transaction(lambda session: store.proofs.mark_linked(file_id, None, START, session))
     row: Document = {
         "_id": id_from("back entry"),
@@ -48,7 +51,7 @@ def entry(world: World) -> str:
         "filed_at": START,
         "status": "filed",
         "standing": "x",
-        "proof": {"file_id": file_id, **facts},
+        "proof": {"file_id": file_id, **metadata},
         "decision": None,
     }
     store.back_entries.add(row)
@@ -58,48 +61,48 @@ def entry(world: World) -> str:
     return str(row["_id"])
 
 
-def found(world: World) -> list[str]:
+def findings(dataset: Dataset) -> list[str]:
     checks = (
         attendance.check_attendances_credited,
         attendance.check_credits_supported,
         ledger.check_balances,
         ledger.check_no_double_counting,
     )
-    return [str(one) for look in checks for one in look(world.databases)]
+    return [str(finding) for check in checks for finding in check(dataset.databases)]
 
 
-def test_an_approved_back_entry_is_sound(world: World, entry: str) -> None:
-    assert world.databases.hours["journals"].count_documents({"checked_in_by": "back_entry"}) == 1
-    assert found(world) == []
+def test_an_approved_back_entry_has_no_findings(dataset: Dataset, entry: str) -> None:
+    assert dataset.databases.hours["journals"].count_documents({"checked_in_by": "back_entry"}) == 1
+    assert findings(dataset) == []
 
 
-def _set(**fields: object) -> Callable[[World], None]:
-    def change(world: World) -> None:
-        world.databases.hours["back_entries"].update_one({}, {"$set": fields})
+def _set(**fields: object) -> Callable[[Dataset], None]:
+    def change(dataset: Dataset) -> None:
+        dataset.databases.hours["back_entries"].update_one({}, {"$set": fields})
 
     return change
 
 
-def _lose_entry(world: World) -> None:
-    world.databases.hours["back_entries"].delete_one({})
+def _lose_entry(dataset: Dataset) -> None:
+    dataset.databases.hours["back_entries"].delete_one({})
 
 
-def _lose_file(world: World) -> None:
-    world.databases.hours["proofs.files"].delete_one({})
+def _lose_file(dataset: Dataset) -> None:
+    dataset.databases.hours["proofs.files"].delete_one({})
 
 
-def _cut_file(world: World) -> None:
-    world.databases.hours["proofs.files"].update_one({}, {"$inc": {"length": -1}})
+def _cut_file(dataset: Dataset) -> None:
+    dataset.databases.hours["proofs.files"].update_one({}, {"$inc": {"length": -1}})
 
 
-def _unmark(world: World) -> None:
-    world.databases.hours["journals"].update_one(
+def _unmark(dataset: Dataset) -> None:
+    dataset.databases.hours["journals"].update_one(
         {"checked_in_by": "back_entry"}, {"$set": {"checked_in_by": "qr"}}
     )
 
 
 @pytest.mark.parametrize(
-    ("break_it", "told"),
+    ("damage", "message"),
     [
         (_lose_entry, "no approved back-entry"),
         (_set(status="filed"), "no approved back-entry"),
@@ -114,32 +117,34 @@ def _unmark(world: World) -> None:
         (_unmark, "not marked"),
     ],
 )
-def test_what_is_not_founded_is_found(
-    world: World, entry: str, break_it: Callable[[World], None], told: str
+def test_a_credit_without_a_valid_back_entry_is_reported(
+    dataset: Dataset, entry: str, damage: Callable[[Dataset], None], message: str
 ) -> None:
-    break_it(world)
-    assert told in " ".join(found(world))
+    damage(dataset)
+    assert message in " ".join(findings(dataset))
 
 
-def test_an_approved_one_without_a_journal_is_found(world: World, entry: str) -> None:
-    world.databases.hours["journals"].delete_one({"checked_in_by": "back_entry"})
-    assert f"I1 approved back-entry {entry} has no journal" in found(world)
+def test_an_approved_back_entry_without_a_journal_is_reported(dataset: Dataset, entry: str) -> None:
+    dataset.databases.hours["journals"].delete_one({"checked_in_by": "back_entry"})
+    assert f"I1 approved back-entry {entry} has no journal" in findings(dataset)
 
 
-def test_back_minutes_that_were_changed_are_found(world: World, entry: str) -> None:
-    accounts = world.databases.hours["accounts"]
+def test_altered_back_entry_minutes_are_reported(dataset: Dataset, entry: str) -> None:
+    accounts = dataset.databases.hours["accounts"]
     accounts.update_one({"_id": f"volunteer:{PEOPLE[0]}"}, {"$inc": {"back_minutes": 5}})
-    assert any("has 65 back_minutes, its journals 60" in one for one in found(world))
+    assert any("has 65 back_minutes, its journals 60" in finding for finding in findings(dataset))
 
 
-def test_that_the_roster_repeats_it_is_no_check_in(world: World, entry: str) -> None:
-    kept = world.databases.hours["back_entries"].find_one({"_id": entry})
-    told = ("activity_id", "shift_id", "volunteer_id", "check_in_at", "check_out_at")
+def test_a_back_entry_copied_to_the_roster_is_not_taken_for_a_check_in(
+    dataset: Dataset, entry: str
+) -> None:
+    stored = dataset.databases.hours["back_entries"].find_one({"_id": entry})
+    names = ("activity_id", "shift_id", "volunteer_id", "check_in_at", "check_out_at")
     credit = Credit(
-        entry, f"{entry}-000", **{one: kept[one] for one in told}, minutes=60, stands=True
+        entry, f"{entry}-000", **{name: stored[name] for name in names}, minutes=60, stands=True
     )
-    row = {one: kept[one] for one in ("volunteer_id", "shift_id")}
+    row = {name: stored[name] for name in ("volunteer_id", "shift_id")}
     row |= {"intervals": [back_entry_interval(credit)], "marks": ["back_entry"], "revision": 1}
-    world.databases.activities["sign_ups"].insert_one({"_id": "entered", "start": START, **row})
-    assert found(world) == []
-    assert [*messages.check_sign_up_events(world.databases)] == []
+    dataset.databases.activities["sign_ups"].insert_one({"_id": "entered", "start": START, **row})
+    assert findings(dataset) == []
+    assert [*messages.check_sign_up_events(dataset.databases)] == []

@@ -22,7 +22,7 @@ def broker(amqp_uri: str) -> str:
     return amqp_uri
 
 
-def test_a_quiet_bus_has_no_findings(broker: str) -> None:
+def test_empty_queues_have_no_findings(broker: str) -> None:
     assert bus.check_queues(broker) == []
     assert bus.check_dead_letters(broker, {}) == []
 
@@ -30,19 +30,21 @@ def test_a_quiet_bus_has_no_findings(broker: str) -> None:
 def test_a_waiting_message_is_found(broker: str) -> None:
     with Connection(broker) as connection:
         Publisher(connection).publish([("", HANDLER, b"[]", {})])
-    assert [one.what for one in bus.check_queues(broker)] == [f"1 messages wait in {HANDLER}"]
+    assert [finding.what for finding in bus.check_queues(broker)] == [
+        f"1 messages wait in {HANDLER}"
+    ]
 
 
-def test_dead_letters_must_be_exactly_the_poison(broker: str) -> None:
+def test_dead_letters_must_match_the_expected_poison_messages(broker: str) -> None:
     dead_letters.publish_dead_letters(
         Connection(broker), HANDLER, [(POISON, "breaks"), (b"{", "not JSON")]
     )
     assert bus.check_dead_letters(broker, {HANDLER: ["0" * 24, "{"]}) == []
-    assert [one.what for one in bus.check_dead_letters(broker, {HANDLER: ["{"]})] == [
+    assert [finding.what for finding in bus.check_dead_letters(broker, {HANDLER: ["{"]})] == [
         f"dead letter of {HANDLER}: {'0' * 24} (breaks)"
     ]
     lost = bus.check_dead_letters(broker, {HANDLER: ["0" * 24, "{", "1" * 24]})
-    assert [one.what for one in lost] == [
+    assert [finding.what for finding in lost] == [
         f"poison {'1' * 24} is not among the dead letters of {HANDLER}"
     ]
     assert (

@@ -83,7 +83,7 @@ class Office:
     def publish_person(self, contract, name, key, status):
         self.publish(event(contract, volunteer_id=id_from(name), status=status, **self.at(key)))
 
-    def settle(self):
+    def deliver_backlog(self):
         records = outbox.pending(self.databases.hours, "journals", 1_000)
         if records:
             outbox.clear(self.databases.hours, "journals", records)
@@ -191,7 +191,7 @@ class Office:
         ]
 
     def compare(self):
-        self.settle()
+        self.deliver_backlog()
         assert self.findings() == []
         local_now = self.clock().astimezone(self.hours.zone)
         months = public_figures(local_now, store=self.hours.store)["months"]
@@ -246,7 +246,7 @@ def test_all_views_agree_after_changes_in_random_order(office, seed):
             office.compare()
     office.compare()
     last_year = [office.figures(key, 2026) for key in (EAST, WEST, HILL)]
-    for step in (office.move_village, *[office.move_or_leave] * 4, office.settle):
+    for step in (office.move_village, *[office.move_or_leave] * 4, office.deliver_backlog):
         step()
     assert [office.figures(key, 2026) for key in (EAST, WEST, HILL)] == last_year
 
@@ -264,12 +264,12 @@ def test_a_shift_over_new_year_counts_each_day_in_its_year_and_tree(office):
     office.record("watch", "li", **shift)
     office.record("watch", "li", **shift, **second_day)
     office.move_village(HILL)
-    office.settle()
+    office.deliver_backlog()
     hours, winter = Figure("sum:minutes", {"what": "presence"}), Period("2026-12-01", "2027-01-31")
     assert [office.scope(key, winter).compute(hours) for key in (EAST, WEST, HILL)] == [2, 1, 3]
     assert office.findings() == []
     office.record("watch", "li", **shift, **second_day, void=True)
-    office.settle()
+    office.deliver_backlog()
     assert office.scope(HILL, winter).compute(hours) == 2
     assert office.findings() == []
 
@@ -283,7 +283,7 @@ def test_reopening_a_team_leaves_the_year_it_was_dissolved_unchanged(office):
     ):
         office.publish(event(volunteers.TeamChanged, status=status, **office.at(key)))
         office.clock.advance(days=365)
-    office.settle()
+    office.deliver_backlog()
     teams = Figure(filters={"what": "team"}, timing="standing")
     counts = [office.scope(EAST, period_of(year)).compute(teams) for year in range(2026, 2030)]
     assert counts == [1, 0, 0, 1]
@@ -302,7 +302,7 @@ def test_reopening_a_team_leaves_the_year_it_was_dissolved_unchanged(office):
 )
 def test_verify_finds_a_wrong_figure(office, collection, change, message):
     office.serve()
-    office.settle()
+    office.deliver_backlog()
     office.databases.registers[collection].update_one({"what": "presence"}, change)
     assert message in office.findings()[0].what
 
@@ -314,7 +314,7 @@ def test_imported_hours_count_in_the_periods_that_contain_their_whole_date(offic
         for date, minutes in amounts.items()
     ]
     office.backlog.append(event(EarlierHoursCredited, entries=entries, **office.at(HILL)))
-    office.settle()
+    office.deliver_backlog()
     expected = {
         period_of(2019): [7, 1, 0],
         period_of(2019, 1): [6, 1, 0],

@@ -10,19 +10,19 @@ from tests.contracts.examples import EXAMPLES
 
 AT = datetime(2026, 5, 1, 2, 0, tzinfo=UTC)
 TOWN, VILLAGE = id_from("town"), id_from("village")
-ABOVE, PATH = f"/{TOWN}/", f"/{TOWN}/{VILLAGE}/"
+TOWN_PATH, VILLAGE_PATH = f"/{TOWN}/", f"/{TOWN}/{VILLAGE}/"
 
 
 def event(contract: type[Contract], *, at: datetime = AT, **data: Any) -> Event:
-    """One event of this contract; ``data`` replaces what the usual one says."""
-    whole = {**EXAMPLES[contract.type], "organisation_path": PATH, **data}
-    if fault := contract().fault(whole):
+    """Build an event of the contract, with ``data`` overriding its example payload."""
+    payload = {**EXAMPLES[contract.type], "organisation_path": VILLAGE_PATH, **data}
+    if fault := contract().fault(payload):
         raise AssertionError(fault)
-    return new_event(contract(), "subject", whole, event_id=new_id(), at=at, request_id="r1")
+    return new_event(contract(), "subject", payload, event_id=new_id(), at=at, request_id="r1")
 
 
 def activity(name: str, *starts: datetime, revision: int = 1, **data: Any) -> Event:
-    """An activity with a shift of two hours at each of ``starts``."""
+    """Build an activity with a two-hour shift at each of ``starts``."""
     shifts = [
         {
             "shift_id": shift(name, start),
@@ -31,13 +31,13 @@ def activity(name: str, *starts: datetime, revision: int = 1, **data: Any) -> Ev
         }
         for start in starts
     ]
-    told = {"belongs_to": [], "place_id": None, "team_ids": [], "course": None, "results": None}
-    known = {"activity_id": id_from(name), "shifts": shifts, "revision": revision}
-    return event(activities.ActivityPublished, **{**told, **known, **data})
+    defaults = {"belongs_to": [], "place_id": None, "team_ids": [], "course": None, "results": None}
+    identity = {"activity_id": id_from(name), "shifts": shifts, "revision": revision}
+    return event(activities.ActivityPublished, **{**defaults, **identity, **data})
 
 
-def attendance(name: str, start: datetime, who: str, revision: int = 1, **data: Any) -> Event:
-    """She came to the shift at its start and stayed for two hours."""
+def attendance(name: str, start: datetime, volunteer: str, revision: int = 1, **data: Any) -> Event:
+    """Build an attendance of two hours from the start of the shift."""
     times = {
         "shift_start": start, "shift_end": start + 2 * HOUR,
         "check_in_at": start, "check_out_at": start + 2 * HOUR,
@@ -45,10 +45,10 @@ def attendance(name: str, start: datetime, who: str, revision: int = 1, **data: 
     return event(
         activities.AttendanceRecorded,
         **{
-            "attendance_id": id_from(name, who),
+            "attendance_id": id_from(name, volunteer),
             "activity_id": id_from(name),
             "shift_id": shift(name, start),
-            "volunteer_id": id_from(who),
+            "volunteer_id": id_from(volunteer),
             "revision": revision,
             "void": False,
             "team_ids": [],
@@ -58,19 +58,19 @@ def attendance(name: str, start: datetime, who: str, revision: int = 1, **data: 
     )
 
 
-def credit(name: str, start: datetime, who: str, minutes: int, entry: int = 0) -> Event:
-    """What the hour bank credits for that; ``entry``: which word about it this is."""
-    more = {"minutes_before": 120, "reason": "签退时间有误"} if entry else {}
+def credit(name: str, start: datetime, volunteer: str, minutes: int, entry: int = 0) -> Event:
+    """Build the credit for an attendance, or with ``entry`` above 0 a correction of it."""
+    correction = {"minutes_before": 120, "reason": "签退时间有误"} if entry else {}
     return event(
         hours.HoursCorrected if entry else hours.HoursCredited,
-        journal_id=f"{id_from(name, who)}-{entry:03}",
-        attendance_id=id_from(name, who),
+        journal_id=f"{id_from(name, volunteer)}-{entry:03}",
+        attendance_id=id_from(name, volunteer),
         activity_id=id_from(name),
         shift_id=shift(name, start),
-        volunteer_id=id_from(who),
+        volunteer_id=id_from(volunteer),
         check_in_at=format_instant(start),
         minutes=minutes,
-        **more,
+        **correction,
     )
 
 
@@ -80,12 +80,12 @@ def shift(name: str, start: datetime) -> str:
 
 HOUR = timedelta(hours=1)
 __all__ = [
-    "ABOVE",
     "AT",
     "HOUR",
-    "PATH",
     "TOWN",
+    "TOWN_PATH",
     "VILLAGE",
+    "VILLAGE_PATH",
     "activity",
     "attendance",
     "credit",

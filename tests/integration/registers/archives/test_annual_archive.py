@@ -30,7 +30,9 @@ def context(store, clock):
     return context_of(store=Store(store.database, KEYS), clock=clock, settings=settings)
 
 
-def test_plans_reports_registers_projects_and_awards(office, context, clock, tmp_path):
+def test_archive_holds_plans_reports_registers_projects_and_awards(
+    office, context, clock, tmp_path
+):
     def export():
         path = f"archives/{office.post('archives', REQUEST)['archive_id']}"
         build(context)
@@ -107,7 +109,7 @@ def test_confidential_entries_show_only_kind_and_number(desk, context, clock, tm
     assert catalogue(export(desk.head)[1]) == []
 
 
-def test_access_and_retries(office, store):
+def test_archive_api_checks_access_and_is_idempotent(office, store):
     callers = (
         office.bearer(id_from(name), test_awards.GRANTS[name])
         for name in ("chair", "organiser", "town")

@@ -120,7 +120,7 @@ def edited_round(**changes):
 
 
 @pytest.fixture
-def office(standing, store, clock, bearer, answers_as_documented):
+def office(shared_app, store, clock, bearer, answers_as_documented):
     clock.now = datetime(2026, 9, 29, 2, tzinfo=UTC)
     store.database.organisations.insert_many(
         {"_id": key, "path": PATHS[key], "name": f"{level}妇联", "level": level, "status": "active"}
@@ -131,7 +131,7 @@ def office(standing, store, clock, bearer, answers_as_documented):
         {"_id": id_from(name), "name": name, "number": f"V{id_from(name)[-6:]}", **home}
         for name in GRANTS
     )
-    return Office(standing.on(Store(store.database, {1: b"1" * 32}), clock), bearer, clock)
+    return Office(shared_app.on(Store(store.database, {1: b"1" * 32}), clock), bearer, clock)
 
 
 def test_no_award_through_12_october_or_while_an_objection_is_open(office, clock):
@@ -156,10 +156,10 @@ def test_no_award_through_12_october_or_while_an_objection_is_open(office, clock
     assert office.post(f"{path}/award")["awarded_on"] == "2026-10-13"
 
 
-def test_no_publication_while_objections_cannot_be_stored(office, standing, store, clock):
+def test_no_publication_while_objections_cannot_be_stored(office, shared_app, store, clock):
     office.open_round()
     path = office.vetted()
-    office.app = standing.on(Store(store.database), clock)
+    office.app = shared_app.on(Store(store.database), clock)
     assert office.problem(f"{path}/publish") == "encryption-not-configured"
 
 
@@ -357,7 +357,7 @@ def test_the_work_report_counts_model_workplaces_by_level(office, store):
     assert sentence()["text"] == "表彰巾帼文明岗县级11个。"
 
 
-def test_papers_and_public_pages(office, visitor):
+def test_winner_appears_in_documents_and_public_pages_until_revoked(office, visitor):
     round_path = office.open_round(title="最美家庭", nominee_type="family", approval="")
     path = office.winner(name="=周秀英家庭", deeds="孝" * 1300)
     office.nominate(name="吴兰家庭", organisation_id=ELSEWHERE)
@@ -438,7 +438,7 @@ def test_the_excel_form_has_room_for_long_text_and_seals(office):
     assert "landscape" not in sheet
 
 
-def test_a_coordinator_is_told_that_nominating_rules_out_deciding(office, visitor):
+def test_a_coordinator_is_warned_that_nominating_rules_out_deciding(office, visitor):
     office.open_round()
     browser = visitor(office.app, id_from("chair"), GRANTS["chair"], language="en")
     assert "cannot decide" in browser.get(f"/desk/nominations/new?award_id={office.award_id}")

@@ -78,7 +78,7 @@ def person(name, role=None, organisation_id=TOWN):
     return Identity(id_from(name), name, (Grant(role, PATHS[organisation_id]),) if role else ())
 
 
-PEOPLE = MEMBER, COLLEAGUE, ABOVE, NEIGHBOUR, ADMINISTRATOR, LAWYER = (
+PEOPLE = MEMBER, COLLEAGUE, SUPERVISOR, NEIGHBOUR, ADMINISTRATOR, LAWYER = (
     person("V1", "coordinator"),
     person("V2", "coordinator"),
     person("V3", "coordinator", COUNTY),
@@ -114,7 +114,7 @@ def context(store, clock):
     database.people.insert_many(
         {"_id": user.volunteer_id, "number": user.number, "name": "Wang", **home} for user in PEOPLE
     )
-    teams = {TOWN: (MEMBER, COLLEAGUE), COUNTY: (ABOVE,), OTHER_TOWN: (NEIGHBOUR,)}
+    teams = {TOWN: (MEMBER, COLLEAGUE), COUNTY: (SUPERVISOR,), OTHER_TOWN: (NEIGHBOUR,)}
     database[TEAMS].insert_many(
         {"_id": key, "members": [user.volunteer_id for user in team]} for key, team in teams.items()
     )
@@ -134,7 +134,7 @@ def case_id(cases):
 
 
 @pytest.fixture
-def site(context, settings, standing, bearer, visitor, answers_as_documented):
+def site(context, settings, shared_app, bearer, visitor, answers_as_documented):
     types = {"consultations": CONSULTATIONS, "errands": ERRANDS, "loans": LEGACY}
     blueprints = [routes(case_type, context, path) for path, case_type in types.items()]
     app = create_app(
@@ -145,7 +145,7 @@ def site(context, settings, standing, bearer, visitor, answers_as_documented):
         clock=context.clock,
     )
     blueprints = [pages(kind, context, path, under="desk") for path, kind in types.items()]
-    folder = standing.app.extensions["pages"][1]
+    folder = shared_app.app.extensions["pages"][1]
     register_pages(app, blueprints, service="registers", folder=folder)
 
     def credentials(user):
@@ -220,8 +220,8 @@ def test_outsiders_and_untrusted_accounts_see_nothing(context, cases, case_id):
 
 
 def test_exclusion_overrides_every_rule(cases, case_id):
-    cases.request_access(case_id, "review", by=ABOVE)
-    for user in (COLLEAGUE, ABOVE):
+    cases.request_access(case_id, "review", by=SUPERVISOR)
+    for user in (COLLEAGUE, SUPERVISOR):
         cases.edit(case_id, {"accused_id": user.volunteer_id}, by=MEMBER)
         assert_hidden(cases, case_id, user)
     with pytest.raises(UnknownPerson):
@@ -231,8 +231,8 @@ def test_exclusion_overrides_every_rule(cases, case_id):
 def test_metadata_can_neither_show_nor_filter_by_content(cases):
     case = cases.create(VALUES | {"dangers": ["minor"], "received_on": "2026-09-18"}, by=MEMBER)
     cases.apply(case["_id"], "answer", TEXT, by=MEMBER)
-    [view] = cases.page(by=ABOVE)["items"]
-    assert view == cases.get(case["_id"], by=ABOVE)
+    [view] = cases.page(by=SUPERVISOR)["items"]
+    assert view == cases.get(case["_id"], by=SUPERVISOR)
     assert view.keys() == {
         "_id",
         "at",
@@ -243,30 +243,30 @@ def test_metadata_can_neither_show_nor_filter_by_content(cases):
         "organisation_id",
         "organisation_path",
     }
-    assert cases.history(case["_id"], by=ABOVE, transitions=["answer"])["items"] == []
+    assert cases.history(case["_id"], by=SUPERVISOR, transitions=["answer"])["items"] == []
     for where in (
         {"dangers": "minor"},
         {"$or": [{"dangers": "minor"}]},
         cases.lookup_filter("phone", "+86 138-0000-0421"),
         cases.lookup_filter("name", f"小 {MARKER}"),
     ):
-        assert (cases.count(where, by=MEMBER), cases.count(where, by=ABOVE)) == (1, 0)
-        assert cases.find(where, by=ABOVE, limit=1) == []
-    assert cases.count(cases.lookup_filter("number", "2026-0001"), by=ABOVE) == 1
+        assert (cases.count(where, by=MEMBER), cases.count(where, by=SUPERVISOR)) == (1, 0)
+        assert cases.find(where, by=SUPERVISOR, limit=1) == []
+    assert cases.count(cases.lookup_filter("number", "2026-0001"), by=SUPERVISOR) == 1
     with pytest.raises(ActionNotAllowed):
-        cases.reveal(case["_id"], "name", by=ABOVE)
+        cases.reveal(case["_id"], "name", by=SUPERVISOR)
 
 
 def test_a_reason_opens_a_case_read_only_for_an_hour(cases, case_id, clock):
     with pytest.raises(FieldMissing):
-        cases.request_access(case_id, " ", by=ABOVE)
-    assert cases.request_access(case_id, "complaint", by=ABOVE)["story"] == VALUES["story"]
+        cases.request_access(case_id, " ", by=SUPERVISOR)
+    assert cases.request_access(case_id, "complaint", by=SUPERVISOR)["story"] == VALUES["story"]
     with pytest.raises(ActionNotAllowed):
-        cases.apply(case_id, "note", TEXT, by=ABOVE)
-    assert list(cases.export({}, "copy", by=ABOVE)) == []
+        cases.apply(case_id, "note", TEXT, by=SUPERVISOR)
+    assert list(cases.export({}, "copy", by=SUPERVISOR)) == []
     assert cases.history(case_id, by=MEMBER)["items"][0].values == {"reason": "complaint"}
     clock.advance(hours=1)
-    assert cases.get(case_id, by=ABOVE).access is Access.METADATA
+    assert cases.get(case_id, by=SUPERVISOR).access is Access.METADATA
 
 
 def test_an_adviser_adds_notes_until_the_invitation_ends(cases, case_id, clock):
@@ -287,7 +287,7 @@ def test_a_hand_over_moves_access_and_keeps_the_deadline(cases, case_id, clock):
     with pytest.raises(ActionNotAllowed):
         cases.request_access(case_id, "curious", by=NEIGHBOUR)
     with pytest.raises(ActionNotAllowed):
-        cases.apply(case_id, "take_over", by=ABOVE)
+        cases.apply(case_id, "take_over", by=SUPERVISOR)
     case = cases.apply(case_id, "take_over", by=NEIGHBOUR)
     assert (case["story"], case["next_due"]) == (VALUES["story"], due)
     assert_hidden(cases, case_id, MEMBER)
@@ -327,7 +327,7 @@ def test_masks_are_lifted_only_with_an_entry_in_the_access_log(cases, case_id):
     ]
 
 
-def test_one_command_takes_several_actions_once_and_the_history_keeps_all(cases):
+def test_a_retried_command_applies_each_of_its_actions_once(cases):
     for _ in range(2):
         with command("retried"):
             case_id = cases.create(VALUES, by=MEMBER)["_id"]
@@ -354,7 +354,7 @@ def test_concurrent_writes_lose_nothing_and_lists_merge_the_rules(cases, case_id
     for order in ("newest", "due"):
         listed, cursor = [], None
         for _ in range(3):
-            page = cases.page(by=ABOVE, order=order, cursor=cursor, limit=2)
+            page = cases.page(by=SUPERVISOR, order=order, cursor=cursor, limit=2)
             listed, cursor = listed + page["items"], page["next_cursor"]
         assert cursor is None
         assert sorted(case["number"] for case in listed) == [f"咨2026-000{n}" for n in range(1, 6)]
@@ -474,12 +474,12 @@ def test_unsafe_declarations_fail_at_import(mistake):
 def test_links_show_only_to_readers_of_their_target(context, case_id, site):
     errands = CaseRepository(ERRANDS, context)
     with pytest.raises(UnknownLinkedCase):
-        errands.create({"organisation_id": TOWN, "source_id": case_id}, by=ABOVE)
+        errands.create({"organisation_id": TOWN, "source_id": case_id}, by=SUPERVISOR)
     new = f"/desk/errands/new?organisation_id={TOWN}&source_id={case_id}"
     page = site.browser(MEMBER).get(new).forms[0].submit().follow()
     assert f"{URL}/{case_id}" in page.text
     assert case_id not in site.browser(ADMINISTRATOR).get(page.request.path).text
-    assert errands.find_one({}, by=ABOVE)["source_id"] is None
+    assert errands.find_one({}, by=SUPERVISOR)["source_id"] is None
 
 
 def test_the_api_stores_no_text_and_replays_nothing_to_a_former_member(context, cases, site):
@@ -494,7 +494,7 @@ def test_the_api_stores_no_text_and_replays_nothing_to_a_former_member(context, 
         ("PUT", "", {"story": MARKER * 2}, MEMBER),
         ("POST", "/attach", {"file": file, **TEXT}, MEMBER),
         ("POST", "/history/2/corrections", TEXT, MEMBER),
-        ("POST", "/request-access", {"reason": MARKER}, ABOVE),
+        ("POST", "/request-access", {"reason": MARKER}, SUPERVISOR),
         ("POST", "/reveal", {"field": "name", "reason": MARKER}, MEMBER),
         ("POST", "/note", TEXT, MEMBER),
         ("GET", "/history", None, MEMBER),
@@ -580,7 +580,7 @@ def test_the_pages_take_a_case_from_intake_to_answer(context, cases, site):
     form = browser.get(URL).forms["search"]
     form["index"], form["text"] = "name", "李梅"
     assert "咨2026-0001" in form.submit().text
-    page = site.browser(ABOVE).get(url)
+    page = site.browser(SUPERVISOR).get(url)
     assert MARKER not in page.text
     page.forms["request-access"]["reason"] = MARKER
     assert "小雨" in page.forms["request-access"].submit().follow().text
@@ -617,7 +617,7 @@ def test_a_restriction_applies_to_own_cases_and_never_replaces_the_requested_id(
     assert [case["_id"] for case in loans.own_page(by=MEMBER)["items"]] == [first]
 
 
-def test_a_released_record_keeps_its_decision_and_steps_are_told_apart(context, site, clock):
+def test_a_record_of_an_earlier_release_keeps_its_decision_in_the_history(context, site, clock):
     loans, case_id = CaseRepository(LEGACY, context), id_from("released")
     decision = {"by": COLLEAGUE.volunteer_id, "at": clock.now}
     record = {"_id": case_id, "organisation_path": PATHS[TOWN], "closed": decision, **decision}

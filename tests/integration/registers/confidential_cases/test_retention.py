@@ -11,12 +11,12 @@ from shared.cases.refusals import ActionNotAllowed, CaseLocked, NoSuchCase, OwnC
 from shared.cases.retention import CaseNotClosed, CaseOnHold, ChildTooYoung, RetentionRunning
 from shared.storage.expiry import ExpiryIndex
 from tests.integration.registers.confidential_cases.test_repository import (
-    ABOVE,
     ADMINISTRATOR,
     COLLEAGUE,
     LAWYER,
     MARKER,
     MEMBER,
+    SUPERVISOR,
     TEXT,
     URL,
     VALUES,
@@ -102,12 +102,12 @@ def test_the_access_log_expires_only_after_the_case_is_destroyed(cases, context,
     assert expiries == {(True, clock.now), (False, None)}
 
 
-def test_only_handlers_decide(cases):
+def test_only_the_handling_team_decides_on_retention(cases):
     case_id = cases.create(VALUES | {"accused_id": COLLEAGUE.volunteer_id}, by=MEMBER)["_id"]
     invitation = {"adviser_id": LAWYER.volunteer_id, "until": "2099-01-01"}
     cases.apply(case_id, "invite", invitation, by=MEMBER)
     for people, error in (
-        ((ABOVE, LAWYER), ActionNotAllowed),
+        ((SUPERVISOR, LAWYER), ActionNotAllowed),
         ((COLLEAGUE, ADMINISTRATOR), NoSuchCase),
     ):
         for person in people:
@@ -195,7 +195,7 @@ def test_restoring_a_backup_does_not_revive_a_destroyed_case(cases, context, clo
     assert sorted(cases.sum_facts(*year, by=MEMBER)) == figures != []
 
 
-def test_pages_and_api(cases, clock, site):
+def test_members_propose_destruction_on_the_page_and_approve_it_through_the_api(cases, clock, site):
     now = clock.now
     advance(clock, years=-11)
     case_id = close(cases, dangers=["minor"])

@@ -132,10 +132,10 @@ def sender(app, token):
 
 
 @pytest.mark.parametrize("name", REGISTERED)
-def test_an_unreadable_case_looks_missing(name, store, standing, clock, token_keys, monkeypatch):
+def test_an_unreadable_case_looks_missing(name, store, shared_app, clock, token_keys, monkeypatch):
     entry, database = REGISTERED[name], store.database
     context = context_of(Store(database, desks.KEYS), clock, RegistersSettings())
-    app, case_type = standing.on(context.store, clock), entry.case_type
+    app, case_type = shared_app.on(context.store, clock), entry.case_type
     desks.add_organisations(database)
     people = {"member": desks.add_member(database, "member", TOWN)} | outsiders(database, case_type)
     cache_directory(context.store)

@@ -1,4 +1,4 @@
-"""A duplicate check answers alike whether or not there is a record that the caller cannot read."""
+"""Duplicate checks respond alike whether or not a record exists that the caller cannot read."""
 
 import io
 
@@ -150,7 +150,7 @@ def test_the_level_above_decides_for_a_first_giver_without_a_coordinator(village
     assert village.get(second, village.neighbour)["status"] == "void"
 
 
-def test_a_village_is_not_told_the_number_of_the_countys_pairing(village):
+def test_a_village_does_not_learn_the_number_of_the_countys_pairing(village):
     pairing = {"village_id": VILLAGE, "team_id": TEAM}
     village.post("pairings", village.county, **pairing)
     village.post("pairings", **pairing)

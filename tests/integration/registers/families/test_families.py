@@ -60,7 +60,7 @@ def test_invalid_and_duplicate_families_are_refused(village):
     assert len(village.get("families")["items"]) == 2
 
 
-def test_an_empty_group_of_boxes_asks_for_a_choice(village):
+def test_a_family_without_a_type_is_refused_with_a_request_to_choose_one(village):
     response = village.call("POST", "families", json=village.family(types=[]))
     assert response.json["errors"] == [{"field": "types", "message": "请至少选择一项。"}]
 
@@ -78,7 +78,7 @@ def test_concurrent_duplicates_are_stored_once(village):
         assert sorted(call.result().status_code for call in calls) == [201, 409], path
 
 
-def test_only_a_meeting_restarts_the_interval(village):
+def test_only_a_visit_in_person_postpones_the_next_due_visit(village):
     village.add_family("乙", seen_before="2026-09-01", every_days=1)
     family_id = village.add_family("甲", seen_before="2026-06-01", every_days=180)
     village.add_family("丙")
@@ -93,7 +93,7 @@ def test_only_a_meeting_restarts_the_interval(village):
     assert (family["last_seen"], family["next_due"][:10]) == ("2026-07-01", "2026-12-28")
 
 
-def test_the_start_page_lists_five_things_with_urgent_cases_first(village):
+def test_the_start_page_lists_five_tasks_with_urgent_cases_first(village):
     by = village.county
     village.post("help-requests", by, channel="visit", story="不急")
     village.post("incidents", by, what="出事了")
@@ -112,7 +112,7 @@ def test_a_retried_visit_is_recorded_once(village):
     assert len(village.get("help-requests", village.county)["items"]) == 1
 
 
-def test_an_ended_pairing_takes_the_family_and_the_notes_away(village):
+def test_volunteer_loses_access_to_family_and_visits_when_the_pairing_ends(village):
     family_id = village.add_family(address="桥头3号", identity_number=MOTHER)
     volunteer, family = village.add_volunteer("周敏"), f"families/{family_id}"
     pairing_id = village.pair(family_id, volunteer)
@@ -135,7 +135,7 @@ def test_an_ended_pairing_takes_the_family_and_the_notes_away(village):
     assert village.get("figures?what=visit&first=2026-01-01&last=2026-12-31")["value"] == 2
 
 
-def test_an_expired_check_stops_one_team_member_only(village, clock):
+def test_an_expired_background_check_blocks_only_that_team_member(village, clock):
     family_id = village.add_family(members=[SON], address="桥头3号")
     lapsed = village.add_volunteer("甲", checked_on="2025-10-28")
     current = village.add_volunteer("乙", checked_on="2026-09-01")
@@ -261,7 +261,7 @@ def test_danger_to_an_adult_raises_an_alert(village):
     assert village.database.incidents.find_one()["alerted_at"]
 
 
-def test_a_visitor_who_reports_danger_is_told_whom_to_call(village):
+def test_a_visitor_who_reports_danger_sees_whom_to_call(village):
     page = village.browser().get(f"/desk/visits/new?family_id={village.add_family()}")
     form = next(form for form in page.forms.values() if "concern" in form.fields)
     form["concern"] = "danger"
@@ -310,8 +310,8 @@ def test_the_report_counts_visits_and_gifts(village):
         assert (page["value"], len(page["items"])) == (figure["value"], rows)
         assert {row["volunteer_id"] for row in page["items"]} == {None}
     village.post(f"gifts/{planned['gift_id']}/hand_over")
-    typed = {"fact": "consoled", "number": 10, "day": "2026-01-05", "paper": "旧台账"}
-    village.post("reported", organisation_id=VILLAGE, **typed)
+    manual_figure = {"fact": "consoled", "number": 10, "day": "2026-01-05", "paper": "旧台账"}
+    village.post("reported", organisation_id=VILLAGE, **manual_figure)
     assert sentences()["consoled"]["text"] == "慰问14人次，发放慰问金1000元，母亲邮包2个。"
 
 

@@ -76,7 +76,7 @@ def test_a_member_excluded_from_an_unrelated_case_reads_the_pause(federation):
     assert federation.reads(member, pause(federation, accused))
 
 
-def test_a_member_cannot_link_or_detect_a_case_that_excludes_her(federation):
+def test_an_excluded_member_can_neither_link_nor_detect_the_case(federation):
     sister, accused = federation.add_member(), federation.register(name=NAME)
     incident = report(federation, f"{NAME}触摸儿童", excluded_people=[{"person_id": sister}])
     body = {"volunteer_id": accused, "organisation_id": federation.county, "incident_id": incident}
@@ -121,9 +121,9 @@ def test_a_pause_follows_the_person_to_a_new_account(federation, route):
     assert returns(federation) == 1
     page = federation.office.browser(federation.user(federation.head)).get(f"/desk/{case}")
     assert "still paused" in page
-    hashes = federation.house.store.people.get(old)["former_identities"]
+    hashes = federation.volunteers_app.store.people.get(old)["former_identities"]
     elsewhere = b"".join(map(bson.encode, find_everywhere(federation.office.database)))
-    elsewhere += str(federation.house.events()).encode()
+    elsewhere += str(federation.volunteers_app.events()).encode()
     assert not any(secret.encode() in elsewhere for secret in (number, *hashes))
     federation.post(federation.head, f"{case}/lift", **REASON)
     assert can_visit(federation, new)
@@ -143,7 +143,7 @@ def test_a_pause_of_a_deleted_account_reaches_the_persons_third_account(federati
 
 
 @pytest.mark.parametrize("ordered", ["before", "during"])
-def test_an_undone_merge_frees_only_a_profile_that_the_pause_never_meant(federation, ordered):
+def test_undoing_a_merge_frees_the_survivor_only_if_the_pause_predates_it(federation, ordered):
     duplicate, survivor = federation.register(), federation.register()
     if ordered == "before":
         pause(federation, duplicate)
@@ -157,23 +157,25 @@ def test_an_undone_merge_frees_only_a_profile_that_the_pause_never_meant(federat
 
 
 def test_the_hashes_of_a_deleted_account_survive_key_rotation(federation):
-    number, house = card(), federation.house
+    number, volunteers_app = card(), federation.volunteers_app
     old = federation.register(number=number)
     federation.delete(old)
-    successor = house.store.people.get(federation.register(number=number))
+    successor = volunteers_app.store.people.get(federation.register(number=number))
     del successor["former_account_ids"]
     identity, index = {2: b"c" * 32}, {2: b"d" * 32}
     both = replace(
-        house.own,
-        identity_keys={**house.own.identity_keys, **identity},
-        blind_index_keys={**house.own.blind_index_keys, **index},
+        volunteers_app.own,
+        identity_keys={**volunteers_app.own.identity_keys, **identity},
+        blind_index_keys={**volunteers_app.own.blind_index_keys, **index},
     )
-    copy = house.store.database.client[f"{house.store.database.name}_copy"]
+    copy = volunteers_app.store.database.client[f"{volunteers_app.store.database.name}_copy"]
     try:
         for name in ("people", "data_keys"):
-            copy[name].insert_many(house.store.database[name].find())
+            copy[name].insert_many(volunteers_app.store.database[name].find())
         renew_identity_keys(store=Store(copy, both))
-        store = Store(copy, replace(house.own, identity_keys=identity, blind_index_keys=index))
+        store = Store(
+            copy, replace(volunteers_app.own, identity_keys=identity, blind_index_keys=index)
+        )
         successor["identity"] = store.people.get(successor["_id"])["identity"]
         [linked] = store.former_identities.with_former_accounts([successor])
     finally:

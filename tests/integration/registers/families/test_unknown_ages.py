@@ -47,7 +47,7 @@ def test_a_coordinator_cannot_call_a_known_child_an_adult(village):
     assert village.refusal("families", **village.family(members=[member])) == "not-yet-adult"
 
 
-def test_a_coordinator_says_on_the_form_that_a_member_is_an_adult(village):
+def test_a_coordinator_marks_a_member_as_an_adult_on_the_form(village):
     family_id, volunteer = village.add_family(), village.add_volunteer("甲")
     village.pair(family_id, volunteer)
     edit(village, family_id, members=[DAUGHTER])

@@ -289,7 +289,7 @@ def test_visits_follow_a_merge_and_stay_the_survivors_own(pairing, village):
 
 
 def merge(pairing, **chains):
-    """Tell both services whom each named person is merged into, nearest first."""
+    """Publish to both services whom each named person is merged into, nearest first."""
     people = {"visitor": pairing.volunteer, "director": pairing.village.director}
     people["third"] = pairing.village.neighbour
     ids = {name: person.volunteer_id for name, person in people.items()}
@@ -321,9 +321,7 @@ def merge(pairing, **chains):
         ({"visitor": ["third", "director"], "third": ["director"]}, "director"),
     ],
 )
-def test_a_merge_withdraws_her_own_confirmation_until_it_is_undone(
-    pairing, village, chains, holder
-):
+def test_a_merge_withdraws_a_self_confirmation_until_it_is_undone(pairing, village, chains, holder):
     people = {"visitor": pairing.volunteer, "director": village.director}
     holder = people.get(holder, village.neighbour)
     path = pairing.visit()

@@ -91,7 +91,7 @@ class Village:
 
 
 @pytest.fixture
-def village(standing, store, clock, bearer, visitor, answers_as_documented):
+def village(shared_app, store, clock, bearer, visitor, answers_as_documented):
     clock.now = datetime(2026, 9, 28, 2, tzinfo=UTC)
     context = context_of(Store(store.database, KEYS), clock, RegistersSettings())
-    return Village(standing.on(context.store, clock), context, bearer, visitor)
+    return Village(shared_app.on(context.store, clock), context, bearer, visitor)

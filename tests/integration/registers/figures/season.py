@@ -17,8 +17,8 @@ JULY = datetime(2026, 7, 1, 1, 0, tzinfo=UTC)
 RESULTS = {"guests": 120, "goods": {"宣传册": 800}, "fen": 50_000}
 
 
-def state_of(store: Store) -> dict[str, list[dict[str, Any]]]:
-    """All that figures are read from."""
+def stored_statistics(store: Store) -> dict[str, list[dict[str, Any]]]:
+    """Return the fact rows and rollups from which all figures are computed."""
     return {
         name: list(store.database[name].find().sort("_id", 1))
         for name in (COLLECTION, MONTHS, HALVES)
@@ -26,7 +26,7 @@ def state_of(store: Store) -> dict[str, list[dict[str, Any]]]:
 
 
 def season() -> list[Event]:
-    """With a late change, a correction, an attendance taken back, a back-entry and an honour."""
+    """Return events with a rescheduling, corrections, a voided attendance and two honours."""
     honour = event(sample_events.hours_rewards.HonourAwarded, honour_id=id_from("honour"))
     return [
         activity("talk", MAY, JULY),

@@ -75,10 +75,10 @@ def counts(rows):
     return {row["name"]: row["count"] for row in rows}
 
 
-def test_outsiders_get_the_same_answers_whether_cases_exist_or_not(office, store, clock):
+def test_outsiders_get_the_same_responses_whether_cases_exist_or_not(office, store, clock):
     director = add_person(store.database, "director", TOWN, "coordinator")
 
-    def answers(organisations):
+    def all_responses(organisations):
         results = []
         for user in (office.outsider, director):
             for key in organisations:
@@ -98,11 +98,11 @@ def test_outsiders_get_the_same_answers_whether_cases_exist_or_not(office, store
                 ]
         return results
 
-    local, areas = answers((TOWN, VILLAGE)), answers((CITY, COUNTY))
+    local, areas = all_responses((TOWN, VILLAGE)), all_responses((CITY, COUNTY))
     office.receive(office.town, 6)
-    assert (answers((TOWN, VILLAGE)), answers((CITY, COUNTY))) == (local, areas)
+    assert (all_responses((TOWN, VILLAGE)), all_responses((CITY, COUNTY))) == (local, areas)
     clock.now = JULY
-    assert answers((TOWN, VILLAGE)) == local
+    assert all_responses((TOWN, VILLAGE)) == local
 
 
 def test_a_desk_counts_live_without_the_cases_that_exclude_the_caller(office, store):
@@ -124,8 +124,8 @@ def test_a_desk_counts_live_without_the_cases_that_exclude_the_caller(office, st
 
 def test_a_submitted_report_shares_the_desks_total_and_no_later_case(office):
     office.receive(office.town, 2)
-    typed = {"organisation_id": TOWN, "fact": "calls", "number": 10, "day": "2026-03-31"}
-    office.call(office.town, "/api/v1/reported", typed | {"paper": "登记本"})
+    manual_figure = {"organisation_id": TOWN, "fact": "calls", "number": 10, "day": "2026-03-31"}
+    office.call(office.town, "/api/v1/reported", manual_figure | {"paper": "登记本"})
     assert "nothing counts twice" in office.browser(office.town).get("/desk/report/2026")
     office.call(office.town, f"{REPORT}/send", {})
     office.receive(office.town)

@@ -1,4 +1,4 @@
-"""/api/v1/figures: a figure and its own list say the same; who may not see it is told so."""
+"""/api/v1/figures: each figure equals its list of rows, within the caller's access."""
 
 from collections.abc import Callable
 from typing import Any
@@ -11,25 +11,25 @@ from shared.ids import id_from
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.figures.season import JULY, season
 from tests.unit.registers import sample_events
-from tests.unit.registers.sample_events import ABOVE, PATH, TOWN, VILLAGE, event
+from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH, event
 
 Bearer = Callable[..., dict[str, str]]
 YEAR = {"first": "2026-01-01", "last": "2026-12-31"}
 
 
 @pytest.fixture(autouse=True)
-def tree(deliver: Deliver) -> None:
-    """A town with a village, and what was done in it."""
-    for key, path, level in ((TOWN, ABOVE, "town"), (VILLAGE, PATH, "village")):
-        known = {"organisation_id": key, "path": path, "level": level, "name": level}
-        deliver([event(sample_events.volunteers.OrganisationChanged, **known, status="active")])
+def organisation_tree(deliver: Deliver) -> None:
+    """Replicate a town with a village, and a season of its activities."""
+    for key, path, level in ((TOWN, TOWN_PATH, "town"), (VILLAGE, VILLAGE_PATH, "village")):
+        data = {"organisation_id": key, "path": path, "level": level, "name": level}
+        deliver([event(sample_events.volunteers.OrganisationChanged, **data, status="active")])
     deliver(season())
 
 
-def ask(client: FlaskClient, who: dict[str, str], **query: Any) -> Any:
-    answer = client.get("/api/v1/figures", query_string={**YEAR, **query}, headers=who)
-    assert answer.status_code == 200, answer.json
-    return answer.json
+def get_figure(client: FlaskClient, headers: dict[str, str], **query: Any) -> Any:
+    response = client.get("/api/v1/figures", query_string={**YEAR, **query}, headers=headers)
+    assert response.status_code == 200, response.json
+    return response.json
 
 
 @pytest.mark.parametrize(
@@ -50,39 +50,41 @@ def ask(client: FlaskClient, who: dict[str, str], **query: Any) -> Any:
         ({"what": "organisation", "when": "standing"}, 2),
     ],
 )
-def test_a_figure_is_that_of_its_list(
+def test_a_figure_equals_the_aggregate_of_its_rows(
     client: FlaskClient, bearer: Bearer, query: dict[str, str], value: float
 ) -> None:
-    who = bearer("0" * 24, [("coordinator", ABOVE)])
-    found = ask(client, who, **query)
-    assert found["value"] == value
-    items = found["items"]
-    take = query.get("take", "rows")
-    if take == "rows":
+    headers = bearer("0" * 24, [("coordinator", TOWN_PATH)])
+    figure = get_figure(client, headers, **query)
+    assert figure["value"] == value
+    items = figure["items"]
+    aggregate = query.get("take", "rows")
+    if aggregate == "rows":
         assert len(items) == value
-    elif take == "different:who":
-        assert len({one["volunteer_id"] for one in items}) == value
+    elif aggregate == "different:who":
+        assert len({row["volunteer_id"] for row in items}) == value
     else:
-        scale = {"people": 1, "minutes": 60, "fen": 100}[take.removeprefix("sum:")]
-        assert sum(one[take.removeprefix("sum:")] for one in items) == value * scale
+        scale = {"people": 1, "minutes": 60, "fen": 100}[aggregate.removeprefix("sum:")]
+        assert sum(row[aggregate.removeprefix("sum:")] for row in items) == value * scale
 
 
-def test_presences_count_for_what_their_activity_belongs_to(
+def test_attendances_count_for_the_plan_item_of_their_activity(
     client: FlaskClient, bearer: Bearer, deliver: Deliver
 ) -> None:
-    """Also where that was said afterwards, and once it is taken back no more."""
-    who, item = bearer("0" * 24, [("coordinator", ABOVE)]), id_from("item")
-    assert ask(client, who, what="presence", ids=item)["value"] == 0
+    """The link may be added or removed after the attendance."""
+    headers, item = bearer("0" * 24, [("coordinator", TOWN_PATH)]), id_from("item")
+    assert get_figure(client, headers, what="presence", ids=item)["value"] == 0
     deliver([sample_events.activity("talk", JULY, revision=3, belongs_to=[item])])
-    assert ask(client, who, what="presence", ids=item)["value"] == 2
+    assert get_figure(client, headers, what="presence", ids=item)["value"] == 2
     deliver([sample_events.activity("talk", JULY, revision=4)])
-    assert ask(client, who, what="presence", ids=item)["value"] == 0
+    assert get_figure(client, headers, what="presence", ids=item)["value"] == 0
 
 
-def test_a_list_has_pages_and_names(client: FlaskClient, bearer: Bearer) -> None:
-    who = bearer("0" * 24, [("coordinator", PATH)])
-    first = ask(client, who, what="presence", limit=1)
-    rest = ask(client, who, what="presence", limit=1, cursor=first["next_cursor"])
+def test_rows_are_paginated_and_name_their_organisation(
+    client: FlaskClient, bearer: Bearer
+) -> None:
+    headers = bearer("0" * 24, [("coordinator", VILLAGE_PATH)])
+    first = get_figure(client, headers, what="presence", limit=1)
+    rest = get_figure(client, headers, what="presence", limit=1, cursor=first["next_cursor"])
     assert rest["next_cursor"] is None
     assert first["items"] != rest["items"]
     assert first["items"][0]["organisation"] == "village"
@@ -104,65 +106,76 @@ def test_a_list_has_pages_and_names(client: FlaskClient, bearer: Bearer) -> None
         ({"what": "session", "path": "/"}, "path"),
     ],
 )
-def test_what_makes_no_sense_is_named(
+def test_invalid_query_is_refused_naming_the_field(
     client: FlaskClient, bearer: Bearer, query: dict[str, Any], field: str
 ) -> None:
-    who = bearer("0" * 24, [("coordinator", ABOVE)])
-    answer = client.get("/api/v1/figures", query_string={**YEAR, **query}, headers=who)
-    assert answer.status_code == 422
-    assert answer.json["errors"][0]["field"] == field  # type: ignore[index]
+    headers = bearer("0" * 24, [("coordinator", TOWN_PATH)])
+    response = client.get("/api/v1/figures", query_string={**YEAR, **query}, headers=headers)
+    assert response.status_code == 422
+    assert response.json["errors"][0]["field"] == field  # type: ignore[index]
 
 
 @pytest.mark.parametrize(
     ("grants", "organisation", "status"),
     [
-        ([("coordinator", ABOVE)], VILLAGE, 200),
-        ([("coordinator", PATH)], TOWN, 403),
-        ([("coordinator", PATH)], id_from("nowhere"), 404),
-        ([("organiser", PATH)], None, 403),
+        ([("coordinator", TOWN_PATH)], VILLAGE, 200),
+        ([("coordinator", VILLAGE_PATH)], TOWN, 403),
+        ([("coordinator", VILLAGE_PATH)], id_from("nowhere"), 404),
+        ([("organiser", VILLAGE_PATH)], None, 403),
         ([], None, 403),
     ],
 )
-def test_who_may_ask_about_what(
+def test_only_coordinators_in_scope_read_figures(
     client: FlaskClient, bearer: Bearer, grants: Any, organisation: str | None, status: int
 ) -> None:
     query = {**YEAR, "what": "session"} | (
         {"organisation_id": organisation} if organisation else {}
     )
-    answer = client.get("/api/v1/figures", query_string=query, headers=bearer("0" * 24, grants))
-    assert answer.status_code == status
+    response = client.get("/api/v1/figures", query_string=query, headers=bearer("0" * 24, grants))
+    assert response.status_code == status
 
 
-def test_lines_of_people_in_trouble_are_not_listed(
+def test_town_cannot_list_a_villages_help_request_rows(
     client: FlaskClient, bearer: Bearer, store: Store
 ) -> None:
-    line = {"_id": "x", "what": "reported", "kind": "calls", "day": "2026-05-04", "path": PATH}
-    line |= {"ids": [], "people": 1}
-    store.transaction(lambda session: store.lines.put({}, {"x": line}, session))
+    row = {
+        "_id": "x",
+        "what": "reported",
+        "kind": "calls",
+        "day": "2026-05-04",
+        "path": VILLAGE_PATH,
+    }
+    row |= {"ids": [], "people": 1}
+    store.transaction(lambda session: store.lines.put({}, {"x": row}, session))
     query = {**YEAR, "what": "reported", "kind": "calls", "organisation_id": VILLAGE}
-    above, at_home = (bearer("0" * 24, [("coordinator", path)]) for path in (ABOVE, PATH))
-    for some in (query, {**query, "kind": None}):  # without a kind it would be among the others
-        answer = client.get("/api/v1/figures", query_string=some, headers=above)
-        assert answer.status_code == 403
-        assert ask(client, at_home, **some)["value"] == 1
+    in_town, in_village = (
+        bearer("0" * 24, [("coordinator", path)]) for path in (TOWN_PATH, VILLAGE_PATH)
+    )
+    for variant in (query, {**query, "kind": None}):  # without a kind it would be among the others
+        response = client.get("/api/v1/figures", query_string=variant, headers=in_town)
+        assert response.status_code == 403
+        assert get_figure(client, in_village, **variant)["value"] == 1
 
 
-def test_where_memory_is_short_the_disk_helps(
+def test_distinct_count_spills_to_disk_when_memory_is_short(
     client: FlaskClient, bearer: Bearer, store: Store
 ) -> None:
-    """As with a province's people."""
+    """A province has too many volunteers to group in memory."""
     admin, name = store.database.client.admin, "internalDocumentSourceGroupMaxMemoryBytes"
     engine = "internalQuerySlotBasedExecutionHashAggApproxMemoryUseInBytesBeforeSpill"
-    before = {one: admin.command({"getParameter": 1, one: 1})[one] for one in (name, engine)}
-    who = bearer("0" * 24, [("coordinator", ABOVE)])
+    before = {
+        parameter: admin.command({"getParameter": 1, parameter: 1})[parameter]
+        for parameter in (name, engine)
+    }
+    headers = bearer("0" * 24, [("coordinator", TOWN_PATH)])
     try:
-        for one in before:
-            admin.command({"setParameter": 1, one: 1})
-        found = ask(client, who, what="presence", take="different:who")
+        for parameter in before:
+            admin.command({"setParameter": 1, parameter: 1})
+        figure = get_figure(client, headers, what="presence", take="different:who")
     finally:
-        for one, value in before.items():
-            admin.command({"setParameter": 1, one: value})
-    assert found["value"] == 2
+        for parameter, value in before.items():
+            admin.command({"setParameter": 1, parameter: value})
+    assert figure["value"] == 2
 
 
 @pytest.fixture
@@ -172,9 +185,9 @@ def help_requests(store: Store) -> None:
     rows = {
         key: {**common, "_id": key, "kind": kind, "path": path, "people": people}
         for key, kind, path, people in (
-            ("village-calls", "calls", PATH, 1),
-            ("town-calls", "calls", ABOVE, 10),
-            ("parcels", "parcels", PATH, 100),
+            ("village-calls", "calls", VILLAGE_PATH, 1),
+            ("town-calls", "calls", TOWN_PATH, 10),
+            ("parcels", "parcels", VILLAGE_PATH, 100),
         )
     }
     store.transaction(lambda session: store.lines.put({}, rows, session))
@@ -182,14 +195,14 @@ def help_requests(store: Store) -> None:
 
 @pytest.mark.usefixtures("help_requests")
 def test_each_confidential_row_is_authorised(client: FlaskClient, bearer: Bearer) -> None:
-    town = bearer("0" * 24, [("coordinator", ABOVE)])
-    both = bearer("0" * 24, [("coordinator", ABOVE), ("coordinator", PATH)])
+    town = bearer("0" * 24, [("coordinator", TOWN_PATH)])
+    both = bearer("0" * 24, [("coordinator", TOWN_PATH), ("coordinator", VILLAGE_PATH)])
     query = {"what": "reported", "take": "sum:people", "organisation_id": TOWN}
-    figure = ask(client, town, **query)
+    figure = get_figure(client, town, **query)
     assert [row["id"] for row in figure["items"]] == ["town-calls", "parcels"]
     assert (figure["value"], figure["withheld"]) == (111, "rows")
-    assert ask(client, town, **query, kind="calls", limit=1)["next_cursor"] is None
-    assert len(ask(client, both, **query)["items"]) == 3
+    assert get_figure(client, town, **query, kind="calls", limit=1)["next_cursor"] is None
+    assert len(get_figure(client, both, **query)["items"]) == 3
 
 
 @pytest.mark.usefixtures("help_requests")
@@ -204,11 +217,11 @@ def test_each_confidential_row_is_authorised(client: FlaskClient, bearer: Bearer
 def test_narrowing_the_period_does_not_reveal_the_day(
     client: FlaskClient, bearer: Bearer, period: dict[str, str]
 ) -> None:
-    town = bearer("0" * 24, [("coordinator", ABOVE)])
+    town = bearer("0" * 24, [("coordinator", TOWN_PATH)])
     query = {"what": "reported", "take": "sum:people", **period}
-    figure = ask(client, town, **query, kind="calls")
+    figure = get_figure(client, town, **query, kind="calls")
     assert (figure["value"], figure["withheld"]) == (10, "rows_and_value")
-    assert ask(client, town, **query, kind="parcels", share="help")["value"] == 1000
+    assert get_figure(client, town, **query, kind="parcels", share="help")["value"] == 1000
 
 
 @pytest.mark.usefixtures("help_requests")
@@ -216,5 +229,5 @@ def test_a_share_does_not_reveal_its_confidential_denominator(
     client: FlaskClient, bearer: Bearer
 ) -> None:
     query = {"what": "reported", "kind": "parcels", "share": "help", "organisation_id": VILLAGE}
-    town = bearer("0" * 24, [("coordinator", ABOVE)])
+    town = bearer("0" * 24, [("coordinator", TOWN_PATH)])
     assert client.get("/api/v1/figures", query_string=YEAR | query, headers=town).status_code == 403

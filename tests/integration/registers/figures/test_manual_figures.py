@@ -1,4 +1,4 @@
-"""Figures that are reported, and who reads how many asked a village for help."""
+"""Manually entered figures: who may read how many people asked a village for help."""
 
 from typing import Any
 
@@ -6,23 +6,33 @@ import pytest
 from flask import Flask
 
 from tests.integration.registers.forms.test_custom_fields import REPORTED
-from tests.integration.registers.office_records import HER, OTHER, Ask, ask, tree
-from tests.unit.registers.sample_events import ABOVE, PATH
+from tests.integration.registers.office_records import (
+    OTHER_USER_ID,
+    USER_ID,
+    Api,
+    api,
+    organisation_tree,
+)
+from tests.unit.registers.sample_events import TOWN_PATH, VILLAGE_PATH
 
-__all__ = ["ask", "tree"]
-VILLAGE_ONE, TOWN_ONE = [("coordinator", PATH)], [("coordinator", ABOVE)]
+__all__ = ["api", "organisation_tree"]
+IN_VILLAGE, IN_TOWN = [("coordinator", VILLAGE_PATH)], [("coordinator", TOWN_PATH)]
 
 
-@pytest.mark.parametrize(("fact", "above"), [("visits", 0), ("legal_aid", 0), ("consoled", 1)])
-def test_levels_above_are_not_told_of_few(
-    app: Flask, visitor: Any, ask: Ask, bearer: Any, fact: str, above: int
+@pytest.mark.parametrize(
+    ("fact", "rows_seen_by_town"), [("visits", 0), ("legal_aid", 0), ("consoled", 1)]
+)
+def test_town_cannot_read_a_villages_help_figures_unless_it_entered_them(
+    app: Flask, visitor: Any, api: Api, bearer: Any, fact: str, rows_seen_by_town: int
 ) -> None:
-    """Two who asked a village for help are two whom everybody there knows."""
-    made = ask("POST", "reported", {**REPORTED, "fact": fact, "number": 2}, VILLAGE_ONE)
-    assert made.status_code == 201, made.text
-    key = made.json["reported_id"]
-    assert len(ask("GET", "reported", None, VILLAGE_ONE).json["items"]) == 1
-    hers = visitor(app, OTHER, TOWN_ONE)
-    assert len(hers.get("/desk/reported").html.select("ul.rows li")) == above
-    assert hers.get(f"/desk/reported/{key}", status="*").status_code == (200 if above else 404)
-    assert visitor(app, HER, TOWN_ONE).get(f"/desk/reported/{key}"), "she reported it herself"
+    """In a village, so small a number identifies the people."""
+    created = api("POST", "reported", {**REPORTED, "fact": fact, "number": 2}, IN_VILLAGE)
+    assert created.status_code == 201, created.text
+    key = created.json["reported_id"]
+    assert len(api("GET", "reported", None, IN_VILLAGE).json["items"]) == 1
+    town_browser = visitor(app, OTHER_USER_ID, IN_TOWN)
+    assert len(town_browser.get("/desk/reported").html.select("ul.rows li")) == rows_seen_by_town
+    assert town_browser.get(f"/desk/reported/{key}", status="*").status_code == (
+        200 if rows_seen_by_town else 404
+    )
+    assert visitor(app, USER_ID, IN_TOWN).get(f"/desk/reported/{key}"), "the author still reads it"

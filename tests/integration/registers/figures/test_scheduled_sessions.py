@@ -1,4 +1,4 @@
-"""What is arranged for the first day of a period counts once that day is there, not before."""
+"""A session scheduled for the first day of a period counts only once that day has come."""
 
 from datetime import UTC, datetime
 from typing import Any
@@ -8,11 +8,11 @@ from flask import Flask
 
 from tests.conftest import SettableClock
 from tests.integration.registers.conftest import Deliver
-from tests.integration.registers.office_records import HER, PROJECT, Ask, ask, tree
+from tests.integration.registers.office_records import PROJECT, USER_ID, Api, api, organisation_tree
 from tests.unit.registers import sample_events
-from tests.unit.registers.sample_events import ABOVE, PATH, TOWN, VILLAGE
+from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH
 
-__all__ = ["ask", "tree"]
+__all__ = ["api", "organisation_tree"]
 NEW_YEAR = datetime(2027, 1, 1, 1, 0, tzinfo=UTC)
 ITEM = {
     "title": "新年慰问", "organisation_id": VILLAGE, "year": 2027, "first_month": 1,
@@ -21,29 +21,29 @@ ITEM = {
 
 
 @pytest.fixture
-def project(ask: Ask, deliver: Deliver) -> str:
-    """It begins on New Year's Day, with a session."""
+def project(api: Api, deliver: Deliver) -> str:
+    """Create a project and a plan item with a session on New Year's Day."""
     days = {"starts": "2027-01-01", "check_on": None, "ends": "2027-12-31"}
-    key: str = ask("POST", "projects", {**PROJECT, **days}).json["project_id"]
-    task = ask("POST", "tasks", ITEM).json["task_id"]
+    key: str = api("POST", "projects", {**PROJECT, **days}).json["project_id"]
+    task = api("POST", "tasks", ITEM).json["task_id"]
     deliver([sample_events.activity("one", NEW_YEAR, belongs_to=[key, task])])
     return key
 
 
 @pytest.mark.parametrize(("now", "held"), [("2026-12-31", 0), ("2027-01-01", 1)])
-def test_what_is_arranged_is_not_held(
-    app: Flask, visitor: Any, ask: Ask, clock: SettableClock, project: str, now: str, held: int
+def test_a_scheduled_session_counts_as_held_only_from_its_day(
+    app: Flask, visitor: Any, api: Api, clock: SettableClock, project: str, now: str, held: int
 ) -> None:
     clock.now = datetime.fromisoformat(f"{now}T12:00:00+08:00")
-    grants = [("coordinator", ABOVE)]
-    said = ask("GET", f"reports/2027?organisation_id={TOWN}", None, grants).json["sentences"]
-    assert len([one for one in said if "session held" in one["text"]]) == held
+    grants = [("coordinator", TOWN_PATH)]
+    sentences = api("GET", f"reports/2027?organisation_id={TOWN}", None, grants).json["sentences"]
+    assert len([sentence for sentence in sentences if "session held" in sentence["text"]]) == held
     year = "first=2027-01-01&last=2027-12-31"
-    assert ask("GET", f"figures?what=session&{year}", None, grants).json["value"] == held
-    [item] = ask("GET", f"plans/2027?organisation_id={VILLAGE}", None, grants).json["items"]
+    assert api("GET", f"figures?what=session&{year}", None, grants).json["value"] == held
+    [item] = api("GET", f"plans/2027?organisation_id={VILLAGE}", None, grants).json["items"]
     [target] = item["targets"]
     assert (target["reached"], target["arranged"]) == (held, 1)
-    mine = visitor(app, HER, [("coordinator", PATH)])
+    browser = visitor(app, USER_ID, [("coordinator", VILLAGE_PATH)])
     for page in (f"/desk/projects/{project}", f"/desk/tasks/{item['task_id']}"):
-        opened = mine.get(page).click(href="what=session.*take=rows|take=rows.*what=session")
+        opened = browser.get(page).click(href="what=session.*take=rows|take=rows.*what=session")
         assert len(opened.lxml.xpath("//main//li")) == held, page

@@ -1,4 +1,4 @@
-"""Items of the plan, projects and places: filed, changed, finished, and told to the others."""
+"""Plan items, projects and venues: creation, edits, completion, access and published events."""
 
 from typing import Any
 
@@ -8,89 +8,93 @@ from flask import Flask
 from services.registers.store import Store
 from tests.integration.registers.office_records import (
     ELSEWHERE,
-    HER,
     PLACE,
     PROJECT,
     TASK,
-    Ask,
-    ask,
-    told,
-    tree,
+    USER_ID,
+    Api,
+    api,
+    organisation_tree,
+    published_data,
 )
-from tests.unit.registers.sample_events import ABOVE, PATH, VILLAGE
+from tests.unit.registers.sample_events import TOWN_PATH, VILLAGE, VILLAGE_PATH
 
-__all__ = ["ask", "tree"]
-FILED = {"tasks": (TASK, "finish"), "projects": (PROJECT, "close"), "places": (PLACE, "leave")}
-WHO: dict[str, tuple[list[tuple[str, str]] | None, int]] = {
+__all__ = ["api", "organisation_tree"]
+SAMPLES = {"tasks": (TASK, "finish"), "projects": (PROJECT, "close"), "places": (PLACE, "leave")}
+CALLERS: dict[str, tuple[list[tuple[str, str]] | None, int]] = {
     "nobody": (None, 401),
     "a volunteer": ([], 403),
-    "an organiser of the village": ([("organiser", PATH)], 200),
+    "an organiser of the village": ([("organiser", VILLAGE_PATH)], 200),
     "an organiser elsewhere": ([("organiser", ELSEWHERE)], 403),
-    "a coordinator of the town": ([("coordinator", ABOVE)], 200),
+    "a coordinator of the town": ([("coordinator", TOWN_PATH)], 200),
     "a coordinator elsewhere": ([("coordinator", ELSEWHERE)], 403),
 }
 
 
 @pytest.mark.usefixtures("answers_as_documented")
-@pytest.mark.parametrize("path", FILED)
-def test_one_is_filed_changed_and_finished(ask: Ask, store: Store, path: str) -> None:
-    body, last = FILED[path]
-    made = ask("POST", path, body)
-    assert made.status_code == 201, made.text
-    assert made.json.items() >= {**body, "status": "open"}.items()
-    key = made.json[f"{path.removesuffix('s')}_id"]
-    anew = {name: value for name, value in body.items() if name != "organisation_id"}
-    changed = ask("PUT", f"{path}/{key}", {**anew, "title": "新名称"})
+@pytest.mark.parametrize("path", SAMPLES)
+def test_organiser_creates_edits_and_completes_a_record(api: Api, store: Store, path: str) -> None:
+    body, final_step = SAMPLES[path]
+    created = api("POST", path, body)
+    assert created.status_code == 201, created.text
+    assert created.json.items() >= {**body, "status": "open"}.items()
+    key = created.json[f"{path.removesuffix('s')}_id"]
+    editable = {name: value for name, value in body.items() if name != "organisation_id"}
+    changed = api("PUT", f"{path}/{key}", {**editable, "title": "新名称"})
     assert (changed.status_code, changed.json["title"]) == (200, "新名称")
-    assert ask("POST", f"{path}/{key}/{last}").json["status"] == "done"
-    assert ask("PUT", f"{path}/{key}", anew).status_code == 409
-    facts = told(store, path)
-    assert [one["revision"] for one in facts] == [1, 2, 3]
-    assert [one["status"] for one in facts] == ["open", "open", "done"]
-    assert (facts[0]["title"], facts[0]["year"]) == (body["title"], body.get("year"))
-    assert {one["organisation_path"] for one in facts} == {PATH}
+    assert api("POST", f"{path}/{key}/{final_step}").json["status"] == "done"
+    assert api("PUT", f"{path}/{key}", editable).status_code == 409
+    events = published_data(store, path)
+    assert [data["revision"] for data in events] == [1, 2, 3]
+    assert [data["status"] for data in events] == ["open", "open", "done"]
+    assert (events[0]["title"], events[0]["year"]) == (body["title"], body.get("year"))
+    assert {data["organisation_path"] for data in events} == {VILLAGE_PATH}
 
 
 @pytest.mark.usefixtures("answers_as_documented")
-@pytest.mark.parametrize("path", FILED)
-def test_what_was_ended_in_error_goes_on(
-    app: Flask, visitor: Any, ask: Ask, store: Store, path: str
+@pytest.mark.parametrize("path", SAMPLES)
+def test_organiser_reopens_a_completed_record(
+    app: Flask, visitor: Any, api: Api, store: Store, path: str
 ) -> None:
-    """By one button; what was said when it ended is gone, and organisers can choose it again."""
-    body, last = FILED[path]
-    made = ask("POST", path, body).json
-    key = made[f"{path.removesuffix('s')}_id"]
-    assert ask("POST", f"{path}/{key}/reopen").status_code == 409
-    assert ask("POST", f"{path}/{key}/{last}").json["done"]
-    page = visitor(app, HER, [("organiser", PATH)]).get(f"/desk/{path}/{key}")
+    """Reopening clears the completion, and organisers can choose the record again."""
+    body, final_step = SAMPLES[path]
+    created = api("POST", path, body).json
+    key = created[f"{path.removesuffix('s')}_id"]
+    assert api("POST", f"{path}/{key}/reopen").status_code == 409
+    assert api("POST", f"{path}/{key}/{final_step}").json["done"]
+    page = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)]).get(f"/desk/{path}/{key}")
     page = page.forms[0].submit().follow()
     assert "修改" in page.text
-    assert "处理时间" not in page.text, "nothing is settled"
-    [now] = ask("GET", path).json["items"]
-    assert (now["status"], now["done"], bool(now["reopened"])) == ("open", None, True)
-    assert [one["status"] for one in told(store, path)] == ["open", "done", "open"]
+    assert "处理时间" not in page.text, "the completion time is cleared"
+    [reopened] = api("GET", path).json["items"]
+    assert (reopened["status"], reopened["done"], bool(reopened["reopened"])) == (
+        "open",
+        None,
+        True,
+    )
+    assert [data["status"] for data in published_data(store, path)] == ["open", "done", "open"]
 
 
-def test_a_place_that_is_used_again_stands(ask: Ask, store: Store) -> None:
-    key = ask("POST", "places", {**PLACE, "level": "county"}).json["place_id"]
+def test_a_reopened_venue_counts_again(api: Api, store: Store) -> None:
+    key = api("POST", "places", {**PLACE, "level": "county"}).json["place_id"]
     lines = store.database["lines"]
     before = list(lines.find().sort("_id"))
-    ask("POST", f"places/{key}/leave")
+    api("POST", f"places/{key}/leave")
     assert lines.count_documents({"until": {"$gt": ""}}) == 2
-    ask("POST", f"places/{key}/reopen")
+    api("POST", f"places/{key}/reopen")
     assert list(lines.find().sort("_id")) == before
 
 
-def test_a_place_tells_where_it_is(ask: Ask, store: Store) -> None:
-    """A map gives longitude first or latitude first."""
-    assert ask("POST", "places", PLACE).status_code == 201
-    [fact] = told(store, "places")
+def test_a_venue_publishes_its_address_and_coordinates(api: Api, store: Store) -> None:
+    """Maps give the longitude or the latitude first."""
+    assert api("POST", "places", PLACE).status_code == 201
+    [fact] = published_data(store, "places")
     assert fact["address"] == "青禾村8号"
     assert fact["place"] == {"latitude": 29.4501, "longitude": 119.8902, "radius": 100}
 
 
 @pytest.mark.parametrize(
-    ("path", "wrong", "field"),
+    ("path", "invalid", "field"),
     [
         ("tasks", {"sessions": "很多"}, "sessions"),
         ("tasks", {"sessions": 0}, "sessions"),
@@ -112,68 +116,70 @@ def test_a_place_tells_where_it_is(ask: Ask, store: Store) -> None:
         ("places", {"sign": "yes"}, "sign"),
     ],
 )
-def test_what_makes_no_sense_is_named(
-    ask: Ask, store: Store, path: str, wrong: dict[str, Any], field: str
+def test_invalid_input_is_refused_naming_the_field(
+    api: Api, store: Store, path: str, invalid: dict[str, Any], field: str
 ) -> None:
-    answer = ask("POST", path, {**FILED[path][0], **wrong})
-    assert answer.status_code == 422
-    assert answer.json["errors"][0]["field"] == field
+    response = api("POST", path, {**SAMPLES[path][0], **invalid})
+    assert response.status_code == 422
+    assert response.json["errors"][0]["field"] == field
     assert not store.database[path].count_documents({})
 
 
-@pytest.mark.parametrize("who", WHO)
-@pytest.mark.parametrize("path", FILED)
-def test_who_may(ask: Ask, path: str, who: str) -> None:
-    grants, status = WHO[who]
-    body, last = FILED[path]
-    key = ask("POST", path, body).json[f"{path.removesuffix('s')}_id"]
-    anew = {name: value for name, value in body.items() if name != "organisation_id"}
-    tries = [
-        ask("POST", path, body, grants),
-        ask("GET", f"{path}?organisation_id={VILLAGE}", None, grants),
-        ask("PUT", f"{path}/{key}", anew, grants),
-        ask("POST", f"{path}/{key}/{last}", None, grants),
+@pytest.mark.parametrize("caller", CALLERS)
+@pytest.mark.parametrize("path", SAMPLES)
+def test_only_staff_in_scope_read_and_change_records(api: Api, path: str, caller: str) -> None:
+    grants, status = CALLERS[caller]
+    body, final_step = SAMPLES[path]
+    key = api("POST", path, body).json[f"{path.removesuffix('s')}_id"]
+    editable = {name: value for name, value in body.items() if name != "organisation_id"}
+    responses = [
+        api("POST", path, body, grants),
+        api("GET", f"{path}?organisation_id={VILLAGE}", None, grants),
+        api("PUT", f"{path}/{key}", editable, grants),
+        api("POST", f"{path}/{key}/{final_step}", None, grants),
     ]
     expected = [201 if status == 200 else status, status, status, status]
-    assert [one.status_code for one in tries] == expected
+    assert [response.status_code for response in responses] == expected
 
 
-@pytest.mark.parametrize("path", FILED)
-def test_a_repeat_gets_the_first_answer(ask: Ask, store: Store, path: str) -> None:
-    """Also where the process died before it could answer."""
-    body, last = FILED[path]
-    anew = {name: value for name, value in body.items() if name != "organisation_id"}
+@pytest.mark.parametrize("path", SAMPLES)
+def test_a_retry_gets_the_first_response(api: Api, store: Store, path: str) -> None:
+    """The stored response is deleted, as if the process had died before saving it."""
+    body, final_step = SAMPLES[path]
+    editable = {name: value for name, value in body.items() if name != "organisation_id"}
 
-    def twice(way: str, where: str, what: Any, name: str) -> Any:
-        first = ask(way, where, what, **{"Idempotency-Key": name})
+    def twice(method: str, url: str, payload: Any, name: str) -> Any:
+        first = api(method, url, payload, **{"Idempotency-Key": name})
         store.database["idempotency"].delete_many({})
-        again = ask(way, where, what, **{"Idempotency-Key": name})
+        again = api(method, url, payload, **{"Idempotency-Key": name})
         assert again.json == first.json
         return first.json
 
     key = twice("POST", path, body, "file")[f"{path.removesuffix('s')}_id"]
-    twice("PUT", f"{path}/{key}", {**anew, "title": "新名称"}, "change")
-    twice("POST", f"{path}/{key}/{last}", None, "last")
-    assert len(told(store, path)) == 3
+    twice("PUT", f"{path}/{key}", {**editable, "title": "新名称"}, "change")
+    twice("POST", f"{path}/{key}/{final_step}", None, "last")
+    assert len(published_data(store, path)) == 3
 
 
-@pytest.mark.parametrize("path", FILED)
-def test_its_pages(app: Flask, visitor: Any, path: str) -> None:
-    mine = visitor(app, HER, [("organiser", PATH)], language="en")
+@pytest.mark.parametrize("path", SAMPLES)
+def test_organiser_adds_and_edits_a_record_on_its_pages(
+    app: Flask, visitor: Any, path: str
+) -> None:
+    browser = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)], language="en")
     noun = {"tasks": "plan item", "places": "venue", "projects": "project"}[path]
-    page = mine.get(f"/desk/{path}").click(f"Add {noun}")
+    page = browser.get(f"/desk/{path}").click(f"Add {noun}")
     assert page.html.h1.text == f"Add {noun}"
     form = page.forms[0]
-    for name, value in FILED[path][0].items():
+    for name, value in SAMPLES[path][0].items():
         form[name] = value if isinstance(value, bool) else str(value)
     if path == "places":
         form["map"] = "wgs84"  # the form requires the source of new coordinates
     page = form.submit().follow()
-    assert FILED[path][0]["title"] in page.html.select_one("dl").text
+    assert SAMPLES[path][0]["title"] in page.html.select_one("dl").text
     page = page.click("Edit")
     assert page.html.h1.text == f"Edit {noun}"
     form = page.forms[0]
-    assert form["title"].value == FILED[path][0]["title"]
+    assert form["title"].value == SAMPLES[path][0]["title"]
     form["title"] = "新名称"
     page = form.submit().follow()
     assert "Changes saved." in page.text

@@ -3,10 +3,17 @@
 import pytest
 
 from shared.contracts import volunteers
-from tests.integration.registers.office_records import ELSEWHERE, HER, PLACE, TASK, ask, tree
-from tests.unit.registers.sample_events import PATH, event
+from tests.integration.registers.office_records import (
+    ELSEWHERE,
+    PLACE,
+    TASK,
+    USER_ID,
+    api,
+    organisation_tree,
+)
+from tests.unit.registers.sample_events import VILLAGE_PATH, event
 
-__all__ = ["ask", "tree"]
+__all__ = ["api", "organisation_tree"]
 STRANGER = "5" * 24
 pytestmark = pytest.mark.parametrize(
     ("path", "body", "field"), [("places", PLACE, "keeper_id"), ("tasks", TASK, "owner_id")]
@@ -19,20 +26,20 @@ def stranger(deliver):
     deliver([event(volunteers.VolunteerRegistered, **person, organisation_path=ELSEWHERE)])
 
 
-def test_api_refuses_strangers_like_unknown_ids(ask, store, path, body, field):
-    key = ask("POST", path, body).json[f"{path[:-1]}_id"]
+def test_api_refuses_strangers_like_unknown_ids(api, store, path, body, field):
+    key = api("POST", path, body).json[f"{path[:-1]}_id"]
     before = list(store.database[path].find())
     changes = {name: value for name, value in body.items() if name != "organisation_id"}
     for method, url, values in (("POST", path, body), ("PUT", f"{path}/{key}", changes)):
         for person_id in (STRANGER, "9" * 24):
-            response = ask(method, url, {**values, field: person_id})
+            response = api(method, url, {**values, field: person_id})
             assert response.status_code == 422
             assert response.json["type"] == "/problems/unknown-person"
     assert list(store.database[path].find()) == before
 
 
 def test_page_refuses_a_strangers_number(app, visitor, path, body, field):
-    form = visitor(app, HER, [("organiser", PATH)]).get(f"/desk/{path}/new").forms[0]
+    form = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)]).get(f"/desk/{path}/new").forms[0]
     for name, value in {**body, field: "V14"}.items():
         if name not in ("point", "radius", "sign"):
             form[name] = str(value)
@@ -41,10 +48,14 @@ def test_page_refuses_a_strangers_number(app, visitor, path, body, field):
     assert "赵敏" not in page.text
 
 
-def test_a_person_named_by_a_superior_stays_through_an_edit(ask, app, visitor, path, body, field):
-    wider = [("organiser", PATH), ("organiser", ELSEWHERE)]
-    key = ask("POST", path, {**body, field: STRANGER}, wider).json[f"{path[:-1]}_id"]
-    form = visitor(app, HER, [("organiser", PATH)]).get(f"/desk/{path}/{key}/change").forms[0]
+def test_a_person_named_by_a_superior_stays_through_an_edit(api, app, visitor, path, body, field):
+    wider = [("organiser", VILLAGE_PATH), ("organiser", ELSEWHERE)]
+    key = api("POST", path, {**body, field: STRANGER}, wider).json[f"{path[:-1]}_id"]
+    form = (
+        visitor(app, USER_ID, [("organiser", VILLAGE_PATH)])
+        .get(f"/desk/{path}/{key}/change")
+        .forms[0]
+    )
     form["title"] = "新名称"
     form.submit(status=303)
-    assert ask("GET", f"{path}/{key}").json[field] == STRANGER
+    assert api("GET", f"{path}/{key}").json[field] == STRANGER

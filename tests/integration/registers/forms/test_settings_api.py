@@ -2,42 +2,42 @@
 
 import pytest
 
-from tests.integration.registers.office_records import HER, ask, tree
+from tests.integration.registers.office_records import USER_ID, api, organisation_tree
 from tests.integration.shared.repeating import two_tries
-from tests.unit.registers.sample_events import ABOVE, AT, PATH, TOWN, activity
+from tests.unit.registers.sample_events import AT, TOWN, TOWN_PATH, VILLAGE_PATH, activity
 
-__all__ = ["ask", "tree"]
+__all__ = ["api", "organisation_tree"]
 pytestmark = pytest.mark.usefixtures("answers_as_documented")
-IN_TOWN, IN_VILLAGE = [("coordinator", ABOVE)], [("coordinator", PATH)]
+IN_TOWN, IN_VILLAGE = [("coordinator", TOWN_PATH)], [("coordinator", VILLAGE_PATH)]
 LAYOUTS, FORM = "registers/activities/layouts", "forms/places"
 AREA = {"name": "建筑面积", "kind": "measure", "choices": []}
 COLUMNS = [{"name": "number"}, {"name": "sessions", "title": "场数"}, {"title": "备注"}]
 
 
-def test_a_layout_is_saved_used_below_and_deleted(ask, deliver, app, visitor):
+def test_a_layout_is_saved_used_below_and_deleted(api, deliver, app, visitor):
     deliver([activity("talk", AT)])
-    layout = ask("POST", LAYOUTS, {"name": "县表", "columns": COLUMNS}, IN_TOWN).json
-    assert ask("GET", LAYOUTS).json["items"] == [layout]
+    layout = api("POST", LAYOUTS, {"name": "县表", "columns": COLUMNS}, IN_TOWN).json
+    assert api("GET", LAYOUTS).json["items"] == [layout]
     register = f"registers/activities?layout={layout['layout_id']}"
-    assert ask("GET", register).json["items"] == [{"number": 1, "sessions": 1}]
-    assert "场数" in visitor(app, HER, IN_VILLAGE).get(f"/desk/{register}").text
+    assert api("GET", register).json["items"] == [{"number": 1, "sessions": 1}]
+    assert "场数" in visitor(app, USER_ID, IN_VILLAGE).get(f"/desk/{register}").text
     url = f"registers/layouts/{layout['layout_id']}"
-    assert [ask("DELETE", url, None, role).status_code for role in (IN_VILLAGE, IN_TOWN)] == [
+    assert [api("DELETE", url, None, role).status_code for role in (IN_VILLAGE, IN_TOWN)] == [
         403,
         204,
     ]
-    assert ask("GET", register).status_code == 422
+    assert api("GET", register).status_code == 422
 
 
-def test_form_fields_round_trip_with_inherited_ones(ask):
-    ask("PATCH", FORM, {"own": [AREA]}, IN_TOWN)
-    read = ask("GET", FORM)
-    body = {"without": ["rooms"], "own": [*read.json["own"], {**AREA, "name": "藏书"}]}
-    condition = {"If-Match": read.headers["ETag"]}
-    assert ask("PATCH", FORM, body, IN_VILLAGE, **condition).json == body
-    assert ask("PATCH", FORM, body, IN_VILLAGE, **condition).json["type"].endswith("changed")
-    ask("PATCH", FORM, {"own": []}, IN_TOWN)
-    assert ask("GET", FORM).json["own"] == body["own"][1:]
+def test_form_fields_round_trip_with_inherited_ones(api):
+    api("PATCH", FORM, {"own": [AREA]}, IN_TOWN)
+    settings = api("GET", FORM)
+    body = {"without": ["rooms"], "own": [*settings.json["own"], {**AREA, "name": "藏书"}]}
+    condition = {"If-Match": settings.headers["ETag"]}
+    assert api("PATCH", FORM, body, IN_VILLAGE, **condition).json == body
+    assert api("PATCH", FORM, body, IN_VILLAGE, **condition).json["type"].endswith("changed")
+    api("PATCH", FORM, {"own": []}, IN_TOWN)
+    assert api("GET", FORM).json["own"] == body["own"][1:]
 
 
 @pytest.mark.parametrize(
@@ -51,8 +51,8 @@ def test_form_fields_round_trip_with_inherited_ones(ask):
         ("PATCH", "forms/nothing", {}, 404),
     ],
 )
-def test_a_refused_request_writes_nothing(ask, store, method, url, body, status):
-    assert ask(method, url, body, IN_VILLAGE).status_code == status
+def test_a_refused_request_writes_nothing(api, store, method, url, body, status):
+    assert api(method, url, body, IN_VILLAGE).status_code == status
     assert not [*store.database["forms"].find(), *store.database["layouts"].find()]
 
 
@@ -60,8 +60,8 @@ def test_a_refused_request_writes_nothing(ask, store, method, url, body, status)
     ("method", "url", "body"),
     [("POST", LAYOUTS, {"name": "县表", "columns": COLUMNS}), ("PATCH", FORM, {"own": [AREA]})],
 )
-def test_a_retry_gets_the_first_response(ask, store, clock, method, url, body):
+def test_a_retry_gets_the_first_response(api, store, clock, method, url, body):
     first, again = two_tries(
-        lambda key: ask(method, url, body, IN_TOWN, **key), store.database, clock
+        lambda key: api(method, url, body, IN_TOWN, **key), store.database, clock
     )
     assert again == first

@@ -1,4 +1,4 @@
-"""What lies quiet is named once to whom it belongs."""
+"""Owners get one reminder of an approaching deadline or an unused venue."""
 
 from datetime import UTC, datetime
 from typing import Any
@@ -12,11 +12,19 @@ from shared.storage.outbox import unpack_events
 from tests.conftest import SettableClock
 from tests.contexts import context_of
 from tests.integration.registers.conftest import Deliver
-from tests.integration.registers.office_records import HER, PLACE, PROJECT, TASK, Ask, ask, tree
+from tests.integration.registers.office_records import (
+    PLACE,
+    PROJECT,
+    TASK,
+    USER_ID,
+    Api,
+    api,
+    organisation_tree,
+)
 from tests.integration.registers.plans.test_plans import talk
-from tests.unit.registers.sample_events import PATH, VILLAGE
+from tests.unit.registers.sample_events import VILLAGE, VILLAGE_PATH
 
-__all__ = ["ask", "tree"]
+__all__ = ["api", "organisation_tree"]
 RECORDED = datetime(2026, 3, 1, 4, tzinfo=UTC)
 SOON = datetime(2026, 5, 12, 4, tzinfo=UTC)
 
@@ -27,76 +35,83 @@ def remind(store: Store, clock: SettableClock) -> Any:
     return lambda: send_reminders(context=context)
 
 
-def told(store: Store, path: str, name: str) -> list[dict[str, Any]]:
+def published_reminders(store: Store, path: str, name: str) -> list[dict[str, Any]]:
     rows = store.database[path].find()
-    facts = [one for row in rows for one in unpack_events(row.get("outbox", ()))]
-    return [one["data"] for one in facts if one["type"] == f"registers.{name}"]
+    events = [event for row in rows for event in unpack_events(row.get("outbox", ()))]
+    return [event["data"] for event in events if event["type"] == f"registers.{name}"]
 
 
-def test_an_item_that_ends_soon_without_activities(
-    ask: Ask, store: Store, clock: SettableClock, deliver: Deliver, remind: Any
+def test_owner_is_reminded_of_plan_items_that_end_soon_without_activities(
+    api: Api, store: Store, clock: SettableClock, deliver: Deliver, remind: Any
 ) -> None:
-    """Those of one owner together; what has an activity, ends later or is done is not named."""
+    """One reminder lists them all, except items with activities, later ends or done status."""
     clock.now = RECORDED
     keys = {
-        name: ask("POST", "tasks", {**TASK, "title": name, "last_month": month}).json["task_id"]
+        name: api("POST", "tasks", {**TASK, "title": name, "last_month": month}).json["task_id"]
         for name, month in {"甲": 5, "乙": 5, "有": 5, "后": 6, "完": 5}.items()
     }
-    ask("POST", f"tasks/{keys['完']}/finish")
+    api("POST", f"tasks/{keys['完']}/finish")
     deliver([talk("one", RECORDED, keys["有"])])
     clock.now = datetime(2026, 5, 9, 4, tzinfo=UTC)
     assert remind() == 0
     clock.now = SOON
     assert (remind(), remind()) == (1, 0)
-    [said] = told(store, "tasks", "tasks_due")
-    assert said == {"volunteer_id": HER, "titles": ["甲", "乙"], "last_day": "2026-05-31"}
+    [reminder] = published_reminders(store, "tasks", "tasks_due")
+    assert reminder == {"volunteer_id": USER_ID, "titles": ["甲", "乙"], "last_day": "2026-05-31"}
 
 
-def test_the_days_of_a_project(ask: Ask, store: Store, clock: SettableClock, remind: Any) -> None:
-    """Each once, a week ahead; what was done in time is not named."""
+def test_owner_is_reminded_once_of_a_projects_review_and_end(
+    api: Api, store: Store, clock: SettableClock, remind: Any
+) -> None:
+    """Each reminder comes a week ahead, unless the step is already done."""
     clock.now = RECORDED
     for title in ("甲", "乙"):
-        key = ask("POST", "projects", {**PROJECT, "title": title}).json["project_id"]
+        key = api("POST", "projects", {**PROJECT, "title": title}).json["project_id"]
     for day, reminded in ((22, 0), (23, 1), (29, 0)):
         clock.now = datetime(2026, 6, day, 4, tzinfo=UTC)
         assert remind() == reminded
-    ask("POST", f"projects/{key}/check")
-    ask("POST", f"projects/{key}/close")
+    api("POST", f"projects/{key}/check")
+    api("POST", f"projects/{key}/close")
     clock.now = datetime(2026, 12, 28, 4, tzinfo=UTC)
     assert (remind(), remind()) == (1, 0)
-    assert told(store, "projects", "projects_due") == [
-        {"volunteer_id": HER, "titles": ["甲", "乙"], "last_day": "2026-06-30"},
-        {"volunteer_id": HER, "titles": ["甲"], "last_day": "2026-12-31"},
+    assert published_reminders(store, "projects", "projects_due") == [
+        {"volunteer_id": USER_ID, "titles": ["甲", "乙"], "last_day": "2026-06-30"},
+        {"volunteer_id": USER_ID, "titles": ["甲"], "last_day": "2026-12-31"},
     ]
 
 
-def test_the_last_days_of_a_call(ask: Ask, store: Store, clock: SettableClock, remind: Any) -> None:
-    """Each once, a day ahead; of a call that is over none."""
+def test_owner_is_reminded_once_of_each_deadline_of_a_call(
+    api: Api, store: Store, clock: SettableClock, remind: Any
+) -> None:
+    """Each reminder comes a day ahead, unless the call is finished."""
     clock.now = RECORDED
     body = {"organisation_id": VILLAGE, "yuan": 1, "starts": "2026-03-01"}
     for title in ("甲", "乙"):
-        made = ask("POST", "calls", {**body, "title": title}, [("coordinator", PATH)])
+        created = api("POST", "calls", {**body, "title": title}, [("coordinator", VILLAGE_PATH)])
     for day, reminded in ((3, 0), (4, 1), (5, 0)):
         clock.now = datetime(2026, 3, day, 4, tzinfo=UTC)
         assert remind() == reminded
-    ask("POST", f"calls/{made.json['call_id']}/finish", None, [("coordinator", PATH)])
+    api("POST", f"calls/{created.json['call_id']}/finish", None, [("coordinator", VILLAGE_PATH)])
     for day, reminded in ((6, 1), (7, 0), (9, 1), (10, 0), (11, 0)):
         clock.now = datetime(2026, 3, day, 4, tzinfo=UTC)
         assert remind() == reminded
-    assert [(one["titles"], one["last_day"]) for one in told(store, "calls", "calls_due")] == [
+    assert [
+        (reminder["titles"], reminder["last_day"])
+        for reminder in published_reminders(store, "calls", "calls_due")
+    ] == [
         (["甲", "乙"], "2026-03-05"),
         (["甲"], "2026-03-07"),
         (["甲"], "2026-03-10"),
     ]
 
 
-def test_a_place_where_nothing_was_held(
-    ask: Ask, store: Store, clock: SettableClock, deliver: Deliver, remind: Any
+def test_keeper_is_reminded_of_an_unused_venue(
+    api: Api, store: Store, clock: SettableClock, deliver: Deliver, remind: Any
 ) -> None:
-    """Again only after something was held there."""
+    """Another reminder comes only after an activity there."""
     clock.now = RECORDED
-    key = ask("POST", "places", {**PLACE, "keeper_id": HER}).json["place_id"]
-    ask("POST", "places", {**PLACE, "title": "没有负责人"})
+    key = api("POST", "places", {**PLACE, "keeper_id": USER_ID}).json["place_id"]
+    api("POST", "places", {**PLACE, "title": "没有负责人"})
     clock.now = SOON
     assert (remind(), remind()) == (1, 0)
     held = talk("one", SOON)
@@ -105,5 +120,5 @@ def test_a_place_where_nothing_was_held(
     assert remind() == 0
     clock.now = datetime(2026, 7, 12, 4, tzinfo=UTC)
     assert (remind(), remind()) == (1, 0)
-    said = told(store, "places", "places_unused")
-    assert said == [{"volunteer_id": HER, "titles": [PLACE["title"]], "days": 60}] * 2
+    reminders = published_reminders(store, "places", "places_unused")
+    assert reminders == [{"volunteer_id": USER_ID, "titles": [PLACE["title"]], "days": 60}] * 2

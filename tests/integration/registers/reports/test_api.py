@@ -16,7 +16,7 @@ from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.figures.season import JULY, season
 from tests.integration.shared.repeating import two_tries
 from tests.unit.registers import sample_events
-from tests.unit.registers.sample_events import ABOVE, PATH, TOWN, VILLAGE, event
+from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH, event
 
 Bearer = Callable[..., dict[str, str]]
 YEAR = "/api/v1/reports/2026"
@@ -28,82 +28,84 @@ COMMANDS = {
 
 
 @pytest.fixture(autouse=True)
-def tree(store: Store, deliver: Deliver) -> None:
-    """A town with a village, and what was done in it."""
+def organisation_tree(store: Store, deliver: Deliver) -> None:
+    """Replicate a town with a village, and a season of its activities."""
     build_once(store.database, "town with a season", lambda: add_town(deliver))
 
 
 def add_town(deliver: Deliver) -> None:
-    for key, path, level in ((TOWN, ABOVE, "town"), (VILLAGE, PATH, "village")):
-        known = {"organisation_id": key, "path": path, "level": level, "name": level}
-        deliver([event(sample_events.volunteers.OrganisationChanged, **known, status="active")])
+    for key, path, level in ((TOWN, TOWN_PATH, "town"), (VILLAGE, VILLAGE_PATH, "village")):
+        data = {"organisation_id": key, "path": path, "level": level, "name": level}
+        deliver([event(sample_events.volunteers.OrganisationChanged, **data, status="active")])
     deliver(season())
 
 
 @pytest.fixture
-def who(bearer: Bearer) -> dict[str, str]:
-    return bearer("0" * 24, [("coordinator", ABOVE)])
+def headers(bearer: Bearer) -> dict[str, str]:
+    return bearer("0" * 24, [("coordinator", TOWN_PATH)])
 
 
-def test_it_says_what_happened(client: FlaskClient, who: dict[str, str]) -> None:
-    found: Any = client.get(YEAR, headers=who).json
-    assert [one["text"] for one in found["sentences"]] == [
+def test_report_states_the_years_figures_in_both_languages(
+    client: FlaskClient, headers: dict[str, str]
+) -> None:
+    report: Any = client.get(YEAR, headers=headers).json
+    assert [sentence["text"] for sentence in report["sentences"]] == [
         "开展活动1场，服务群众120人次，发放慰问款物500元。",
         "参与志愿者2人，服务2人次，共2.5小时。",
         "举办1期培训1人次。",
         "志愿者获得荣誉1人次，县级1人次。",
     ]
-    english: Any = client.get(YEAR, headers={**who, "Accept-Language": "en"}).json
+    english: Any = client.get(YEAR, headers={**headers, "Accept-Language": "en"}).json
     assert english["sentences"][1]["text"] == "2 volunteers, 2 attendances, 2.5 hours."
 
 
 @pytest.mark.parametrize(("half", "sessions"), [(1, 0), (2, 1)])
-def test_each_figure_has_its_list(
-    client: FlaskClient, who: dict[str, str], half: int, sessions: int
+def test_each_figure_equals_the_list_it_links_to(
+    client: FlaskClient, headers: dict[str, str], half: int, sessions: int
 ) -> None:
-    found: Any = client.get(f"{YEAR}?half={half}", headers=who).json
-    figures = [figure for one in found["sentences"] for figure in one["figures"]]
+    report: Any = client.get(f"{YEAR}?half={half}", headers=headers).json
+    figures = [figure for sentence in report["sentences"] for figure in sentence["figures"]]
     assert figures
     for figure in figures:
-        listed: Any = client.get(figure["lines"], headers=who).json
+        listed: Any = client.get(figure["lines"], headers=headers).json
         assert listed["value"] == figure["value"], figure
-    assert sum("开展活动" in one["text"] for one in found["sentences"]) == sessions
+    assert sum("开展活动" in sentence["text"] for sentence in report["sentences"]) == sessions
 
 
-def test_as_word_it_has_the_sentences_and_the_tables(
-    client: FlaskClient, who: dict[str, str]
+def test_word_export_has_the_sentences_and_the_tables(
+    client: FlaskClient, headers: dict[str, str]
 ) -> None:
-    answer = client.get(f"{YEAR}?format=docx&half=2", headers=who)
-    paper = Document(io.BytesIO(answer.data))
-    properties = paper.core_properties
+    response = client.get(f"{YEAR}?format=docx&half=2", headers=headers)
+    document = Document(io.BytesIO(response.data))
+    properties = document.core_properties
     assert (properties.title, properties.author) == ("town2026年下半年工作总结", "")
-    texts = [line.text for line in paper.paragraphs]
+    texts = [paragraph.text for paragraph in document.paragraphs]
     assert texts[0] == "town2026年下半年工作总结"
     assert texts[1].endswith("town共开展各类活动1场，服务群众120人次，发放慰问款物500元。")
-    sources, months, units, _ = paper.tables
+    sources, months, units, _ = document.tables
     assert [cell.text for cell in sources.rows[2].cells] == ["", "120", "人次", "清点"]
     assert [cell.text for cell in months.rows[1].cells][:3] == ["7", "1", "120"]
     assert [row.cells[0].text for row in units.rows] == ["组织", "village"]
 
 
-def test_the_year_before_stands_in_the_tables_once_there_is_one(
-    client: FlaskClient, who: dict[str, str], deliver: Deliver
+def test_tables_include_the_previous_year_once_it_has_records(
+    client: FlaskClient, headers: dict[str, str], deliver: Deliver
 ) -> None:
     deliver([sample_events.activity("before", JULY.replace(year=2025))])
-    paper = Document(io.BytesIO(client.get(f"{YEAR}?format=docx", headers=who).data))
-    sources, months, *_ = paper.tables
+    document = Document(io.BytesIO(client.get(f"{YEAR}?format=docx", headers=headers).data))
+    sources, months, *_ = document.tables
     assert [cell.text for cell in sources.rows[1].cells][1:] == ["1", "场", "系统记录", "1"]
     assert [cell.text for cell in months.rows[1].cells][:4] == ["7", "1", "1", "120"]
 
 
-def test_as_excel_too(client: FlaskClient, who: dict[str, str]) -> None:
-    answer = client.get(f"{YEAR}?format=xlsx", headers=who)
-    sheets = read_sheets("report.xlsx", answer.data)
+def test_excel_export_has_four_sheets(client: FlaskClient, headers: dict[str, str]) -> None:
+    response = client.get(f"{YEAR}?format=xlsx", headers=headers)
+    sheets = read_sheets("report.xlsx", response.data)
     assert [sheet.name for sheet in sheets] == ["总结", "数字来源", "按月", "按组织"]
 
 
 @pytest.mark.parametrize(
-    ("address", "status", "said"),
+    ("url", "status", "message"),
     [
         ("/api/v1/reports/20x6", 404, "年份应为四位数字"),
         ("/api/v1/reports/99999", 404, "年份应为四位数字"),
@@ -116,16 +118,16 @@ def test_as_excel_too(client: FlaskClient, who: dict[str, str]) -> None:
         (f"{YEAR}?halve=1", 422, "halve"),
     ],
 )
-def test_what_makes_no_sense_is_said(
-    client: FlaskClient, who: dict[str, str], address: str, status: int, said: str
+def test_invalid_request_is_refused_with_its_cause(
+    client: FlaskClient, headers: dict[str, str], url: str, status: int, message: str
 ) -> None:
-    answer = client.get(address, headers=who)
-    assert answer.status_code == status
-    assert said in answer.get_data(as_text=True)
+    response = client.get(url, headers=headers)
+    assert response.status_code == status
+    assert message in response.get_data(as_text=True)
 
 
-def test_an_organisation_out_of_reach_is_refused(client: FlaskClient, bearer: Bearer) -> None:
-    village = bearer("0" * 24, [("coordinator", PATH)])
+def test_only_coordinators_in_scope_read_a_report(client: FlaskClient, bearer: Bearer) -> None:
+    village = bearer("0" * 24, [("coordinator", VILLAGE_PATH)])
     assert client.get(f"{YEAR}?organisation_id={TOWN}", headers=village).status_code == 403
     assert client.get(YEAR, headers=village).json["organisation"] == "village"  # type: ignore[index]
     assert client.get(YEAR, headers=bearer("0" * 24)).status_code == 403
@@ -133,16 +135,16 @@ def test_an_organisation_out_of_reach_is_refused(client: FlaskClient, bearer: Be
 
 
 @pytest.mark.parametrize("command", COMMANDS)
-def test_a_repeat_gets_the_first_answer(
+def test_a_retry_gets_the_first_response(
     command: str,
     store: Store,
     client: FlaskClient,
     clock: SettableClock,
     bearer: Callable[..., dict[str, str]],
 ) -> None:
-    who = bearer("0" * 24, [("coordinator", ABOVE)])
+    headers = bearer("0" * 24, [("coordinator", TOWN_PATH)])
     first, again = two_tries(
-        lambda key: client.post(f"{YEAR}/{command}", json=COMMANDS[command], headers=who | key),
+        lambda key: client.post(f"{YEAR}/{command}", json=COMMANDS[command], headers=headers | key),
         store.database,
         clock,
     )

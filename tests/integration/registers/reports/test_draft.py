@@ -1,4 +1,4 @@
-"""The work report as a document: its draft, typed text, sections, annexes and layout."""
+"""The work report as a document: its draft, edited text, sections, annexes and layout."""
 
 import io
 from datetime import UTC, datetime
@@ -11,7 +11,7 @@ from PIL import Image
 from services.registers.figures.domain.service_rows import apply_imported_entry
 from shared.ids import id_from
 from tests.unit.registers import sample_events
-from tests.unit.registers.sample_events import ABOVE, PATH, TOWN, VILLAGE, event
+from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH, event
 
 URL, MARCH, TEAM = "/api/v1/reports/2026", datetime(2026, 3, 5, 1, tzinfo=UTC), id_from("team")
 pytestmark = pytest.mark.usefixtures("item", "answers_as_documented")
@@ -26,7 +26,7 @@ def talk(name, guests, start=MARCH, **data):
 def call(client, bearer, clock):
     clock.now = datetime(2027, 1, 5, tzinfo=UTC)
 
-    def send(path="", body=None, *, method=None, status=200, at=PATH, headers=None, **more):
+    def send(path="", body=None, *, method=None, status=200, at=VILLAGE_PATH, headers=None, **more):
         response = client.open(
             path if path.startswith("/api") else URL + path,
             method=method or ("GET" if body is None and not more else "POST"),
@@ -41,7 +41,7 @@ def call(client, bearer, clock):
 
 @pytest.fixture
 def item(call, deliver):
-    for key, path, name in ((TOWN, ABOVE, "镇妇联"), (VILLAGE, PATH, "村妇联")):
+    for key, path, name in ((TOWN, TOWN_PATH, "镇妇联"), (VILLAGE, VILLAGE_PATH, "村妇联")):
         unit = {"organisation_id": key, "path": path, "name": name, "level": "village"}
         deliver([event(sample_events.volunteers.OrganisationChanged, **unit, status="active")])
     body = {"title": "助老行动", "chapter": "三、关爱服务", "organisation_id": VILLAGE}
@@ -70,12 +70,12 @@ def paragraphs(report):
     return {row["name"]: row for section in report["sections"] for row in section["paragraphs"]}
 
 
-def word(call):
+def word_document(call):
     return Document(io.BytesIO(call("?format=docx")))
 
 
-def lines(call):
-    return [paragraph.text for paragraph in word(call).paragraphs]
+def word_lines(call):
+    return [paragraph.text for paragraph in word_document(call).paragraphs]
 
 
 def test_copying_the_plan_skips_an_item_already_entered(call):
@@ -93,7 +93,7 @@ def test_three_activities_in_a_month_vary_their_opening(call, deliver, item):
 def test_the_draft_states_the_records(call):
     call("", {"annexes": []}, method="PATCH")
     call("/sections", {"name": "building", "left": True})
-    assert lines(call) == [
+    assert word_lines(call) == [
         "村妇联2026年工作总结",
         "镇妇联：",
         (
@@ -142,7 +142,7 @@ def test_a_running_item_is_behind_and_a_completed_one_has_missed(call, clock, it
     assert "尚差12场" in rows["behind"]["text"]
     assert "尚差1场" in rows["missed"]["text"]
     assert "2场（去年全年1场）" in rows["held"]["text"]
-    page = visitor(app, "0" * 24, [("coordinator", PATH)]).get(f"/desk/tasks/{item}")
+    page = visitor(app, "0" * 24, [("coordinator", VILLAGE_PATH)]).get(f"/desk/tasks/{item}")
     assert "66.6%，尚差1场" in page.text
 
 
@@ -150,25 +150,25 @@ def test_a_surplus_does_not_hide_a_shortfall_in_the_plan_total(call, deliver, ap
     body = {"title": "宣讲", "organisation_id": VILLAGE, "year": 2026, "sessions": 1}
     key = call("/api/v1/tasks", body | {"first_month": 1, "last_month": 12}, status=201)["task_id"]
     deliver([talk(name, 10, belongs_to=[key]) for name in ("座谈会", "普法")])
-    page = visitor(app, "0" * 24, [("coordinator", PATH)]).get("/desk/plan/2026/table")
+    page = visitor(app, "0" * 24, [("coordinator", VILLAGE_PATH)]).get("/desk/plan/2026/table")
     assert "1场" in page.text.rpartition("100%")[2]
 
 
 def test_imported_hours_are_stated(call, store):
-    entry = {"journal_id": "j", "minutes": 600, "date": "2026", "organisation_path": PATH}
+    entry = {"journal_id": "j", "minutes": 600, "date": "2026", "organisation_path": VILLAGE_PATH}
     row = apply_imported_entry(None, {"data": entry | {"volunteer_id": "li"}})
     store.transaction(lambda session: store.lines.put({}, {"imported": row}, session))
     assert "服务时长12小时，其中导入10小时" in paragraphs(call())["volunteers"]["text"]
-    assert "注：服务时长含导入时长，其中只有年份的不计入各月。" in lines(call)
+    assert "注：服务时长含导入时长，其中只有年份的不计入各月。" in word_lines(call)
 
 
 @pytest.mark.parametrize("name", [None, "held"])
-def test_typed_text_is_never_changed(call, deliver, name):
+def test_text_entered_by_the_user_is_never_changed(call, deliver, name):
     text = "家庭医生签约400户，３８４人、384人次，近400元，2场 {{7*7}} <b>。\n第二行"
     call("/sentences", {"name": name, "text": text, "rounded": True})
     deliver([talk("新增", 50)])
     assert text in [row["text"] for row in call()["sentences"]]
-    assert text in "\n".join(lines(call))
+    assert text in "\n".join(word_lines(call))
 
 
 def test_an_edited_paragraph_keeps_its_live_figures(call, deliver, item):
@@ -186,7 +186,7 @@ def test_numbers_linked_by_an_earlier_release_are_flagged(call, store, app, visi
     change = {"$set": {"texts.held.zh": pieces}, "$unset": {"layout": 1, "order": 1}}
     store.database["reports"].update_one({}, change)
     assert paragraphs(call())["held"]["text"] == "签300多户。"
-    page = visitor(app, "0" * 24, [("coordinator", PATH)]).get("/desk/report/2026")
+    page = visitor(app, "0" * 24, [("coordinator", VILLAGE_PATH)]).get("/desk/report/2026")
     assert page.html.select_one(".unchecked").text == "300多"
     form = next(form for form in page.forms.values() if "text" in form.fields)
     assert not form.submit().follow().html.select(".unchecked")
@@ -199,11 +199,11 @@ def test_sections_are_added_moved_renamed_and_excluded(call, item):
     call("/sentences", {"name": item, "section": name, "position": 1})
     call("/sections", {"name": "outlook", "title": "明年思路", "position": 3})
     expected = ["一、思想引领", "一是实施助老", "二是学习12", "二、明年思路"]
-    assert [line[:6] for line in lines(call)[4:8]] == expected
+    assert [line[:6] for line in word_lines(call)[4:8]] == expected
     call("/sections", {"name": name, "title": ""}, status=409)
     report = call("/sections", {"name": name, "left": True})
     assert item not in [row["name"] for row in report["sentences"]]
-    assert lines(call)[4] == "一、明年思路"
+    assert word_lines(call)[4] == "一、明年思路"
     call("/sections", {"name": "nowhere", "left": True}, status=404)
     call("/sections", {}, status=422)
     call("/sections", {"title": "迟"}, headers={"If-Match": '"old"'}, status=412)
@@ -220,26 +220,28 @@ def test_submission_freezes_the_document_and_shares_its_photos(call, deliver, cl
         [photo] = call("/photos", data=upload)["photos"]
     assert photo.keys() == {"photo_id", "caption"}
     url = f"/photos/{photo['photo_id']}?organisation_id={VILLAGE}"
-    call(url, at=ABOVE, status=404)
-    call(f"/photos/{photo['photo_id']}", method="DELETE", at=ABOVE)  # from the town's own report
-    before = lines(call)
+    call(url, at=TOWN_PATH, status=404)
+    call(
+        f"/photos/{photo['photo_id']}", method="DELETE", at=TOWN_PATH
+    )  # from the town's own report
+    before = word_lines(call)
     assert "义诊现场" in before
-    assert len(word(call).inline_shapes) == 3
+    assert len(word_document(call).inline_shapes) == 3
     call("/send", {})
     deliver([talk("新增", 50)])
     clock.now = clock.now.replace(day=20)
-    assert lines(call) == before
-    assert call(url, at=ABOVE).startswith(b"\xff\xd8")
+    assert word_lines(call) == before
+    assert call(url, at=TOWN_PATH).startswith(b"\xff\xd8")
     call(url, method="DELETE", status=409)
     store.database["reports"].update_many({}, {"$unset": {"sent.paper": 1}})  # an earlier release
-    assert lines(call)[2] == "开展活动2场，服务群众384人次。"
+    assert word_lines(call)[2] == "开展活动2场，服务群众384人次。"
     call("/take-back", {})
     call(url, method="DELETE")
     assert not store.database["case_files.files"].find_one()
 
 
-def test_the_layout_is_official(call):
-    document = word(call)
+def test_word_layout_follows_the_official_document_format(call):
+    document = word_document(call)
     page, styles = document.sections[0], {row.style.name: row.style for row in document.paragraphs}
     margins = (page.top_margin, page.bottom_margin, page.left_margin, page.right_margin)
     assert [round(margin.mm) for margin in margins] == [37, 35, 28, 26]

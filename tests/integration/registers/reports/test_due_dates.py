@@ -1,4 +1,4 @@
-"""Two weeks before an office hands its report in, its start page names the draft."""
+"""The start page links to the report from two weeks before it is due."""
 
 from datetime import UTC, date, datetime
 from typing import Any
@@ -10,10 +10,10 @@ from flask import Flask
 from services.registers.reports.domain.outline import DueReport, due_on
 from services.registers.settings import read
 from tests.conftest import SettableClock
-from tests.integration.registers.reports.test_api import tree
-from tests.unit.registers.sample_events import ABOVE
+from tests.integration.registers.reports.test_api import organisation_tree
+from tests.unit.registers.sample_events import TOWN_PATH
 
-__all__ = ["tree"]
+__all__ = ["organisation_tree"]
 PART = "/registers/parts/office"
 USUAL = ("07-10", "01-10")
 
@@ -30,28 +30,32 @@ USUAL = ("07-10", "01-10")
         ("2026-12-20", ("06-30", "12-20"), DueReport(2026, None, date(2026, 12, 20))),
     ],
 )
-def test_when(today: str, days: tuple[str, str], due: DueReport | None) -> None:
+def test_report_is_due_from_two_weeks_before_until_a_month_after_its_date(
+    today: str, days: tuple[str, str], due: DueReport | None
+) -> None:
     assert due_on(date.fromisoformat(today), days) == due
 
 
-def test_the_start_page_names_it_until_it_is_sent(
+def test_start_page_lists_the_report_until_it_is_submitted(
     app: Flask, visitor: Any, clock: SettableClock
 ) -> None:
-    her = visitor(app, "0" * 24, [("coordinator", ABOVE)])
+    browser = visitor(app, "0" * 24, [("coordinator", TOWN_PATH)])
     clock.now = datetime(2026, 6, 1, 4, tzinfo=UTC)
-    assert not her.get(PART).text
+    assert not browser.get(PART).text
     clock.now = datetime(2026, 7, 1, 4, tzinfo=UTC)
-    part = her.get(PART)
+    part = browser.get(PART)
     assert "2026年上半年工作总结待报送" in part.text
     page = part.click("处理")
     send = next(
-        one for one in page.forms.values() if "form" in one.fields and one["form"].value == "send"
+        form
+        for form in page.forms.values()
+        if "form" in form.fields and form["form"].value == "send"
     )
     send.submit().follow()
-    assert not her.get(PART).text
+    assert not browser.get(PART).text
 
 
-def test_days_that_are_none(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_report_days_setting_needs_two_valid_dates(monkeypatch: pytest.MonkeyPatch) -> None:
     for wrong in ("07-10", "07-32,01-10", "July,January"):
         monkeypatch.setenv("REPORT_DAYS", wrong)
         with pytest.raises(EnvValidationError, match="must be two dates"):

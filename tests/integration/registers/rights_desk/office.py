@@ -113,8 +113,8 @@ class Office:
 
 
 @pytest.fixture(scope="module")
-def with_keys(settings, standing):
-    store = Store(standing.store.database, KEYS)
+def with_keys(settings, shared_app):
+    store = Store(shared_app.store.database, KEYS)
     return Standing(wsgi, store, lambda clock: wsgi.create(settings, clock=clock, own=SETTINGS))
 
 

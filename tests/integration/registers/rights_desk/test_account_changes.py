@@ -94,7 +94,7 @@ def test_merging_a_reader_into_another_account_opens_nothing(desk, store, add_re
     assert (desk.cases.count(by=reader), desk.cases.count(by=friend)) == (1, 0)
 
 
-def test_someone_who_must_not_know_gains_nothing_by_joining_later(desk, store):
+def test_a_person_excluded_by_name_gains_no_access_by_joining_later(desk, store):
     named, other = desk.receive(keep_from="我丈夫王 建国"), desk.receive(keep_from="我的邻居")
     accused = add_person(store.database, "王建国", TOWN, "coordinator")
     with pytest.raises(AdviserNotEligible):

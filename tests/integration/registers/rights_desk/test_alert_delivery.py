@@ -64,7 +64,7 @@ class Site(City):
         for handler in ("notifications.keep_volunteer", "notifications.keep_phone"):
             self._deliver(handler, [event(volunteers.VolunteerRegistered, **person)])
 
-    def settle(self):
+    def process_pending(self):
         """Relay and send until nothing more happens at this moment."""
         self._relay()
         while True:
@@ -76,7 +76,7 @@ class Site(City):
     def run(self, minutes, step=30):
         for _ in range(minutes // step):
             self.wait(step)
-            self.settle()
+            self.process_pending()
 
     def texts(self, name):
         return [f"{at:%H:%M}" for at, phone in self.vendor.sent if phone == PHONES[name]]
@@ -130,7 +130,7 @@ def get(client, bearer):
 
 def refer(site):
     key = site.requests.create(DANGER, by=site.director)["_id"]
-    site.settle()
+    site.process_pending()
     return key
 
 
@@ -141,7 +141,7 @@ def refer(site):
         (10, "18:00 18:30 19:00 19:30 20:00 00:00 00:30 01:00 01:30 02:00"),
     ],
 )
-def test_a_night_of_repeats_leaves_room_for_new_cases(site, limit, expected):
+def test_repeated_alerts_leave_sms_quota_for_new_cases(site, limit, expected):
     site.clock.now, site.vendor.daily_limit = datetime(2027, 3, 1, 10, tzinfo=UTC), limit
     site.restart()
     first = refer(site)
@@ -163,8 +163,10 @@ def test_a_night_of_repeats_leaves_room_for_new_cases(site, limit, expected):
     assert not [time for name in NAMES for time in site.texts(name) if "08:00" <= time < "10:00"]
     assert site.vendor.asked == len(site.vendor.sent)  # the provider never had to refuse
     assert not site.waiting_texts()
-    told = {name for item in site.events for name in item["data"] if "registers" in item["type"]}
-    assert told == {"volunteer_id", "number", "case_url", "sequence", "started"}
+    published_fields = {
+        name for item in site.events for name in item["data"] if "registers" in item["type"]
+    }
+    assert published_fields == {"volunteer_id", "number", "case_url", "sequence", "started"}
 
 
 @pytest.mark.parametrize("fault", ["down", "FailedOperation.InsufficientBalanceInSmsPackage"])
@@ -173,20 +175,20 @@ def test_outage_alerts_every_desk_by_email_and_loses_no_sms(site, get, fault):
         site.vendor.failing = 503
     else:
         site.vendor.answers["1"] = fault
-    answered, unanswered = refer(site), refer(site)
+    acknowledged, unacknowledged = refer(site), refer(site)
     assert site.mailed() == {*NAMES}
-    alerts = get(site.town, f"help-requests/{answered}")["alerts"]
+    alerts = get(site.town, f"help-requests/{acknowledged}")["alerts"]
     assert [(alert["sms"], alert["email"]) for alert in alerts] == [("failed", "sent")] * 3
     referrals = get(site.director, "help-requests/reported")["items"]
     assert [item["notification"] for item in referrals] == ["unconfirmed"] * 2
     site.run(60)
-    site.requests.apply(answered, "acknowledge", by=site.town)
+    site.requests.apply(acknowledged, "acknowledge", by=site.town)
     site.vendor.sent.clear()  # the mock also counts a request that it answers with 503
     site.vendor.failing, site.vendor.answers = 0, {}
     site.restart()
     site.run(2, step=2)
     assert [site.texts(name) for name in NAMES] == [["03:02"]] * 5
-    alerts = get(site.town, f"help-requests/{unanswered}")["alerts"]
+    alerts = get(site.town, f"help-requests/{unacknowledged}")["alerts"]
     assert [alert["sms"] for alert in alerts] == ["sent"] * 3
 
 
@@ -225,7 +227,7 @@ def test_second_case_within_thirty_seconds_waits_without_escalating(site):
 def test_desk_and_reporter_see_who_was_not_reached(site, app, visitor, get):
     site.register("colleague", None, revision=2)
     key = site.incidents.create({"what": MARKER, "dangers": ["minor"]}, by=site.director)["_id"]
-    site.settle()
+    site.process_pending()
     [report] = get(site.director, "incidents/reported")["items"]
     assert [alert["sms"] for alert in report["alerts"]] == ["sent", "partial", "sent"]
     desk = visitor(app, *credentials(site.county), language="en").get(f"/desk/incidents/{key}")
@@ -248,13 +250,13 @@ def test_receipt_shows_a_failure_but_not_that_danger_was_ticked(site):
         receipts.submit({"story": "a", "dangers": ticked}) for ticked in ([], ["minor"])
     )
     for expected in ("sending", "sent"):
-        site.settle()
+        site.process_pending()
         assert receipts.progress(calm) == receipts.progress(urgent)
         assert receipts.progress(urgent).notification == expected
         site.clock.now += timedelta(minutes=2)
     site.vendor.answers["1"] = "InternalError.Timeout"
     failed = receipts.submit({"story": "b", "dangers": ["minor"]})
-    site.settle()
+    site.process_pending()
     assert receipts.progress(failed).notification == "unconfirmed"
 
 
@@ -271,7 +273,7 @@ def test_alert_of_release_0_3_is_cancelled_too(site):
     site.database.help_requests.update_one({}, {"$unset": dict.fromkeys(added, "")})
     site.messaging.alerts.update_one({}, {"$set": {"alerts.0.sequence": 0, "alerts.0.started": 0}})
     site.requests.apply(key, "acknowledge", by=site.town)
-    site.settle()
+    site.process_pending()
     assert not site.waiting_texts()
 
 
@@ -290,7 +292,7 @@ def test_alerts_go_out_and_escalate_while_the_clock_is_wrong_and_after_it_return
 
     refer(site)
     jump(site.clock, site.database, site.messaging, days=400)
-    site.settle()
+    site.process_pending()
     first = alerted_names()
     assert first
     assert site.mailed() == first

@@ -60,7 +60,7 @@ def test_colleagues_learn_of_recorded_and_reopened_requests(city):
     assert announced(city) == ["county"]
 
 
-def test_request_answered_on_the_spot_calls_nobody(city, app, visitor):
+def test_request_answered_on_the_spot_notifies_nobody(city, app, visitor):
     page = visitor(app, *credentials(city.county), language="en").get("/desk/requests/new")
     form = next(form for form in page.forms.values() if "category" in form.fields)
     form["category"] = "labour"
@@ -80,7 +80,7 @@ def test_online_request_and_its_additions_skip_the_excluded(city):
         city.requests.apply(key, "read_addition", by=city.county)
 
 
-def test_flood_is_announced_once_in_ten_minutes_and_to_its_end(city):
+def test_a_flood_of_requests_is_announced_every_ten_minutes_until_none_is_left(city):
     receipts = Receipts(city.context, "network")
     for index in range(20):
         receipts.submit({"story": str(index)})

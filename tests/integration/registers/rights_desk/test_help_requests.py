@@ -175,7 +175,7 @@ def test_an_appointment_gives_no_access_until_a_member_confirms(office):
     assert office.access(friend, case) is None
 
 
-def test_a_first_member_is_a_coordinator_whom_two_others_choose(office):
+def test_a_desks_first_member_is_proposed_and_confirmed_by_two_other_people(office):
     first = add_person(office.database, "Feng", OTHER_TOWN, "coordinator")
 
     def propose(person):
@@ -310,7 +310,7 @@ def test_a_declined_hand_over_notifies_the_members_who_may_read_the_case(office)
     assert office.messages(office.deputy) == []
 
 
-def test_handing_down_needs_consent_and_acceptance(office, clock):
+def test_a_hand_over_to_a_lower_desk_needs_consent_and_acceptance(office, clock):
     case, offer = office.accepted(office.head), {"to_id": TOWN, "basis": "safety", **REASON}
     assert office.refusal(office.head, f"{case}/hand_over", offer) == "consent-needed"
     due = office.ok(office.head, f"{case}/hand_over", offer | {"basis": "consent"})["next_due"]

@@ -54,7 +54,7 @@ def test_domestic_violence_alerts_without_a_ticked_danger_only_for_a_child(city,
     assert city.notified() == (alerted and [*COUNTY_DESK, "town"])
 
 
-def test_danger_climbs_until_the_county_or_above_acknowledges(city):
+def test_danger_escalates_until_the_county_or_above_acknowledges(city):
     key = report(city)
     assert city.notified() == [*COUNTY_DESK, "town"]
     city.wait(29)
@@ -74,7 +74,7 @@ def test_danger_climbs_until_the_county_or_above_acknowledges(city):
     assert city.notified() == []
 
 
-def test_incident_without_danger_climbs_only_once_danger_is_added(city):
+def test_incident_without_danger_escalates_only_once_danger_is_added(city):
     key = report(city, dangers=[])
     city.wait(60)
     assert city.notified() == []
@@ -142,7 +142,7 @@ def test_invalid_report_stores_nothing(city, api, values):
     assert city.database.incidents.count_documents({}) == 0
 
 
-def test_closing_needs_the_police_report_and_the_paper_tells_the_story(city, api):
+def test_closing_needs_a_police_report_and_the_export_omits_internal_notes(city, api):
     key, cases = report(city, persons="李小花", keep_from="某某某"), city.incidents
     cases.apply(key, "act", {"text": "送往卫生院"}, by=city.town)
     cases.correct(key, 1, "应为县医院", by=city.town)
@@ -162,8 +162,8 @@ def test_closing_needs_the_police_report_and_the_paper_tells_the_story(city, api
         cases.apply(key, "close", {"text": "已安置"}, by=city.county)
     assert cases.apply(key, "close", {"text": "已安置"}, by=city.town)["next_due"] is None
     assert api(city.city, f"/{key}/report", {"reason": "报送"}).status_code == 404
-    paper = Document(io.BytesIO(api(city.county, f"/{key}/report", {"reason": "报送"}).data))
-    text = "\n".join(paragraph.text for paragraph in paper.paragraphs)
+    document = Document(io.BytesIO(api(city.county, f"/{key}/report", {"reason": "报送"}).data))
+    text = "\n".join(paragraph.text for paragraph in document.paragraphs)
     for expected in (
         "City 0：",
         MARKER,
@@ -180,7 +180,7 @@ def test_closing_needs_the_police_report_and_the_paper_tells_the_story(city, api
     assert not city.stores(MARKER)
 
 
-def test_help_request_climbs_one_desk_at_a_time_without_opening_itself(city):
+def test_help_request_escalates_one_desk_at_a_time_showing_only_metadata(city):
     values = {"channel": "referral", "story": MARKER, "dangers": ["violence"]}
     key = city.requests.create(values, by=city.director)["_id"]
     assert city.notified() == ["town"]
@@ -200,7 +200,7 @@ def test_help_request_climbs_one_desk_at_a_time_without_opening_itself(city):
     assert city.requests.count(by=city.town) == city.requests.count(by=city.county) == 0
 
 
-def test_request_recorded_by_a_member_alerts_colleagues_but_does_not_climb(city):
+def test_request_recorded_by_a_member_alerts_colleagues_but_does_not_escalate(city):
     city.requests.create(
         {"channel": "phone", "story": MARKER, "dangers": ["violence"]}, by=city.county
     )

@@ -38,7 +38,10 @@ def unset(collection, *names):
 def test_earlier_moves_revocations_and_deletions_take_effect(federation, migrate, monkeypatch):
     mover, former = federation.add_member(federation.village), federation.add_member()
     accused = federation.register(number=(number := card()))
-    case, volunteers = federation.request(**excluding(federation.village)), federation.house.store
+    case, volunteers = (
+        federation.request(**excluding(federation.village)),
+        federation.volunteers_app.store,
+    )
     pause(federation, accused)
     with monkeypatch.context() as earlier_release:
         earlier_release.setattr(
@@ -57,7 +60,7 @@ def test_earlier_moves_revocations_and_deletions_take_effect(federation, migrate
     assert all(federation.reads(member, case) for member in (mover, former))
 
     migrate(volunteers.database, VOLUNTEERS_STEPS[1], "people")
-    hash_deleted_accounts(context=federation.house.context)
+    hash_deleted_accounts(context=federation.volunteers_app.context)
     assert not can_visit(federation, returned)
     assert not any(federation.reads(member, case) for member in (mover, former))
     assert volunteers.former_identities.list_unhashed() == []

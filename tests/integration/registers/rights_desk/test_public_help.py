@@ -11,7 +11,7 @@ from tests.integration.registers.desks import CITY, COUNTY, KEYS, OTHER_TOWN, TO
 from tests.integration.registers.rights_desk.city import MARKER, City, credentials
 from tests.pages import open_browser
 
-ADDRESS = "192.0.2.7"
+IP_ADDRESS = "192.0.2.7"
 
 
 @pytest.fixture
@@ -27,7 +27,7 @@ def city(store, clock):
 @pytest.fixture
 def browser(app, city):
     browser = open_browser(app, language="en")
-    browser.extra_environ["REMOTE_ADDR"] = ADDRESS
+    browser.extra_environ["REMOTE_ADDR"] = IP_ADDRESS
     return browser
 
 
@@ -47,7 +47,7 @@ def newest(city):
     return city.requests.get(city.requests.find_one({}, by=city.county)["_id"], by=city.county)
 
 
-def test_story_alone_reaches_the_county_once_whoever_is_signed_in(app, city, visitor):
+def test_a_request_with_only_a_story_reaches_the_county_once_and_anonymously(app, city, visitor):
     browser = visitor(app, *credentials(city.director))
     page = browser.get("/help?lang=en")
     form = page.forms["request"]
@@ -85,7 +85,7 @@ def test_receipt_shows_only_status_and_released_replies(browser, city):
     )
     assert len(city.requests.history(key, by=city.county, transitions=["add"])["items"]) == 1
     assert newest(city)["next_due"] == newest(city)["deadlines"]["addition"]["due"]
-    assert not any(map(city.stores, (MARKER, receipt.replace(" ", ""), ADDRESS)))
+    assert not any(map(city.stores, (MARKER, receipt.replace(" ", ""), IP_ADDRESS)))
     city.requests.apply(key, "revoke_receipt", {"reason": "found"}, by=city.county)
     look_up(browser, receipt, 404)
 
@@ -182,7 +182,7 @@ def test_resending_a_form_whose_result_was_displayed_gives_an_empty_form(browser
     assert receipt_of(send(browser, command="c", story="another person at the same phone"))
 
 
-def test_the_style_sheet_stores_nothing_for_a_made_up_address(browser, city):
+def test_the_style_sheet_stores_nothing_for_an_invented_url(browser, city):
     for query in ("", "?shown=", "?shown=a.b", "?shown=%E5%AF%86.x"):
         assert "Set-Cookie" in browser.get(f"/help/empty.css{query}").headers
     assert city.database.throttles.count_documents({}) == 0

@@ -1,4 +1,4 @@
-"""Registers fill themselves; an office prints them with its own columns."""
+"""Registers are generated from the records, and exported with an office's own columns."""
 
 import io
 from datetime import UTC, datetime
@@ -15,41 +15,48 @@ from shared.ids import id_from
 from shared.tables import fill_sheet, read_sheets, workbook, write_xlsx
 from tests.conftest import SettableClock
 from tests.integration.registers.conftest import Deliver
-from tests.integration.registers.office_records import HER, PLACE, PROJECT, Ask, ask, tree
+from tests.integration.registers.office_records import (
+    PLACE,
+    PROJECT,
+    USER_ID,
+    Api,
+    api,
+    organisation_tree,
+)
 from tests.integration.registers.plans.test_plans import MARCH
 from tests.unit.registers import sample_events
-from tests.unit.registers.sample_events import HOUR, PATH, VILLAGE, event
+from tests.unit.registers.sample_events import HOUR, VILLAGE, VILLAGE_PATH, event
 
-__all__ = ["ask", "tree"]
-ORGANISER = [("organiser", PATH)]
+__all__ = ["api", "organisation_tree"]
+ORGANISER = [("organiser", VILLAGE_PATH)]
 RESULTS = {"guests": 120, "goods": {"宣传册": 800}, "fen": 50_000}
 
 
 @pytest.fixture(autouse=True)
-def year(deliver: Deliver, ask: Ask, clock: SettableClock, tree: None) -> None:
-    """Something for each register."""
+def year(deliver: Deliver, api: Api, clock: SettableClock, organisation_tree: None) -> None:
+    """Create one record for each register."""
     clock.now = datetime(2026, 6, 1, tzinfo=UTC)
     course = {"qualification": None, "share": 80, "months": None}
-    team = {"team_id": id_from("team"), "name": "青禾服务队", "leader_ids": [HER]}
-    honour = {"honour_id": id_from("honour"), "volunteer_id": HER, "title": "巾帼标兵"}
+    team = {"team_id": id_from("team"), "name": "青禾服务队", "leader_ids": [USER_ID]}
+    honour = {"honour_id": id_from("honour"), "volunteer_id": USER_ID, "title": "巾帼标兵"}
     deliver(
         [
             sample_events.activity(
                 "talk", MARCH, MARCH + 5 * HOUR, title="普法讲座", results=RESULTS
             ),
-            sample_events.attendance("talk", MARCH, HER),
+            sample_events.attendance("talk", MARCH, USER_ID),
             sample_events.activity("course", MARCH, course=course, title="剪纸培训"),
-            sample_events.attendance("course", MARCH, HER, gives="training"),
+            sample_events.attendance("course", MARCH, USER_ID, gives="training"),
             event(volunteers.TeamChanged, organisation_id=VILLAGE, status="active", **team),
             event(sample_events.hours_rewards.HonourAwarded, date="2026-03-08", **honour),
         ]
     )
-    ask("POST", "places", PLACE)
-    ask("POST", "projects", PROJECT)
+    api("POST", "places", PLACE)
+    api("POST", "projects", PROJECT)
 
 
 @pytest.mark.parametrize(
-    ("name", "said"),
+    ("name", "expected"),
     [
         ("activities", ["2026-03-05", "普法讲座", "青禾村", "2", "1", "120", "宣传册800", "500"]),
         ("courses", ["2026-03-05", "剪纸培训", "青禾村", "1"]),
@@ -59,51 +66,54 @@ def year(deliver: Deliver, ask: Ask, clock: SettableClock, tree: None) -> None:
         ("honours", ["2026-03-08", "巾帼标兵", "县级"]),
     ],
 )
-def test_it_fills_itself(app: Flask, visitor: Any, name: str, said: list[str]) -> None:
-    """On the page, in Word and in Excel alike."""
-    mine = visitor(app, HER, ORGANISER)
-    page = mine.get("/desk/registers").click(REGISTERS[name].title[0])
+def test_register_shows_its_records_on_the_page_in_word_and_in_excel(
+    app: Flask, visitor: Any, name: str, expected: list[str]
+) -> None:
+    browser = visitor(app, USER_ID, ORGANISER)
+    page = browser.get("/desk/registers").click(REGISTERS[name].title[0])
     [row] = page.html.select("tbody tr")
     cells = [cell.text for cell in row.select("td")]
     money = {"500": "500.00", "50000": "50,000.00"}  # formatted on the page only
-    assert [text for text in said if money.get(text, text) not in cells] == []
-    paper = Document(io.BytesIO(page.click("Word").body))
-    assert paper.tables[0].rows[1].cells[1].text == cells[1]
+    assert [text for text in expected if money.get(text, text) not in cells] == []
+    document = Document(io.BytesIO(page.click("Word").body))
+    assert document.tables[0].rows[1].cells[1].text == cells[1]
     [sheet] = read_sheets("x.xlsx", page.click("Excel").body)
     assert sheet.lines[1].cells[1] == cells[1]
 
 
-def test_an_office_has_its_own_headings(app: Flask, visitor: Any) -> None:
-    """What is not known stays empty and is named."""
-    mine = visitor(app, HER, ORGANISER)
-    heads = ["序号", "活动时间", "活动主题", "主持人", "参加人数"]
-    form = mine.get("/desk/registers/activities").click("自定义表头").forms[0]
+def test_organiser_uploads_a_sheet_of_custom_headings(app: Flask, visitor: Any) -> None:
+    """A column that matches no data stays empty, and the page names it."""
+    browser = visitor(app, USER_ID, ORGANISER)
+    headings = ["序号", "活动时间", "活动主题", "主持人", "参加人数"]
+    form = browser.get("/desk/registers/activities").click("自定义表头").forms[0]
     form["name"] = "县里的表"
-    form["file"] = Upload("表.xlsx", write_xlsx(heads, [["1", "", "", "", ""]], "表"))
+    form["file"] = Upload("表.xlsx", write_xlsx(headings, [["1", "", "", "", ""]], "表"))
     page = form.submit().follow()
-    assert [one.text for one in page.html.select("thead th")] == heads
-    cells = [one.text for one in page.html.select("tbody td")]
+    assert [cell.text for cell in page.html.select("thead th")] == headings
+    cells = [cell.text for cell in page.html.select("tbody td")]
     assert cells == ["1", "2026-03-05", "普法讲座", "", "120"]
     assert "已留空：主持人。" in page.text
     assert "参加人数：清点" in page.text
-    listed = mine.get("/desk/registers")
+    listed = browser.get("/desk/registers")
     assert "县里的表" in listed.text
     assert "县里的表" not in listed.forms[0].submit().follow().text
 
 
-def test_it_says_what_was_checked_in_and_what_was_counted(app: Flask, visitor: Any) -> None:
-    page = visitor(app, HER, ORGANISER).get("/desk/registers/activities")
+def test_register_notes_which_columns_come_from_check_ins_or_head_counts(
+    app: Flask, visitor: Any
+) -> None:
+    page = visitor(app, USER_ID, ORGANISER).get("/desk/registers/activities")
     note = "志愿者人次：签到；受益人次、发放物资、发放金额（元）：清点"
     assert note in page.text
-    paper = Document(io.BytesIO(page.click("Word").body))
-    assert paper.paragraphs[-2].text == note
+    document = Document(io.BytesIO(page.click("Word").body))
+    assert document.paragraphs[-2].text == note
 
 
-def test_columns_are_ticked(app: Flask, visitor: Any) -> None:
-    form = visitor(app, HER, ORGANISER).get("/desk/registers/courses/columns").forms[0]
+def test_organiser_selects_the_columns_of_a_layout(app: Flask, visitor: Any) -> None:
+    form = visitor(app, USER_ID, ORGANISER).get("/desk/registers/courses/columns").forms[0]
     form["name"], form["columns"] = "短表", ["title", "learners"]
     page = form.submit().follow()
-    assert [one.text for one in page.html.select("thead th")] == ["培训名称", "参训人次"]
+    assert [cell.text for cell in page.html.select("thead th")] == ["培训名称", "参训人次"]
 
 
 RELEASED_HEADINGS = {
@@ -120,21 +130,21 @@ RELEASED_HEADINGS = {
 
 
 @pytest.mark.parametrize("name", RELEASED_HEADINGS)
-def test_exports_keep_their_released_headings(app, visitor, ask, name):
+def test_exports_keep_their_released_headings(app, visitor, api, name):
     headings = RELEASED_HEADINGS[name].split("|")
-    columns = ask("GET", f"registers/{name}").json["columns"]
+    columns = api("GET", f"registers/{name}").json["columns"]
     assert [column["title"] for column in columns] == headings
-    page = visitor(app, HER, ORGANISER, language="en").get(f"/desk/registers/{name}")
+    page = visitor(app, USER_ID, ORGANISER, language="en").get(f"/desk/registers/{name}")
     [sheet] = read_sheets("x.xlsx", page.click("Excel").body)
     assert [*sheet.lines[0].cells] == ["No.", *headings]
 
 
-def test_only_exports_use_the_released_cells(app, visitor, ask):
-    ask("POST", "places", {**PLACE, "title": "County", "level": "county"})
-    register = ask("GET", "registers/places").json
+def test_only_exports_use_the_released_cells(app, visitor, api):
+    api("POST", "places", {**PLACE, "title": "County", "level": "county"})
+    register = api("GET", "registers/places").json
     assert register["title"] == "Places"
     assert ("County", "the county") in [(row["title"], row["level"]) for row in register["items"]]
-    page = visitor(app, HER, ORGANISER, language="en").get("/desk/registers/projects")
+    page = visitor(app, USER_ID, ORGANISER, language="en").get("/desk/registers/projects")
     assert page.html.select_one("td[data-label=Status]").text == "In progress"
     [sheet] = read_sheets("x.xlsx", page.click("Excel").body)
     assert sheet.lines[1].cells[-1] == "Under way"
@@ -142,7 +152,7 @@ def test_only_exports_use_the_released_cells(app, visitor, ask):
 
 @pytest.mark.parametrize("heading", ["Where the money comes from", "Funding source"])
 def test_layouts_match_export_headings_and_page_labels(app, visitor, heading):
-    browser = visitor(app, HER, ORGANISER, language="en")
+    browser = visitor(app, USER_ID, ORGANISER, language="en")
     form = browser.get("/desk/registers/projects/columns").forms[0]
     form["name"], form["file"] = "Short", Upload("x.xlsx", write_xlsx(["Name", heading], [], "x"))
     page = form.submit().follow()
@@ -162,49 +172,51 @@ def with_an_empty_sheet() -> bytes:
 
 @pytest.mark.parametrize("content", [b"%PDF-1.7", b"", with_an_empty_sheet()])
 def test_a_file_without_headings_is_refused(app: Flask, visitor: Any, content: bytes) -> None:
-    form = visitor(app, HER, ORGANISER).get("/desk/registers/courses/columns").forms[0]
+    form = visitor(app, USER_ID, ORGANISER).get("/desk/registers/courses/columns").forms[0]
     form["name"], form["file"] = "不行", Upload("表.xlsx", content)
     assert form.submit(status=422).html.select_one("#e-file")
 
 
-def test_who_sees_what(app: Flask, visitor: Any) -> None:
-    def answer(grants: Any, address: str) -> int:
-        return int(visitor(app, HER, grants).get(address, expect_errors=True).status_code)
+def test_register_pages_need_an_organiser_and_a_known_register(app: Flask, visitor: Any) -> None:
+    def status_of(grants: Any, url: str) -> int:
+        return int(visitor(app, USER_ID, grants).get(url, expect_errors=True).status_code)
 
-    assert answer([("organiser", f"/{'e' * 24}/")], "/desk/registers") == 404
-    assert answer([], "/desk/registers") == 403
-    assert answer(ORGANISER, "/desk/registers") == 200
-    assert answer(ORGANISER, "/desk/registers/people") == 404
+    assert status_of([("organiser", f"/{'e' * 24}/")], "/desk/registers") == 404
+    assert status_of([], "/desk/registers") == 403
+    assert status_of(ORGANISER, "/desk/registers") == 200
+    assert status_of(ORGANISER, "/desk/registers/people") == 404
 
 
 @pytest.mark.parametrize("name", RELEASED_HEADINGS)
-def test_programs_read_the_same(ask: Ask, name: str) -> None:
-    found = ask("GET", f"registers/{name}?year=2026").json
-    assert {*found["items"][0]} == {column["name"] for column in found["columns"]}
-    assert found["items"][0]["organisation"] == "青禾村"
-    assert not ask("GET", f"registers/{name}?year=2020").json["items"] or name == "places"
+def test_api_returns_the_registers_columns_and_rows(api: Api, name: str) -> None:
+    register = api("GET", f"registers/{name}?year=2026").json
+    assert {*register["items"][0]} == {column["name"] for column in register["columns"]}
+    assert register["items"][0]["organisation"] == "青禾村"
+    assert not api("GET", f"registers/{name}?year=2020").json["items"] or name == "places"
 
 
-def test_what_programs_are_refused(ask: Ask) -> None:
-    assert ask("GET", "registers/nothing").status_code == 404
-    assert ask("GET", "registers/teams?year=26").status_code == 422
-    assert ask("GET", f"registers/teams?organisation_id={id_from('x')}").status_code == 404
-    assert ask("GET", "registers/teams", grants=()).status_code == 403
+def test_api_refuses_unknown_registers_bad_queries_and_volunteers(api: Api) -> None:
+    assert api("GET", "registers/nothing").status_code == 404
+    assert api("GET", "registers/teams?year=26").status_code == 422
+    assert api("GET", f"registers/teams?organisation_id={id_from('x')}").status_code == 404
+    assert api("GET", "registers/teams", grants=()).status_code == 403
 
 
-def test_a_team_says_what_it_did_this_year(app: Flask, visitor: Any, deliver: Deliver) -> None:
-    """Also at what others hold; in who coordinates it only."""
+def test_team_page_shows_the_years_figures_to_coordinators(
+    app: Flask, visitor: Any, deliver: Deliver
+) -> None:
+    """Activities of other organisers count too. Only coordinators see the figures."""
     deliver([sample_events.attendance("talk", MARCH, "li", team_ids=[id_from("team")])])
     deliver([sample_events.credit("talk", MARCH, "li", 120)])
-    piece = f"/registers/parts/teams/{id_from('team')}"
-    found = visitor(app, HER, [("coordinator", PATH)]).get(piece)
-    assert "参与志愿者1" in "".join(found.html.text.split())
-    assert visitor(app, HER, ORGANISER).get(piece, status="*").body == b""
+    fragment_url = f"/registers/parts/teams/{id_from('team')}"
+    page = visitor(app, USER_ID, [("coordinator", VILLAGE_PATH)]).get(fragment_url)
+    assert "参与志愿者1" in "".join(page.html.text.split())
+    assert visitor(app, USER_ID, ORGANISER).get(fragment_url, status="*").body == b""
 
 
 def test_a_register_is_in_date_order_with_totals_and_signature_lines(app, visitor, deliver):
     deliver([sample_events.activity("early", MARCH.replace(month=1), results=RESULTS)])
-    page = visitor(app, HER, ORGANISER).get("/desk/registers/activities")
+    page = visitor(app, USER_ID, ORGANISER).get("/desk/registers/activities")
     [sheet] = read_sheets("x.xlsx", page.click("Excel").body)
     _, first, second, total, signatures = (line.cells for line in sheet.lines)
     assert (first[1], second[1]) == ("2026-01-05", "2026-03-05")
@@ -217,7 +229,7 @@ def test_a_register_is_in_date_order_with_totals_and_signature_lines(app, visito
 
 
 @pytest.mark.parametrize("name", ["places", "projects"])
-def test_an_earlier_year_lists_a_village_that_has_moved_away(ask, deliver, clock, name):
+def test_an_earlier_year_lists_a_village_that_has_moved_away(api, deliver, clock, name):
     clock.now, other = datetime(2027, 6, 1, tzinfo=UTC), id_from("other town")
     moved = {
         "path": f"/{other}/{VILLAGE}/",
@@ -230,13 +242,13 @@ def test_an_earlier_year_lists_a_village_that_has_moved_away(ask, deliver, clock
         ]
     )
     for path, year, rows in (
-        (sample_events.ABOVE, 2026, 1),
-        (sample_events.ABOVE, 2027, 0),
+        (sample_events.TOWN_PATH, 2026, 1),
+        (sample_events.TOWN_PATH, 2027, 0),
         (f"/{other}/", 2026, 0),
     ):
-        register = ask("GET", f"registers/{name}?year={year}", None, [("coordinator", path)])
+        register = api("GET", f"registers/{name}?year={year}", None, [("coordinator", path)])
         assert len(register.json["items"]) == rows
 
 
-def test_an_earlier_year_omits_venues_opened_since(ask):
-    assert ask("GET", "registers/places?year=2025").json["items"] == []
+def test_an_earlier_year_omits_venues_opened_since(api):
+    assert api("GET", "registers/places?year=2025").json["items"] == []

@@ -19,7 +19,7 @@ from services.registers.awards.domain import HeldHonour, _is_prerequisite, _is_s
         ("三八红旗手", "省三八红旗手", False),
     ],
 )
-def test_county_title(held, title, matches):
+def test_a_held_county_honour_matches_only_the_same_title(held, title, matches):
     honour = HeldHonour(held, "county")
     award = {"title": title, "level": "county", "awarded_by": "县妇联"}
     assert _is_same_honour(honour, award) is matches

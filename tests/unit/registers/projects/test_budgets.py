@@ -1,4 +1,4 @@
-"""The lines of a budget, as people type them."""
+"""Parsing a project's budget from free text."""
 
 import pytest
 from hypothesis import given, seed, settings
@@ -17,7 +17,7 @@ from services.registers.projects.domain.budgets import (
 
 
 @pytest.mark.parametrize(
-    ("typed", "lines"),
+    ("text", "lines"),
     [
         ("", {}),
         (None, {}),
@@ -37,12 +37,12 @@ from services.registers.projects.domain.budgets import (
         ("讲师费：2万元，物料1.5万", {"讲师费": 20_000, "物料": 15_000}),
     ],
 )
-def test_lines(typed: str | None, lines: dict[str, int]) -> None:
-    assert read_budget(typed or "") == budget_lines({"budget": typed}) == lines
+def test_budget_text_is_parsed_into_lines(text: str | None, lines: dict[str, int]) -> None:
+    assert read_budget(text or "") == budget_lines({"budget": text}) == lines
 
 
 @pytest.mark.parametrize(
-    "wrong",
+    "line",
     [
         "场地",
         "3000",
@@ -68,14 +68,14 @@ def test_lines(typed: str | None, lines: dict[str, int]) -> None:
         "场地 3000/天",
     ],
 )
-def test_a_line_without_an_amount_is_named(wrong: str) -> None:
-    with pytest.raises(NoAmount) as no:
-        read_budget(f"交通 200\n{wrong}")
-    assert f"第2行“{wrong}”" in no.value.text("zh")
+def test_a_line_without_a_clear_amount_is_refused_by_its_number(line: str) -> None:
+    with pytest.raises(NoAmount) as error:
+        read_budget(f"交通 200\n{line}")
+    assert f"第2行“{line}”" in error.value.text("zh")
 
 
-def test_the_whole() -> None:
-    """What was left out is the sum of the lines; a part is never more than the whole."""
+def test_lines_and_own_funds_cannot_exceed_the_total() -> None:
+    """A missing total is the sum of the lines."""
     assert budget_total({"yuan": None}) is None
     assert budget_total({"yuan": None, "budget": "场地 300\n交通 200"}) == 500
     assert budget_total({"yuan": 600, "budget": "场地 300", "own_yuan": 600}) == 600

@@ -15,8 +15,8 @@ from services.registers.reports.domain.yearly import HELP
         (605.05, "接待来信来访38人次、来电61人次。"),
     ],
 )
-def test_more_than_the_whole_is_not_told(handled: float, text: str) -> None:
-    """As where requests were dealt with that nobody has reported yet."""
+def test_a_rate_above_100_percent_is_omitted(handled: float, text: str) -> None:
+    """Such a rate arises when handled requests are entered before the received ones."""
     numbers = {"visits": Number(38, "人次"), "calls": Number(61, "人次")}
     numbers |= {"legal_aid": Number(0, "人"), "handled": Number(handled, "%")}
     assert render_text(compose_sentence(HELP, numbers, "zh"), numbers, "zh", 5) == text
@@ -37,7 +37,9 @@ def test_more_than_the_whole_is_not_told(handled: float, text: str) -> None:
         (1_234_567, "元", "120多万元", "over 1,200,000 yuan"),
     ],
 )
-def test_about(value: float, unit: str, zh: str, en: str) -> None:
+def test_large_numbers_are_rounded_in_both_languages(
+    value: float, unit: str, zh: str, en: str
+) -> None:
     assert (format_approximate(value, unit, "zh"), format_approximate(value, unit, "en")) == (
         zh,
         en,
