@@ -151,6 +151,7 @@ def export_totals(county: County) -> dict[str, tuple[int, int]]:
     return totals
 
 
+@pytest.mark.system
 def test_every_view_shows_the_same_minutes_and_attendances(
     county: County, site: Site, random: Random
 ) -> None:

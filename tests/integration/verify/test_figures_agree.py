@@ -38,7 +38,6 @@ from shared.security.auth import Grant, Identity
 from shared.storage import outbox
 from tests.contexts import context_of
 from tests.shared_apps import emptied
-from tests.suites import quick_first
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import HOUR, event
 
@@ -232,7 +231,8 @@ def office(databases, clock):
     return Office(databases, clock)
 
 
-@pytest.mark.parametrize("seed", quick_first(1, range(3)))
+@pytest.mark.system
+@pytest.mark.parametrize("seed", range(3))
 def test_all_views_agree_after_changes_in_random_order(office, seed):
     office.random.seed(seed)
     office.serve()

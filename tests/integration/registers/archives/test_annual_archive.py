@@ -30,6 +30,7 @@ def context(store, clock):
     return context_of(store=Store(store.database, KEYS), clock=clock, settings=settings)
 
 
+@pytest.mark.system
 def test_archive_holds_plans_reports_registers_projects_and_awards(
     office, context, clock, tmp_path
 ):

@@ -11,6 +11,7 @@ from services.volunteers.store import Store
 from tests.integration.registers.federation import federation, reversed_twice, volunteers_service
 from tests.integration.registers.rights_desk.office import REASON, office, with_keys
 from tests.shared_apps import find_everywhere
+from tests.suites import quick_first
 from tests.unit.volunteers.samples import card
 
 __all__ = ["federation", "office", "volunteers_service", "with_keys"]
@@ -37,7 +38,10 @@ def returns(federation, person_id=None):
 
 
 @pytest.mark.parametrize(
-    "link", ["named incident", "his name", "no name", "later exclusion", "later case", "own list"]
+    "link",
+    quick_first(
+        2, ["named incident", "his name", "no name", "later exclusion", "later case", "own list"]
+    ),
 )
 def test_an_excluded_member_can_neither_read_nor_lift_the_pause(federation, link):
     sister, accused = federation.add_member(), federation.register(name=NAME)
@@ -98,7 +102,10 @@ def test_a_pause_moves_up_when_its_whole_desk_is_excluded(federation):
 
 
 @pytest.mark.parametrize(
-    "route", ["same number", "same name and phone", "number corrected later", "number replaced"]
+    "route",
+    quick_first(
+        1, ["same number", "same name and phone", "number corrected later", "number replaced"]
+    ),
 )
 def test_a_pause_follows_the_person_to_a_new_account(federation, route):
     number = card()

@@ -97,7 +97,7 @@ def test_a_revoked_honour_is_not_counted(season_store: Store) -> None:
     assert [row["_id"] for row in fact_rows_of(season_store, "honour")] == [id_from("honour")]
 
 
-@pytest.mark.parametrize("seed", quick_first(2, range(8)))
+@pytest.mark.parametrize("seed", quick_first(1, range(8)))
 @pytest.mark.parametrize("batch", [1, 5, 400])
 def test_shuffled_and_duplicated_events_give_the_same_statistics(
     season_store: Store, deliver: Deliver, seed: int, batch: int

@@ -11,6 +11,7 @@ from tests.integration.registers.federation import (
     volunteers_service,
 )
 from tests.integration.registers.rights_desk.office import office, with_keys
+from tests.suites import quick_first
 from tests.unit.volunteers.samples import card
 
 __all__ = ["federation", "office", "volunteers_service", "with_keys"]
@@ -37,7 +38,7 @@ def test_a_member_who_moves_away_stays_excluded_but_reads_later_cases(federation
     assert desk.eligible_ids(stored) == [federation.head]
 
 
-@pytest.mark.parametrize("order", [newest_only, reversed_twice])
+@pytest.mark.parametrize("order", quick_first(1, [newest_only, reversed_twice]))
 @pytest.mark.parametrize("tie", ["home", "role"])
 def test_a_member_who_joins_and_leaves_again_is_excluded(federation, tie, order):
     member = federation.add_member()
@@ -91,7 +92,7 @@ def test_a_town_that_absorbs_an_excluded_village_keeps_its_own_readers(federatio
     assert [federation.reads(member, case) for member in members] == [False, True]
 
 
-@pytest.mark.parametrize("by", ["id", "name", "organisation"])
+@pytest.mark.parametrize("by", quick_first(1, ["id", "name", "organisation"]))
 @pytest.mark.parametrize("change", ["rename", "merge", "undone merge", "new account"])
 def test_an_excluded_person_who_is_appointed_later_reads_nothing(federation, by, change):
     number = card()
@@ -118,7 +119,7 @@ def test_an_excluded_person_who_is_appointed_later_reads_nothing(federation, by,
     assert [federation.reads(person, key) for key in (case, unrelated)] == [False, True]
 
 
-@pytest.mark.parametrize("order", [list, newest_only, reversed_twice])
+@pytest.mark.parametrize("order", quick_first(1, [list, newest_only, reversed_twice]))
 @pytest.mark.parametrize("loss", ["revocation", "suspension"])
 def test_a_seat_does_not_return_with_the_role(federation, loss, order):
     member, case = federation.add_member(), federation.request()
