@@ -10,10 +10,9 @@ from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.privacy import download
 from tests.integration.registers.desks import COUNTY, OTHER_TOWN, VILLAGE, add_person
-from tests.integration.registers.families.village import TEAM, identity_number, village
+from tests.integration.registers.families.village import TEAM, identity_number
 from tests.unit.registers.sample_events import event
 
-__all__ = ["village"]
 MOTHER, CHILD = identity_number("19800305"), identity_number("20170601", 1)
 SON = {"name": "李小军", "identity_number": CHILD}
 

@@ -9,9 +9,8 @@ from services.registers.families.cases.importing import FamilyImporter
 from services.registers.office.cases.jobs import run_imports
 from shared.imports import sheets
 from tests.integration.registers.desks import VILLAGE
-from tests.integration.registers.families.village import identity_number, village
+from tests.integration.registers.families.village import identity_number
 
-__all__ = ["village"]
 MOTHER, CHILD = identity_number("19800305"), identity_number("20170601", 1)
 HEADER = "户号,姓名,身份证号码,困难类别,建档依据,家庭住址,电话,最近走访日期\n"
 TABLE = (

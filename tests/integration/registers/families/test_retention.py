@@ -7,9 +7,7 @@ from services.registers.families.cases.gifts import GIFTS
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.retention import ChildTooYoung
 from tests.integration.registers.confidential_cases.test_retention import advance, decide
-from tests.integration.registers.families.village import identity_number, village
-
-__all__ = ["village"]
+from tests.integration.registers.families.village import identity_number
 
 
 def test_destroying_a_once_only_grant_deletes_the_hash_of_the_id_number(village):

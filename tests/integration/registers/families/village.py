@@ -1,17 +1,11 @@
 """A village with families, used through the API and the pages."""
 
-from datetime import UTC, datetime
-
 import bson
-import pytest
 
-from services.registers.settings import RegistersSettings
-from services.registers.store import Store
 from shared.ids import id_from
 from shared.parsing.identity_numbers import check_character
-from tests.contexts import context_of
 from tests.integration.registers import desks
-from tests.integration.registers.desks import COUNTY, KEYS, OTHER_TOWN, PATHS, VILLAGE
+from tests.integration.registers.desks import COUNTY, OTHER_TOWN, PATHS, VILLAGE
 from tests.shared_apps import find_everywhere
 
 TEAM = id_from("team")
@@ -88,10 +82,3 @@ class Village:
     def _credentials(self, by):
         by = by or self.director
         return by.volunteer_id, [(grant.role, grant.organisation_path) for grant in by.grants]
-
-
-@pytest.fixture
-def village(shared_app, store, clock, bearer, visitor, answers_as_documented):
-    clock.now = datetime(2026, 9, 28, 2, tzinfo=UTC)
-    context = context_of(Store(store.database, KEYS), clock, RegistersSettings())
-    return Village(shared_app.on(context.store, clock), context, bearer, visitor)
