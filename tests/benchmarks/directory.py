@@ -45,7 +45,7 @@ from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.parts import CACHE
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
 from tests.contexts import context_of
-from tests.unit.volunteers.samples import typed
+from tests.unit.volunteers.samples import registration_body
 
 NOW = datetime(2026, 11, 21, 1, tzinfo=UTC)
 RUNS, SIZES = 5, (10_000, 100_000)
@@ -133,7 +133,7 @@ def build_county(mongo_uri: str, size: int) -> tuple[Context, Identity, str]:
         for number in range(1, 13)
     ]
     tree = {"name": "东区", "level": "county", "code": "330106", "children": children}
-    fields = typed("")
+    fields = registration_body("")
     del fields["organisation_id"], fields["consent_version"]
     account = InitialAccount(fields, "东区", [("administrator", "东区")])
     result = bootstrap_installation(BootstrapPlan(tree, [account]), context=context)

@@ -1,4 +1,4 @@
-"""Two services with a small tree, and a coordinator who brings lists to them over HTTP."""
+"""The volunteers and activities services with a small tree, and a coordinator who imports."""
 
 import io
 from collections.abc import Callable, Iterator
@@ -23,54 +23,54 @@ from shared.settings import Settings
 from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db, Document, connect
 from tests.contexts import context_of
-from tests.integration.imports.fruit import Fruit
+from tests.integration.imports.fruit import FruitImporter
 from tests.integration.imports.lists import OTHER, TOWN, VILLAGE
 from tests.shared_apps import Standing, emptied
 
-SECRET = ActivitySettings(code_secret="secret")
-OWN = VolunteerSettings("", {1: b"k" * 32}, {1: b"i" * 32}, password_profile="quick")
+ACTIVITY_SETTINGS = ActivitySettings(code_secret="secret")
+VOLUNTEER_SETTINGS = VolunteerSettings("", {1: b"k" * 32}, {1: b"i" * 32}, password_profile="quick")
 
 
 @dataclass
-class Office:
-    """A coordinator at her desk. ``work`` is the worker's job; ``store``: what came of it."""
+class ImportClient:
+    """A coordinator's client for one import API. ``work`` runs the worker's job."""
 
     name: str
     client: FlaskClient
     store: Any
     work: Callable[[], None]
-    mine: dict[str, str]
-    own: VolunteerSettings = field(default_factory=lambda: OWN)
+    headers: dict[str, str]
+    settings: VolunteerSettings = field(default_factory=lambda: VOLUNTEER_SETTINGS)
 
     @property
     def path(self) -> str:
         return f"/api/v1/imports/{self.name}"
 
     def upload(self, data: str | bytes, mapping: str | None = None, **form: Any) -> Any:
-        """The answer to a list."""
+        """Upload a table and return the response."""
         body = data.encode() if isinstance(data, str) else data
         fields: dict[str, Any] = {"organisation_id": TOWN, **form}
         fields["file"] = (io.BytesIO(body), "list.csv")
         if mapping:
             fields["mapping"] = (io.BytesIO(mapping.encode()), "map.toml")
-        return self.client.post(self.path, data=fields, headers=self.mine)
+        return self.client.post(self.path, data=fields, headers=self.headers)
 
-    def bring(self, data: str | bytes, mapping: str | None = None, **form: Any) -> Document:
-        """Upload, let the worker work, and ask for the job."""
-        answer = self.upload(data, mapping, **form)
-        assert answer.status_code == 202, answer.get_json()
+    def run_import(self, data: str | bytes, mapping: str | None = None, **form: Any) -> Document:
+        """Upload a table, run the worker and return the job."""
+        response = self.upload(data, mapping, **form)
+        assert response.status_code == 202, response.get_json()
         self.work()
-        return self.job(answer.get_json()["id"])
+        return self.job(response.get_json()["id"])
 
     def job(self, job_id: str) -> Document:
-        return dict(self.client.get(f"{self.path}/{job_id}", headers=self.mine).get_json())
+        return dict(self.client.get(f"{self.path}/{job_id}", headers=self.headers).get_json())
 
-    def get(self, path: str, **more: Any) -> Any:
-        return self.client.get(f"{self.path}/{path}", headers=self.mine | more)
+    def get(self, path: str, **overrides: Any) -> Any:
+        return self.client.get(f"{self.path}/{path}", headers=self.headers | overrides)
 
 
 @pytest.fixture(scope="session")
-def surroundings(mongo_uri: str, token_keys: tuple[str, str]) -> Callable[[str], Settings]:
+def settings_for(mongo_uri: str, token_keys: tuple[str, str]) -> Callable[[str], Settings]:
     """Settings of a service with one database for all tests of imports."""
 
     def make(service: str) -> Settings:
@@ -81,34 +81,40 @@ def surroundings(mongo_uri: str, token_keys: tuple[str, str]) -> Callable[[str],
 
 
 @pytest.fixture(scope="session")
-def register(surroundings: Callable[[str], Settings]) -> Iterator[Standing]:
+def volunteers_app(settings_for: Callable[[str], Settings]) -> Iterator[Standing]:
     """The web application of volunteers, for all tests of imports."""
-    wsgi, settings = services.volunteers.wsgi, surroundings("volunteers")
-    first = VolunteerStore(connect(settings), OWN)
-    first.prepare()
-    yield Standing(wsgi, first, lambda clock: wsgi.create(settings, clock=clock, own=OWN))
-    _forget(first.database)
+    wsgi, settings = services.volunteers.wsgi, settings_for("volunteers")
+    first_store = VolunteerStore(connect(settings), VOLUNTEER_SETTINGS)
+    first_store.prepare()
+    yield Standing(
+        wsgi, first_store, lambda clock: wsgi.create(settings, clock=clock, own=VOLUNTEER_SETTINGS)
+    )
+    _drop(first_store.database)
 
 
 @pytest.fixture(scope="session")
-def programme(surroundings: Callable[[str], Settings]) -> Iterator[Standing]:
+def activities_app(settings_for: Callable[[str], Settings]) -> Iterator[Standing]:
     """The web application of activities, for all tests of imports."""
-    wsgi, settings = services.activities.wsgi, surroundings("activities")
-    first = ActivityStore(connect(settings))
-    first.prepare()
-    yield Standing(wsgi, first, lambda clock: wsgi.create(settings, clock=clock, own=SECRET))
-    _forget(first.database)
+    wsgi, settings = services.activities.wsgi, settings_for("activities")
+    first_store = ActivityStore(connect(settings))
+    first_store.prepare()
+    yield Standing(
+        wsgi, first_store, lambda clock: wsgi.create(settings, clock=clock, own=ACTIVITY_SETTINGS)
+    )
+    _drop(first_store.database)
 
 
-def _forget(database: Db) -> None:
+def _drop(database: Db) -> None:
     database.client.drop_database(database.name)
     database.client.close()
 
 
 @pytest.fixture
-def volunteers(register: Standing, clock: Any, bearer: Callable[..., dict[str, str]]) -> Office:
-    emptied(register.store.database)
-    store = VolunteerStore(register.store.database, OWN)
+def volunteers(
+    volunteers_app: Standing, clock: Any, bearer: Callable[..., dict[str, str]]
+) -> ImportClient:
+    emptied(volunteers_app.store.database)
+    store = VolunteerStore(volunteers_app.store.database, VOLUNTEER_SETTINGS)
     town = new_node(TOWN, "幸福镇", "town", "310101001", None, clock())
     for node in (
         town,
@@ -116,18 +122,22 @@ def volunteers(register: Standing, clock: Any, bearer: Callable[..., dict[str, s
         new_node(OTHER, "别的镇", "town", None, None, clock()),
     ):
         store.organisations.insert(node, clock())
-    mine = bearer("c" * 24, [("coordinator", f"/{TOWN}/")])
+    headers = bearer("c" * 24, [("coordinator", f"/{TOWN}/")])
 
     def work() -> None:
-        run_imports(context=context_of(store=store, settings=OWN, clock=clock))
+        run_imports(context=context_of(store=store, settings=VOLUNTEER_SETTINGS, clock=clock))
 
-    return Office("volunteers", register.on(store, clock).test_client(), store, work, mine)
+    return ImportClient(
+        "volunteers", volunteers_app.on(store, clock).test_client(), store, work, headers
+    )
 
 
 @pytest.fixture
-def activities(programme: Standing, clock: Any, bearer: Callable[..., dict[str, str]]) -> Office:
-    emptied(programme.store.database)
-    store = ActivityStore(programme.store.database)
+def activities(
+    activities_app: Standing, clock: Any, bearer: Callable[..., dict[str, str]]
+) -> ImportClient:
+    emptied(activities_app.store.database)
+    store = ActivityStore(activities_app.store.database)
     nodes = [(TOWN, "幸福镇", f"/{TOWN}/"), (OTHER, "别的镇", f"/{OTHER}/")]
     nodes.append((VILLAGE, "和平村", f"/{TOWN}/{VILLAGE}/"))
     store.copies.kept["organisations"].keep(
@@ -138,21 +148,23 @@ def activities(programme: Standing, clock: Any, bearer: Callable[..., dict[str, 
             for node, name, path in nodes
         ],
     )  # fmt: skip
-    mine = bearer("c" * 24, [("coordinator", f"/{TOWN}/")])
+    headers = bearer("c" * 24, [("coordinator", f"/{TOWN}/")])
 
     def work() -> None:
-        import_activities(context=context_of(store, clock, settings=SECRET))
+        import_activities(context=context_of(store, clock, settings=ACTIVITY_SETTINGS))
 
-    return Office("activities", programme.on(store, clock).test_client(), store, work, mine)
+    return ImportClient(
+        "activities", activities_app.on(store, clock).test_client(), store, work, headers
+    )
 
 
 @pytest.fixture
 def database(make_database: Callable[[str], Db]) -> Db:
-    found = make_database("imports")
-    sync_indexes(found, jobs.INDEXES)
-    return found
+    database = make_database("imports")
+    sync_indexes(database, jobs.INDEXES)
+    return database
 
 
 @pytest.fixture
-def fruit(database: Db) -> Fruit:
-    return Fruit(database)
+def fruit(database: Db) -> FruitImporter:
+    return FruitImporter(database)

@@ -1,4 +1,4 @@
-"""An importer of the simplest kind, for what is true of every import."""
+"""A minimal importer, for testing what all imports have in common."""
 
 import base64
 from collections.abc import Sequence
@@ -11,16 +11,16 @@ from shared.refusal import Invalid
 from shared.storage.mongo import Db, Document
 
 
-class Spoiled(Invalid):
+class SpoiledFruit(Invalid):
     zh, en = "坏了", "It is spoiled."
 
 
-class Died(BaseException):
-    """What a kill -9 looks like from the inside: nothing is caught, nothing is cleaned up."""
+class WorkerKilled(BaseException):
+    """Simulates kill -9: no handler catches it, and nothing is cleaned up."""
 
 
-class Fruit:
-    """An importer of the simplest kind; ``dies`` makes its worker die in the middle of writing."""
+class FruitImporter:
+    """Imports fruit codes. With ``dies`` set, the worker is killed while writing."""
 
     name = "fruit"
     columns = (
@@ -39,7 +39,7 @@ class Fruit:
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         if any(row.values["count"] == 13 for row in rows):
-            raise Spoiled(field="count")
+            raise SpoiledFruit(field="count")
         codes = [row.values["code"] for row in rows]
         key = "+".join(codes)
         return Entry([key], {"_id": key, "count": rows[0].values["count"]}, rows=len(rows))
@@ -51,7 +51,7 @@ class Fruit:
         for record in records:
             self.rows.insert_one(record, session=session)
             if self.dies:
-                raise Died
+                raise WorkerKilled
 
     def seal(self, data: bytes, job_id: str) -> bytes:
         return base64.b85encode(job_id.encode() + data)

@@ -20,17 +20,17 @@ from shared.storage.mongo import connect
 from shared.storage.outbox import unpack_events
 from tests.contexts import context_of
 from tests.integration.hours.service import SETTINGS as HOURS
-from tests.integration.imports.conftest import OWN, SECRET
+from tests.integration.imports.conftest import ACTIVITY_SETTINGS, VOLUNTEER_SETTINGS
 from tests.moving import IMPORTS
 from tests.shared_apps import emptied
 
 SETTINGS = {
-    "volunteers": OWN,
+    "volunteers": VOLUNTEER_SETTINGS,
     "hours": HOURS,
-    "activities": SECRET,
+    "activities": ACTIVITY_SETTINGS,
     "registers": RegistersSettings(),
 }
-STORE_ARGUMENTS = {"volunteers": [OWN], "hours": [HOURS.master_keys]}
+STORE_ARGUMENTS = {"volunteers": [VOLUNTEER_SETTINGS], "hours": [HOURS.master_keys]}
 JOBS = [
     ("volunteers", run_imports),
     ("volunteers", import_hours),
@@ -48,15 +48,15 @@ SERVICE_OF = IMPORTS | {
 class Installation:
     def __init__(self, settings_of, clock):
         self.clock, self.contexts, self.apps = clock, {}, {}
-        for service, own in SETTINGS.items():
+        for service, service_settings in SETTINGS.items():
             settings = settings_of(service)
             store = import_module(f"services.{service}.store").Store(
                 connect(settings), *STORE_ARGUMENTS.get(service, ())
             )
             store.prepare()
-            self.contexts[service] = context_of(store, clock, own)
+            self.contexts[service] = context_of(store, clock, service_settings)
             self.apps[service] = import_module(f"services.{service}.wsgi").create(
-                settings, clock=clock, own=own
+                settings, clock=clock, own=service_settings
             )
 
     def close(self):

@@ -1,4 +1,4 @@
-"""``kindhours import`` against a web server, with a worker beside it."""
+"""``kindhours import`` against a running web server and worker."""
 
 import socket
 import threading
@@ -17,8 +17,8 @@ from services.volunteers.registration.operations.register import Registration, r
 from shared.settings import Settings
 from shared.tables import write_csv
 from tests.contexts import context_of
-from tests.integration.imports.conftest import OWN, Office
-from tests.integration.imports.lists import HEAD, TOWN, card, line
+from tests.integration.imports.conftest import VOLUNTEER_SETTINGS, ImportClient
+from tests.integration.imports.lists import HEADER, TOWN, card, person_row
 from tests.tables import read_table
 
 PHONE, PASSWORD = "13800000000", "horse battery 7 staple"
@@ -27,24 +27,29 @@ Run = Callable[..., Result]
 
 @pytest.fixture
 def run(
-    volunteers: Office,
-    surroundings: Callable[[str], Settings],
+    volunteers: ImportClient,
+    settings_for: Callable[[str], Settings],
     token_keys: tuple[str, str],
     clock: Any,
 ) -> Iterator[Run]:
-    """The command, signed in as a coordinator who was registered for it."""
-    store, own = volunteers.store, replace(OWN, token_private_key=token_keys[0])
-    asked = Registration(
+    """Return a function that runs the command as a coordinator."""
+    store, service_settings = (
+        volunteers.store,
+        replace(VOLUNTEER_SETTINGS, token_private_key=token_keys[0]),
+    )
+    registration = Registration(
         name="周雅静", sex="female", birth_date="1980-02-01", residence_code="310101",
         identity={"kind": "resident_card", "number": card(100)}, phone=PHONE,
         organisation_id=TOWN, consent_version="1", password=PASSWORD,
     )  # fmt: skip
-    person = register_volunteer(asked, context=context_of(store=store, settings=own, clock=clock))
+    person = register_volunteer(
+        registration, context=context_of(store=store, settings=service_settings, clock=clock)
+    )
     grant = {"role": "coordinator", "organisation_id": TOWN, "organisation_path": f"/{TOWN}/"}
     grant |= {"by": None, "at": clock()}
     store.people.change_silently(person, {"grants": [grant]})
-    settings = replace(surroundings("volunteers"), mongo_database=store.database.name)
-    app = services.volunteers.wsgi.create(settings, clock=clock, own=own)
+    settings = replace(settings_for("volunteers"), mongo_database=store.database.name)
+    app = services.volunteers.wsgi.create(settings, clock=clock, own=service_settings)
     server = make_server("127.0.0.1", 0, app, threaded=True)
     ended = threading.Event()
 
@@ -52,21 +57,23 @@ def run(
         while not ended.wait(0.1):
             volunteers.work()
 
-    threads = [threading.Thread(target=each) for each in (server.serve_forever, work)]
+    threads = [threading.Thread(target=target) for target in (server.serve_forever, work)]
     for thread in threads:
         thread.start()
     url = f"http://127.0.0.1:{server.server_port}"
     sign_in = ["--url", url, "--phone", PHONE, "--password", PASSWORD]
-    yield lambda *words: CliRunner().invoke(command, [*sign_in, *map(str, words)])
+    yield lambda *arguments: CliRunner().invoke(command, [*sign_in, *map(str, arguments)])
     ended.set()
     server.shutdown()
     for thread in threads:
         thread.join()
 
 
-def test_a_list_with_a_wrong_row(run: Run, tmp_path: Path, volunteers: Office) -> None:
+def test_invalid_row_blocks_the_import_unless_valid_rows_are_accepted(
+    run: Run, tmp_path: Path, volunteers: ImportClient
+) -> None:
     file, sheet = tmp_path / "people.csv", tmp_path / "people-problems.xlsx"
-    file.write_bytes(write_csv(HEAD, [line(2), line(4, 性别="男")]))
+    file.write_bytes(write_csv(HEADER, [person_row(2), person_row(4, 性别="男")]))
     refused = run("volunteers", file)
     assert refused.exit_code == 1
     assert "1 row would be imported, 0 already present, 1 rejected" in refused.output
@@ -80,27 +87,29 @@ def test_a_list_with_a_wrong_row(run: Run, tmp_path: Path, volunteers: Office) -
     assert "0 rows imported, 1 already present" in run("volunteers", file, "--accept-valid").output
 
 
-def test_a_dry_run_and_a_template(run: Run, tmp_path: Path, volunteers: Office) -> None:
+def test_dry_run_writes_nothing_and_the_template_downloads(
+    run: Run, tmp_path: Path, volunteers: ImportClient
+) -> None:
     file = tmp_path / "people.csv"
-    file.write_bytes(write_csv(HEAD, [line(2)]))
+    file.write_bytes(write_csv(HEADER, [person_row(2)]))
     assert "1 row would be imported" in run("volunteers", file, "--dry-run").output
     assert volunteers.store.people.collection.count_documents({}) == 1
     assert run("template", "volunteers", tmp_path / "empty.xlsx").exit_code == 0
     assert (tmp_path / "empty.xlsx").read_bytes().startswith(b"PK")
 
 
-def test_what_cannot_be_is_one_line(run: Run, tmp_path: Path) -> None:
-    file, wrong = tmp_path / "people.csv", tmp_path / "map.toml"
+def test_errors_are_reported_with_their_cause(run: Run, tmp_path: Path) -> None:
+    file, mapping = tmp_path / "people.csv", tmp_path / "map.toml"
     file.write_bytes(b"\x89PNG\x00")
     assert "cannot be read: it is an image" in run("volunteers", file).output
-    file.write_bytes(write_csv(HEAD, [line(2)]))
-    wrong.write_text("[fields]\nname = '{NAME}'")
-    for words, said in (
-        (["--mapping", wrong], "the table has no column NAME"),
+    file.write_bytes(write_csv(HEADER, [person_row(2)]))
+    mapping.write_text("[fields]\nname = '{NAME}'")
+    for arguments, expected in (
+        (["--mapping", mapping], "the table has no column NAME"),
         (["--organisation", "f" * 24], "organisation"),
     ):
-        answer = run("volunteers", file, *words)
-        assert (answer.exit_code, said in answer.output) == (1, True), answer.output
+        result = run("volunteers", file, *arguments)
+        assert (result.exit_code, expected in result.output) == (1, True), result.output
     with socket.socket() as closed:  # bound but not listening, so connections are refused
         closed.bind(("127.0.0.1", 0))
         url = f"http://127.0.0.1:{closed.getsockname()[1]}"

@@ -26,8 +26,8 @@ from tests.integration.hours import conftest as hours
 from tests.integration.hours.certificates.client import SIGNATORIES, text_of
 from tests.integration.hours.service import HoursService, organisation
 from tests.integration.hours.service import person as person_data
-from tests.integration.imports.conftest import OWN, Office
-from tests.integration.imports.lists import HEAD, TOWN, VILLAGE, card, counts, line
+from tests.integration.imports.conftest import VOLUNTEER_SETTINGS, ImportClient
+from tests.integration.imports.lists import HEADER, TOWN, VILLAGE, card, counts, person_row
 from tests.integration.volunteers.browsing import form_with
 from tests.pages import open_browser
 
@@ -42,8 +42,8 @@ TABLE = f"{HEADINGS}{SHEN},2019-03-05,敬老探访,2.5\n{SHEN},2012,,120\n{SHEN}
 class Services:
     """The volunteers and hours services, with the test as their bus."""
 
-    office: Office
-    service: HoursService
+    imports: ImportClient
+    hours: HoursService
     bearer: Callable
     people: list[dict]
 
@@ -51,34 +51,34 @@ class Services:
         return self.bearer(volunteer_id, [("coordinator", f"/{TOWN}/")])
 
     def upload(self, table=TABLE, **form):
-        return self.office.bring(table, **{"source": "志愿汇", **form})
+        return self.imports.run_import(table, **{"source": "志愿汇", **form})
 
     def decide(self, job, action="approve", by="d" * 24):
-        path = f"{self.office.path}/{job['id']}/{action}"
+        path = f"{self.imports.path}/{job['id']}/{action}"
         body = None if action == "approve" else {"reason": "表格有误"}
-        return self.office.client.post(path, json=body, headers=self.coordinator(by))
+        return self.imports.client.post(path, json=body, headers=self.coordinator(by))
 
     def apply(self, job, action="approve", by="d" * 24):
         response = self.decide(job, action, by)
         assert response.status_code in (200, 202), response.text
-        self.office.work()
+        self.imports.work()
         self.deliver()
-        return self.office.get(f"{job['id']}/approval").json
+        return self.imports.get(f"{job['id']}/approval").json
 
     def events(self):
-        groups = self.office.store.database["earlier_hours"].find()
+        groups = self.imports.store.database["earlier_hours"].find()
         return [event for group in groups for event in unpack_events(group.get("outbox", ()))]
 
     def deliver(self, events=None, name="hours.post_earlier_hours"):
         """Deliver the events twice; by default, replay all there have been."""
         events = 2 * (events or self.events())
-        assert process_events(name, self.service.handlers[name], events) == [Done()] * len(events)
+        assert process_events(name, self.hours.handlers[name], events) == [Done()] * len(events)
 
     def balances(self):
-        return [self.service.minutes(person["_id"]) for person in self.people[:2]]
+        return [self.hours.minutes(person["_id"]) for person in self.people[:2]]
 
     def faults(self):
-        databases = Databases(self.office.store.database, None, self.service.database, None, None)
+        databases = Databases(self.imports.store.database, None, self.hours.database, None, None)
         checks = (
             imported.check_imports_posted,
             imported.check_imports_counted_once,
@@ -88,20 +88,24 @@ class Services:
             ledger.check_balances,
             check_hash_chains,
         )
-        self.service.recount()
+        self.hours.recount()
         return {finding.invariant for check in checks for finding in check(databases)}
 
 
 @pytest.fixture
 def services(volunteers, service, bearer, clock):
-    namesakes = [line(turn, 姓名="王芳", 手机号="13800000006") for turn in (6, 8)]
-    volunteers.bring(write_csv(HEAD, [line(2, 姓名="沈桂香"), line(4, 姓名="李梅"), *namesakes]))
+    namesakes = [person_row(index, 姓名="王芳", 手机号="13800000006") for index in (6, 8)]
+    volunteers.run_import(
+        write_csv(HEADER, [person_row(2, 姓名="沈桂香"), person_row(4, 姓名="李梅"), *namesakes])
+    )
     people = list(volunteers.store.database["people"].find().sort("_id"))
     service.replicate(OrganisationChanged, organisation("幸福镇", f"/{TOWN}/"))
     service.replicate(
         VolunteerRegistered, *(person_data(person["_id"], f"/{TOWN}/") for person in people)
     )
-    work = partial(decisions.import_hours, context=context_of(volunteers.store, clock, OWN))
+    work = partial(
+        decisions.import_hours, context=context_of(volunteers.store, clock, VOLUNTEER_SETTINGS)
+    )
     return Services(replace(volunteers, name="hours", work=work), service, bearer, people)
 
 
@@ -112,11 +116,11 @@ def test_hours_count_after_a_second_person_approves(services):
     assert services.events() == []
     assert services.apply(job)["status"] == "approved"
     assert services.balances() == [19_200, 0]
-    [message] = services.service.events()
+    [message] = services.hours.events()
     assert message["data"]["star"] == 2
-    open_new_notices(context=services.service.context)
-    assert services.service.database["notices"].count_documents({}) == 0  # hence no time credits
-    for database in (services.office.store.database, services.service.database):
+    open_new_notices(context=services.hours.context)
+    assert services.hours.database["notices"].count_documents({}) == 0  # hence no time credits
+    for database in (services.imports.store.database, services.hours.database):
         stored = str([list(database[name].find()) for name in database.list_collection_names()])
         assert card(2)[:14] not in stored
 
@@ -130,7 +134,7 @@ def test_nobody_approves_their_own_hours(services):
     assert services.balances() == [7_950, 180]
 
 
-def test_sheet_layouts(services):
+def test_common_sheet_layouts_are_recognised(services):
     years = ",".join(f"{year}年" for year in range(2012, 2026))
     for headings, rows, expected in (
         ("信用时数,荣誉时数,总时长", [f"{SHEN},1.5,2,3.5", f"{LI},0,0,0"], {None: 210}),
@@ -172,7 +176,7 @@ def test_doubtful_rows_are_refused_with_their_cause(services):
         assert cause in problem["en"]
     assert services.decide(job).status_code == 409
     assert counts(services.upload(organisation_id=VILLAGE)) == ("refused", 0, 0, 4)
-    assert services.office.upload(TABLE, source=" ").status_code == 422
+    assert services.imports.upload(TABLE, source=" ").status_code == 422
 
 
 def test_preview_warns_of_large_amounts_and_overlaps(services):
@@ -184,7 +188,7 @@ def test_preview_warns_of_large_amounts_and_overlaps(services):
         "minutes": 60,
         "imported": False,
     }
-    services.office.store.service_records.save_credits(
+    services.imports.store.service_records.save_credits(
         [credit | {"volunteer_id": services.people[1]["_id"]}], None
     )
     rows = [
@@ -211,7 +215,7 @@ def test_a_reordered_and_resaved_file_counts_once(services):
     second = services.upload(resaved, source="台账")
     with ThreadPoolExecutor() as pool:
         responses = list(pool.map(services.decide, [first, first, second]))
-        list(pool.map(lambda _: services.office.work(), range(2)))
+        list(pool.map(lambda _: services.imports.work(), range(2)))
     assert sorted(response.status_code for response in responses) == [202, 202, 409]
     assert counts(services.upload(resaved)) == ("done", 0, 3, 0)
     services.apply(services.upload(f"姓名,手机号,2018,2019\n{LI},1,2"))
@@ -220,7 +224,7 @@ def test_a_reordered_and_resaved_file_counts_once(services):
 
 def test_a_crash_while_publishing_is_resumed(services, monkeypatch):
     services.decide(services.upload())
-    repository = services.office.store.earlier_hours
+    repository = services.imports.store.earlier_hours
     save = repository.save_step
 
     def crash_in_second_batch(record, *rest):
@@ -232,14 +236,14 @@ def test_a_crash_while_publishing_is_resumed(services, monkeypatch):
         patch.setattr(decisions, "PEOPLE_PER_BATCH", 1)
         patch.setattr(repository, "save_step", crash_in_second_batch)
         with pytest.raises(ConnectionAbortedError):
-            services.office.work()
+            services.imports.work()
     assert len(services.events()) == 1
     assert services.faults() == {"I1"}
-    services.office.work()
+    services.imports.work()
     services.deliver()
     assert (services.balances(), len(services.events())) == ([7_950, 180], 2)
     assert services.faults() == set()
-    services.office.store.database["earlier_hours"].update_one({}, {"$inc": {"rows.0.minutes": 1}})
+    services.imports.store.database["earlier_hours"].update_one({}, {"$inc": {"rows.0.minutes": 1}})
     assert services.faults() == {"I3"}
 
 
@@ -248,7 +252,7 @@ def test_a_reversal_may_overtake_its_approval(services):
     assert services.decide(job, "reverse").status_code == 409
     for action in ("approve", "reverse"):
         services.decide(job, action)
-        services.office.work()
+        services.imports.work()
     for event in reversed(services.events()):
         services.deliver([event])
     assert services.apply(services.upload(), "reject")["status"] == "rejected"
@@ -260,7 +264,7 @@ def test_a_reversal_may_overtake_its_approval(services):
 def test_merged_records_count_a_shared_row_once(services):
     job = services.upload(f"{HEADINGS}{SHEN},2018,,1\n{LI},2018,,1\n{LI},2019,,2")
     services.apply(job)
-    service, ids = services.service, [person["_id"] for person in services.people[:2]]
+    service, ids = services.hours, [person["_id"] for person in services.people[:2]]
     for chain, expected in ((ids[:1], [180, 0]), ([], [60, 180]), (ids[:1], [180, 0])):
         service.database["people"].update_one({"_id": ids[1]}, {"$set": {"merge_chain": chain}})
         service.store.transaction(partial(move_imported_hours, ids, service.context))
@@ -270,14 +274,14 @@ def test_merged_records_count_a_shared_row_once(services):
     assert (services.balances(), services.faults()) == ([0, 0], set())
 
 
-def test_statements_and_figures(services, app):
+def test_imported_hours_appear_in_statements_and_statistics(services, app):
     services.apply(services.upload())
-    own, client = services.bearer(services.people[0]["_id"]), app.test_client()
-    balance = client.get("/api/v1/hours/me", headers=own).json
+    headers, client = services.bearer(services.people[0]["_id"]), app.test_client()
+    balance = client.get("/api/v1/hours/me", headers=headers).json
     assert (balance["imported_minutes"], balance["star"], balance["attendances"]) == (7_950, 1, 0)
-    entries = client.get("/api/v1/hours/me/statement", headers=own).json["imported"]
+    entries = client.get("/api/v1/hours/me/statement", headers=headers).json["imported"]
     assert [entry["date"] for entry in entries] == ["2019-03-05", "2012", None]
-    browser = browse(app, own)
+    browser = browse(app, headers)
     assert "来源：志愿汇" in browser.get("/hours").text
     browser.get(f"/hours/{entries[0]['journal_id']}", status=404)
 
@@ -300,28 +304,30 @@ def test_statements_and_figures(services, app):
 
 def test_certificates_list_imports_until_they_are_reversed(services, app):
     services.apply(job := services.upload())
-    own, client = services.bearer(services.people[0]["_id"]), app.test_client()
+    headers, client = services.bearer(services.people[0]["_id"]), app.test_client()
     client.put(
         f"/api/v1/certificates/issuers/{TOWN}", json=SIGNATORIES, headers=services.coordinator()
     )
 
     def issue(first, last):
-        return client.post("/api/v1/certificates", json={"from": first, "to": last}, headers=own)
+        return client.post(
+            "/api/v1/certificates", json={"from": first, "to": last}, headers=headers
+        )
 
-    today = str(services.service.context.today)
+    today = str(services.hours.context.today)
     assert "items" not in issue("2026-01-01", today).json
     assert issue("2012-06-01", "2019-12-31").json["items"][0]["minutes"] == 150
     [certificate] = issue("2012-01-01", today).json["items"]
     assert certificate["minutes"] == certificate["imported_minutes"] == 7_950
     path = f"/api/v1/certificates/{certificate['number']}"
-    printed = text_of(client.get(f"{path}.pdf", headers=own).data)
+    printed = text_of(client.get(f"{path}.pdf", headers=headers).data)
     for text in (printed, client.get(certificate["check_url"]).text):
         assert "志愿汇" in text
         assert "10 小时 未注明日期，可能早于" in text
     services.apply(job, "reverse")
     assert client.get(f"{path}/check?c={certificate['code']}").json["state"] == "superseded"
-    services.deliver(services.service.events("_reversed"), "hours.supersede_certificates")
-    assert services.service.database["certificates"].count_documents({"superseded_at": None}) == 0
+    services.deliver(services.hours.events("_reversed"), "hours.supersede_certificates")
+    assert services.hours.database["certificates"].count_documents({"superseded_at": None}) == 0
 
 
 def browse(app, headers):
@@ -329,18 +335,18 @@ def browse(app, headers):
 
 
 def test_pages_from_upload_to_reversal(services):
-    office = services.office
-    uploader = browse(office.client.application, office.mine)
-    approver = browse(office.client.application, services.coordinator())
+    imports = services.imports
+    uploader = browse(imports.client.application, imports.headers)
+    approver = browse(imports.client.application, services.coordinator())
     form = form_with(uploader.get("/office/people/import-hours"), "file")
     form["organisation_id"], form["source"] = TOWN, "<b>台账"
     form["file"] = Upload("时长.csv", TABLE.encode())
     url = form.submit().location
-    office.work()
+    imports.work()
     preview = uploader.get(url)
     assert "&lt;b&gt;台账" in preview.text
     next(form for form in preview.forms.values() if form.action.endswith("/decide")).submit()
-    office.work()
+    imports.work()
     assert "通过并计入" not in uploader.get(url).click("查看审核情况").text
     for field, expected in (("decision", [7_950, 180]), ("reason", [0, 0])):
         page = approver.get("/office/people/import-hours/records").click("时长.csv")
@@ -348,7 +354,7 @@ def test_pages_from_upload_to_reversal(services):
         if field == "reason":
             form["reason"] = "表格有误"
         assert "进度" in form.submit().follow().text
-        office.work()
+        imports.work()
         services.deliver()
         assert services.balances() == expected
     assert services.upload(page.click("下载全部明细").body)["summary"]["minutes"] == 8_130

@@ -1,4 +1,4 @@
-"""A worker killed in the middle of an import: the next one does it all, nothing twice."""
+"""After a worker is killed during an import, the next one finishes it without duplicates."""
 
 import os
 import subprocess
@@ -11,14 +11,14 @@ import pytest
 
 from shared.storage.mongo import Busy
 from shared.tables import write_csv
-from tests.integration.imports.conftest import Office
-from tests.integration.imports.lists import HEAD, counts, line
+from tests.integration.imports.conftest import ImportClient
+from tests.integration.imports.lists import HEADER, counts, person_row
 
 pytestmark = pytest.mark.system
 
 ROOT = Path(__file__).parents[3]
 PEOPLE, STEP = 300, 100
-# The worker's job in a process of its own; it halts in the transaction of its second step.
+# The worker's job in a process of its own; it pauses inside its second batch's transaction.
 WORKER = """
 import sys
 from shared.imports import processing
@@ -47,10 +47,12 @@ run_imports(context=Context.from_settings(given, store, own))
 """
 
 
-def test_a_worker_killed_while_it_writes(volunteers: Office, mongo_uri: str) -> None:
+def test_next_worker_finishes_a_killed_workers_import(
+    volunteers: ImportClient, mongo_uri: str
+) -> None:
     people = volunteers.store.people.collection
-    rows = [line(turn * 2, 手机号=f"137{turn:08}") for turn in range(PEOPLE)]
-    job_id = volunteers.upload(write_csv(HEAD, rows)).get_json()["id"]
+    rows = [person_row(index * 2, 手机号=f"137{index:08}") for index in range(PEOPLE)]
+    job_id = volunteers.upload(write_csv(HEADER, rows)).get_json()["id"]
     command = [sys.executable, "-c", WORKER, mongo_uri, volunteers.store.database.name]
     worker = subprocess.Popen(
         command, cwd=ROOT, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
@@ -69,10 +71,10 @@ def test_a_worker_killed_while_it_writes(volunteers: Office, mongo_uri: str) -> 
     assert len(numbers) == PEOPLE
 
 
-def _work_until_done(office: Office, job_id: str) -> None:
-    """MongoDB holds for up to a minute what the dead worker was writing: so long it is Busy."""
+def _work_until_done(client: ImportClient, job_id: str) -> None:
+    """Retry while MongoDB holds the killed worker's transaction, for up to a minute."""
     end = time.monotonic() + 120
-    while office.job(job_id)["state"] == "writing":
+    while client.job(job_id)["state"] == "writing":
         assert time.monotonic() < end
         with suppress(Busy):
-            office.work()
+            client.work()

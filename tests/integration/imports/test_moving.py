@@ -14,7 +14,7 @@ from shared.imports import jobs
 from shared.imports.columns import Column
 from shared.tables import read_sheets
 from tests.conftest import SettableClock
-from tests.integration.imports.fruit import Died
+from tests.integration.imports.fruit import WorkerKilled
 from tests.integration.imports.installation import SETTINGS, Installation
 from tests.integration.imports.lists import card, counts
 from tests.integration.shared.repeating import die_unanswered
@@ -50,14 +50,14 @@ HOURS = (
 
 
 @pytest.fixture(scope="module")
-def installation(surroundings):
-    services = Installation(surroundings, SettableClock(START))
+def installation(settings_for):
+    services = Installation(settings_for, SettableClock(START))
     yield services
     services.close()
 
 
 @pytest.fixture
-def office(installation, bearer, clock):
+def seeded(installation, bearer, clock):
     installation.clock.now = clock()
     installation.reset(bearer)
     for kind in ("organisations", "volunteers"):
@@ -74,26 +74,26 @@ def rows_of(data, *ignored):
     return sorted(rows, key=str)
 
 
-def people(office):
+def people(seeded):
     return list(
-        office.database("volunteers")["people"].find({"name": {"$ne": "周雅静"}}).sort("phone")
+        seeded.database("volunteers")["people"].find({"name": {"$ne": "周雅静"}}).sort("phone")
     )
 
 
-def balances(office):
+def balances(seeded):
     totals = {
-        row["number"]: office.call("hours", "GET", f"hours/volunteers/{row['_id']}").json
-        for row in people(office)
+        row["number"]: seeded.call("hours", "GET", f"hours/volunteers/{row['_id']}").json
+        for row in people(seeded)
     }
     return {number: (total["minutes"], total["star"]) for number, total in totals.items()}
 
 
-def test_each_table_is_imported_once_and_reaches_the_registers(office):
+def test_each_table_is_imported_once_and_reaches_the_registers(seeded):
     for kind, table in TABLES.items():
-        office.load(kind, table)
-        assert counts(office.load(kind, table)) == ("done", 0, table.count("\n") - 1, 0), kind
-    elder, member, leader = people(office)
-    team = office.database("volunteers")["teams"].find_one({"name": "助老队（一）"})
+        seeded.load(kind, table)
+        assert counts(seeded.load(kind, table)) == ("done", 0, table.count("\n") - 1, 0), kind
+    elder, member, leader = people(seeded)
+    team = seeded.database("volunteers")["teams"].find_one({"name": "助老队（一）"})
     assert team["leader_ids"] == [leader["_id"]]
     assert (elder["team_ids"], member["team_ids"], leader["team_ids"]) == (
         [],
@@ -102,72 +102,72 @@ def test_each_table_is_imported_once_and_reaches_the_registers(office):
     )
     assert leader["qualifications"] == ["急救员", "社工"]
     assert leader["qualification_expiry"] == [{"name": "急救员", "until": "2030-06-30"}]
-    [honour] = office.call("hours", "GET", f"honours?volunteer_id={elder['_id']}").json["items"]
+    [honour] = seeded.call("hours", "GET", f"honours?volunteer_id={elder['_id']}").json["items"]
     assert (honour["title"], honour["level"]) == ("三八红旗手", "city")
-    [training] = office.call("hours", "GET", f"trainings?volunteer_id={leader['_id']}").json[
+    [training] = seeded.call("hours", "GET", f"trainings?volunteer_id={leader['_id']}").json[
         "items"
     ]
     assert (training["date"], training["minutes"]) == ("2018-05-04", 95)
-    register = office.call(
-        "registers", "GET", f"registers/activities?year=2019&organisation_id={office.root}"
+    register = seeded.call(
+        "registers", "GET", f"registers/activities?year=2019&organisation_id={seeded.root}"
     ).json
     assert sorted((row["volunteers"], row["people"], row["yuan"]) for row in register["items"]) == [
         (7, 0, 0),
         (12, 80, 500.5),
     ]
-    facts = office.database("registers")["lines"].find({"what": {"$in": ["place", "honour"]}})
-    assert sorted(row["day"] for row in facts) == ["2016-03-08", "2019-03-08"]
-    exported = office.export()
+    options = seeded.database("registers")["lines"].find({"what": {"$in": ["place", "honour"]}})
+    assert sorted(row["day"] for row in options) == ["2016-03-08", "2019-03-08"]
+    exported = seeded.export()
     for kind in TABLES:
-        assert office.load(kind, exported[kind])["accepted"] == 0, kind
+        assert seeded.load(kind, exported[kind])["accepted"] == 0, kind
 
 
 @pytest.mark.parametrize(
     ("language", "options"),
     [("zh", {}), ("en", {"identity_numbers": "true", "reason": "迁往市级平台"})],
 )
-def test_an_export_gives_an_empty_installation_the_same_balances(office, bearer, language, options):
+def test_an_export_gives_an_empty_installation_the_same_balances(seeded, bearer, language, options):
     for kind, table in (TABLES | {"hours": HOURS}).items():
-        office.load(kind, table)
-    elder, member, _ = people(office)
+        seeded.load(kind, table)
+    elder, member, _ = people(seeded)
     service = {
         "volunteer_id": member["_id"],
-        "organisation_id": office.root,
-        "organisation_path": f"/{office.root}/",
+        "organisation_id": seeded.root,
+        "organisation_path": f"/{seeded.root}/",
     }
     for data in (
         attendance(**service),
         attendance("09:00", "10:00", revision=2, reason="提前离开", **service),
         attendance("14:00", "15:00", ("14:00", "15:00"), name="2", **service),
     ):
-        office.deliver([recorded(data)])
-    office.call("volunteers", "POST", f"volunteers/{elder['_id']}/suspend", json={"reason": "休养"})
-    office.database("volunteers")["people"].update_one(
+        seeded.deliver([recorded(data)])
+    seeded.call("volunteers", "POST", f"volunteers/{elder['_id']}/suspend", json={"reason": "休养"})
+    seeded.database("volunteers")["people"].update_one(
         {"_id": member["_id"]},
         {"$set": {"accepts_messages": False, "availability": ["sat_morning"]}},
     )
-    office.work()
-    before, files = balances(office), office.export(language, **options)
+    seeded.work()
+    before, files = balances(seeded), seeded.export(language, **options)
     assert (before[elder["number"]], before[member["number"]]) == (
         (140, 0),
         (7230 + 7 + 600 + 120, 1),
     )
     assert (card(2) in str(rows_of(files["volunteers"]))) == bool(options)
-    assert counts(office.load("hours", files["hours"])) == ("done", 0, 6, 0)
-    assert balances(office) == before
+    assert counts(seeded.load("hours", files["hours"])) == ("done", 0, 6, 0)
+    assert balances(seeded) == before
 
-    office.reset(bearer)
+    seeded.reset(bearer)
     for kind, data in files.items():
-        office.load(kind, data)
+        seeded.load(kind, data)
 
-    assert balances(office) == before
-    elder, member, _ = people(office)
+    assert balances(seeded) == before
+    elder, member, _ = people(seeded)
     assert (elder["status"], member["accepts_messages"], member["availability"]) == (
         "suspended",
         False,
         ["sat_morning"],
     )
-    for kind, data in office.export(language, **options).items():
+    for kind, data in seeded.export(language, **options).items():
         old, new = (
             [
                 row
@@ -179,7 +179,7 @@ def test_an_export_gives_an_empty_installation_the_same_balances(office, bearer,
         assert new == old, kind
 
 
-def test_doubtful_rows_are_refused_with_their_cause(office):
+def test_doubtful_rows_are_refused_with_their_cause(seeded):
     honour = "姓名,手机,奖项,日期,颁发单位\n{},{},标兵,{},市妇联\n".format
     for kind, table, cause in (
         ("honours", honour("王芳", "", "2019-03-08"), "无法确定"),
@@ -197,35 +197,35 @@ def test_doubtful_rows_are_refused_with_their_cause(office):
         ("organisations", "名称,层级,区划代码\n甲,镇,310101001\n乙,镇,310101001\n", "另一个组织"),
         ("places", "名称,类型,地址,坐标\n屋,妇女之家,村口,31.2 121.4\n", "坐标"),
     ):
-        job = office.finish(kind, office.upload(kind, table))
+        job = seeded.finish(kind, seeded.upload(kind, table))
         assert job["state"] == "refused", table
         assert cause in job["problems"][0]["zh"], table
 
 
-def test_a_row_cannot_reach_beyond_the_uploaders_authority(office):
-    elder, member, _ = people(office)
+def test_a_row_cannot_reach_beyond_the_uploaders_authority(seeded):
+    elder, member, _ = people(seeded)
     for kind, table in (
         ("teams", f"队名,队长\n新队,{elder['number']}\n"),
         ("qualifications", f"志愿者编号,证书,有效期\n{elder['number']},急救员,长期\n"),
     ):
-        job = office.finish(
-            kind, office.upload(kind, table, organisation_id=member["organisation_id"])
+        job = seeded.finish(
+            kind, seeded.upload(kind, table, organisation_id=member["organisation_id"])
         )
         assert "没有找到" in job["problems"][0]["zh"]
-    office.database("volunteers")["people"].update_one(
-        {"_id": office.user_id}, {"$set": {"grants.0.role": "coordinator"}}
+    seeded.database("volunteers")["people"].update_one(
+        {"_id": seeded.user_id}, {"$set": {"grants.0.role": "coordinator"}}
     )
-    job = office.finish("organisations", office.upload("organisations", "名称,层级\n南镇,镇\n"))
+    job = seeded.finish("organisations", seeded.upload("organisations", "名称,层级\n南镇,镇\n"))
     assert "系统管理员" in job["problems"][0]["zh"]
 
 
-def test_handing_a_preview_to_a_colleague_gives_nobody_more_authority(office):
-    colleague_id, now = people(office)[0]["_id"], office.clock()
+def test_handing_a_preview_to_a_colleague_gives_nobody_more_authority(seeded):
+    colleague_id, now = people(seeded)[0]["_id"], seeded.clock()
 
     def preview(kind, table):
-        job_id = office.upload(kind, table, preview="true")
-        database = office.database(IMPORTS[kind])
-        office.work()
+        job_id = seeded.upload(kind, table, preview="true")
+        database = seeded.database(IMPORTS[kind])
+        seeded.work()
         return jobs.get(database, kind, job_id), database
 
     results = {}
@@ -235,65 +235,65 @@ def test_handing_a_preview_to_a_colleague_gives_nobody_more_authority(office):
     ):
         kind = importer.name
         job, database = preview(kind, table)
-        instance = importer(office.contexts[IMPORTS[kind]])
+        instance = importer(seeded.contexts[IMPORTS[kind]])
         job = jobs.remap(instance, job, None, colleague_id, database=database, now=now)
-        results[kind] = office.finish(kind, job["_id"])
+        results[kind] = seeded.finish(kind, job["_id"])
     kind = "organisations"
     job, database = preview(kind, "名称,层级\n南镇,镇\n")
     jobs.confirm_preview(job["_id"], False, colleague_id, name=kind, database=database, now=now)
-    results[kind] = office.finish(kind, job["_id"])
+    results[kind] = seeded.finish(kind, job["_id"])
 
     assert [job["refused"] for job in results.values()] == [1, 1, 1]
     for job, cause in zip(results.values(), ("自己", "自己", "系统管理员"), strict=True):
         assert cause in job["problems"][0]["zh"]
 
 
-def test_an_interrupted_import_resumes_and_reports_what_changed_meanwhile(office, monkeypatch):
+def test_an_interrupted_import_resumes_and_reports_what_changed_meanwhile(seeded, monkeypatch):
     write = TeamImporter.write
 
     def write_and_die(*arguments):
         write(*arguments)
-        raise Died
+        raise WorkerKilled
 
-    job_id = office.upload("teams", TABLES["teams"])
+    job_id = seeded.upload("teams", TABLES["teams"])
     with monkeypatch.context() as patch:
         patch.setattr(TeamImporter, "write", write_and_die)
-        with pytest.raises(Died):
-            office.work()
-    teams = office.database("volunteers")["teams"]
+        with pytest.raises(WorkerKilled):
+            seeded.work()
+    teams = seeded.database("volunteers")["teams"]
     assert teams.count_documents({}) == 0
-    office.call(
+    seeded.call(
         "volunteers",
         "POST",
-        f"volunteers/{people(office)[1]['_id']}/suspend",
+        f"volunteers/{people(seeded)[1]['_id']}/suspend",
         json={"reason": "休养"},
     )
-    job = office.finish("teams", job_id)
+    job = seeded.finish("teams", job_id)
     assert (counts(job), teams.count_documents({})) == (("done", 2, 0, 1), 2)
     assert "助老队" in job["left_out"][0]["zh"]
 
 
-def test_id_numbers_need_an_administrator_and_a_reason_and_are_logged(office):
+def test_id_numbers_need_an_administrator_and_a_reason_and_are_logged(seeded):
     path, database = (
-        f"exports/volunteers?organisation_id={office.root}&identity_numbers=true",
-        office.database("volunteers"),
+        f"exports/volunteers?organisation_id={seeded.root}&identity_numbers=true",
+        seeded.database("volunteers"),
     )
-    assert office.call("volunteers", "GET", f"{path}&reason=%20%20%20%20").status_code == 422
+    assert seeded.call("volunteers", "GET", f"{path}&reason=%20%20%20%20").status_code == 422
     path += "&reason=迁往市级平台"
-    assert office.call("volunteers", "GET", path, headers=office.colleague).status_code == 403
+    assert seeded.call("volunteers", "GET", path, headers=seeded.colleague).status_code == 403
     assert database["move_outs"].count_documents({}) == 0
-    assert office.call("volunteers", "GET", path).status_code == 200
+    assert seeded.call("volunteers", "GET", path).status_code == 200
     [entry] = database["move_outs"].find()
-    assert (entry["by"], entry["reason"]) == (office.user_id, "迁往市级平台")
+    assert (entry["by"], entry["reason"]) == (seeded.user_id, "迁往市级平台")
     assert len(database["accesses"].find_one({"what": "move_out_identity"})["about"]) == 3
-    office.upload("honours", TABLES["honours"])
+    seeded.upload("honours", TABLES["honours"])
     with pytest.raises(zlib.error):
-        zlib.decompress(office.database("hours")["imports"].find_one()["file"])
+        zlib.decompress(seeded.database("hours")["imports"].find_one()["file"])
 
 
-def test_every_route_needs_a_coordinator_of_the_organisation_and_can_be_retried(office, bearer):
-    previews = {kind: office.upload(kind, TABLES[kind], preview="true") for kind in IMPORTS}
-    office.work()
+def test_every_route_needs_a_coordinator_of_the_organisation_and_can_be_retried(seeded, bearer):
+    previews = {kind: seeded.upload(kind, TABLES[kind], preview="true") for kind in IMPORTS}
+    seeded.work()
     callers = [
         {},
         bearer(),
@@ -302,7 +302,7 @@ def test_every_route_needs_a_coordinator_of_the_organisation_and_can_be_retried(
     ]
     rules = [
         (service, rule)
-        for service, app in office.apps.items()
+        for service, app in seeded.apps.items()
         for rule in app.url_map.iter_rules()
         if rule.rule.startswith(MOVING_ROUTES)
     ]
@@ -312,14 +312,14 @@ def test_every_route_needs_a_coordinator_of_the_organisation_and_can_be_retried(
         path = rule.rule.removeprefix("/api/v1/")
         kind = path.split("/")[1]
         if path.startswith("exports"):
-            return office.call(
-                service, "GET", f"{path}?organisation_id={office.root}", headers=headers
+            return seeded.call(
+                service, "GET", f"{path}?organisation_id={seeded.root}", headers=headers
             )
         path = path.replace("<job_id>", previews[kind])
         if "GET" in rule.methods:
-            return office.call(service, "GET", path, headers=headers)
-        body = {"json": {}} if rule.arguments else {"data": office.form(TABLES[kind])}
-        return office.call(service, "POST", path, headers=headers, **body)
+            return seeded.call(service, "GET", path, headers=headers)
+        body = {"json": {}} if rule.arguments else {"data": seeded.form(TABLES[kind])}
+        return seeded.call(service, "POST", path, headers=headers, **body)
 
     for service, rule in rules:
         elsewhere = 200 if rule.rule.endswith("/template") else 403
@@ -329,11 +329,11 @@ def test_every_route_needs_a_coordinator_of_the_organisation_and_can_be_retried(
             403,
             elsewhere,
         ], rule
-        headers = office.colleague | {"Idempotency-Key": rule.endpoint}
+        headers = seeded.colleague | {"Idempotency-Key": rule.endpoint}
         first = send(service, rule, headers)
         assert first.status_code in (200, 202), rule
         if "POST" in rule.methods:
-            die_unanswered(office.database(service), office.clock)
+            die_unanswered(seeded.database(service), seeded.clock)
             assert send(service, rule, headers).json == first.json, rule
 
 

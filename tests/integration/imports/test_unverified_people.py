@@ -1,4 +1,4 @@
-"""People of another system's list, whose document nobody has seen yet."""
+"""Importing volunteers without identity documents from another system."""
 
 from typing import Any
 
@@ -6,7 +6,7 @@ from services.volunteers.people.views import serialise_profile
 from services.volunteers.profiles.operations import change_details
 from shared.security.auth import Grant, Identity
 from tests.contexts import context_of
-from tests.integration.imports.conftest import Office
+from tests.integration.imports.conftest import ImportClient
 from tests.integration.imports.lists import TOWN, card, counts
 
 MAPPING = """
@@ -25,36 +25,39 @@ F = "female"
 FOREIGN = b"id,first,last,sex,dob,mobile\n7,Ann,Lee,F,1980-02-01,07400123456\n"
 
 
-def test_people_without_a_document_are_marked_and_come_in_once(
-    volunteers: Office, clock: Any
+def test_volunteers_without_a_document_are_imported_once_as_unverified(
+    volunteers: ImportClient, clock: Any
 ) -> None:
-    boss = Identity("c" * 24, "V1", (Grant("administrator", "/"),))
-    assert counts(volunteers.bring(FOREIGN, MAPPING)) == ("done", 1, 0, 0)
+    actor = Identity("c" * 24, "V1", (Grant("administrator", "/"),))
+    assert counts(volunteers.run_import(FOREIGN, MAPPING)) == ("done", 1, 0, 0)
     person = volunteers.store.people.collection.find_one({})
-    assert serialise_profile(person, volunteers.own, clock())["identity_kind"] == "unverified"
+    assert serialise_profile(person, volunteers.settings, clock())["identity_kind"] == "unverified"
     assert (person["name"], person["phone"], person["residence_code"]) == (
         "Ann Lee",
         "+447400123456",
         None,
     )
-    assert counts(volunteers.bring(FOREIGN, MAPPING)) == ("done", 0, 1, 0)
+    assert counts(volunteers.run_import(FOREIGN, MAPPING)) == ("done", 0, 1, 0)
     volunteers.store.people.collection.insert_one(
         {"_id": "c" * 24, "number": "1", "status": "active", "grants": [
             {"role": "administrator", "organisation_id": TOWN, "organisation_path": "/"}]}
     )  # fmt: skip
-    shown = {"identity": {"kind": "resident_card", "number": card(2)}}
+    document = {"identity": {"kind": "resident_card", "number": card(2)}}
     change_details(
         person["_id"],
-        shown,
-        actor=boss,
-        context=context_of(store=volunteers.store, settings=volunteers.own, clock=clock),
+        document,
+        actor=actor,
+        context=context_of(store=volunteers.store, settings=volunteers.settings, clock=clock),
     )
-    seen = volunteers.store.people.get(person["_id"])
-    assert serialise_profile(seen, volunteers.own, clock())["identity_kind"] == "resident_card"
-    assert counts(volunteers.bring(FOREIGN, MAPPING)) == ("done", 0, 1, 0)
+    verified = volunteers.store.people.get(person["_id"])
+    assert (
+        serialise_profile(verified, volunteers.settings, clock())["identity_kind"]
+        == "resident_card"
+    )
+    assert counts(volunteers.run_import(FOREIGN, MAPPING)) == ("done", 0, 1, 0)
 
 
-def test_a_foreign_list_needs_a_source(volunteers: Office) -> None:
-    job = volunteers.bring(FOREIGN, MAPPING.replace('source = "elsewhere"', ""))
+def test_a_foreign_list_needs_a_source(volunteers: ImportClient) -> None:
+    job = volunteers.run_import(FOREIGN, MAPPING.replace('source = "elsewhere"', ""))
     assert job["state"] == "refused"
     assert "来源" in job["problems"][0]["zh"]

@@ -1,4 +1,4 @@
-"""``kindhours keys``: a key is changed, all data stays readable and nobody is signed out."""
+"""``kindhours keys``: rotating a key keeps all data readable and signs nobody out."""
 
 import json
 import os
@@ -42,7 +42,7 @@ def databases(mongo_uri: str) -> Iterator[MongoClient[dict[str, Any]]]:
 
 @pytest.fixture
 def secrets(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[[], dict[str, str]]:
-    """The secrets.json of an installation, as it is when called."""
+    """Return a function that reads the installation's current secrets.json."""
     monkeypatch.setattr(secret_store, "STATE", tmp_path)
     monkeypatch.setattr(secret_store, "_FILE", tmp_path / "secrets.json")
     keys.load_or_generate(tmp_path)
@@ -51,34 +51,50 @@ def secrets(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[[], dic
 
 @pytest.fixture
 def run(mongo_uri: str) -> Run:
-    def invoke(*words: str, **env: str) -> Result:
-        given = {"MONGO_URI": mongo_uri, "AMQP_URI": "amqp://127.0.0.1", "COLUMNS": "200", **env}
-        return CliRunner().invoke(main, ["keys", *words], env=given)
+    def invoke(*arguments: str, **env: str) -> Result:
+        environment = {
+            "MONGO_URI": mongo_uri,
+            "AMQP_URI": "amqp://127.0.0.1",
+            "COLUMNS": "200",
+            **env,
+        }
+        return CliRunner().invoke(main, ["keys", *arguments], env=environment)
 
     return invoke
 
 
-def vault(known: dict[str, str]) -> Vault:
-    return Vault(parse_keys(known["IDENTITY_KEYS"]), parse_keys(known["BLIND_INDEX_KEYS"]))
+def vault(secret_values: dict[str, str]) -> Vault:
+    return Vault(
+        parse_keys(secret_values["IDENTITY_KEYS"]), parse_keys(secret_values["BLIND_INDEX_KEYS"])
+    )
 
 
-def register(client: MongoClient[dict[str, Any]], known: dict[str, str]) -> None:
-    """People whose numbers are sealed, and an organisation that signs."""
-    sealed = {one: vault(known).seal(document_of(one), one) for one in PEOPLE}
-    rows = [{"_id": one, "identity": identity} for one, identity in sealed.items()]
+def store_encrypted_data(
+    client: MongoClient[dict[str, Any]], secret_values: dict[str, str]
+) -> None:
+    """Store encrypted identity numbers, a signing key and a mail password."""
+    encrypted = {
+        person_id: vault(secret_values).seal(document_of(person_id), person_id)
+        for person_id in PEOPLE
+    }
+    rows = [{"_id": person_id, "identity": identity} for person_id, identity in encrypted.items()]
     client["kindhours_volunteers"]["people"].insert_many(rows)
-    SigningKeys(client["kindhours_hours"], parse_keys(known["HOURS_KEYS_MASTER"])).signer("o")
-    sending = sending_of(client, known)
+    SigningKeys(client["kindhours_hours"], parse_keys(secret_values["HOURS_KEYS_MASTER"])).signer(
+        "o"
+    )
+    sending = channel_settings(client, secret_values)
     sending.save(sending.get_record(EMAIL), MAIL, {"password": "letters"}, ChangeStamp("v2", NOW))
 
 
-def sending_of(client: MongoClient[dict[str, Any]], known: dict[str, str]) -> ChannelSettings:
-    own = NotificationSettings(keys=parse_keys(known["SENDING_KEYS"]))
-    return ChannelSettings(client["kindhours_notifications"], own)
+def channel_settings(
+    client: MongoClient[dict[str, Any]], secret_values: dict[str, str]
+) -> ChannelSettings:
+    service_settings = NotificationSettings(keys=parse_keys(secret_values["SENDING_KEYS"]))
+    return ChannelSettings(client["kindhours_notifications"], service_settings)
 
 
-def case_key(client, known):
-    store = RegistersStore(client["kindhours_registers"], parse_keys(known["CASE_KEYS"]))
+def case_key(client, secret_values):
+    store = RegistersStore(client["kindhours_registers"], parse_keys(secret_values["CASE_KEYS"]))
     return store.data_keys.get_or_create("case")
 
 
@@ -96,7 +112,7 @@ def document_of(person: str) -> IdentityDocument:
         ("cases", "CASE_KEYS"),
     ],
 )
-def test_a_key_is_changed_in_two_steps_and_nothing_is_lost(
+def test_key_rotates_in_two_steps_without_data_loss(
     run: Run,
     secrets: Callable[[], dict[str, str]],
     databases: MongoClient[dict[str, Any]],
@@ -104,7 +120,7 @@ def test_a_key_is_changed_in_two_steps_and_nothing_is_lost(
     setting: str,
 ) -> None:
     first, first_case_key = secrets()[setting], case_key(databases, secrets())
-    register(databases, secrets())
+    store_encrypted_data(databases, secrets())
     assert "Restart all services. Then run `kindhours keys renew`" in run("rotate", key).output
     assert secrets()[setting].endswith("," + first)
     assert f"{5 if key in ('identity', 'index') else 1} to re-encrypt" in run().output
@@ -116,37 +132,42 @@ def test_a_key_is_changed_in_two_steps_and_nothing_is_lost(
     assert parse_keys(secrets()[setting]).keys() == {2}
     assert run().exit_code == 0
     people = databases["kindhours_volunteers"]["people"].find()
-    found = {one["_id"]: vault(secrets()).decrypt(one["identity"], one["_id"]) for one in people}
-    assert found == {one: document_of(one) for one in PEOPLE}
+    decrypted = {
+        entry["_id"]: vault(secrets()).decrypt(entry["identity"], entry["_id"]) for entry in people
+    }
+    assert decrypted == {entry: document_of(entry) for entry in PEOPLE}
     master = parse_keys(secrets()["HOURS_KEYS_MASTER"])
     assert SigningKeys(databases["kindhours_hours"], master).signer("o")
-    mail = sending_of(databases, secrets()).get_config(EMAIL)
+    mail = channel_settings(databases, secrets()).get_config(EMAIL)
     assert isinstance(mail, Mail)
     assert mail.password == "letters"
     assert case_key(databases, secrets()) == first_case_key
 
 
-def test_nothing_is_sealed_with_a_key_that_the_services_do_not_know_yet(
+def test_rotation_waits_until_services_have_loaded_the_new_key(
     run: Run, secrets: Callable[[], dict[str, str]], tmp_path: Path, request: pytest.FixtureRequest
 ) -> None:
     request.addfinalizer(run_file.lock(tmp_path).close)  # the services run
     (tmp_path / "run.json").write_text("{}")
     os.utime(tmp_path / "run.json", (1, 1))
     run("rotate", "tokens")
-    assert run("rotate", "identity").exit_code == 0, "the first step of each key needs no start"
-    for words in (["rotate", "tokens"], ["rotate", "identity"], ["renew"]):
-        assert "have not loaded the changed keys" in run(*words).output
+    assert run("rotate", "identity").exit_code == 0, "a key's first step needs no restart"
+    for arguments in (["rotate", "tokens"], ["rotate", "identity"], ["renew"]):
+        assert "have not loaded the changed keys" in run(*arguments).output
     (tmp_path / "run.json").touch()
     assert run("rotate", "tokens").exit_code == 0
 
 
-def test_a_key_that_is_missing_is_told(
+def test_missing_key_is_reported(
     run: Run, secrets: Callable[[], dict[str, str]], databases: MongoClient[dict[str, Any]]
 ) -> None:
-    register(databases, secrets())
+    store_encrypted_data(databases, secrets())
     other = f"2:{keys.new_key()}"
-    told = run(IDENTITY_KEYS=other)
-    assert (told.exit_code, "older versions of IDENTITY_KEYS: restore" in told.output) == (1, True)
+    result = run(IDENTITY_KEYS=other)
+    assert (result.exit_code, "older versions of IDENTITY_KEYS: restore" in result.output) == (
+        1,
+        True,
+    )
     assert (
         "IDENTITY_KEYS has no version 1: restore the key"
         in run("renew", IDENTITY_KEYS=other).output
@@ -156,22 +177,22 @@ def test_a_key_that_is_missing_is_told(
 def test_nobody_is_signed_out_while_the_token_key_is_changed(
     run: Run, secrets: Callable[[], dict[str, str]], databases: MongoClient[dict[str, Any]]
 ) -> None:
-    """Services start again one after the other: those of a step and of the next live together."""
-    her = Identity("v" * 24, "1")
+    """Services restart one by one, so the keys of adjacent steps must work together."""
+    identity = Identity("v" * 24, "1")
     steps = [secrets()]
     for _ in range(3):
         assert run("rotate", "tokens").exit_code == 0
         steps.append(secrets())
     for before, after in pairwise(steps):
         for signer, reader in ((before, after), (after, before)):
-            token = sign(her, signer["TOKEN_PRIVATE_KEY"], at=NOW, minutes=15)
-            assert verify(token, reader["TOKEN_PUBLIC_KEY"], NOW) == her
-    token = sign(her, steps[0]["TOKEN_PRIVATE_KEY"], at=NOW, minutes=15)
+            token = sign(identity, signer["TOKEN_PRIVATE_KEY"], at=NOW, minutes=15)
+            assert verify(token, reader["TOKEN_PUBLIC_KEY"], NOW) == identity
+    token = sign(identity, steps[0]["TOKEN_PRIVATE_KEY"], at=NOW, minutes=15)
     with pytest.raises(NotSignedIn):
         verify(token, steps[-1]["TOKEN_PUBLIC_KEY"], NOW)
 
 
-def test_the_codes_of_before_hold_for_two_days(
+def test_previous_code_secret_stays_valid_for_two_days(
     run: Run, secrets: Callable[[], dict[str, str]], databases: MongoClient[dict[str, Any]]
 ) -> None:
     first = secrets()["CODE_SECRET"]
@@ -186,16 +207,16 @@ def test_the_codes_of_before_hold_for_two_days(
         assert later.stdout.splitlines() == ["CODE_SECRET_BEFORE="]
 
 
-def test_where_the_secrets_lie_in_an_env_its_lines_are_printed(
+def test_rotation_prints_new_values_for_secrets_set_in_the_environment(
     run: Run, secrets: Callable[[], dict[str, str]], databases: MongoClient[dict[str, Any]]
 ) -> None:
-    given = {name: secrets()[name] for name in ("TOKEN_PUBLIC_KEY", "TOKEN_PRIVATE_KEY")}
+    environment = {name: secrets()[name] for name in ("TOKEN_PUBLIC_KEY", "TOKEN_PRIVATE_KEY")}
     before = secrets()
-    printed = run("rotate", "tokens", **given).stdout.splitlines()
+    printed = run("rotate", "tokens", **environment).stdout.splitlines()
     assert [line.partition("=")[0] for line in printed] == [
         "TOKEN_PUBLIC_KEY",
         "TOKEN_PRIVATE_KEY_NEXT",
     ]
     both = printed[0].partition("=")[2].strip('"').replace("\\n", "\n")
-    assert both.startswith(given["TOKEN_PUBLIC_KEY"])
+    assert both.startswith(environment["TOKEN_PUBLIC_KEY"])
     assert secrets() == before

@@ -28,7 +28,7 @@ from tests.integration.activities.harness import OWN as ACTIVITY_SETTINGS
 from tests.integration.activities.samples import activity_fields, shift_fields
 from tests.integration.hour_totals.county import SIGNS
 from tests.integration.hours.service import SETTINGS as HOURS_SETTINGS
-from tests.integration.volunteers.conftest import CAST, open_house
+from tests.integration.volunteers.conftest import ACCOUNTS, start_service
 
 STORES = {
     "activities": (ActivitiesStore, ACTIVITY_SETTINGS),
@@ -41,19 +41,26 @@ STORES = {
 class System:
     """The services' contexts, API clients and handlers. Tests add their own people."""
 
-    def __init__(self, house, mongo_uri, token_keys, databases):
-        self.house, self.clock, self.town = house, house.clock, house.org("东一镇")
-        self.contexts, self.clients = {"volunteers": house.context}, {"volunteers": house.client}
-        for name, (make_store, own) in STORES.items():
+    def __init__(self, volunteers, mongo_uri, token_keys, databases):
+        self.volunteers, self.clock, self.town = (
+            volunteers,
+            volunteers.clock,
+            volunteers.org("东一镇"),
+        )
+        self.contexts, self.clients = (
+            {"volunteers": volunteers.context},
+            {"volunteers": volunteers.client},
+        )
+        for name, (make_store, service_settings) in STORES.items():
             settings = Settings(
                 name, mongo_uri, databases[name], "", token_keys[1], "http://k.test"
             )
             store = make_store(connect(settings))
             store.prepare()
-            self.contexts[name] = context_of(store, self.clock, own)
-            if own:
+            self.contexts[name] = context_of(store, self.clock, service_settings)
+            if service_settings:
                 app = import_module(f"services.{name}.wsgi").create(
-                    settings, clock=self.clock, own=own
+                    settings, clock=self.clock, own=service_settings
                 )
                 self.clients[name] = app.test_client()
         self.db = Databases(**{name: row.store.database for name, row in self.contexts.items()})
@@ -65,10 +72,10 @@ class System:
         self.call("hours", f"PUT /certificates/issuers/{self.town}", **SIGNS)
 
     def headers(self, caller):
-        """Sign in a member of the cast, or the volunteer with this id."""
-        if caller in CAST:
-            return self.house.signed_in(caller)
-        return self.house.sign_in(self.house.store.people.get(caller)["phone"])
+        """Sign in an account of ``ACCOUNTS``, or the volunteer with this id."""
+        if caller in ACCOUNTS:
+            return self.volunteers.signed_in(caller)
+        return self.volunteers.sign_in(self.volunteers.store.people.get(caller)["phone"])
 
     def call(self, service, route, caller="coordinator", **body):
         method, path = route.split(" ", 1)
@@ -130,7 +137,7 @@ class System:
         return self.clock.now + timedelta(**delta)
 
     def register(self, count):
-        people = [self.house.register().json["volunteer_id"] for _ in range(count)]
+        people = [self.volunteers.register().json["volunteer_id"] for _ in range(count)]
         self.deliver()
         return people
 
@@ -198,10 +205,10 @@ class System:
 
 @pytest.fixture(scope="module")
 def services(mongo_uri, token_keys):
-    for house in open_house(mongo_uri, token_keys):
+    for volunteers in start_service(mongo_uri, token_keys):
         with ExitStack() as stack:
             names = {key: stack.enter_context(borrowed_database(mongo_uri, key)) for key in STORES}
-            system = System(house, mongo_uri, token_keys, names)
+            system = System(volunteers, mongo_uri, token_keys, names)
             yield system
             for database in map(system.db.of, STORES):
                 database.client.close()

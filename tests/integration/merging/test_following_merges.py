@@ -232,7 +232,7 @@ def test_answers_messages_and_saved_searches_return_after_an_undo(system):
 
 
 def test_nobody_gains_hours_that_they_recorded(system):
-    [invented], organiser = system.register(1), system.house.who("organiser")["_id"]
+    [invented], organiser = system.register(1), system.volunteers.person("organiser")["_id"]
     system.serve((invented, 0, 2))
     system.deliver()
     system.end_notices()
@@ -293,7 +293,9 @@ def test_a_course_pass_follows_and_the_learner_counts_once(system):
     system.deliver()
     assert [[row["minutes"] for row in trainings.valid(key)] for key in (old, new)] == [[], [240]]
     assert counted(system, "learner", old, new) == [0, 1]
-    assert [len(system.house.store.people.get(key).get("earned", [])) for key in (old, new)] == [
+    assert [
+        len(system.volunteers.store.people.get(key).get("earned", [])) for key in (old, new)
+    ] == [
         0,
         1,
     ]
@@ -305,20 +307,24 @@ def test_a_course_pass_follows_and_the_learner_counts_once(system):
 
 def test_a_family_and_a_roster_saved_offline_follow_the_guardian(system):
     old, new = system.register(2)
-    person, context = system.house.store.people.get(old), system.contexts["activities"]
+    person, context = system.volunteers.store.people.get(old), system.contexts["activities"]
     guardian = {
         "name": person["name"],
         "phone": person["phone"],
         "relation": "mother",
         "accompanies": True,
     }
-    child = system.house.register(birth_date="2012-03-04", guardian=guardian).json["volunteer_id"]
+    child = system.volunteers.register(birth_date="2012-03-04", guardian=guardian).json[
+        "volunteer_id"
+    ]
     system.call("volunteers", f"POST /volunteers/{child}/guardians", guardian_id=old)
     system.deliver()
     shift = system.shift()
     system.call("activities", f"POST /shifts/{shift}/sign-ups", old, child_ids=[child])
     system.call("activities", f"POST /shifts/{shift}/sign-ups", new)
-    organiser = Identity(system.house.who("organiser")["_id"], "", (Grant("organiser", "/"),), "zh")
+    organiser = Identity(
+        system.volunteers.person("organiser")["_id"], "", (Grant("organiser", "/"),), "zh"
+    )
     roster, saved_at = prepare_roster(shift, organiser, context=context), system.at()
     key = system.sign_up(shift, old)["_id"]
     taps = [Tap("1", "in", system.at(hours=1), key), Tap("2", "out", system.at(hours=2), key)]
@@ -344,9 +350,9 @@ def test_spending_freezes_reversals_and_objections_outlast_a_merge(system):
     system.end_notices()
     system.call("hours", "POST /currency/donations", old, minutes=50)
     system.call("hours", f"POST /hours/volunteers/{old}/freeze", reason="核查中")
-    wrong, disputed = (first_attendance(system, system.serve((old, 0, 1)), old) for _ in range(2))
+    invalid, disputed = (first_attendance(system, system.serve((old, 0, 1)), old) for _ in range(2))
     system.deliver()
-    system.call("hours", f"POST /journals/{wrong}-000/reverse", reason="没有来")
+    system.call("hours", f"POST /journals/{invalid}-000/reverse", reason="没有来")
     objection = system.call(
         "hours", "POST /objections", "volunteer", journal_id=f"{disputed}-000", reason="没有见到"
     )
@@ -372,7 +378,7 @@ def test_spending_freezes_reversals_and_objections_outlast_a_merge(system):
 
 def test_imported_hours_follow_and_a_row_imported_for_both_counts_once(system):
     old, new = system.register(2)
-    first, second = (system.house.store.people.get(key)["number"] for key in (old, new))
+    first, second = (system.volunteers.store.people.get(key)["number"] for key in (old, new))
     rows = [
         "志愿者编号,服务日期,服务时长",
         f"{first},2019-03-05,3",
@@ -381,10 +387,10 @@ def test_imported_hours_follow_and_a_row_imported_for_both_counts_once(system):
     ]
     form = {"organisation_id": system.town, "source": "2019年台账"}
     form["file"] = (io.BytesIO("\n".join(rows).encode()), "hours.csv")
-    job = system.house.call("POST", "/imports/hours", "administrator", data=form).json
-    import_hours(context=system.house.context)
+    job = system.volunteers.call("POST", "/imports/hours", "administrator", data=form).json
+    import_hours(context=system.volunteers.context)
     system.call("volunteers", f"POST /imports/hours/{job['id']}/approve", time_credits=True)
-    import_hours(context=system.house.context)
+    import_hours(context=system.volunteers.context)
     system.deliver()
     period = {"from": "2019-01-01", "to": "2019-12-31"}
     [certificate] = system.call("hours", "POST /certificates", old, **period)["items"]
@@ -397,7 +403,7 @@ def test_imported_hours_follow_and_a_row_imported_for_both_counts_once(system):
     assert system.minutes(old, new) == system.wallets(old, new) == [300, 180]
     assert system.states(certificate) == ["stands"]
     system.call("volunteers", f"POST /imports/hours/{job['id']}/reverse", reason="表格有误")
-    import_hours(context=system.house.context)
+    import_hours(context=system.volunteers.context)
     system.enqueue(system.history)
     system.deliver(seed=1)
     assert system.wallets(old, new) == [0, 0]
@@ -411,7 +417,7 @@ def test_imported_hours_follow_and_a_row_imported_for_both_counts_once(system):
 def test_a_duplicate_is_not_counted_as_new_and_is_erased_with_the_survivor(system):
     old, new = system.register(2)
     system.serve((old, 0, 2), (new, 1, 3))
-    people, hours = system.house.store.people, system.contexts["hours"]
+    people, hours = system.volunteers.store.people, system.contexts["hours"]
     phone, period = people.get(old)["phone"], ([system.town], hours.today.year, hours.zone)
     before = hours.store.memberships.count(*period)
     system.merge(old, new)
@@ -427,7 +433,7 @@ def test_a_duplicate_is_not_counted_as_new_and_is_erased_with_the_survivor(syste
     assert system.minutes(old, new) == [0, 180]
     for name in system.contexts:
         assert system.db.of(name)["people"].count_documents({"phone": phone}) == 0
-    response = system.house.call(
+    response = system.volunteers.call(
         "POST", f"/volunteers/{old}/unmerge", "root", json={"reason": "有误"}
     )
     assert response.json["type"].endswith("merge-closed")
@@ -435,7 +441,7 @@ def test_a_duplicate_is_not_counted_as_new_and_is_erased_with_the_survivor(syste
 
 def test_deleting_an_account_with_a_claimed_number_leaves_other_text_alone(system):
     [stranger] = system.register(1)
-    phone = system.house.store.people.get(stranger)["phone"]
+    phone = system.volunteers.store.people.get(stranger)["phone"]
     shift = system.shift(contact=f"电话{phone}")
     system.call("activities", f"POST /shifts/{shift}/sign-ups", stranger)
     system.call("volunteers", "POST /volunteers/me/erasure", stranger, password=PASSWORD)

@@ -1,4 +1,4 @@
-"""A store on its own database, the service's web application, and a real SMTP server."""
+"""The notifications service on its own database, and a real SMTP server."""
 
 import base64
 import socket
@@ -36,18 +36,18 @@ from tests.shared_apps import Standing, emptied
 from tests.unit.notifications.events import event
 
 URL = "https://hours.example.org"
-OWN = NotificationSettings(keys={1: b"k" * 32}, mail_seconds=2)
-SENDING_KEYS = "1:" + base64.b64encode(OWN.keys[1]).decode()
-TELL = "notifications.tell_volunteer"
+SERVICE_SETTINGS = NotificationSettings(keys={1: b"k" * 32}, mail_seconds=2)
+SENDING_KEYS = "1:" + base64.b64encode(SERVICE_SETTINGS.keys[1]).decode()
+NOTIFY_HANDLER = "notifications.tell_volunteer"
 
 
 @dataclass
-class PostOffice:
-    """An SMTP server of our own; ``answers`` says per address what it replies instead of taking."""
+class SmtpServer:
+    """A local SMTP server. ``errors`` maps a recipient to the reply that rejects it."""
 
     port: int
-    letters: list[EmailMessage] = field(default_factory=list)
-    answers: dict[str, str] = field(default_factory=dict)
+    received: list[EmailMessage] = field(default_factory=list)
+    errors: dict[str, str] = field(default_factory=dict)
     controller: Controller | None = None
 
     def open(self) -> None:
@@ -62,58 +62,60 @@ class PostOffice:
     async def handle_RCPT(
         self, _: SMTP, __: Session, envelope: Envelope, address: str, ___: list[str]
     ) -> str:
-        if address in self.answers:
-            return self.answers[address]
+        if address in self.errors:
+            return self.errors[address]
         envelope.rcpt_tos.append(address)
         return "250 OK"
 
     async def handle_DATA(self, _: SMTP, __: Session, envelope: Envelope) -> str:
-        found: Any = BytesParser(policy=default).parsebytes(envelope.original_content or b"")
-        self.letters.append(found)
+        message: Any = BytesParser(policy=default).parsebytes(envelope.original_content or b"")
+        self.received.append(message)
         return "250 taken"
 
 
 def free_port() -> int:
-    with socket.socket() as found:
-        found.bind(("127.0.0.1", 0))
-        return int(found.getsockname()[1])
+    with socket.socket() as probe:
+        probe.bind(("127.0.0.1", 0))
+        return int(probe.getsockname()[1])
 
 
 @pytest.fixture
-def post_office() -> Iterator[PostOffice]:
-    """Closed; a test opens it."""
-    office = PostOffice(free_port())
-    yield office
-    office.close()
+def smtp_server() -> Iterator[SmtpServer]:
+    """An SMTP server that is down until the test calls ``open``."""
+    server = SmtpServer(free_port())
+    yield server
+    server.close()
 
 
 @pytest.fixture(scope="session")
 def settings(mongo_uri: str, token_keys: tuple[str, str]) -> Settings:
-    """One database for all tests of notifications: indexes take longer than most tests."""
+    """One database for all tests, because creating indexes takes longer than most tests."""
     name = f"test_notifications_{new_id()}"
     return Settings("notifications", mongo_uri, name, "", token_keys[1], "http://kindhours.test")
 
 
 @pytest.fixture(scope="session")
-def standing(settings: Settings) -> Iterator[Standing]:
+def shared_app(settings: Settings) -> Iterator[Standing]:
     """The web application for all tests of notifications."""
-    first = Store(connect(settings))
-    first.prepare()
-    yield Standing(wsgi, first, lambda clock: wsgi.create(settings, clock=clock, own=OWN))
-    first.database.client.drop_database(settings.mongo_database)
-    first.database.client.close()
+    first_store = Store(connect(settings))
+    first_store.prepare()
+    yield Standing(
+        wsgi, first_store, lambda clock: wsgi.create(settings, clock=clock, own=SERVICE_SETTINGS)
+    )
+    first_store.database.client.drop_database(settings.mongo_database)
+    first_store.database.client.close()
 
 
 @pytest.fixture
-def store(standing: Standing) -> Store:
-    """A store without a past."""
-    emptied(standing.store.database)
-    return Store(standing.store.database)
+def store(shared_app: Standing) -> Store:
+    """An empty store."""
+    emptied(shared_app.store.database)
+    return Store(shared_app.store.database)
 
 
 @pytest.fixture
-def app(standing: Standing, store: Store, clock: SettableClock) -> Flask:
-    return standing.on(store, clock)
+def app(shared_app: Standing, store: Store, clock: SettableClock) -> Flask:
+    return shared_app.on(store, clock)
 
 
 @pytest.fixture
@@ -122,68 +124,73 @@ def client(app: Flask) -> FlaskClient:
 
 
 @pytest.fixture
-def tell(store: Store) -> Callable[..., list[Outcome]]:
+def notify(store: Store) -> Callable[..., list[Outcome]]:
     """Deliver events to notifications.tell_volunteer as the bus does."""
 
     def deliver(
-        *events: Event, by: Collection[Channel] = (EMAIL,), name: str = TELL
+        *events: Event, by: Collection[Channel] = (EMAIL,), name: str = NOTIFY_HANDLER
     ) -> list[Outcome]:
-        found = handlers(context_of(store=store, url=URL), by=lambda: by)
-        return process_events(name, found[name], list(events))
+        handlers_by_name = handlers(context_of(store=store, url=URL), by=lambda: by)
+        return process_events(name, handlers_by_name[name], list(events))
 
     return deliver
 
 
 @pytest.fixture
-def know(store: Store) -> Callable[..., None]:
+def add_recipient(store: Store) -> Callable[..., None]:
     """Deliver a volunteer's state to notifications.keep_volunteer."""
 
     def deliver(volunteer_id: str, **data: Any) -> None:
-        found = handlers(context_of(store=store, url=URL), by=tuple)
+        handlers_by_name = handlers(context_of(store=store, url=URL), by=tuple)
         data = {"email": f"{volunteer_id}@example.org", "wants_email": True, **data}
-        heard = event(volunteers.VolunteerRegistered, volunteer_id=volunteer_id, **data)
+        registered = event(volunteers.VolunteerRegistered, volunteer_id=volunteer_id, **data)
         for name in ("notifications.keep_volunteer", "notifications.keep_phone"):
-            process_events(name, found[name], [heard])
+            process_events(name, handlers_by_name[name], [registered])
 
     return deliver
 
 
 @dataclass
-class Desk:
-    """Everything a test of e-mail needs: who is known, what is told, what goes out."""
+class MailService:
+    """The service with an SMTP server, and shortcuts to queue and send email."""
 
     store: Store
-    office: PostOffice
+    smtp: SmtpServer
     clock: SettableClock
-    mailing: SendContext
-    know: Callable[..., None]
+    send_context: SendContext
+    add_recipient: Callable[..., None]
     deliver: Callable[..., list[Outcome]]
 
-    def tell(self, *people: str) -> None:
-        """Hours are credited to each of them now."""
-        told = [
-            event(hours.HoursCredited, event_id=f"{n:024x}", at=self.clock.now, volunteer_id=who)
-            for n, who in enumerate(people)
+    def credit_hours(self, *people: str) -> None:
+        """Notify each volunteer that hours were credited."""
+        events = [
+            event(
+                hours.HoursCredited,
+                event_id=f"{n:024x}",
+                at=self.clock.now,
+                volunteer_id=volunteer_id,
+            )
+            for n, volunteer_id in enumerate(people)
         ]
-        self.deliver(*told)
+        self.deliver(*events)
 
     def send(self) -> None:
-        send_deliveries(self.mailing)
+        send_deliveries(self.send_context)
 
     def states(self) -> dict[str, str]:
-        """The state of the delivery of each person."""
+        """Return each volunteer's delivery state."""
         rows = self.store.database["deliveries"].find()
         return {row["volunteer_id"]: row["state"] for row in rows}
 
 
 @pytest.fixture
-def desk(
+def mail_service(
     store: Store,
-    post_office: PostOffice,
+    smtp_server: SmtpServer,
     clock: SettableClock,
-    know: Callable[..., None],
-    tell: Callable[..., list[Outcome]],
-) -> Desk:
-    mail = Mail("127.0.0.1", post_office.port, "hours@example.org", "", "", "none", 5.0)
-    mailing = SendContext(context_of(store, clock, url=URL), SmtpSender(mail), Backoff())
-    return Desk(store, post_office, clock, mailing, know, tell)
+    add_recipient: Callable[..., None],
+    notify: Callable[..., list[Outcome]],
+) -> MailService:
+    mail = Mail("127.0.0.1", smtp_server.port, "hours@example.org", "", "", "none", 5.0)
+    send_context = SendContext(context_of(store, clock, url=URL), SmtpSender(mail), Backoff())
+    return MailService(store, smtp_server, clock, send_context, add_recipient, notify)

@@ -21,7 +21,7 @@ ROUTES = {
 }
 ROLES = ("volunteer", "organiser", "coordinator", "administrator")
 
-OPEN = {
+OPEN_TO_PROVISIONAL = {
     "POST /api/v1/messages/<string:message_id>/read",
     "POST /api/v1/messages/read-all",
     "POST /messages/read-all",
@@ -35,18 +35,18 @@ def send(client: FlaskClient, method: str, rule: str, headers: dict[str, str]) -
 
 
 def test_the_matrix_names_every_route(app: Flask) -> None:
-    found = {
+    routes = {
         (method, rule.rule)
         for rule in app.url_map.iter_rules()
         if rule.rule.startswith("/api/v1/")
         for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}
     }
-    assert found == set(ROUTES)
+    assert routes == set(ROUTES)
 
 
 @pytest.mark.parametrize("route", ROUTES, ids=" ".join)
 @pytest.mark.parametrize("role", ROLES)
-def test_everybody_signed_in_may_ask_for_her_own(
+def test_every_signed_in_role_can_use_its_own_inbox(
     app: Flask, bearer: Callable[..., dict[str, str]], route: tuple[str, str], role: str
 ) -> None:
     grants = [] if role == "volunteer" else [(role, "/o1/")]
@@ -56,12 +56,14 @@ def test_everybody_signed_in_may_ask_for_her_own(
 
 @pytest.mark.parametrize("route", ROUTES, ids=" ".join)
 @pytest.mark.parametrize("token", [None, "", "nonsense", "a.b.c"])
-def test_nobody_else_may(app: Flask, route: tuple[str, str], token: str | None) -> None:
+def test_missing_or_invalid_token_gets_401(
+    app: Flask, route: tuple[str, str], token: str | None
+) -> None:
     headers = {} if token is None else {"Authorization": f"Bearer {token}"}
     assert send(app.test_client(), *route, headers) == 401
 
 
-def test_a_token_that_is_over_is_none(
+def test_expired_token_gets_401(
     app: Flask, bearer: Callable[..., dict[str, str]], clock: SettableClock
 ) -> None:
     headers = bearer("v9")
@@ -69,14 +71,16 @@ def test_a_token_that_is_over_is_none(
     assert send(app.test_client(), "GET", "/api/v1/messages", headers) == 401
 
 
-def test_nobody_is_let_in_without_the_role_or_after_her_dismissal(
+def test_every_route_rejects_callers_without_the_role_and_dismissed_staff(
     client: FlaskClient, token_keys: tuple[str, str], clock: SettableClock
 ) -> None:
-    [counted] = strays(client.application, token_keys[0], clock)
-    assert int(counted.split()[0]) > 10
+    [summary] = strays(client.application, token_keys[0], clock)
+    assert int(summary.split()[0]) > 10
 
 
-def test_no_other_command_is_open(
+def test_provisional_account_can_use_only_the_listed_commands(
     client: FlaskClient, token_keys: tuple[str, str], clock: SettableClock
 ) -> None:
-    assert open_commands(client.application, provisional(token_keys[0], clock)) == OPEN
+    assert (
+        open_commands(client.application, provisional(token_keys[0], clock)) == OPEN_TO_PROVISIONAL
+    )

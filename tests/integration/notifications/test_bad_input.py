@@ -1,4 +1,4 @@
-"""What is not right is refused with the field and the way to mend it, never with a 500."""
+"""Invalid input gets a problem response that names the field, and never a server error."""
 
 import base64
 import json
@@ -33,28 +33,30 @@ Bearer = Callable[..., dict[str, str]]
         ("zh", "body"),
     ],
 )
-def test_preferences(client: FlaskClient, bearer: Bearer, body: Any, field: str) -> None:
-    answer = client.put("/api/v1/preferences", json=body, headers=bearer("v1"))
-    assert answer.status_code == 422
-    assert answer.content_type == "application/problem+json"
-    found: Any = answer.json
-    assert field in [one["field"] for one in found["errors"]]
-    assert all(one["message"] for one in found["errors"])
+def test_invalid_preferences_name_the_field(
+    client: FlaskClient, bearer: Bearer, body: Any, field: str
+) -> None:
+    response = client.put("/api/v1/preferences", json=body, headers=bearer("v1"))
+    assert response.status_code == 422
+    assert response.content_type == "application/problem+json"
+    problem: Any = response.json
+    assert field in [error["field"] for error in problem["errors"]]
+    assert all(error["message"] for error in problem["errors"])
 
 
 @pytest.mark.parametrize("raw", [b"", b"{", b"\xff\xfe", b"[" * 100_000, b'{"language": NaN}'])
-def test_bodies_that_are_no_json(client: FlaskClient, bearer: Bearer, raw: bytes) -> None:
-    answer = client.put(
+def test_malformed_json_is_refused(client: FlaskClient, bearer: Bearer, raw: bytes) -> None:
+    response = client.put(
         "/api/v1/preferences", data=raw, content_type="application/json", headers=bearer("v1")
     )
-    assert answer.status_code in (400, 413, 422)
-    assert answer.content_type == "application/problem+json"
+    assert response.status_code in (400, 413, 422)
+    assert response.content_type == "application/problem+json"
 
 
-def test_a_body_that_is_too_large(client: FlaskClient, bearer: Bearer) -> None:
+def test_oversized_body_gets_413(client: FlaskClient, bearer: Bearer) -> None:
     body = {"language": "zh", "email": {"x" * 1_100_000: True}}
-    answer = client.put("/api/v1/preferences", json=body, headers=bearer("v1"))
-    assert answer.status_code == 413
+    response = client.put("/api/v1/preferences", json=body, headers=bearer("v1"))
+    assert response.status_code == 413
 
 
 def cursor(values: Any) -> str:
@@ -83,29 +85,31 @@ def cursor(values: Any) -> str:
         {"volunteer_id": "v2"},
     ],
 )
-def test_queries(client: FlaskClient, bearer: Bearer, query: dict[str, str]) -> None:
-    answer = client.get("/api/v1/messages", query_string=query, headers=bearer("v1"))
-    assert answer.status_code == 422, answer.get_data(as_text=True)
-    assert answer.content_type == "application/problem+json"
-    found: Any = answer.json
-    assert found["errors"][0]["field"] in (*query, "unread[$ne]")
+def test_invalid_query_names_the_parameter(
+    client: FlaskClient, bearer: Bearer, query: dict[str, str]
+) -> None:
+    response = client.get("/api/v1/messages", query_string=query, headers=bearer("v1"))
+    assert response.status_code == 422, response.get_data(as_text=True)
+    assert response.content_type == "application/problem+json"
+    problem: Any = response.json
+    assert problem["errors"][0]["field"] in (*query, "unread[$ne]")
 
 
-def test_a_good_cursor_still_goes_through(client: FlaskClient, bearer: Bearer) -> None:
+def test_valid_cursor_is_accepted(client: FlaskClient, bearer: Bearer) -> None:
     good = paging.encode([datetime(2026, 1, 1, tzinfo=UTC), "0123456789abcdef01234567"])
-    answer = client.get(f"/api/v1/messages?cursor={good}", headers=bearer("v1"))
-    assert answer.status_code == 200
+    response = client.get(f"/api/v1/messages?cursor={good}", headers=bearer("v1"))
+    assert response.status_code == 200
 
 
 @pytest.mark.parametrize("message_id", ["x", "%00", "%ff", "$ne", "9" * 500, "读"])
-def test_ids_nobody_has(client: FlaskClient, bearer: Bearer, message_id: str) -> None:
-    answer = client.post(f"/api/v1/messages/{message_id}/read", headers=bearer("v1"))
-    assert answer.status_code == 404
-    assert answer.content_type == "application/problem+json"
+def test_unknown_message_id_gets_404(client: FlaskClient, bearer: Bearer, message_id: str) -> None:
+    response = client.post(f"/api/v1/messages/{message_id}/read", headers=bearer("v1"))
+    assert response.status_code == 404
+    assert response.content_type == "application/problem+json"
 
 
-def test_the_reason_comes_in_the_language_asked_for(client: FlaskClient, bearer: Bearer) -> None:
+def test_error_uses_the_requested_language(client: FlaskClient, bearer: Bearer) -> None:
     for language, word in (("zh", "没有找到这条消息"), ("en", "This message could not be found")):
         headers = {**bearer("v1"), "Accept-Language": language}
-        answer = client.post("/api/v1/messages/x/read", headers=headers)
-        assert word in answer.json["detail"]  # type: ignore[index]
+        response = client.post("/api/v1/messages/x/read", headers=headers)
+        assert word in response.json["detail"]  # type: ignore[index]

@@ -1,3 +1,5 @@
+"""Old messages and finished deliveries are deleted after their retention periods."""
+
 from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
@@ -16,26 +18,26 @@ from tests.contexts import context_of
 from tests.integration.notifications.conftest import SENDING_KEYS
 from tests.unit.notifications.events import AT, event
 
-KEPT = NotificationSettings(
+RETENTION = NotificationSettings(
     mail=None, message_retention=timedelta(days=730), delivery_retention=timedelta(days=90)
 )
 
 
-def test_old_messages_and_settled_mail_go_and_the_others_stay(
-    store: Store, tell: Callable[..., Any], clock: SettableClock
+def test_only_old_messages_and_finished_deliveries_are_deleted(
+    store: Store, notify: Callable[..., Any], clock: SettableClock
 ) -> None:
     for number, days in enumerate((0, 731, 800)):
         at = AT - timedelta(days=days)
-        tell(event(hours.HoursCredited, event_id=f"{number:024x}", at=at))
-    for one in store.deliveries.claim(clock.now, clock.now, 2):
-        store.deliveries.finish(one, "sent", clock.now - timedelta(days=91))
-    delete_expired(context=context_of(store=store, settings=KEPT, clock=clock))
+        notify(event(hours.HoursCredited, event_id=f"{number:024x}", at=at))
+    for claimed in store.deliveries.claim(clock.now, clock.now, 2):
+        store.deliveries.finish(claimed, "sent", clock.now - timedelta(days=91))
+    delete_expired(context=context_of(store=store, settings=RETENTION, clock=clock))
     assert store.database["messages"].count_documents({}) == 1
     (delivery,) = store.database["deliveries"].find()
     assert delivery["state"] == "waiting"
 
 
-def test_much_goes_in_small_steps(store: Store) -> None:
+def test_large_deletion_runs_in_batches(store: Store) -> None:
     store.database["messages"].insert_many({"n": n} for n in range(25))
     assert delete_in_batches(store.database["messages"], {"n": {"$lt": 23}}, batch_size=5) == 23
     assert store.database["messages"].count_documents({}) == 2
@@ -48,10 +50,10 @@ def test_settings_come_from_the_environment(monkeypatch: pytest.MonkeyPatch) -> 
     assert own_settings.read().mail is None
     monkeypatch.setenv("SMTP_HOST", "mail.example.org")
     monkeypatch.setenv("MESSAGES_KEPT_DAYS", "365")
-    found = own_settings.read()
-    assert found.mail
-    assert (found.mail.port, found.mail.security) == (587, "starttls")
-    assert found.message_retention == timedelta(days=365)
+    loaded = own_settings.read()
+    assert loaded.mail
+    assert (loaded.mail.port, loaded.mail.security) == (587, "starttls")
+    assert loaded.message_retention == timedelta(days=365)
     monkeypatch.setenv("DELIVERIES_KEPT_DAYS", "3")
     monkeypatch.setenv("SMTP_SECURITY", "perhaps")
     with pytest.raises(EnvValidationError) as refused:

@@ -1,4 +1,4 @@
-"""Every command of the service, repeated after its process died before it could answer."""
+"""Every command is retried after its process died between the write and the response."""
 
 from collections.abc import Callable
 from typing import Any
@@ -14,17 +14,16 @@ from tests.unit.notifications.events import event
 
 Bearer = Callable[..., dict[str, str]]
 
-# How each bears a repeat: "mark", by the mark its records bear (shared/storage/repeats.py);
-# or "itself", and why.
+# Why each retry is safe: "mark" if the records store the command id, or "itself" with a reason.
 COMMANDS: dict[str, tuple[str, str, Any]] = {
     "POST /messages/<message_id>/read": (
-        "itself: the first time it was read stays",
+        "itself: the first read time is kept",
         "/messages/{message}/read",
         None,
     ),
     "POST /messages/read-all": ("mark", "/messages/read-all", None),
     "PUT /preferences": (
-        "itself: the same values again change nothing",
+        "itself: setting the same values again changes nothing",
         "/preferences",
         {"language": "en", "email": {}},
     ),
@@ -32,47 +31,47 @@ COMMANDS: dict[str, tuple[str, str, Any]] = {
 
 
 @pytest.fixture
-def message(client: FlaskClient, bearer: Bearer, tell: Callable[..., Any]) -> str:
+def message(client: FlaskClient, bearer: Bearer, notify: Callable[..., Any]) -> str:
     """The id of an unread message of v1, who has two."""
-    tell(event(hours.HoursCredited, event_id="1" * 24), event(hours.HoursCredited))
+    notify(event(hours.HoursCredited, event_id="1" * 24), event(hours.HoursCredited))
     items = client.get("/api/v1/messages", headers=bearer("v1")).json["items"]  # type: ignore[index]
     return str(items[0]["id"])
 
 
-@pytest.mark.parametrize("line", COMMANDS)
-def test_a_repeat_gets_the_first_answer(
-    line: str,
+@pytest.mark.parametrize("route", COMMANDS)
+def test_retry_gets_the_original_response(
+    route: str,
     message: str,
     store: Store,
     client: FlaskClient,
     clock: SettableClock,
     bearer: Bearer,
 ) -> None:
-    _, path, body = COMMANDS[line]
-    url, who = f"/api/v1{path.format(message=message)}", bearer("v1")
+    _, path, body = COMMANDS[route]
+    url, headers = f"/api/v1{path.format(message=message)}", bearer("v1")
 
     def send(key: dict[str, str]) -> Any:
-        return client.open(url, method=line.split(" ")[0], json=body, headers=who | key)
+        return client.open(url, method=route.split(" ")[0], json=body, headers=headers | key)
 
-    first, again = two_tries(send, store.database, clock)
-    assert again == first
+    first, retried = two_tries(send, store.database, clock)
+    assert retried == first
 
 
-def test_a_repeat_marks_nothing_that_came_in_between(
+def test_retried_read_all_leaves_newer_messages_unread(
     store: Store,
     message: str,
     client: FlaskClient,
     clock: SettableClock,
     bearer: Bearer,
-    tell: Callable[..., Any],
+    notify: Callable[..., Any],
 ) -> None:
-    who = bearer("v1")
-    assert client.post("/api/v1/messages/read-all", headers=who | KEY).json == {"read": 2}
+    headers = bearer("v1")
+    assert client.post("/api/v1/messages/read-all", headers=headers | KEY).json == {"read": 2}
     die_unanswered(store.database, clock)
-    tell(event(hours.HoursCredited, event_id="2" * 24))
-    assert client.post("/api/v1/messages/read-all", headers=who | KEY).json == {"read": 2}
-    assert client.get("/api/v1/messages/unread", headers=who).json == {"unread": 1}
+    notify(event(hours.HoursCredited, event_id="2" * 24))
+    assert client.post("/api/v1/messages/read-all", headers=headers | KEY).json == {"read": 2}
+    assert client.get("/api/v1/messages/unread", headers=headers).json == {"unread": 1}
 
 
-def test_each_command_says_how_it_bears_a_repeat(client: FlaskClient) -> None:
+def test_every_command_has_a_retry_case(client: FlaskClient) -> None:
     assert commands_of(client.application) == set(COMMANDS)

@@ -1,4 +1,4 @@
-"""The worker itself: a real process, a real broker, a real mail server."""
+"""The worker process, with a real broker and a real SMTP server."""
 
 import os
 import signal
@@ -17,29 +17,29 @@ from shared.contracts import hours, volunteers
 from shared.messaging import topology
 from shared.messaging.publisher import Publisher, encode
 from shared.settings import Settings
-from tests.integration.notifications.conftest import SENDING_KEYS, PostOffice
+from tests.integration.notifications.conftest import SENDING_KEYS, SmtpServer
 from tests.unit.notifications.events import event
 
-PEOPLE = "notifications.keep_volunteer"
-TELL = "notifications.tell_volunteer"
+RECIPIENT_HANDLER = "notifications.keep_volunteer"
+NOTIFY_HANDLER = "notifications.tell_volunteer"
 
 
 def until(condition: Callable[[], Any], seconds: float = 30) -> Any:
     end = time.monotonic() + seconds
     while time.monotonic() < end:
-        if found := condition():
-            return found
+        if result := condition():
+            return result
         time.sleep(0.02)
     raise AssertionError("the condition did not come true")
 
 
 @pytest.fixture
 def worker(
-    amqp_uri: str, settings: Settings, post_office: PostOffice
+    amqp_uri: str, settings: Settings, smtp_server: SmtpServer
 ) -> Iterator[subprocess.Popen[bytes]]:
     with Connection(amqp_uri) as connection:
         topology.declare(connection)
-        for name in (PEOPLE, TELL):
+        for name in (RECIPIENT_HANDLER, NOTIFY_HANDLER):
             connection.default_channel.queue_purge(name)
     process = subprocess.Popen(
         [sys.executable, "-m", "services.notifications.worker"],
@@ -51,7 +51,7 @@ def worker(
             "TOKEN_PUBLIC_KEY": settings.token_public_key,
             "SENDING_KEYS": SENDING_KEYS,
             "SMTP_HOST": "127.0.0.1",
-            "SMTP_PORT": str(post_office.port),
+            "SMTP_PORT": str(smtp_server.port),
             "SMTP_SECURITY": "none",
             "SMTP_FROM": "hours@example.org",
         },
@@ -62,20 +62,24 @@ def worker(
 
 
 def test_events_become_messages_and_mail_and_sigterm_ends_it(
-    worker: subprocess.Popen[bytes], amqp_uri: str, store: Store, post_office: PostOffice
+    worker: subprocess.Popen[bytes], amqp_uri: str, store: Store, smtp_server: SmtpServer
 ) -> None:
-    post_office.open()
-    known = event(
+    smtp_server.open()
+    registered = event(
         volunteers.VolunteerRegistered, wants_email=True, email="v1@example.org", language="en"
     )
-    told = [event(hours.HoursCredited, event_id=f"{n:024x}", at=datetime.now(UTC)) for n in (1, 2)]
+    events = [
+        event(hours.HoursCredited, event_id=f"{n:024x}", at=datetime.now(UTC)) for n in (1, 2)
+    ]
     with Connection(amqp_uri) as connection:
         publisher = Publisher(connection)
-        publisher.publish([("", PEOPLE, encode([known]), {})])
-        publisher.publish([("", TELL, encode(told), {}), ("", TELL, encode(told), {})])
+        publisher.publish([("", RECIPIENT_HANDLER, encode([registered]), {})])
+        publisher.publish(
+            [("", NOTIFY_HANDLER, encode(events), {}), ("", NOTIFY_HANDLER, encode(events), {})]
+        )
     until(lambda: store.inbox.count_unread("v1") == 2)
     until(lambda: store.database["deliveries"].count_documents({"state": "sent"}) == 2)
-    assert len(post_office.letters) == 2
-    assert {letter["Subject"] for letter in post_office.letters} == {"2 h 5 min credited: 重阳敬老"}
+    assert len(smtp_server.received) == 2
+    assert {email["Subject"] for email in smtp_server.received} == {"2 h 5 min credited: 重阳敬老"}
     worker.send_signal(signal.SIGTERM)
     assert worker.wait(timeout=20) == 0

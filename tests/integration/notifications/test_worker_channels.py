@@ -1,4 +1,4 @@
-"""The worker itself with SMS and a group set up: a real process, a real broker, our vendors."""
+"""The worker process sends SMS and WeCom posts, with a real broker and imitated providers."""
 
 import os
 import subprocess
@@ -27,13 +27,13 @@ CODES, GROUP = "notifications.send_code", "notifications.tell_group"
 
 @pytest.fixture
 def vendor(amqp_uri: str, settings: Settings) -> Iterator[Vendors]:
-    """Both vendors, and a worker that knows them."""
+    """The imitated providers, and a worker configured to use them."""
     with Connection(amqp_uri) as connection:
         topology.declare(connection)
         for name in (PHONES, PEOPLE, CODES, GROUP):
             connection.default_channel.queue_purge(name)
-    with vendors() as found:
-        said = {
+    with vendors() as server:
+        environment = {
             "MONGO_URI": settings.mongo_uri,
             "MONGO_DATABASE": settings.mongo_database,
             "AMQP_URI": amqp_uri,
@@ -45,31 +45,33 @@ def vendor(amqp_uri: str, settings: Settings) -> Iterator[Vendors]:
             "SMS_SIGN": "爱心计时",
             "SMS_TEMPLATE": "1110",
             "SMS_CODE_TEMPLATE": "2220",
-            "SMS_ADDRESS": found.address,
+            "SMS_ADDRESS": server.address,
             "GROUP_KEY": ROBOT_KEY,
-            "GROUP_ADDRESS": f"{found.address}/cgi-bin/webhook/send",
+            "GROUP_ADDRESS": f"{server.address}/cgi-bin/webhook/send",
         }
         command = [sys.executable, "-m", "services.notifications.worker"]
-        process = subprocess.Popen(command, env={**os.environ, **said})
-        yield found
+        process = subprocess.Popen(command, env={**os.environ, **environment})
+        yield server
         process.kill()
         process.wait()
 
 
-def test_a_code_and_an_activity_leave_once(vendor: Vendors, amqp_uri: str, store: Store) -> None:
+def test_duplicate_events_send_one_sms_and_one_group_post(
+    vendor: Vendors, amqp_uri: str, store: Store
+) -> None:
     now = datetime.now(UTC)
     later = [(now + timedelta(hours=hours)).isoformat() for hours in (24, 26)]
-    known = event(volunteers.VolunteerRegistered, phone="+8613800138000", email=None)
+    registered = event(volunteers.VolunteerRegistered, phone="+8613800138000", email=None)
     code = event(volunteers.PasswordCodeRequested, at=now, code="012345", until=later[0], by="sms")
     shift = {"shift_id": "s1", "start": later[0], "end": later[1]}
-    new = event(activities.ActivityPublished, at=now, title="重阳敬老", shifts=[shift])
+    published = event(activities.ActivityPublished, at=now, title="重阳敬老", shifts=[shift])
     with Connection(amqp_uri) as connection:
         publisher = Publisher(connection)
-        publisher.publish([("", name, encode([known]), {}) for name in (PHONES, PEOPLE)])
+        publisher.publish([("", name, encode([registered]), {}) for name in (PHONES, PEOPLE)])
         until(lambda: store.phones.is_replicated("v1") and store.people.look_up(["v1"])["v1"][0])
-        told = [("", CODES, encode([code]), {}), ("", GROUP, encode([new]), {})]
-        publisher.publish([*told, *told])
+        messages = [("", CODES, encode([code]), {}), ("", GROUP, encode([published]), {})]
+        publisher.publish([*messages, *messages])
     until(lambda: vendor.texts and vendor.posts)
     until(lambda: store.database["deliveries_group"].count_documents({"state": "sent"}))
     assert [text["TemplateParamSet"] for text in vendor.texts] == [["012345"]]
-    assert [words.splitlines()[0] for words in vendor.posts] == ["新活动：重阳敬老"]
+    assert [post.splitlines()[0] for post in vendor.posts] == ["新活动：重阳敬老"]

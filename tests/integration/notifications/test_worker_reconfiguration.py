@@ -1,4 +1,4 @@
-"""What the office sets up on its page reaches a worker that runs, within seconds."""
+"""A running worker picks up channel settings saved on the settings page."""
 
 import os
 import subprocess
@@ -19,8 +19,13 @@ from shared.messaging.publisher import Publisher, encode
 from shared.settings import Settings
 from shared.storage.mongo import connect
 from tests.contexts import context_of
-from tests.integration.notifications.conftest import OWN, SENDING_KEYS, PostOffice, free_port
-from tests.integration.notifications.test_worker import PEOPLE, TELL, until
+from tests.integration.notifications.conftest import (
+    SENDING_KEYS,
+    SERVICE_SETTINGS,
+    SmtpServer,
+    free_port,
+)
+from tests.integration.notifications.test_worker import NOTIFY_HANDLER, RECIPIENT_HANDLER, until
 from tests.unit.notifications.events import event
 
 pytestmark = pytest.mark.system
@@ -28,12 +33,12 @@ pytestmark = pytest.mark.system
 
 @pytest.fixture
 def worker(amqp_uri: str, settings: Settings, store: Store) -> Iterator[None]:
-    """For which the environment sets up nothing to send by."""
+    """A worker with no channel configured in its environment."""
     with Connection(amqp_uri) as connection:
         topology.declare(connection)
-        for name in (PEOPLE, TELL):
+        for name in (RECIPIENT_HANDLER, NOTIFY_HANDLER):
             connection.default_channel.queue_purge(name)
-    given = {
+    environment = {
         "MONGO_URI": settings.mongo_uri,
         "MONGO_DATABASE": settings.mongo_database,
         "AMQP_URI": amqp_uri,
@@ -41,36 +46,39 @@ def worker(amqp_uri: str, settings: Settings, store: Store) -> Iterator[None]:
         "SENDING_KEYS": SENDING_KEYS,
     }
     command = [sys.executable, "-m", "services.notifications.worker"]
-    process = subprocess.Popen(command, env={**os.environ, **given})
+    process = subprocess.Popen(command, env={**os.environ, **environment})
     yield
     process.kill()
     process.wait()
 
 
 @pytest.mark.usefixtures("worker")
-def test_mail_that_waits_for_a_wrong_server_leaves_by_the_right_one(
-    amqp_uri: str, settings: Settings, post_office: PostOffice
+def test_queued_email_is_sent_once_the_server_setting_is_corrected(
+    amqp_uri: str, settings: Settings, smtp_server: SmtpServer
 ) -> None:
-    store = Store(connect(settings), OWN)
+    store = Store(connect(settings), SERVICE_SETTINGS)
 
-    def choose(port: int) -> None:
-        said = {"host": "127.0.0.1", "port": port, "sender": "h@example.org", "user": ""}
-        context = context_of(store, settings=OWN)
+    def configure_port(port: int) -> None:
+        config = {"host": "127.0.0.1", "port": port, "sender": "h@example.org", "user": ""}
+        context = context_of(store, settings=SERVICE_SETTINGS)
         configure_channel(
-            EMAIL, {**said, "security": "none"}, {"password": ""}, by="v2", context=context
+            EMAIL, {**config, "security": "none"}, {"password": ""}, by="v2", context=context
         )
 
-    choose(free_port())
-    known = event(volunteers.VolunteerRegistered, wants_email=True, email="v1@example.org")
-    told = event(hours.HoursCredited, at=datetime.now(UTC))
+    configure_port(free_port())
+    registered = event(volunteers.VolunteerRegistered, wants_email=True, email="v1@example.org")
+    credited = event(hours.HoursCredited, at=datetime.now(UTC))
     with Connection(amqp_uri) as connection:
-        sent = [("", PEOPLE, encode([known]), {}), ("", TELL, encode([told]), {})]
-        Publisher(connection).publish(sent)
+        messages = [
+            ("", RECIPIENT_HANDLER, encode([registered]), {}),
+            ("", NOTIFY_HANDLER, encode([credited]), {}),
+        ]
+        Publisher(connection).publish(messages)
     rows = store.database["deliveries"]
     until(lambda: rows.count_documents({"state": "waiting"}))
-    time.sleep(3)  # by now the worker leaves that server alone for longer and longer
-    post_office.open()
-    choose(post_office.port)
-    until(lambda: post_office.letters, seconds=10)
+    time.sleep(3)  # let the worker start backing off
+    smtp_server.open()
+    configure_port(smtp_server.port)
+    until(lambda: smtp_server.received, seconds=10)
     until(lambda: rows.count_documents({"state": "sent"}))
-    assert len(post_office.letters) == rows.count_documents({}) == 1, "once, and none is left"
+    assert len(smtp_server.received) == rows.count_documents({}) == 1, "once, and none is left"

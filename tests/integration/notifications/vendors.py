@@ -1,4 +1,4 @@
-"""A server of our own on loopback that answers as Tencent Cloud's SMS and WeCom's robots do."""
+"""A loopback server that imitates Tencent Cloud SMS and WeCom group robots."""
 
 import json
 import re
@@ -68,12 +68,12 @@ class Vendors:
             return {"errcode": 93000, "errmsg": "invalid webhook url"}
         if code := self.answers.get("group"):
             return {"errcode": code, "errmsg": "no"}
-        words = body["text"]["content"]
-        if body["msgtype"] != "text" or len(words.encode()) > 2048:
+        content = body["text"]["content"]
+        if body["msgtype"] != "text" or len(content.encode()) > 2048:
             return {"errcode": 45002, "errmsg": "content size out of limit"}
         if len(self.posts) >= 20:
             return {"errcode": 45009, "errmsg": "api freq out of limit"}
-        self.posts.append(words)
+        self.posts.append(content)
         return {"errcode": 0, "errmsg": "ok"}
 
 
@@ -83,30 +83,30 @@ def _error(code: str) -> dict[str, Any]:
 
 @contextmanager
 def vendors() -> Iterator[Vendors]:
-    """Both, on a port of their own, until the end."""
+    """Run the server on a free port."""
 
-    class Counter(BaseHTTPRequestHandler):
+    class Handler(BaseHTTPRequestHandler):
         def do_POST(self) -> None:
-            found.asked += 1
+            state.asked += 1
             body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-            told = found.post(body, self.path) if "key=" in self.path else None
-            answer = json.dumps(told or found.text(body, self.headers)).encode()
-            self.send_response(found.failing or 200)
-            if found.location:
-                self.send_header("Location", found.location)
+            robot_reply = state.post(body, self.path) if "key=" in self.path else None
+            response = json.dumps(robot_reply or state.text(body, self.headers)).encode()
+            self.send_response(state.failing or 200)
+            if state.location:
+                self.send_header("Location", state.location)
             self.send_header("Content-Type", "application/json")
-            self.send_header("Content-Length", str(len(answer)))
+            self.send_header("Content-Length", str(len(response)))
             self.end_headers()
-            self.wfile.write(answer)
+            self.wfile.write(response)
 
         def log_message(self, *_: Any) -> None:
-            """Nothing: the tests ask what came."""
+            """Suppress the request log."""
 
-    server = ThreadingHTTPServer(("127.0.0.1", 0), Counter)
-    found = Vendors(server.server_port)
+    server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
+    state = Vendors(server.server_port)
     Thread(target=server.serve_forever, kwargs={"poll_interval": 0.02}, daemon=True).start()
     try:
-        yield found
+        yield state
     finally:
         server.shutdown()
         server.server_close()

@@ -13,8 +13,8 @@ from shared.messaging.outcomes import Done
 from shared.security.auth import Grant, Identity
 from shared.storage.outbox import unpack_events
 from tests.integration.registers.rights_desk.office import REASON
-from tests.integration.volunteers.conftest import open_house
-from tests.unit.volunteers.samples import typed
+from tests.integration.volunteers.conftest import start_service
+from tests.unit.volunteers.samples import registration_body
 
 _REPLICATORS = {
     "organisations": "registers.keep_organisation",
@@ -76,7 +76,7 @@ class Federation:
         self.tick()
 
     def register(self, home=None, **details):
-        body = typed(home or self.county, password=None, **details)
+        body = registration_body(home or self.county, password=None, **details)
         return self.change("POST", "/volunteers/enter", body)["volunteer_id"]
 
     def edit(self, person_id, **details):
@@ -120,7 +120,9 @@ class Federation:
         seat = self.office.propose(self.user(self._clerk), self.user(person_id), desk_id)
         desk = self.office.context.store.desks.tree().by_id.get(desk_id)
         confirmer = (
-            desk.members[0].id if desk and desk.members else self.volunteers_app.who("root")["_id"]
+            desk.members[0].id
+            if desk and desk.members
+            else self.volunteers_app.person("root")["_id"]
         )
         self.office.ok(self.user(confirmer), f"{seat}/confirm", {})
         self.tick()
@@ -167,14 +169,14 @@ def reversed_twice(events):
 
 @pytest.fixture(scope="module")
 def volunteers_service(mongo_uri, token_keys):
-    yield from open_house(mongo_uri, token_keys)
+    yield from start_service(mongo_uri, token_keys)
 
 
 @pytest.fixture
 def federation(volunteers_service, office, clock):
     volunteers_app = volunteers_service
-    founders = [person["_id"] for person in volunteers_app.founded.people]
-    organisations = [row["_id"] for row in volunteers_app.founded.organisations.values()]
+    founders = [person["_id"] for person in volunteers_app.bootstrap.people]
+    organisations = [row["_id"] for row in volunteers_app.bootstrap.organisations.values()]
     volunteers_app.store.database.people.delete_many({"_id": {"$nin": founders}})
     volunteers_app.store.database.organisations.delete_many({"_id": {"$nin": organisations}})
     return Federation(volunteers_app, office, clock)

@@ -1,31 +1,31 @@
-"""A browser of one of the cast, and what its pages say."""
+"""Helpers for page tests: a signed-in browser, its forms and their errors."""
 
 import re
 from typing import Any
 
-from tests.integration.volunteers.conftest import House
+from tests.integration.volunteers.conftest import VolunteersService
 from tests.pages import open_browser
 
 
-def browser_of(house: House, role: str | None, language: str | None = None) -> Any:
-    """Signed in as one of the cast by a real sign-in; ``None``: the public."""
+def browser_as(service: VolunteersService, role: str | None, language: str | None = None) -> Any:
+    """Open a browser signed in as this account, or anonymously for ``None``."""
     token = None
     if role:
-        token = house.signed_in(role)["Authorization"].removeprefix("Bearer ")
-    return open_browser(house.app, token, language)
+        token = service.signed_in(role)["Authorization"].removeprefix("Bearer ")
+    return open_browser(service.app, token, language)
 
 
 def form_with(page: Any, field: str) -> Any:
-    """The form that has a field of this name."""
-    return next(one for one in page.forms.values() if field in one.fields)
+    """Return the form that has a field of this name."""
+    return next(form for form in page.forms.values() if field in form.fields)
 
 
-def form_to(page: Any, address: str) -> Any:
-    """The form that is sent to this address."""
-    return next(one for one in page.forms.values() if one.action == address)
+def form_to(page: Any, url: str) -> Any:
+    """Return the form that posts to this URL."""
+    return next(form for form in page.forms.values() if form.action == url)
 
 
-def errors(page: Any) -> dict[str, str]:
-    """What stands beside the fields: name to message."""
-    found = re.findall(r'<div class="wrong" id="e-([^"]+)">(.*?)</div>', page.text, re.DOTALL)
-    return {name: message.strip() for name, message in found}
+def field_errors(page: Any) -> dict[str, str]:
+    """Return the page's error messages by field name."""
+    matches = re.findall(r'<div class="wrong" id="e-([^"]+)">(.*?)</div>', page.text, re.DOTALL)
+    return {name: message.strip() for name, message in matches}

@@ -1,4 +1,4 @@
-"""The service on its own database, with a small tree and one person for each role."""
+"""The volunteers service on its own database, with a small tree and one account per role."""
 
 from collections.abc import Iterator
 from copy import deepcopy
@@ -30,9 +30,9 @@ from tests.conftest import SettableClock
 from tests.contexts import context_of
 from tests.databases import Snapshot, borrowed_database, restore, take_snapshot
 from tests.shared_apps import Standing, emptied
-from tests.unit.volunteers.samples import PASSWORD, card, typed
+from tests.unit.volunteers.samples import PASSWORD, card, registration_body
 
-Answer = Any
+Response = Any
 
 TREE = {
     "name": "试点市",
@@ -60,8 +60,8 @@ TREE = {
         },
     ],
 }
-# Who stands where: name, organisation, role and where it holds.
-CAST = {
+# Each account's name, organisation, and (role, scope) pairs.
+ACCOUNTS = {
     "root": ("林月", "试点市", [("administrator", "试点市")]),
     "administrator": ("周兰", "东区", [("administrator", "东区")]),
     "coordinator": ("陈秀英", "东区", [("coordinator", "东区")]),
@@ -69,78 +69,84 @@ CAST = {
     "volunteer": ("王小芳", "东一镇", []),
     "stranger": ("赵倩", "西一镇", []),
 }
-_NUMBERS = {role: card(sequence=index + 400) for index, role in enumerate(CAST)}
+_NUMBERS = {role: card(sequence=index + 400) for index, role in enumerate(ACCOUNTS)}
 
 
 @dataclass
-class House:
-    """The running service and everybody in it; ``answers`` collects every body it ever sent."""
+class VolunteersService:
+    """The running service and its accounts. ``response_bodies`` collects every response to
+    ``call``.
+    """
 
     app: Flask
     client: FlaskClient
     store: Store
-    own: VolunteerSettings
+    settings: VolunteerSettings
     clock: SettableClock
-    founded: BootstrapResult
-    answers: list[bytes] = field(default_factory=list)
-    numbers: dict[str, str] = field(default_factory=dict)
+    bootstrap: BootstrapResult
+    response_bodies: list[bytes] = field(default_factory=list)
+    identity_numbers: dict[str, str] = field(default_factory=dict)
     _tokens: dict[tuple[str, int, datetime], dict[str, str]] = field(default_factory=dict)
 
     @property
     def context(self) -> Context:
-        """What operations work with; a test may have changed the settings."""
-        return context_of(self.store, self.clock, self.own)
+        """Build the operations' context from the current settings."""
+        return context_of(self.store, self.clock, self.settings)
 
     def org(self, name: str) -> str:
-        """The id of an organisation of the tree."""
-        found: str = self.founded.organisations[name]["_id"]
-        return found
+        """Return the id of the organisation with this name."""
+        organisation_id: str = self.bootstrap.organisations[name]["_id"]
+        return organisation_id
 
-    def who(self, role: str) -> Document:
-        """The record of one of the cast, as it is now."""
-        name = CAST[role][0]
-        number = next(one["_id"] for one in self.founded.people if one["name"] == name)
-        return self.store.people.get(number)
+    def person(self, role: str) -> Document:
+        """Return the current record of an account in ``ACCOUNTS``."""
+        name = ACCOUNTS[role][0]
+        person_id = next(
+            person["_id"] for person in self.bootstrap.people if person["name"] == name
+        )
+        return self.store.people.get(person_id)
 
-    def call(self, method: str, path: str, as_: str | None = None, **kwargs: Any) -> Answer:
-        """A request, signed in as one of the cast; the answer."""
+    def call(self, method: str, path: str, as_: str | None = None, **kwargs: Any) -> Response:
+        """Send an API request, signed in as the account ``as_``."""
         headers = {**self.signed_in(as_), **kwargs.pop("headers", {})}
-        answer = self.client.open(f"/api/v1{path}", method=method, headers=headers, **kwargs)
-        self.answers.append(answer.get_data())
-        return answer
+        response = self.client.open(f"/api/v1{path}", method=method, headers=headers, **kwargs)
+        self.response_bodies.append(response.get_data())
+        return response
 
     def signed_in(self, role: str | None) -> dict[str, str]:
-        """Headers of one of the cast, by a real sign-in; again when her record changed."""
+        """Return an account's headers, signing in again if its record or the time changed."""
         if role is None:
             return {}
-        person = self.who(role)
+        person = self.person(role)
         key = (role, person["revision"], self.clock.now)
         if key not in self._tokens:
             self._tokens[key] = self.sign_in(person["phone"])
         return self._tokens[key]
 
     def sign_in(self, phone: str, password: str = PASSWORD) -> dict[str, str]:
-        """Headers after a sign-in."""
-        sent = {"phone": phone, "password": password}
-        answer = self.client.post("/api/v1/sessions", json=sent)
-        assert answer.status_code == 201, answer.get_json()
-        return {"Authorization": f"Bearer {answer.get_json()['access_token']}"}
+        """Sign in and return the authorisation headers."""
+        body = {"phone": phone, "password": password}
+        response = self.client.post("/api/v1/sessions", json=body)
+        assert response.status_code == 201, response.get_json()
+        return {"Authorization": f"Bearer {response.get_json()['access_token']}"}
 
-    def register(self, organisation: str = "东一镇", **more: Any) -> Answer:
-        """A registration by the public."""
-        return self.call("POST", "/volunteers", json=typed(self.org(organisation), **more))
+    def register(self, organisation: str = "东一镇", **overrides: Any) -> Response:
+        """Register a volunteer through the public API."""
+        return self.call(
+            "POST", "/volunteers", json=registration_body(self.org(organisation), **overrides)
+        )
 
     def events(self, collection: str = "people", **where: Any) -> list[Event]:
-        """Unpublished events of a collection, oldest first."""
+        """Return a collection's unpublished events, oldest first."""
         rows = self.store.database[collection].find(where)
-        found = [event for row in rows for event in unpack_events(row.get("outbox", ()))]
-        return sorted(found, key=lambda event: str(event["id"]))
+        events = [event for row in rows for event in unpack_events(row.get("outbox", ()))]
+        return sorted(events, key=lambda event: str(event["id"]))
 
 
-def _surroundings(
+def _settings(
     mongo_uri: str, database: str, token_keys: tuple[str, str]
 ) -> tuple[Settings, VolunteerSettings]:
-    own = VolunteerSettings(
+    service_settings = VolunteerSettings(
         token_private_key=token_keys[0],
         identity_keys={1: b"a" * 32},
         blind_index_keys={1: b"b" * 32},
@@ -155,18 +161,18 @@ def _surroundings(
         token_public_key=token_keys[1],
         public_url="http://kindhours.test",
     )
-    return settings, own
+    return settings, service_settings
 
 
-def open_house(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[House]:
-    """The whole service on a fresh database, founded; quick passwords."""
+def start_service(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[VolunteersService]:
+    """Start and bootstrap the service on a database of its own, with fast password hashing."""
     with borrowed_database(mongo_uri, "volunteers") as name:
-        settings, own = _surroundings(mongo_uri, name, token_keys)
-        store = Store(connect(settings), own)
+        settings, service_settings = _settings(mongo_uri, name, token_keys)
+        store = Store(connect(settings), service_settings)
         store.prepare()
         clock = _clock()
-        app = create(settings, clock=clock, own=own)
-        yield _house(app, store, own, clock, _bootstrap(store, own))
+        app = create(settings, clock=clock, own=service_settings)
+        yield _assemble(app, store, service_settings, clock, _bootstrap(store, service_settings))
         store.database.client.close()
 
 
@@ -174,58 +180,77 @@ def _clock() -> SettableClock:
     return SettableClock(datetime(2026, 11, 21, 1, 0, tzinfo=UTC))
 
 
-def _bootstrap(store: Store, own: VolunteerSettings) -> BootstrapResult:
-    plan = BootstrapPlan(TREE, [_first(role, _NUMBERS[role]) for role in CAST])
-    return bootstrap_installation(plan, context=context_of(store, _clock(), own))
+def _bootstrap(store: Store, service_settings: VolunteerSettings) -> BootstrapResult:
+    plan = BootstrapPlan(TREE, [_initial_account(role, _NUMBERS[role]) for role in ACCOUNTS])
+    return bootstrap_installation(plan, context=context_of(store, _clock(), service_settings))
 
 
-def _house(
-    app: Flask, store: Store, own: VolunteerSettings, clock: SettableClock, founded: BootstrapResult
-) -> House:
-    return House(app, app.test_client(), store, own, clock, founded, numbers=dict(_NUMBERS))
+def _assemble(
+    app: Flask,
+    store: Store,
+    service_settings: VolunteerSettings,
+    clock: SettableClock,
+    bootstrap: BootstrapResult,
+) -> VolunteersService:
+    return VolunteersService(
+        app,
+        app.test_client(),
+        store,
+        service_settings,
+        clock,
+        bootstrap,
+        identity_numbers=dict(_NUMBERS),
+    )
 
 
-def _first(role: str, number: str) -> InitialAccount:
-    name, organisation, roles = CAST[role]
-    phone = f"139000000{list(CAST).index(role):02d}"
-    fields = typed("", name=name, number=number, phone=phone)
+def _initial_account(role: str, number: str) -> InitialAccount:
+    name, organisation, roles = ACCOUNTS[role]
+    phone = f"139000000{list(ACCOUNTS).index(role):02d}"
+    fields = registration_body("", name=name, number=number, phone=phone)
     del fields["organisation_id"], fields["consent_version"]
     return InitialAccount(fields, organisation, roles)
 
 
 @pytest.fixture(scope="session")
-def standing(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[tuple[Standing, Any]]:
-    """The web application for all houses of one's own, and its settings."""
-    settings, own = _surroundings(mongo_uri, f"test_volunteers_{new_id()}", token_keys)
-    first = Store(connect(settings), own)
-    first.prepare()
-    yield Standing(wsgi, first, lambda clock: create(settings, clock=clock, own=own)), own
-    first.database.client.drop_database(settings.mongo_database)
-    first.database.client.close()
+def shared_app(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[tuple[Standing, Any]]:
+    """The web application that all users of ``service`` share, and its settings."""
+    settings, service_settings = _settings(mongo_uri, f"test_volunteers_{new_id()}", token_keys)
+    first_store = Store(connect(settings), service_settings)
+    first_store.prepare()
+    yield (
+        Standing(
+            wsgi, first_store, lambda clock: create(settings, clock=clock, own=service_settings)
+        ),
+        service_settings,
+    )
+    first_store.database.client.drop_database(settings.mongo_database)
+    first_store.database.client.close()
 
 
 @pytest.fixture(scope="session")
-def bootstrapped(standing: tuple[Standing, VolunteerSettings]) -> tuple[BootstrapResult, Snapshot]:
-    """The records that every house starts with."""
-    stage, own = standing
-    emptied(stage.store.database)
-    store = Store(stage.store.database, own)
-    return _bootstrap(store, own), take_snapshot(store.database)
+def bootstrapped(
+    shared_app: tuple[Standing, VolunteerSettings],
+) -> tuple[BootstrapResult, Snapshot]:
+    """The records that every test starts with."""
+    app, service_settings = shared_app
+    emptied(app.store.database)
+    store = Store(app.store.database, service_settings)
+    return _bootstrap(store, service_settings), take_snapshot(store.database)
 
 
 @pytest.fixture
-def house(
-    standing: tuple[Standing, VolunteerSettings], bootstrapped: tuple[BootstrapResult, Snapshot]
-) -> House:
-    """A house of one's own, for tests that change what others would see."""
-    (stage, own), clock = standing, _clock()
-    founded, snapshot = bootstrapped
-    restore(stage.store.database, snapshot)
-    store = Store(stage.store.database, own)
-    return _house(stage.on(store, clock), store, own, clock, deepcopy(founded))
+def service(
+    shared_app: tuple[Standing, VolunteerSettings], bootstrapped: tuple[BootstrapResult, Snapshot]
+) -> VolunteersService:
+    """A service reset to its initial records, for tests that change data."""
+    (app, service_settings), clock = shared_app, _clock()
+    bootstrap, snapshot = bootstrapped
+    restore(app.store.database, snapshot)
+    store = Store(app.store.database, service_settings)
+    return _assemble(app.on(store, clock), store, service_settings, clock, deepcopy(bootstrap))
 
 
 @pytest.fixture(scope="module")
-def town_hall(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[House]:
-    """A house that a file of tests shares, for what changes nothing or only adds."""
-    yield from open_house(mongo_uri, token_keys)
+def shared_service(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[VolunteersService]:
+    """A service shared by a module, for tests that only read or add data."""
+    yield from start_service(mongo_uri, token_keys)

@@ -1,4 +1,4 @@
-"""Every command of the service as it is sent twice, and how it bears that."""
+"""A request for every command of the service, and the reason why retrying it is safe."""
 
 import io
 from collections.abc import Callable
@@ -7,7 +7,7 @@ from typing import Any
 
 from tests.integration.shared.repeating import Send
 from tests.integration.volunteers.access_matrix import (
-    Scene,
+    Factory,
     erasure,
     provisional,
     recorded_death,
@@ -17,379 +17,429 @@ from tests.integration.volunteers.access_matrix import (
     to_unlink,
     to_unmerge,
 )
-from tests.integration.volunteers.accounts.test_second_factor import code_of, set_up
-from tests.unit.volunteers.samples import PASSWORD, typed
+from tests.integration.volunteers.accounts.test_second_factor import (
+    current_code,
+    enable_second_factor,
+)
+from tests.unit.volunteers.samples import PASSWORD, registration_body
 
-NEW = "另一把好伞 for sunshine"
+NEW_PASSWORD = "另一把好伞 for sunshine"
 GUARDIAN = {"name": "王大", "relation": "father", "phone": "13911110000"}
 
 
-def sending(scene: Scene, method: str, path: str, as_: str | None = None, **request: Any) -> Send:
-    """The same request by one of the cast, whose sign-in is over before it begins."""
-    who = scene.house.signed_in(as_)
-    return lambda key: scene.house.call(method, path, headers=who | key, **request)
+def prepare_request(
+    factory: Factory, method: str, path: str, as_: str | None = None, **request: Any
+) -> Send:
+    """Sign in as the account ``as_``, and return a function that sends the request."""
+    headers = factory.service.signed_in(as_)
+    return lambda key: factory.service.call(method, path, headers=headers | key, **request)
 
 
-def register(scene: Scene) -> Send:
-    return sending(scene, "POST", "/volunteers", json=typed(scene.town))
+def register(factory: Factory) -> Send:
+    return prepare_request(factory, "POST", "/volunteers", json=registration_body(factory.town))
 
 
-def enter(scene: Scene) -> Send:
-    body = typed(scene.town, password=None)
-    return sending(scene, "POST", "/volunteers/enter", "coordinator", json=body)
+def enter(factory: Factory) -> Send:
+    body = registration_body(factory.town, password=None)
+    return prepare_request(factory, "POST", "/volunteers/enter", "coordinator", json=body)
 
 
-def save_search(scene: Scene) -> Send:
+def save_search(factory: Factory) -> Send:
     path = "/volunteers/searches?min_age=60"
-    return sending(scene, "POST", path, "coordinator", json={"name": "长者"})
+    return prepare_request(factory, "POST", path, "coordinator", json={"name": "长者"})
 
 
-def delete_search(scene: Scene) -> Send:
-    search_id = save_search(scene)({}).get_json()["search_id"]
-    return sending(scene, "DELETE", f"/volunteers/searches/{search_id}", "coordinator")
+def delete_search(factory: Factory) -> Send:
+    search_id = save_search(factory)({}).get_json()["search_id"]
+    return prepare_request(factory, "DELETE", f"/volunteers/searches/{search_id}", "coordinator")
 
 
-def send_message(scene: Scene) -> Send:
+def send_message(factory: Factory) -> Send:
     body = {"title": "通知", "text": "周六开会"}
-    return sending(scene, "POST", "/volunteers/messages", "coordinator", json=body)
+    return prepare_request(factory, "POST", "/volunteers/messages", "coordinator", json=body)
 
 
-def change_me(scene: Scene) -> Send:
+def change_me(factory: Factory) -> Send:
     body = {"phone": "13912341234", "skills": ["急救"], "language": "en"}
-    return sending(scene, "PATCH", "/volunteers/me", "volunteer", json=body)
+    return prepare_request(factory, "PATCH", "/volunteers/me", "volunteer", json=body)
 
 
-def renew_consent(scene: Scene) -> Send:
-    person = scene.house.who("volunteer")
+def renew_consent(factory: Factory) -> Send:
+    person = factory.service.person("volunteer")
     older = [{**person["consents"][0], "version": "0"}]
-    scene.house.store.people.change_silently(person, {"consents": older})
+    factory.service.store.people.change_silently(person, {"consents": older})
     body = {"consent_version": "1"}
-    return sending(scene, "POST", "/volunteers/me/consents", "volunteer", json=body)
+    return prepare_request(factory, "POST", "/volunteers/me/consents", "volunteer", json=body)
 
 
-def change(scene: Scene) -> Send:
+def change(factory: Factory) -> Send:
     body = {"name": "王芳", "qualifications": ["驾照"], "guardian": GUARDIAN}
-    return sending(scene, "PATCH", f"/volunteers/{scene.person()}", "coordinator", json=body)
-
-
-def change_password(scene: Scene) -> Send:
-    body = {"old_password": PASSWORD, "new_password": NEW}
-    return sending(scene, "PUT", "/volunteers/me/password", "volunteer", json=body)
-
-
-def use_code(scene: Scene) -> Send:
-    person = scene.house.who("volunteer")
-    path = f"/volunteers/{person['_id']}/sign-in-code"
-    code = scene.house.call("POST", path, "coordinator").get_json()["code"]
-    body = {"number": person["number"], "code": code, "new_password": NEW}
-    return sending(scene, "PUT", "/volunteers/password", json=body)
-
-
-def ask_for_own_code(scene: Scene) -> Send:
-    body = {"phone": scene.house.who("volunteer")["phone"]}
-    return sending(scene, "POST", "/volunteers/forgotten-password", json=body)
-
-
-def recover_password(scene: Scene) -> Send:
-    phone = scene.house.who("volunteer")["phone"]
-    scene.house.call("POST", "/volunteers/forgotten-password", json={"phone": phone})
-    (told,) = [one["data"] for one in scene.house.events() if "code" in one["data"]]
-    body = {"phone": phone, "code": told["code"], "new_password": NEW}
-    return sending(scene, "PUT", "/volunteers/forgotten-password", json=body)
-
-
-def ask_for_code(scene: Scene) -> Send:
-    return sending(scene, "POST", f"/volunteers/{scene.person()}/sign-in-code", "coordinator")
-
-
-def vouch(scene: Scene) -> Send:
-    return sending(scene, "POST", provisional(scene)[0], "coordinator")
-
-
-def merge(scene):
-    path, request = to_merge(scene)
-    return sending(scene, "POST", path, "coordinator", **request)
-
-
-def unmerge(scene):
-    path, request = to_unmerge(scene)
-    return sending(scene, "POST", path, "coordinator", **request)
-
-
-def link_guardian(scene):
-    path, request = to_link(scene)
-    return sending(scene, "POST", path, "coordinator", **request)
-
-
-def unlink_guardian(scene):
-    return sending(scene, "DELETE", to_unlink(scene)[0], "coordinator")
-
-
-def dismiss(scene):
-    path, request = to_dismiss(scene)
-    return sending(scene, "POST", path, "coordinator", **request)
-
-
-def suspend(scene: Scene) -> Send:
-    path = f"/volunteers/{scene.person()}/suspend"
-    return sending(scene, "POST", path, "coordinator", json={"reason": "查实"})
-
-
-def suspend_herself(scene: Scene) -> Send:
-    path = f"/volunteers/{scene.house.who('coordinator')['_id']}/suspend"
-    return sending(scene, "POST", path, "coordinator", json={"reason": "休假"})
-
-
-def leave(scene: Scene) -> Send:
-    path = f"/volunteers/{scene.house.who('volunteer')['_id']}/leave"
-    return sending(scene, "POST", path, "volunteer", json={})
-
-
-def request_download(scene: Scene) -> Send:
-    return sending(scene, "POST", "/volunteers/me/data", "volunteer")
-
-
-def delete_own_account(scene: Scene) -> Send:
-    return sending(
-        scene, "POST", "/volunteers/me/erasure", "volunteer", json={"password": PASSWORD}
+    return prepare_request(
+        factory, "PATCH", f"/volunteers/{factory.new_volunteer()}", "coordinator", json=body
     )
 
 
-def delete_account(scene: Scene) -> Send:
-    path, request = erasure(scene)
-    return sending(scene, "POST", path, "coordinator", **request)
+def change_password(factory: Factory) -> Send:
+    body = {"old_password": PASSWORD, "new_password": NEW_PASSWORD}
+    return prepare_request(factory, "PUT", "/volunteers/me/password", "volunteer", json=body)
 
 
-def record_death(scene: Scene) -> Send:
-    return sending(scene, "POST", f"/volunteers/{scene.person()}/death", "coordinator", json={})
+def use_code(factory: Factory) -> Send:
+    person = factory.service.person("volunteer")
+    path = f"/volunteers/{person['_id']}/sign-in-code"
+    code = factory.service.call("POST", path, "coordinator").get_json()["code"]
+    body = {"number": person["number"], "code": code, "new_password": NEW_PASSWORD}
+    return prepare_request(factory, "PUT", "/volunteers/password", json=body)
 
 
-def undo_death(scene: Scene) -> Send:
-    return sending(scene, "DELETE", recorded_death(scene)[0], "coordinator")
+def ask_for_own_code(factory: Factory) -> Send:
+    body = {"phone": factory.service.person("volunteer")["phone"]}
+    return prepare_request(factory, "POST", "/volunteers/forgotten-password", json=body)
 
 
-def return_(scene: Scene) -> Send:
-    person = scene.person()
+def recover_password(factory: Factory) -> Send:
+    phone = factory.service.person("volunteer")["phone"]
+    factory.service.call("POST", "/volunteers/forgotten-password", json={"phone": phone})
+    (event_data,) = [event["data"] for event in factory.service.events() if "code" in event["data"]]
+    body = {"phone": phone, "code": event_data["code"], "new_password": NEW_PASSWORD}
+    return prepare_request(factory, "PUT", "/volunteers/forgotten-password", json=body)
+
+
+def ask_for_code(factory: Factory) -> Send:
+    return prepare_request(
+        factory, "POST", f"/volunteers/{factory.new_volunteer()}/sign-in-code", "coordinator"
+    )
+
+
+def vouch(factory: Factory) -> Send:
+    return prepare_request(factory, "POST", provisional(factory)[0], "coordinator")
+
+
+def merge(factory):
+    path, request = to_merge(factory)
+    return prepare_request(factory, "POST", path, "coordinator", **request)
+
+
+def unmerge(factory):
+    path, request = to_unmerge(factory)
+    return prepare_request(factory, "POST", path, "coordinator", **request)
+
+
+def link_guardian(factory):
+    path, request = to_link(factory)
+    return prepare_request(factory, "POST", path, "coordinator", **request)
+
+
+def unlink_guardian(factory):
+    return prepare_request(factory, "DELETE", to_unlink(factory)[0], "coordinator")
+
+
+def dismiss(factory):
+    path, request = to_dismiss(factory)
+    return prepare_request(factory, "POST", path, "coordinator", **request)
+
+
+def suspend(factory: Factory) -> Send:
+    path = f"/volunteers/{factory.new_volunteer()}/suspend"
+    return prepare_request(factory, "POST", path, "coordinator", json={"reason": "查实"})
+
+
+def suspend_self(factory: Factory) -> Send:
+    path = f"/volunteers/{factory.service.person('coordinator')['_id']}/suspend"
+    return prepare_request(factory, "POST", path, "coordinator", json={"reason": "休假"})
+
+
+def leave(factory: Factory) -> Send:
+    path = f"/volunteers/{factory.service.person('volunteer')['_id']}/leave"
+    return prepare_request(factory, "POST", path, "volunteer", json={})
+
+
+def request_download(factory: Factory) -> Send:
+    return prepare_request(factory, "POST", "/volunteers/me/data", "volunteer")
+
+
+def delete_own_account(factory: Factory) -> Send:
+    return prepare_request(
+        factory, "POST", "/volunteers/me/erasure", "volunteer", json={"password": PASSWORD}
+    )
+
+
+def delete_account(factory: Factory) -> Send:
+    path, request = erasure(factory)
+    return prepare_request(factory, "POST", path, "coordinator", **request)
+
+
+def record_death(factory: Factory) -> Send:
+    return prepare_request(
+        factory, "POST", f"/volunteers/{factory.new_volunteer()}/death", "coordinator", json={}
+    )
+
+
+def undo_death(factory: Factory) -> Send:
+    return prepare_request(factory, "DELETE", recorded_death(factory)[0], "coordinator")
+
+
+def reinstate(factory: Factory) -> Send:
+    person = factory.new_volunteer()
     suspended = f"/volunteers/{person}/suspend"
-    scene.house.call("POST", suspended, "coordinator", json={"reason": "查实"})
-    return sending(scene, "POST", f"/volunteers/{person}/return", "coordinator", json={})
+    factory.service.call("POST", suspended, "coordinator", json={"reason": "查实"})
+    return prepare_request(factory, "POST", f"/volunteers/{person}/return", "coordinator", json={})
 
 
-def sign_in(scene: Scene) -> Send:
-    return sending(scene, "POST", "/sessions", json={"phone": "13900000004", "password": PASSWORD})
+def sign_in(factory: Factory) -> Send:
+    return prepare_request(
+        factory, "POST", "/sessions", json={"phone": "13900000004", "password": PASSWORD}
+    )
 
 
-def refresh(scene: Scene) -> Send:
-    return sending(scene, "POST", "/sessions/refresh", json=scene.tokens())
+def refresh(factory: Factory) -> Send:
+    return prepare_request(factory, "POST", "/sessions/refresh", json=factory.tokens())
 
 
-def sign_out(scene: Scene) -> Send:
-    return sending(scene, "DELETE", "/sessions/current", json=scene.tokens())
+def sign_out(factory: Factory) -> Send:
+    return prepare_request(factory, "DELETE", "/sessions/current", json=factory.tokens())
 
 
-def end_session(scene: Scene) -> Send:
-    session_id = scene.tokens()["refresh_token"].partition(".")[0]
-    return sending(scene, "DELETE", f"/sessions/{session_id}", "stranger")
+def end_session(factory: Factory) -> Send:
+    session_id = factory.tokens()["refresh_token"].partition(".")[0]
+    return prepare_request(factory, "DELETE", f"/sessions/{session_id}", "stranger")
 
 
-def sign_out_everywhere(scene: Scene) -> Send:
-    return sending(scene, "DELETE", "/sessions", "volunteer")
+def sign_out_everywhere(factory: Factory) -> Send:
+    return prepare_request(factory, "DELETE", "/sessions", "volunteer")
 
 
-def add_organisation(scene: Scene) -> Send:
-    return sending(scene, "POST", "/organisations", "administrator", json=scene.new_unit())
+def add_organisation(factory: Factory) -> Send:
+    return prepare_request(
+        factory, "POST", "/organisations", "administrator", json=factory.new_unit()
+    )
 
 
-def move_organisation(scene: Scene) -> Send:
-    body = {"name": "新名", "parent_id": scene.house.org("东区")}
-    return sending(scene, "PATCH", f"/organisations/{scene.unit()}", "administrator", json=body)
+def move_organisation(factory: Factory) -> Send:
+    body = {"name": "新名", "parent_id": factory.service.org("东区")}
+    return prepare_request(
+        factory, "PATCH", f"/organisations/{factory.unit()}", "administrator", json=body
+    )
 
 
-def close_organisation(scene: Scene) -> Send:
-    path = f"/organisations/{scene.unit()}"
-    return sending(scene, "PATCH", path, "administrator", json={"status": "closed"})
+def close_organisation(factory: Factory) -> Send:
+    path = f"/organisations/{factory.unit()}"
+    return prepare_request(factory, "PATCH", path, "administrator", json={"status": "closed"})
 
 
-def found_team(scene: Scene) -> Send:
-    body = {"name": "巾帼队", "organisation_id": scene.town, "leader_ids": [scene.person()]}
-    return sending(scene, "POST", "/teams", "coordinator", json=body)
+def create_team(factory: Factory) -> Send:
+    body = {
+        "name": "巾帼队",
+        "organisation_id": factory.town,
+        "leader_ids": [factory.new_volunteer()],
+    }
+    return prepare_request(factory, "POST", "/teams", "coordinator", json=body)
 
 
-def change_team(scene: Scene) -> Send:
-    body = {"name": "红霞队", "leader_ids": [scene.person()]}
-    return sending(scene, "PATCH", f"/teams/{scene.team()}", "coordinator", json=body)
+def change_team(factory: Factory) -> Send:
+    body = {"name": "红霞队", "leader_ids": [factory.new_volunteer()]}
+    return prepare_request(factory, "PATCH", f"/teams/{factory.team()}", "coordinator", json=body)
 
 
-def dissolve_team(scene: Scene) -> Send:
+def dissolve_team(factory: Factory) -> Send:
     body = {"status": "dissolved"}
-    return sending(scene, "PATCH", f"/teams/{scene.team()}", "coordinator", json=body)
+    return prepare_request(factory, "PATCH", f"/teams/{factory.team()}", "coordinator", json=body)
 
 
-def join_team(scene: Scene) -> Send:
-    return sending(scene, "PUT", f"/teams/{scene.team()}/members/{scene.person()}", "organiser")
+def join_team(factory: Factory) -> Send:
+    return prepare_request(
+        factory, "PUT", f"/teams/{factory.team()}/members/{factory.new_volunteer()}", "organiser"
+    )
 
 
-def leave_team(scene: Scene) -> Send:
-    person = scene.person()
-    path = f"/teams/{scene.team(person)}/members/{person}"
-    return sending(scene, "DELETE", path, "organiser")
+def leave_team(factory: Factory) -> Send:
+    person = factory.new_volunteer()
+    path = f"/teams/{factory.team(person)}/members/{person}"
+    return prepare_request(factory, "DELETE", path, "organiser")
 
 
-def grant(scene: Scene) -> Send:
-    given = {"volunteer_id": scene.person(), "role": "organiser", "organisation_id": scene.town}
-    return sending(scene, "POST", "/grants", "coordinator", json=given)
+def grant(factory: Factory) -> Send:
+    body = {
+        "volunteer_id": factory.new_volunteer(),
+        "role": "organiser",
+        "organisation_id": factory.town,
+    }
+    return prepare_request(factory, "POST", "/grants", "coordinator", json=body)
 
 
-def withdraw_role(scene: Scene) -> Send:
-    path = f"/grants/{scene.organiser()}/organiser/{scene.town}"
-    return sending(scene, "DELETE", path, "coordinator")
+def withdraw_role(factory: Factory) -> Send:
+    path = f"/grants/{factory.organiser()}/organiser/{factory.town}"
+    return prepare_request(factory, "DELETE", path, "coordinator")
 
 
-def lay_down_role(scene: Scene) -> Send:
-    organiser = scene.house.who("organiser")["_id"]
-    return sending(scene, "DELETE", f"/grants/{organiser}/organiser/{scene.town}", "organiser")
+def resign_role(factory: Factory) -> Send:
+    organiser = factory.service.person("organiser")["_id"]
+    return prepare_request(
+        factory, "DELETE", f"/grants/{organiser}/organiser/{factory.town}", "organiser"
+    )
 
 
-def import_(scene: Scene) -> Send:
-    who, form = scene.house.signed_in("coordinator"), scene.import_()
+def import_(factory: Factory) -> Send:
+    headers, form = factory.service.signed_in("coordinator"), factory.import_()
     table = form.pop("file")[0].getvalue()
 
     def send(key: dict[str, str]) -> Any:
-        sent = {**form, "file": (io.BytesIO(table), "people.csv")}
-        return scene.house.call("POST", "/imports/volunteers", headers=who | key, data=sent)
+        body = {**form, "file": (io.BytesIO(table), "people.csv")}
+        return factory.service.call("POST", "/imports/volunteers", headers=headers | key, data=body)
 
     return send
 
 
-def decide(scene: Scene) -> Send:
-    path, body = f"/imports/volunteers/{scene.preview()}/decision", {"accept_valid": True}
-    return sending(scene, "POST", path, "coordinator", json=body)
+def decide(factory: Factory) -> Send:
+    path, body = f"/imports/volunteers/{factory.preview()}/decision", {"accept_valid": True}
+    return prepare_request(factory, "POST", path, "coordinator", json=body)
 
 
-def upload_hours(scene: Scene) -> Send:
-    who, form = scene.house.signed_in("coordinator"), scene.hours_form()
+def upload_hours(factory: Factory) -> Send:
+    headers, form = factory.service.signed_in("coordinator"), factory.hours_form()
     table = form.pop("file")[0].getvalue()
-    return lambda key: scene.house.call(
+    return lambda key: factory.service.call(
         "POST",
         "/imports/hours",
-        headers=who | key,
+        headers=headers | key,
         data={**form, "file": (io.BytesIO(table), "hours.csv")},
     )
 
 
-def on_hours(ending: str, **body: Any) -> Callable[[Scene], Send]:
-    def decide_hours(scene: Scene) -> Send:
-        return sending(scene, "POST", scene.hours_import(ending), "coordinator", json=body)
+def on_hours(ending: str, **body: Any) -> Callable[[Factory], Send]:
+    def decide_hours(factory: Factory) -> Send:
+        return prepare_request(
+            factory, "POST", factory.hours_import(ending), "coordinator", json=body
+        )
 
     return decide_hours
 
 
-def offer_second_factor(scene: Scene) -> Send:
-    return sending(scene, "POST", "/volunteers/me/second-factor", "volunteer", json={})
+def offer_second_factor(factory: Factory) -> Send:
+    return prepare_request(factory, "POST", "/volunteers/me/second-factor", "volunteer", json={})
 
 
-def set_second_factor(scene: Scene) -> Send:
-    house, path = scene.house, "/volunteers/me/second-factor"
-    secret = house.call("POST", path, "volunteer", json={}).get_json()["secret"]
-    return sending(scene, "PUT", path, "volunteer", json={"one_time_code": code_of(house, secret)})
+def set_second_factor(factory: Factory) -> Send:
+    service, path = factory.service, "/volunteers/me/second-factor"
+    secret = service.call("POST", path, "volunteer", json={}).get_json()["secret"]
+    return prepare_request(
+        factory, "PUT", path, "volunteer", json={"one_time_code": current_code(service, secret)}
+    )
 
 
-def turn_off_second_factor(scene: Scene) -> Send:
-    set_up(scene.house, "volunteer")
+def turn_off_second_factor(factory: Factory) -> Send:
+    enable_second_factor(factory.service, "volunteer")
     body = {"password": PASSWORD}
-    return sending(scene, "DELETE", "/volunteers/me/second-factor", "volunteer", json=body)
+    return prepare_request(
+        factory, "DELETE", "/volunteers/me/second-factor", "volunteer", json=body
+    )
 
 
-def recover_second_factor(scene: Scene) -> Send:
-    set_up(scene.house, "volunteer")
-    path = f"/volunteers/{scene.house.who('volunteer')['_id']}/second-factor"
-    return sending(scene, "DELETE", path, "coordinator")
+def recover_second_factor(factory: Factory) -> Send:
+    enable_second_factor(factory.service, "volunteer")
+    path = f"/volunteers/{factory.service.person('volunteer')['_id']}/second-factor"
+    return prepare_request(factory, "DELETE", path, "coordinator")
 
 
 @dataclass(frozen=True)
-class Bears:
-    """``how`` a command bears a repeat: "id" made of its key, "mark" in its record, or "itself":
-    why it needs neither. ``new``, ``noted`` and ``later`` as in two_tries."""
+class RetryCase:
+    """The requests that exercise one command, and ``how`` it is made idempotent.
+
+    ``how`` is "id" (the record's id derives from the key), "mark" (the record stores the command
+    id) or "itself" with a reason. ``new``, ``noted`` and ``later`` are passed to ``two_tries``.
+    """
 
     how: str
-    makes: list[Callable[[Scene], Send]]
+    makes: list[Callable[[Factory], Send]]
     new: tuple[str, ...] = ()
     noted: tuple[str, ...] = ()
     later: float = 70
 
 
-THE_SAME = "itself: the same values again change nothing"
-SECRET = "itself: a secret is told once and kept nowhere, so the repeat makes a new one"
+SAME_VALUES = "itself: setting the same values again changes nothing"
+NEW_SECRET = "itself: a secret is shown once and never stored, so a retry creates a new one"
 LOCK = ("trees",)
 SESSION = ("access_token", "expires_at", "refresh_token")
 
-COMMANDS: dict[str, Bears] = {
-    "POST /volunteers": Bears("id", [register]),
-    "POST /volunteers/enter": Bears("id", [enter]),
-    "PATCH /volunteers/me": Bears(THE_SAME, [change_me]),
-    "POST /volunteers/me/consents": Bears(THE_SAME, [renew_consent]),
-    "PATCH /volunteers/<volunteer_id>": Bears(THE_SAME, [change], noted=("accesses",)),
-    "PUT /volunteers/me/password": Bears("mark", [change_password], noted=("throttles",)),
-    "PUT /volunteers/password": Bears("mark", [use_code], noted=("throttles",)),
-    "POST /volunteers/forgotten-password": Bears("mark", [ask_for_own_code]),
-    "PUT /volunteers/forgotten-password": Bears("mark", [recover_password], noted=("throttles",)),
-    "POST /volunteers/<volunteer_id>/sign-in-code": Bears(
-        SECRET, [ask_for_code], new=("code", "expires_at"), noted=("people", "accesses")
+COMMANDS: dict[str, RetryCase] = {
+    "POST /volunteers": RetryCase("id", [register]),
+    "POST /volunteers/enter": RetryCase("id", [enter]),
+    "PATCH /volunteers/me": RetryCase(SAME_VALUES, [change_me]),
+    "POST /volunteers/me/consents": RetryCase(SAME_VALUES, [renew_consent]),
+    "PATCH /volunteers/<volunteer_id>": RetryCase(SAME_VALUES, [change], noted=("accesses",)),
+    "PUT /volunteers/me/password": RetryCase("mark", [change_password], noted=("throttles",)),
+    "PUT /volunteers/password": RetryCase("mark", [use_code], noted=("throttles",)),
+    "POST /volunteers/forgotten-password": RetryCase("mark", [ask_for_own_code]),
+    "PUT /volunteers/forgotten-password": RetryCase(
+        "mark", [recover_password], noted=("throttles",)
     ),
-    "POST /volunteers/<volunteer_id>/vouch": Bears("mark", [vouch], noted=("accesses",)),
-    "POST /volunteers/<volunteer_id>/merge": Bears("mark", [merge]),
-    "POST /volunteers/<volunteer_id>/unmerge": Bears("mark", [unmerge]),
-    "POST /volunteers/<volunteer_id>/guardians": Bears("mark", [link_guardian]),
-    "DELETE /volunteers/<volunteer_id>/guardians/<guardian_id>": Bears("mark", [unlink_guardian]),
-    "POST /volunteers/<volunteer_id>/not-duplicate": Bears("mark", [dismiss]),
-    "POST /volunteers/<volunteer_id>/suspend": Bears("mark", [suspend, suspend_herself]),
-    "POST /volunteers/<volunteer_id>/leave": Bears("mark", [leave]),
-    "POST /volunteers/<volunteer_id>/return": Bears("mark", [return_]),
-    "POST /volunteers/me/second-factor": Bears(
-        SECRET, [offer_second_factor], new=("secret", "address"), noted=("people",)
+    "POST /volunteers/<volunteer_id>/sign-in-code": RetryCase(
+        NEW_SECRET, [ask_for_code], new=("code", "expires_at"), noted=("people", "accesses")
     ),
-    "PUT /volunteers/me/second-factor": Bears("mark", [set_second_factor], noted=("throttles",)),
-    "DELETE /volunteers/me/second-factor": Bears(
-        THE_SAME, [turn_off_second_factor], noted=("throttles",)
+    "POST /volunteers/<volunteer_id>/vouch": RetryCase("mark", [vouch], noted=("accesses",)),
+    "POST /volunteers/<volunteer_id>/merge": RetryCase("mark", [merge]),
+    "POST /volunteers/<volunteer_id>/unmerge": RetryCase("mark", [unmerge]),
+    "POST /volunteers/<volunteer_id>/guardians": RetryCase("mark", [link_guardian]),
+    "DELETE /volunteers/<volunteer_id>/guardians/<guardian_id>": RetryCase(
+        "mark", [unlink_guardian]
     ),
-    "DELETE /volunteers/<volunteer_id>/second-factor": Bears(
-        THE_SAME, [recover_second_factor], noted=("accesses",)
+    "POST /volunteers/<volunteer_id>/not-duplicate": RetryCase("mark", [dismiss]),
+    "POST /volunteers/<volunteer_id>/suspend": RetryCase("mark", [suspend, suspend_self]),
+    "POST /volunteers/<volunteer_id>/leave": RetryCase("mark", [leave]),
+    "POST /volunteers/<volunteer_id>/return": RetryCase("mark", [reinstate]),
+    "POST /volunteers/me/second-factor": RetryCase(
+        NEW_SECRET, [offer_second_factor], new=("secret", "address"), noted=("people",)
     ),
-    "POST /volunteers/me/data": Bears("mark", [request_download], noted=("throttles",)),
-    "POST /volunteers/me/erasure": Bears(THE_SAME, [delete_own_account]),
-    "POST /volunteers/<volunteer_id>/erasure": Bears(THE_SAME, [delete_account]),
-    "POST /volunteers/<volunteer_id>/death": Bears("mark", [record_death]),
-    "DELETE /volunteers/<volunteer_id>/death": Bears("mark", [undo_death]),
-    "POST /sessions": Bears(SECRET, [sign_in], new=SESSION, noted=("sessions", "sign_ins")),
-    "POST /sessions/refresh": Bears(
-        "itself: the next token is made of the spent one and the key",
+    "PUT /volunteers/me/second-factor": RetryCase(
+        "mark", [set_second_factor], noted=("throttles",)
+    ),
+    "DELETE /volunteers/me/second-factor": RetryCase(
+        SAME_VALUES, [turn_off_second_factor], noted=("throttles",)
+    ),
+    "DELETE /volunteers/<volunteer_id>/second-factor": RetryCase(
+        SAME_VALUES, [recover_second_factor], noted=("accesses",)
+    ),
+    "POST /volunteers/me/data": RetryCase("mark", [request_download], noted=("throttles",)),
+    "POST /volunteers/me/erasure": RetryCase(SAME_VALUES, [delete_own_account]),
+    "POST /volunteers/<volunteer_id>/erasure": RetryCase(SAME_VALUES, [delete_account]),
+    "POST /volunteers/<volunteer_id>/death": RetryCase("mark", [record_death]),
+    "DELETE /volunteers/<volunteer_id>/death": RetryCase("mark", [undo_death]),
+    "POST /sessions": RetryCase(NEW_SECRET, [sign_in], new=SESSION, noted=("sessions", "sign_ins")),
+    "POST /sessions/refresh": RetryCase(
+        "itself: the next token derives from the used token and the key",
         [refresh],
         new=("access_token", "expires_at"),
         later=20,
     ),
-    "DELETE /sessions/current": Bears("itself: what is over stays over", [sign_out]),
-    "DELETE /sessions/<session_id>": Bears("itself: what is over stays over", [end_session]),
-    "DELETE /sessions": Bears("itself: what is over stays over", [sign_out_everywhere]),
-    "POST /organisations": Bears("id", [add_organisation], noted=LOCK),
-    "PATCH /organisations/<organisation_id>": Bears(
-        THE_SAME, [move_organisation, close_organisation], noted=LOCK
+    "DELETE /sessions/current": RetryCase("itself: an ended session stays ended", [sign_out]),
+    "DELETE /sessions/<session_id>": RetryCase(
+        "itself: an ended session stays ended", [end_session]
     ),
-    "POST /volunteers/searches": Bears(THE_SAME, [save_search]),
-    "DELETE /volunteers/searches/<search_id>": Bears(THE_SAME, [delete_search]),
-    "POST /volunteers/messages": Bears("id", [send_message]),
-    "POST /teams": Bears("id", [found_team]),
-    "PATCH /teams/<team_id>": Bears("mark", [change_team, dissolve_team]),
-    "PUT /teams/<team_id>/members/<volunteer_id>": Bears(THE_SAME, [join_team]),
-    "DELETE /teams/<team_id>/members/<volunteer_id>": Bears(THE_SAME, [leave_team]),
-    "POST /imports/hours": Bears("id", [upload_hours]),
-    "POST /imports/hours/<job_id>/decision": Bears("mark", [on_hours("/decision")]),
-    "POST /imports/hours/<import_id>/approve": Bears("mark", [on_hours("/approve")]),
-    "POST /imports/hours/<import_id>/reject": Bears("mark", [on_hours("/reject", reason="有误")]),
-    "POST /imports/hours/<import_id>/reverse": Bears("mark", [on_hours("/reverse", reason="有误")]),
-    "POST /grants": Bears("mark", [grant]),
-    "DELETE /grants/<volunteer_id>/<role>/<organisation_id>": Bears(
-        THE_SAME, [withdraw_role, lay_down_role]
+    "DELETE /sessions": RetryCase("itself: an ended session stays ended", [sign_out_everywhere]),
+    "POST /organisations": RetryCase("id", [add_organisation], noted=LOCK),
+    "PATCH /organisations/<organisation_id>": RetryCase(
+        SAME_VALUES, [move_organisation, close_organisation], noted=LOCK
     ),
-    "POST /imports/volunteers": Bears("id", [import_]),
-    "POST /imports/volunteers/<job_id>/decision": Bears("mark", [decide]),
+    "POST /volunteers/searches": RetryCase(SAME_VALUES, [save_search]),
+    "DELETE /volunteers/searches/<search_id>": RetryCase(SAME_VALUES, [delete_search]),
+    "POST /volunteers/messages": RetryCase("id", [send_message]),
+    "POST /teams": RetryCase("id", [create_team]),
+    "PATCH /teams/<team_id>": RetryCase("mark", [change_team, dissolve_team]),
+    "PUT /teams/<team_id>/members/<volunteer_id>": RetryCase(SAME_VALUES, [join_team]),
+    "DELETE /teams/<team_id>/members/<volunteer_id>": RetryCase(SAME_VALUES, [leave_team]),
+    "POST /imports/hours": RetryCase("id", [upload_hours]),
+    "POST /imports/hours/<job_id>/decision": RetryCase("mark", [on_hours("/decision")]),
+    "POST /imports/hours/<import_id>/approve": RetryCase("mark", [on_hours("/approve")]),
+    "POST /imports/hours/<import_id>/reject": RetryCase(
+        "mark", [on_hours("/reject", reason="有误")]
+    ),
+    "POST /imports/hours/<import_id>/reverse": RetryCase(
+        "mark", [on_hours("/reverse", reason="有误")]
+    ),
+    "POST /grants": RetryCase("mark", [grant]),
+    "DELETE /grants/<volunteer_id>/<role>/<organisation_id>": RetryCase(
+        SAME_VALUES, [withdraw_role, resign_role]
+    ),
+    "POST /imports/volunteers": RetryCase("id", [import_]),
+    "POST /imports/volunteers/<job_id>/decision": RetryCase("mark", [decide]),
 }

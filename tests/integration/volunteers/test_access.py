@@ -7,14 +7,14 @@ import pytest
 from shared.web import revocation_cache
 from tests.integration.shared.provisional import open_commands, provisional
 from tests.integration.shared.walk import strays
-from tests.integration.volunteers.access_matrix import EVERYBODY, REFUSED, ROUTES, Scene
-from tests.integration.volunteers.conftest import House, open_house
+from tests.integration.volunteers.access_matrix import EVERYBODY, REFUSED, ROUTES, Factory
+from tests.integration.volunteers.conftest import VolunteersService, start_service
 from tests.moving import MOVING_ROUTES
 
-Peopled = tuple[House, dict[str, str]]
-WHERE = {"organiser": "镇", "coordinator": "区", "administrator": "区"}
+ServiceWithCallers = tuple[VolunteersService, dict[str, str]]
+SCOPE_LEVELS = {"organiser": "镇", "coordinator": "区", "administrator": "区"}
 
-OPEN = {
+OPEN_TO_PROVISIONAL = {
     "PUT /api/v1/volunteers/me/password",
     "DELETE /api/v1/sessions",
     "DELETE /api/v1/sessions/<string:session_id>",
@@ -25,67 +25,73 @@ OPEN = {
 
 
 @pytest.fixture(scope="module")
-def peopled(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[Peopled]:
-    """A house with one person for each caller of the table; their numbers."""
-    for house in open_house(mongo_uri, token_keys):
+def service_with_callers(
+    mongo_uri: str, token_keys: tuple[str, str]
+) -> Iterator[ServiceWithCallers]:
+    """A service with one account per caller in the matrix, and their volunteer numbers."""
+    for service in start_service(mongo_uri, token_keys):
         callers = {"public": ""}
         for caller in sorted(EVERYBODY - {"public"}):
-            role, _, out = caller.partition("_")
-            # In the scope, but in another town than the people of the table.
-            home = "西一镇" if out else "东一村"
-            answer = house.register(home, name="叫" + "东西"[bool(out)])
-            mine = answer.get_json()
-            if role in WHERE:
-                place = {"镇": "一镇", "区": "区"}[WHERE[role]]
-                sent = {
-                    "volunteer_id": mine["volunteer_id"],
+            role, _, outside = caller.partition("_")
+            # In scope, but not in the same organisation as the matrix's volunteers.
+            home = "西一镇" if outside else "东一村"
+            response = service.register(home, name="叫" + "东西"[bool(outside)])
+            account = response.get_json()
+            if role in SCOPE_LEVELS:
+                place = {"镇": "一镇", "区": "区"}[SCOPE_LEVELS[role]]
+                body = {
+                    "volunteer_id": account["volunteer_id"],
                     "role": role,
-                    "organisation_id": house.org(("西" if out else "东") + place),
+                    "organisation_id": service.org(("西" if outside else "东") + place),
                 }
-                assert house.call("POST", "/grants", "root", json=sent).status_code == 201
-            callers[caller] = mine["number"]
-        yield house, callers
+                assert service.call("POST", "/grants", "root", json=body).status_code == 201
+            callers[caller] = account["number"]
+        yield service, callers
 
 
 @pytest.mark.usefixtures("answers_as_documented")
 @pytest.mark.parametrize("caller", sorted(EVERYBODY))
 @pytest.mark.parametrize("route", sorted(ROUTES))
-def test_who_is_let_in(peopled: Peopled, route: str, caller: str) -> None:
-    house, callers = peopled
+def test_route_admits_only_its_allowed_callers(
+    service_with_callers: ServiceWithCallers, route: str, caller: str
+) -> None:
+    service, callers = service_with_callers
     entry, method = ROUTES[route], route.split(" ")[0]
-    path, request = entry.make(Scene(house))
+    path, request = entry.make(Factory(service))
     if "/return" in path:
-        house.call("POST", path.replace("/return", "/suspend"), "root", json={"reason": "x"})
-    who = house.sign_in(callers[caller]) if callers[caller] else {}
-    answer = house.call(method, path, headers=who, **request)
+        service.call("POST", path.replace("/return", "/suspend"), "root", json={"reason": "x"})
+    headers = service.sign_in(callers[caller]) if callers[caller] else {}
+    response = service.call(method, path, headers=headers, **request)
     if caller not in entry.allowed:
-        assert answer.status_code == (403 if who else 401), answer.get_data(as_text=True)
+        assert response.status_code == (403 if headers else 401), response.get_data(as_text=True)
         return
     expected = 422 if route in REFUSED else 200
-    assert expected <= answer.status_code < expected + 100, answer.get_data(as_text=True)
+    assert expected <= response.status_code < expected + 100, response.get_data(as_text=True)
     if entry.hides and caller.endswith("_out"):
-        assert house.org("东一镇") not in answer.get_data(as_text=True)
+        assert service.org("东一镇") not in response.get_data(as_text=True)
 
 
-def test_every_route_is_in_the_table(peopled: Peopled) -> None:
-    there = {
+def test_matrix_lists_every_route(service_with_callers: ServiceWithCallers) -> None:
+    routes = {
         f"{method} {rule.rule.removeprefix('/api/v1')}"
-        for rule in peopled[0].app.url_map.iter_rules()
+        for rule in service_with_callers[0].app.url_map.iter_rules()
         if rule.rule.startswith("/api/v1/") and not rule.rule.startswith(MOVING_ROUTES)
         for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}
     }
-    assert there == set(ROUTES)
+    assert routes == set(ROUTES)
 
 
-def test_nobody_is_let_in_without_the_role_or_after_her_dismissal(
-    house: House, token_keys: tuple[str, str]
+def test_every_route_rejects_callers_without_the_role_and_dismissed_staff(
+    service: VolunteersService, token_keys: tuple[str, str]
 ) -> None:
-    [counted] = strays(house.app, token_keys[0], house.clock)
-    assert int(counted.split()[0]) > 10
+    [summary] = strays(service.app, token_keys[0], service.clock)
+    assert int(summary.split()[0]) > 10
 
 
-def test_no_other_command_is_open(
-    house: House, token_keys: tuple[str, str], monkeypatch: pytest.MonkeyPatch
+def test_provisional_account_can_use_only_the_listed_commands(
+    service: VolunteersService, token_keys: tuple[str, str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(revocation_cache, "RELOAD_SECONDS", 3600)  # some of them end her access
-    assert open_commands(house.app, provisional(token_keys[0], house.clock)) == OPEN
+    monkeypatch.setattr(revocation_cache, "RELOAD_SECONDS", 3600)  # some commands revoke the token
+    assert (
+        open_commands(service.app, provisional(token_keys[0], service.clock)) == OPEN_TO_PROVISIONAL
+    )

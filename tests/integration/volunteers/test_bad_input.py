@@ -1,15 +1,15 @@
-"""Whatever is sent, the answer names the field and what to do; it is never a fault of ours."""
+"""Invalid input gets a problem response that names the field, and never a server error."""
 
 import json
 from typing import Any
 
 import pytest
 
-from tests.integration.volunteers.access_matrix import ROUTES, Scene
-from tests.integration.volunteers.conftest import House
-from tests.unit.volunteers.samples import card, typed
+from tests.integration.volunteers.access_matrix import ROUTES, Factory
+from tests.integration.volunteers.conftest import VolunteersService
+from tests.unit.volunteers.samples import card, registration_body
 
-STRANGE: tuple[Any, ...] = (
+BAD_VALUES: tuple[Any, ...] = (
     {"$ne": None},
     {"$gt": ""},
     {"$where": "1"},
@@ -44,69 +44,76 @@ BODIES = {
 
 
 def as_json(body: Any) -> dict[str, Any]:
-    """A body in plain ASCII: half characters are escaped, as a hostile client would."""
+    """Encode a body as ASCII JSON, so that lone surrogates can be sent."""
     return {"data": json.dumps(body), "content_type": "application/json"}
 
 
-def is_sound(answer: Any) -> bool:
-    """Below 500; a refusal is a problem that says in words what to do."""
-    if answer.status_code < 400:
+def is_handled(response: Any) -> bool:
+    """Return whether the response is a success or a 4xx problem with messages."""
+    if response.status_code < 400:
         return True
-    problem = answer.status_code < 500 and answer.mimetype == "application/problem+json"
-    if not problem or not answer.get_json()["detail"]:
+    problem = response.status_code < 500 and response.mimetype == "application/problem+json"
+    if not problem or not response.get_json()["detail"]:
         return False
-    errors = answer.get_json()["errors"] if answer.status_code == 422 else []
+    errors = response.get_json()["errors"] if response.status_code == 422 else []
     return all(error["field"] and error["message"] for error in errors)
 
 
 @pytest.mark.parametrize("route", sorted(BODIES))
-def test_every_field_of_every_body(town_hall: House, route: str) -> None:
-    path, request = BODIES[route].make(Scene(town_hall))
+def test_bad_value_in_any_body_field_is_handled(
+    shared_service: VolunteersService, route: str
+) -> None:
+    path, request = BODIES[route].make(Factory(shared_service))
     good = request.get("json") or {}
     send = {"method": route.split(" ")[0], "path": path, "as_": "root"}
     for name in good:
-        for value in STRANGE:
-            answer = town_hall.call(**send, **as_json({**good, name: value}))
-            assert is_sound(answer), (name, value, answer.text)
-    for body in (*STRANGE, {"unknown": 1}, {**good, "$set": {"status": "active"}}):
-        answer = town_hall.call(**send, **as_json(body))
-        assert is_sound(answer), (body, answer.text)
+        for value in BAD_VALUES:
+            response = shared_service.call(**send, **as_json({**good, name: value}))
+            assert is_handled(response), (name, value, response.text)
+    for body in (*BAD_VALUES, {"unknown": 1}, {**good, "$set": {"status": "active"}}):
+        response = shared_service.call(**send, **as_json(body))
+        assert is_handled(response), (body, response.text)
     for data in (b"", b"{", b"\xff\xfe", b"[" * 100_000, b'{"a":' * 50_000):
-        answer = town_hall.call(**send, data=data, content_type="application/json")
-        assert is_sound(answer), (data[:9], answer.text)
-    assert town_hall.call(**send, data=b"x=1").status_code < 500
+        response = shared_service.call(**send, data=data, content_type="application/json")
+        assert is_handled(response), (data[:9], response.text)
+    assert shared_service.call(**send, data=b"x=1").status_code < 500
 
 
 @pytest.mark.parametrize("name", ["identity", "guardian"])
-def test_what_stands_within(town_hall: House, name: str) -> None:
+def test_bad_value_in_a_nested_field_is_handled(
+    shared_service: VolunteersService, name: str
+) -> None:
     inner = {
         "identity": {"kind": "passport", "number": "E12345678", "country": "CHN"},
         "guardian": {"name": "王芳", "relation": "mother", "phone": "13800138000"},
     }[name]
     for field in inner:
-        for value in STRANGE:
-            body = {**typed(town_hall.org("东一镇")), name: {**inner, field: value}}
-            answer = town_hall.call("POST", "/volunteers", **as_json(body))
-            assert is_sound(answer), (field, value, answer.text)
+        for value in BAD_VALUES:
+            body = {
+                **registration_body(shared_service.org("东一镇")),
+                name: {**inner, field: value},
+            }
+            response = shared_service.call("POST", "/volunteers", **as_json(body))
+            assert is_handled(response), (field, value, response.text)
 
 
 @pytest.mark.parametrize("path", ["/volunteers", "/organisations", "/teams", "/grants"])
-def test_queries(town_hall: House, path: str) -> None:
+def test_bad_query_parameter_is_handled(shared_service: VolunteersService, path: str) -> None:
     names = ("q", "number", "phone_tail", "status", "team_id", "organisation_id", "sort", "cursor")
     for name in (*names, "limit", "level", "under", "parent_id", "code", "unknown", "$where"):
         for value in ("", "x" * 300, "[$ne]", "１２", "-1", "a\x00b", "%ff", "1e9", "null", "e30"):
-            answer = town_hall.call("GET", path, "root", query_string={name: value})
-            assert is_sound(answer), (name, value, answer.text)
-        answer = town_hall.call("GET", path, "root", query_string={f"{name}[$ne]": "1"})
-        assert is_sound(answer), (name, answer.text)
+            response = shared_service.call("GET", path, "root", query_string={name: value})
+            assert is_handled(response), (name, value, response.text)
+        response = shared_service.call("GET", path, "root", query_string={f"{name}[$ne]": "1"})
+        assert is_handled(response), (name, response.text)
 
 
-def test_paths(town_hall: House) -> None:
-    for thing in ("volunteers", "organisations", "teams"):
+def test_bad_id_in_a_path_is_handled(shared_service: VolunteersService) -> None:
+    for collection in ("volunteers", "organisations", "teams"):
         for name in ("x", "$ne", "a%00b", "0" * 24, "x" * 3000, "%F0%28", "me%2f.."):
             for method, body in (("GET", None), ("PATCH", {"name": "x"})):
-                answer = town_hall.call(method, f"/{thing}/{name}", "root", json=body)
-                assert is_sound(answer), (method, thing, name, answer.text)
+                response = shared_service.call(method, f"/{collection}/{name}", "root", json=body)
+                assert is_handled(response), (method, collection, name, response.text)
 
 
 @pytest.mark.parametrize("language", ["zh", "en"])
@@ -124,55 +131,57 @@ def test_paths(town_hall: House) -> None:
         ("phone", [1], "应为文字。", "Not a valid string."),
     ],
 )
-def test_the_words_of_the_framework_are_spoken_in_both_languages(
-    town_hall: House, language: str, field: str, value: Any, zh: str, en: str
+def test_validation_messages_are_translated(
+    shared_service: VolunteersService, language: str, field: str, value: Any, zh: str, en: str
 ) -> None:
-    body = typed(town_hall.org("东一镇"))
+    body = registration_body(shared_service.org("东一镇"))
     if "." in field:
         outer, inner = field.split(".")
         body[outer] = {**body[outer], inner: value}
     else:
         body[field] = value
     headers = {"Accept-Language": language}
-    answer = town_hall.call("POST", "/volunteers", json=body, headers=headers)
-    assert answer.status_code == 422
-    assert answer.get_json()["errors"] == [
+    response = shared_service.call("POST", "/volunteers", json=body, headers=headers)
+    assert response.status_code == 422
+    assert response.get_json()["errors"] == [
         {"field": field, "message": zh if language == "zh" else en}
     ]
 
 
-def test_every_missing_field_is_named_at_once(town_hall: House) -> None:
-    answer = town_hall.call("POST", "/volunteers", json={})
-    named = {error["field"] for error in answer.get_json()["errors"]}
+def test_every_missing_field_is_named_at_once(shared_service: VolunteersService) -> None:
+    response = shared_service.call("POST", "/volunteers", json={})
+    named = {error["field"] for error in response.get_json()["errors"]}
     assert named == {
         "name", "sex", "birth_date", "identity", "residence_code", "phone", "organisation_id",
         "consent_version", "password",
     }  # fmt: skip
 
 
-def test_a_huge_body_is_refused(town_hall: House) -> None:
+def test_a_huge_body_is_refused(shared_service: VolunteersService) -> None:
     data = json.dumps({"name": "x" * 2_000_000})
-    answer = town_hall.call("POST", "/volunteers", data=data, content_type="application/json")
-    assert answer.status_code == 413
+    response = shared_service.call(
+        "POST", "/volunteers", data=data, content_type="application/json"
+    )
+    assert response.status_code == 413
 
 
-def test_full_width_digits_are_read_everywhere(town_hall: House) -> None:
+def test_full_width_digits_are_read_everywhere(shared_service: VolunteersService) -> None:
     number = card("19800201", sequence=250)
     wide = str.maketrans("0123456789-X", "０１２３４５６７８９－Ｘ")
-    answer = town_hall.register(
+    response = shared_service.register(
         number=number.translate(wide),
         birth_date="1980-02-01".translate(wide),
         phone="13800138001".translate(wide),
         residence_code="330106".translate(wide),
     )
-    assert answer.status_code == 201
-    kept = town_hall.store.people.get(answer.get_json()["volunteer_id"])
-    assert (kept["birth_date"], kept["phone"]) == ("1980-02-01", "+8613800138001")
-    assert kept["residence_code"] == "330106"
+    assert response.status_code == 201
+    stored = shared_service.store.people.get(response.get_json()["volunteer_id"])
+    assert (stored["birth_date"], stored["phone"]) == ("1980-02-01", "+8613800138001")
+    assert stored["residence_code"] == "330106"
 
 
-def test_no_operator_ever_reached_the_database(town_hall: House) -> None:
-    """After all of the above: no record has a key that begins with a dollar sign."""
+def test_no_query_operator_is_stored(shared_service: VolunteersService) -> None:
+    """After the tests above, no stored key begins with a dollar sign."""
 
     def keys(value: Any) -> set[str]:
         if isinstance(value, dict):
@@ -181,6 +190,6 @@ def test_no_operator_ever_reached_the_database(town_hall: House) -> None:
             return {key for inner in value for key in keys(inner)}
         return set()
 
-    for name in town_hall.store.database.list_collection_names():
-        for row in town_hall.store.database[name].find():
+    for name in shared_service.store.database.list_collection_names():
+        for row in shared_service.store.database[name].find():
             assert not any(key.startswith("$") for key in keys(row))

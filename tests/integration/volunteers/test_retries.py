@@ -1,4 +1,4 @@
-"""Every command of the service, repeated after its process died before it could answer."""
+"""Every command is retried after its process died between the write and the response."""
 
 from collections.abc import Callable
 
@@ -12,51 +12,60 @@ from tests.integration.shared.repeating import (
     state,
     two_tries,
 )
-from tests.integration.volunteers.access_matrix import Scene
-from tests.integration.volunteers.conftest import House
-from tests.integration.volunteers.retry_cases import COMMANDS, NEW, SESSION, Bears, refresh, sending
+from tests.integration.volunteers.access_matrix import Factory
+from tests.integration.volunteers.conftest import VolunteersService
+from tests.integration.volunteers.retry_cases import (
+    COMMANDS,
+    NEW_PASSWORD,
+    SESSION,
+    RetryCase,
+    prepare_request,
+    refresh,
+)
 from tests.unit.volunteers.samples import PASSWORD
 
-CASES = [(bears, make) for bears in COMMANDS.values() for make in bears.makes]
+CASES = [(case, make) for case in COMMANDS.values() for make in case.makes]
 
 
-@pytest.mark.parametrize(("bears", "make"), CASES, ids=[make.__name__ for _, make in CASES])
-def test_a_repeat_gets_the_first_answer(
-    house: House, bears: Bears, make: Callable[[Scene], Send]
+@pytest.mark.parametrize(("case", "make"), CASES, ids=[make.__name__ for _, make in CASES])
+def test_retry_gets_the_original_response(
+    service: VolunteersService, case: RetryCase, make: Callable[[Factory], Send]
 ) -> None:
-    send, database = make(Scene(house)), house.store.database
-    first, again = two_tries(
-        send, database, house.clock, new=bears.new, noted=bears.noted, later=bears.later
+    send, database = make(Factory(service)), service.store.database
+    first, retried = two_tries(
+        send, database, service.clock, new=case.new, noted=case.noted, later=case.later
     )
-    assert again == first
+    assert retried == first
 
 
-def test_each_command_says_how_it_bears_a_repeat(town_hall: House) -> None:
-    assert commands_of(town_hall.app) == set(COMMANDS)
+def test_every_command_has_a_retry_case(shared_service: VolunteersService) -> None:
+    assert commands_of(shared_service.app) == set(COMMANDS)
 
 
-def test_the_same_key_with_another_password_sets_none(house: House) -> None:
-    """Bodies with passwords have no fingerprint, by which the key would be refused."""
-    who = house.signed_in("volunteer") | KEY
-    path, body = "/volunteers/me/password", {"old_password": PASSWORD, "new_password": NEW}
-    assert house.call("PUT", path, headers=who, json=body).status_code == 204
+def test_reused_key_with_another_password_does_not_set_it(service: VolunteersService) -> None:
+    """Bodies with passwords are not fingerprinted, so the reused key itself is not rejected."""
+    headers = service.signed_in("volunteer") | KEY
+    path, body = "/volunteers/me/password", {"old_password": PASSWORD, "new_password": NEW_PASSWORD}
+    assert service.call("PUT", path, headers=headers, json=body).status_code == 204
     body["new_password"] = "a third one, for snow"
-    assert house.call("PUT", path, headers=who, json=body).status_code == 422
-    house.sign_in("13900000004", NEW)
+    assert service.call("PUT", path, headers=headers, json=body).status_code == 422
+    service.sign_in("13900000004", NEW_PASSWORD)
 
 
-def test_a_refresh_is_repeated_only_until_its_answer_is_used(house: House) -> None:
-    spent = Scene(house).tokens()
-    send = sending(Scene(house), "POST", "/sessions/refresh", json=spent)
-    first, again = two_tries(send, house.store.database, house.clock, new=SESSION[:2], later=20)
-    assert again == first
-    assert send({}).status_code == 401, "without the key a spent token is a stolen one"
+def test_refresh_can_be_retried_only_with_its_key(service: VolunteersService) -> None:
+    used_token = Factory(service).tokens()
+    send = prepare_request(Factory(service), "POST", "/sessions/refresh", json=used_token)
+    first, retried = two_tries(
+        send, service.store.database, service.clock, new=SESSION[:2], later=20
+    )
+    assert retried == first
+    assert send({}).status_code == 401, "without the key, a used token counts as stolen"
 
 
-def test_a_used_answer_ends_the_repeats_of_a_refresh(house: House) -> None:
-    send = refresh(Scene(house))
-    following = {"refresh_token": send(KEY).get_json()["refresh_token"]}
-    assert house.call("POST", "/sessions/refresh", json=following).status_code == 200
-    die_unanswered(house.store.database, house.clock)
+def test_refresh_cannot_be_retried_once_its_new_token_is_used(service: VolunteersService) -> None:
+    send = refresh(Factory(service))
+    successor = {"refresh_token": send(KEY).get_json()["refresh_token"]}
+    assert service.call("POST", "/sessions/refresh", json=successor).status_code == 200
+    die_unanswered(service.store.database, service.clock)
     assert send(KEY).status_code == 401
-    assert state(house.store.database)["sessions"] == []
+    assert state(service.store.database)["sessions"] == []

@@ -1,4 +1,4 @@
-"""The worker as a process: it publishes what was written and follows moves by itself."""
+"""The worker process publishes outbox events and propagates organisation moves."""
 
 import base64
 import os
@@ -17,38 +17,38 @@ from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import Event
 from shared.messaging import topology
 from shared.storage import outbox
-from tests.integration.volunteers.conftest import House
+from tests.integration.volunteers.conftest import VolunteersService
 
 ROOT = Path(__file__).parents[3]
-HEARD_BY = "hours.keep_volunteer"
+SUBSCRIBER = "hours.keep_volunteer"
 
 
 def until(condition: Callable[[], Any], seconds: float = 60) -> Any:
     end = time.monotonic() + seconds
     while time.monotonic() < end:
-        if found := condition():
-            return found
+        if result := condition():
+            return result
         time.sleep(0.05)
     raise AssertionError("the condition did not come true")
 
 
 @pytest.fixture
 def queue(amqp_uri: str) -> Iterator[Any]:
-    """The channel of a declared bus; the queue that hears of people is empty."""
+    """A broker channel, with the subscriber's queue emptied."""
     with Connection(amqp_uri) as connection:
         topology.declare(connection)
-        connection.default_channel.queue_purge(HEARD_BY)
+        connection.default_channel.queue_purge(SUBSCRIBER)
         yield connection.default_channel
 
 
 @pytest.fixture
 def worker(
-    house: House, amqp_uri: str, mongo_uri: str, token_keys: tuple[str, str]
+    service: VolunteersService, amqp_uri: str, mongo_uri: str, token_keys: tuple[str, str]
 ) -> Iterator[subprocess.Popen[bytes]]:
     environment = {
         **os.environ,
         "MONGO_URI": mongo_uri,
-        "MONGO_DATABASE": house.store.database.name,
+        "MONGO_DATABASE": service.store.database.name,
         "AMQP_URI": amqp_uri,
         "TOKEN_PRIVATE_KEY": token_keys[0],
         "TOKEN_PUBLIC_KEY": token_keys[1],
@@ -56,33 +56,33 @@ def worker(
         "BLIND_INDEX_KEYS": "1:" + base64.b64encode(b"b" * 32).decode(),
     }
     command = [sys.executable, "-m", "services.volunteers.worker"]
-    running = subprocess.Popen(command, cwd=ROOT, env=environment, stderr=subprocess.PIPE)
-    yield running
-    if running.poll() is None:
-        running.kill()
-        running.wait()
+    process = subprocess.Popen(command, cwd=ROOT, env=environment, stderr=subprocess.PIPE)
+    yield process
+    if process.poll() is None:
+        process.kill()
+        process.wait()
 
 
-def told(house: House) -> list[Event]:
-    """Everything that was published."""
+def published_events(service: VolunteersService) -> list[Event]:
+    """Return all published events."""
     types = [kind for kind in CONTRACTS if kind.startswith("volunteers.")]
-    return list(outbox.history(house.store.database, types))
+    return list(outbox.history(service.store.database, types))
 
 
-def test_what_was_written_is_published(
-    house: House, queue: Any, worker: subprocess.Popen[bytes]
+def test_worker_publishes_events_follows_a_move_and_stops_on_sigterm(
+    service: VolunteersService, queue: Any, worker: subprocess.Popen[bytes]
 ) -> None:
-    until(lambda: len(told(house)) == 13)
-    assert house.events() == []
-    until(lambda: queue.queue_declare(HEARD_BY, passive=True).message_count > 0)
-    house.register(name="钱多多")
-    until(lambda: any(event["data"].get("name") == "钱多多" for event in told(house)))
+    until(lambda: len(published_events(service)) == 13)
+    assert service.events() == []
+    until(lambda: queue.queue_declare(SUBSCRIBER, passive=True).message_count > 0)
+    service.register(name="钱多多")
+    until(lambda: any(event["data"].get("name") == "钱多多" for event in published_events(service)))
 
-    path = f"/organisations/{house.org('东一镇')}"
-    house.call("PATCH", path, "root", json={"parent_id": house.org("西区")})
-    new = house.store.organisations.get(house.org("东一镇"))["path"]
-    until(lambda: house.who("volunteer")["organisation_path"] == new)
-    until(lambda: house.who("organiser")["grants"][0]["organisation_path"] == new)
+    path = f"/organisations/{service.org('东一镇')}"
+    service.call("PATCH", path, "root", json={"parent_id": service.org("西区")})
+    new_path = service.store.organisations.get(service.org("东一镇"))["path"]
+    until(lambda: service.person("volunteer")["organisation_path"] == new_path)
+    until(lambda: service.person("organiser")["grants"][0]["organisation_path"] == new_path)
 
     worker.send_signal(signal.SIGTERM)
     assert worker.wait(timeout=30) == 0, worker.stderr.read() if worker.stderr else ""

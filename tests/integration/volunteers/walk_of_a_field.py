@@ -1,19 +1,18 @@
-"""What test_new_fields.py runs on a copy of the sources where volunteers have ``dialect``.
+"""Run by test_new_fields.py on a copy of the sources in which volunteers have a ``dialect``.
 
-As everybody meets it: asked for by the forms, read by the API, told to the other services, and on
-records that are older than the field.
+The new field must appear in forms, the API and events, also for records that predate it.
 """
 
-from tests.integration.volunteers.browsing import browser_of, form_with
-from tests.integration.volunteers.conftest import House
+from tests.integration.volunteers.browsing import browser_as, form_with
+from tests.integration.volunteers.conftest import VolunteersService
 
 
-def test_she_says_it_and_takes_it_back(house: House) -> None:
-    browser = browser_of(house, "volunteer")
-    house.store.people.collection.update_many({}, {"$unset": {"dialect": ""}})
-    for typed, shown in (("吴语", "吴语"), ("", "未填写")):
+def test_volunteer_sets_and_clears_the_new_field(service: VolunteersService) -> None:
+    browser = browser_as(service, "volunteer")
+    service.store.people.collection.update_many({}, {"$unset": {"dialect": ""}})
+    for value, displayed in (("吴语", "吴语"), ("", "未填写")):
         form = form_with(browser.get("/me/contact"), "dialect")
-        form["dialect"] = typed
-        assert shown in form.submit().follow()
-        assert house.call("GET", "/volunteers/me", "volunteer").json["dialect"] == typed
-        assert house.events()[-1]["data"]["dialect"] == typed
+        form["dialect"] = value
+        assert displayed in form.submit().follow()
+        assert service.call("GET", "/volunteers/me", "volunteer").json["dialect"] == value
+        assert service.events()[-1]["data"]["dialect"] == value

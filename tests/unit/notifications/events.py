@@ -13,7 +13,7 @@ ID = "0123456789abcdef01234567"
 KINDS = SUBSCRIPTIONS["notifications.tell_volunteer"]
 
 _HOURS = {"check_out_at": "2026-11-21T02:35:00.000+00:00", "minutes": 125}
-_OWN: dict[type[Contract], dict[str, Any]] = {
+_OVERRIDES: dict[type[Contract], dict[str, Any]] = {
     activities_sign_ups.SignUpWaitlisted: {"position": 4},
     activities_sign_ups.SignUpRescheduled: {"changes": ["address", "shifts"]},
     activities_sign_ups.SignUpCancelled: {"reason": "台风。"},
@@ -23,6 +23,6 @@ _OWN: dict[type[Contract], dict[str, Any]] = {
 
 
 def event(contract: type[Contract], *, event_id: str = ID, at: datetime = AT, **data: Any) -> Event:
-    """One event of this contract; ``data`` replaces what the usual one says."""
-    whole = {**EXAMPLES[contract.type], **_OWN.get(contract, {}), **data}
-    return new_event(contract(), "subject", whole, event_id=event_id, at=at, request_id="r1")
+    """Build an event of this contract; ``data`` overrides the example's fields."""
+    fields = {**EXAMPLES[contract.type], **_OVERRIDES.get(contract, {}), **data}
+    return new_event(contract(), "subject", fields, event_id=event_id, at=at, request_id="r1")

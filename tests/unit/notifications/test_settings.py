@@ -1,4 +1,4 @@
-"""What is set up, and what is still missing."""
+"""Channel settings from the environment."""
 
 import pytest
 from environs import EnvValidationError
@@ -9,31 +9,31 @@ KEY = "693a91f6-7xxx"
 
 
 @pytest.fixture(autouse=True)
-def sealing(monkeypatch: pytest.MonkeyPatch) -> None:
+def sending_keys(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("SENDING_KEYS", "1:" + "A" * 43 + "=")
 
 
 @pytest.mark.parametrize(
-    "typed", [KEY, f" {KEY} ", f"https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key={KEY}"]
+    "value", [KEY, f" {KEY} ", f"https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key={KEY}"]
 )
-def test_a_robots_address_is_taken_as_it_is_copied(
-    monkeypatch: pytest.MonkeyPatch, typed: str
+def test_group_key_is_read_from_a_key_or_a_webhook_url(
+    monkeypatch: pytest.MonkeyPatch, value: str
 ) -> None:
-    monkeypatch.setenv("GROUP_KEY", typed)
+    monkeypatch.setenv("GROUP_KEY", value)
     group = settings.read().group
     assert group
     assert group.key == KEY
     assert KEY not in repr(group)
 
 
-def test_nothing_is_set_up_by_itself(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_no_channel_is_configured_by_default(monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("SMTP_HOST", "SMS_APP_ID", "GROUP_KEY"):
         monkeypatch.setenv(name, "")
-    own = settings.read()
-    assert (own.mail, own.sms, own.group) == (None, None, None)
+    loaded = settings.read()
+    assert (loaded.mail, loaded.sms, loaded.group) == (None, None, None)
 
 
-def test_sms_name_all_that_is_missing(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_all_missing_sms_settings_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("SMS_APP_ID", "1400006666")
     monkeypatch.setenv("SMS_SIGN", "")
     with pytest.raises(EnvValidationError) as refused:

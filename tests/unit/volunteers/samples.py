@@ -1,4 +1,4 @@
-"""People for tests: identity numbers with a right check character, and what they type."""
+"""Sample data: valid identity numbers and registration bodies."""
 
 import itertools
 from typing import Any
@@ -16,7 +16,7 @@ def card(
     place: str = "",
     sequence: int | None = None,
 ) -> str:
-    """An 18-character number; each call another person unless ``sequence`` (0 to 499) is given."""
+    """Return a valid identity number: a new one per call, unless ``sequence`` (0–499) is given."""
     if sequence is None:
         block, sequence = divmod(next(_SEQUENCE), 500)
         place = place or f"33{1000 + block}"
@@ -25,11 +25,11 @@ def card(
     return body + check_character(body)
 
 
-def typed(organisation_id: str, **more: Any) -> dict[str, Any]:
-    """A registration as it is sent; ``more`` overrides, ``None`` leaves a field out."""
-    sex = more.get("sex", "female")
-    day = more.get("birth_date", "1980-02-01")
-    number = more.pop("number", None) or card(day.replace("-", ""), sex)
+def registration_body(organisation_id: str, **overrides: Any) -> dict[str, Any]:
+    """Return a registration body. An override of ``None`` omits the field."""
+    sex = overrides.get("sex", "female")
+    day = overrides.get("birth_date", "1980-02-01")
+    number = overrides.pop("number", None) or card(day.replace("-", ""), sex)
     body = {
         "name": "王小芳",
         "sex": sex,
@@ -40,6 +40,6 @@ def typed(organisation_id: str, **more: Any) -> dict[str, Any]:
         "organisation_id": organisation_id,
         "consent_version": "1",
         "password": PASSWORD,
-        **more,
+        **overrides,
     }
     return {key: value for key, value in body.items() if value is not None}

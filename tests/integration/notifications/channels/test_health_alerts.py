@@ -24,13 +24,13 @@ DISK = Check(
 class Watch:
     """An alerter with every channel, whose rounds are a minute apart."""
 
-    def __init__(self, store, volunteers, post_office, providers, clock):
+    def __init__(self, store, volunteers, smtp_server, providers, clock):
         self.store, self.providers, self.clock = store, providers, clock
-        self.letters = post_office.letters
+        self.received = smtp_server.received
         self.databases = {"notifications": store.database, "volunteers": volunteers}
         self.databases["hours"] = volunteers
         self.settings = NotificationSettings(
-            mail=Mail("127.0.0.1", post_office.port, "hours@example.org", "", "", "none", 5.0),
+            mail=Mail("127.0.0.1", smtp_server.port, "hours@example.org", "", "", "none", 5.0),
             sms=Sms("our-id", "secret", "1400", "妇联", "1110", providers.address),
             group=Group(ROBOT_KEY, f"{providers.address}/cgi-bin/webhook/send", "en"),
         )
@@ -46,7 +46,7 @@ class Watch:
         return contact
 
     def count_sent(self):
-        return len(self.letters), len(self.providers.texts), len(self.providers.posts)
+        return len(self.received), len(self.providers.texts), len(self.providers.posts)
 
     def inbox(self):
         rows = self.store.database["messages"].find({"kind": "system_status"}).sort("at")
@@ -54,17 +54,17 @@ class Watch:
 
 
 @pytest.fixture
-def watch(store, make_database, post_office, know, clock) -> Iterator[Watch]:
+def watch(store, make_database, smtp_server, add_recipient, clock) -> Iterator[Watch]:
     volunteers = make_database("volunteers")
     for number, (key, path) in enumerate(
         {ADMINISTRATOR: "/a/", TOWN_ADMINISTRATOR: "/a/b/"}.items()
     ):
         grants = [{"role": "administrator", "organisation_path": path}]
         volunteers["people"].insert_one({"_id": key, "status": "active", "grants": grants})
-        know(key, language="en", wants_email=False, phone=f"+861380575000{number}")
-    post_office.open()
+        add_recipient(key, language="en", wants_email=False, phone=f"+861380575000{number}")
+    smtp_server.open()
     with vendors() as providers:
-        yield Watch(store, volunteers, post_office, providers, clock)
+        yield Watch(store, volunteers, smtp_server, providers, clock)
 
 
 def test_administrator_gets_one_message_on_each_channel_and_an_all_clear(watch):
@@ -74,8 +74,8 @@ def test_administrator_gets_one_message_on_each_channel_and_an_all_clear(watch):
     watch.restart()
     watch.run(4, DISK)
     assert watch.count_sent() == (1, 1, 1)
-    assert watch.letters[0]["To"] == f"{ADMINISTRATOR}@example.org"
-    assert "Disk space: 1 GB free." in watch.letters[0].get_content()
+    assert watch.received[0]["To"] == f"{ADMINISTRATOR}@example.org"
+    assert "Disk space: 1 GB free." in watch.received[0].get_content()
     assert "Disk" not in watch.providers.posts[0], "volunteers read the group"
     watch.run(17)
     assert watch.count_sent() == (2, 1, 2)
@@ -112,14 +112,14 @@ def test_the_last_known_contacts_are_used_while_the_database_is_down(watch, monk
     assert watch.store.sms_allowance(ADMINISTRATOR, 2, watch.clock.now).left == 1
 
 
-def test_administrator_is_warned_until_a_retry_reaches_her(watch, post_office):
-    post_office.close()
+def test_administrator_is_warned_until_a_retry_reaches_her(watch, smtp_server):
+    smtp_server.close()
     watch.providers.failing = 500
     contact = watch.run(3, DISK)
     assert (contact.status, "could not be sent" in contact.text.en) == ("warning", True)
-    post_office.open()
+    smtp_server.open()
     assert watch.run(10, DISK).status == "ok"
-    assert (len(watch.letters), len(watch.inbox())) == (1, 1)
+    assert (len(watch.received), len(watch.inbox())) == (1, 1)
 
 
 def test_administrator_is_warned_that_no_channel_is_set_up(watch):

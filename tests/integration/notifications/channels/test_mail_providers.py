@@ -9,7 +9,7 @@ import pytest
 from services.notifications.channels.senders import ServerDown
 from services.notifications.channels.senders.mail import SmtpSender
 from services.notifications.settings import Mail
-from tests.integration.notifications.channels.test_mail_tls import LETTER
+from tests.integration.notifications.channels.test_mail_tls import EMAIL_MESSAGE
 
 USUAL = {
     "CONNECT": "220 ready",
@@ -51,29 +51,29 @@ def provider():
         server.shutdown()
 
 
-def queue_mails(desk, provider, count):
-    desk.mailing = replace(desk.mailing, sender=SmtpSender(provider.mail))
+def queue_mails(mail_service, provider, count):
+    mail_service.send_context = replace(mail_service.send_context, sender=SmtpSender(provider.mail))
     people = [f"v{number}" for number in range(count)]
     for person in people:
-        desk.know(person)
-    desk.tell(*people)
+        mail_service.add_recipient(person)
+    mail_service.credit_hours(*people)
 
 
 def explanation(mail, language):
-    with pytest.raises(ServerDown) as down, SmtpSender(mail).connect() as line:
-        line.send(LETTER)
+    with pytest.raises(ServerDown) as down, SmtpSender(mail).connect() as connection:
+        connection.send(EMAIL_MESSAGE)
     return down.value.user_error(reason=str(down.value)).text(language)
 
 
-def test_sixty_mails_pass_a_quota_of_ten_each_exactly_once(desk, provider):
+def test_sixty_mails_pass_a_quota_of_ten_each_exactly_once(mail_service, provider):
     provider.stage, provider.refusal = "BODY", "550 Sender frequency limited"
     provider.hangs_up = False
-    queue_mails(desk, provider, 60)
+    queue_mails(mail_service, provider, 60)
     for _ in range(6):
         provider.allowance += 10
-        desk.send()
-        desk.clock.advance(hours=1)
-    assert list(desk.states().values()) == ["sent"] * 60
+        mail_service.send()
+        mail_service.clock.advance(hours=1)
+    assert list(mail_service.states().values()) == ["sent"] * 60
     assert provider.accepted == 60
     assert provider.refused == 5, "sending pauses at the first refusal"
 
@@ -109,11 +109,11 @@ def test_a_quota_is_recognised_at_every_stage(provider, stage, refusal):
         ("554 DT:SPM 163 smtp1", "refused"),
     ],
 )
-def test_a_refusal_of_one_mail_pauses_nothing(desk, provider, refusal, state):
+def test_a_refusal_of_one_mail_pauses_nothing(mail_service, provider, refusal, state):
     provider.stage, provider.refusal, provider.hangs_up = "RCPT", refusal, False
-    queue_mails(desk, provider, 2)
-    desk.send()
-    assert (list(desk.states().values()), provider.refused) == ([state, state], 2)
+    queue_mails(mail_service, provider, 2)
+    mail_service.send()
+    assert (list(mail_service.states().values()), provider.refused) == ([state, state], 2)
 
 
 @pytest.mark.parametrize("hangs_up", [True, False])

@@ -1,4 +1,4 @@
-"""STARTTLS and a sign-in, with a certificate made for the test."""
+"""STARTTLS, authentication, and the diagnosis of connection errors."""
 
 import socket
 import ssl
@@ -25,14 +25,16 @@ from services.notifications.channels.domain.deliveries import OutgoingMessage
 from services.notifications.channels.senders import ServerDown
 from services.notifications.channels.senders.mail import SmtpSender
 from services.notifications.settings import Mail
-from tests.integration.notifications.conftest import PostOffice, free_port
+from tests.integration.notifications.conftest import SmtpServer, free_port
 
-LETTER = OutgoingMessage("d1", "v1@example.org", "题", "文", datetime(2026, 11, 21, tzinfo=UTC))
+EMAIL_MESSAGE = OutgoingMessage(
+    "d1", "v1@example.org", "题", "文", datetime(2026, 11, 21, tzinfo=UTC)
+)
 
 
 @pytest.fixture
 def certificate(tmp_path: Path) -> tuple[Path, Path]:
-    """(certificate, key) for 127.0.0.1, signed by itself."""
+    """Paths of a self-signed certificate for 127.0.0.1 and of its key."""
     key = ec.generate_private_key(ec.SECP256R1())
     name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "127.0.0.1")])
     names = x509.SubjectAlternativeName([x509.IPAddress(ip_address("127.0.0.1"))])
@@ -48,85 +50,92 @@ def certificate(tmp_path: Path) -> tuple[Path, Path]:
         .add_extension(names, critical=False)
         .sign(key, hashes.SHA256())
     )
-    found = tmp_path / "certificate.pem", tmp_path / "key.pem"
-    found[0].write_bytes(signed.public_bytes(serialization.Encoding.PEM))
-    found[1].write_bytes(
+    paths = tmp_path / "certificate.pem", tmp_path / "key.pem"
+    paths[0].write_bytes(signed.public_bytes(serialization.Encoding.PEM))
+    paths[1].write_bytes(
         key.private_bytes(
             serialization.Encoding.PEM,
             serialization.PrivateFormat.PKCS8,
             serialization.NoEncryption(),
         )
     )
-    return found
+    return paths
 
 
-def open_line(mail: Mail) -> None:
+def connect(mail: Mail) -> None:
     with SmtpSender(mail).connect():
         pass
 
 
-def test_starttls_and_sign_in(
+def test_email_is_sent_only_with_a_trusted_certificate_and_the_right_password(
     certificate: tuple[Path, Path], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(*certificate)
-    office = PostOffice(free_port())
+    server = SmtpServer(free_port())
 
-    def judge(*given: object) -> AuthResult:
-        shown = given[-1]
-        good = isinstance(shown, LoginPassword) and shown.password == b"secret"
+    def authenticate(*arguments: object) -> AuthResult:
+        credentials = arguments[-1]
+        good = isinstance(credentials, LoginPassword) and credentials.password == b"secret"
         return AuthResult(success=good, handled=good)
 
     controller = Controller(
-        office,
+        server,
         hostname="127.0.0.1",
-        port=office.port,
+        port=server.port,
         tls_context=context,
         require_starttls=True,
-        authenticator=judge,
+        authenticator=authenticate,
         auth_required=True,
     )
     controller.start()
     try:
-        right = Mail("127.0.0.1", office.port, "h@example.org", "kind", "secret", "starttls", 5.0)
-        wrong = Mail("127.0.0.1", office.port, "h@example.org", "kind", "guess", "starttls", 5.0)
+        correct = Mail("127.0.0.1", server.port, "h@example.org", "kind", "secret", "starttls", 5.0)
+        wrong_password = Mail(
+            "127.0.0.1", server.port, "h@example.org", "kind", "guess", "starttls", 5.0
+        )
         with pytest.raises(ServerDown, match="CERTIFICATE_VERIFY_FAILED") as down:
-            open_line(right)
+            connect(correct)
         assert down.value.user_error is CertificateUnknown
         monkeypatch.setenv("SSL_CERT_FILE", str(certificate[0]))
         with pytest.raises(ServerDown, match="535") as down:
-            open_line(wrong)
+            connect(wrong_password)
         assert down.value.user_error is PasswordWrong
-        with SmtpSender(right).connect() as line:
-            line.send(LETTER)
+        with SmtpSender(correct).connect() as connection:
+            connection.send(EMAIL_MESSAGE)
     finally:
         controller.stop()
-    assert [letter["Subject"] for letter in office.letters] == ["题"]
+    assert [email["Subject"] for email in server.received] == ["题"]
 
 
-def test_each_way_to_be_wrong_is_told_from_the_others(
-    post_office: PostOffice, monkeypatch: pytest.MonkeyPatch
+def test_each_connection_error_gets_its_own_diagnosis(
+    smtp_server: SmtpServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def why(security: str = "none", **more: str) -> type[Exception]:
-        given = {"host": "127.0.0.1", "sender": "h@example.org", "user": "", "password": ""}
+    def diagnose(security: str = "none", **overrides: str) -> type[Exception]:
+        arguments = {"host": "127.0.0.1", "sender": "h@example.org", "user": "", "password": ""}
         mail = Mail(
-            **{**given, **more}, port=post_office.port, security=security, timeout_seconds=1
+            **{**arguments, **overrides},
+            port=smtp_server.port,
+            security=security,
+            timeout_seconds=1,
         )
         with pytest.raises(ServerDown) as down:
-            open_line(mail)
+            connect(mail)
         return down.value.user_error
 
-    assert why() is PortClosed
-    post_office.open()
-    assert why("starttls") is WrongSecurity
-    assert why("tls") is WrongSecurity
-    assert why(user="h", password="guess") is WrongSecurity, "it lets nobody sign in unsealed"
-    post_office.close()
-    with socket.create_server(("127.0.0.1", post_office.port)):
-        assert why() is NoAnswer
+    assert diagnose() is PortClosed
+    smtp_server.open()
+    assert diagnose("starttls") is WrongSecurity
+    assert diagnose("tls") is WrongSecurity
+    assert diagnose(user="h", password="guess") is WrongSecurity, (
+        "the server offers no AUTH without TLS"
+    )
+    smtp_server.close()
+    with socket.create_server(("127.0.0.1", smtp_server.port)):
+        assert diagnose() is NoAnswer
 
     def unknown(*_: object, **__: object) -> None:
         raise socket.gaierror(-2, "Name or service not known")
 
-    monkeypatch.setattr(socket, "getaddrinfo", unknown)  # no name server hears of a test
-    assert why(host="mail.example.org") is HostUnknown
+    monkeypatch.setattr(socket, "getaddrinfo", unknown)  # avoid a real DNS query
+    assert diagnose(host="mail.example.org") is HostUnknown

@@ -1,4 +1,4 @@
-"""/office/settings/sending: what is set up, how it is changed, and a test message to oneself."""
+"""The page on which an administrator configures channels and sends a test message."""
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
@@ -15,112 +15,125 @@ from shared.security.keyring import KeyMissing
 from shared.settings import Settings
 from shared.storage.mongo import connect
 from tests.conftest import SettableClock
-from tests.integration.notifications.conftest import OWN, PostOffice
+from tests.integration.notifications.conftest import SERVICE_SETTINGS, SmtpServer
 from tests.integration.notifications.vendors import ROBOT_KEY, Vendors, vendors
 
 ME = "a1" * 12
-HERE = "/office/settings/sending"
-ALL = [("administrator", "/a/")]
-OFFICE = {"host": "127.0.0.1", "security": "none", "sender": "hours@example.org"}
-TEXTS = {"app_id": "1400006666", "sign": "爱心计时", "template": "1110", "code_template": "2220"}
-KEYS = {"secret_id": "our-id", "secret_key": "our-secret"}
+PAGE = "/office/settings/sending"
+ROOT_ADMINISTRATOR = [("administrator", "/a/")]
+MAIL_FIELDS = {"host": "127.0.0.1", "security": "none", "sender": "hours@example.org"}
+SMS_FIELDS = {
+    "app_id": "1400006666",
+    "sign": "爱心计时",
+    "template": "1110",
+    "code_template": "2220",
+}
+SMS_CREDENTIALS = {"secret_id": "our-id", "secret_key": "our-secret"}
 
 
 @pytest.fixture
 def open_page(
     settings: Settings, store: Store, clock: SettableClock, visitor: Callable[..., Any]
 ) -> Callable[..., Any]:
-    """The page as an administrator of the whole tree sees it, with these settings outside."""
+    """Return a function that opens the page as the root administrator, with these settings."""
 
-    def opened(**outside: Any) -> Any:
-        own = replace(OWN, **outside)
-        return visitor(wsgi.create(settings, clock=clock, own=own), ME, ALL).get(HERE)
+    def open_with(**environment: Any) -> Any:
+        service_settings = replace(SERVICE_SETTINGS, **environment)
+        return visitor(
+            wsgi.create(settings, clock=clock, own=service_settings), ME, ROOT_ADMINISTRATOR
+        ).get(PAGE)
 
-    return opened
+    return open_with
 
 
 @pytest.fixture
-def kept(settings: Settings, store: Store) -> Store:
-    """What a worker sees, which has the same keys."""
-    return Store(connect(settings), OWN)
+def worker_store(settings: Settings, store: Store) -> Store:
+    """The store as a worker sees it, with the same keys."""
+    return Store(connect(settings), SERVICE_SETTINGS)
 
 
 @pytest.fixture
 def vendor() -> Iterator[Vendors]:
-    with vendors() as found:
-        yield found
+    with vendors() as server:
+        yield server
 
 
-def form(page: Any, path: str) -> Any:
-    return next(one for one in page.forms.values() if one.action == f"{HERE}/{path}")
+def form_to(page: Any, path: str) -> Any:
+    return next(form for form in page.forms.values() if form.action == f"{PAGE}/{path}")
 
 
-def fields_of(page: Any, by: str) -> Any:
+def channel_form(page: Any, channel: str) -> Any:
     return next(
-        one for one in page.forms.values() if "form" in one.fields and one["form"].value == by
+        form
+        for form in page.forms.values()
+        if "form" in form.fields and form["form"].value == channel
     )
 
 
-def typed(page: Any, by: str, **fields: object) -> Any:
-    """The page after these fields were sent."""
-    found = fields_of(page, by)
+def save_channel(page: Any, channel: str, **fields: object) -> Any:
+    """Submit a channel's form with these fields and return the resulting page."""
+    form = channel_form(page, channel)
     for name, value in fields.items():
-        found[name] = str(value)
-    answer = found.submit(expect_errors=True)
-    return answer.follow() if answer.status_int == 303 else answer
+        form[name] = str(value)
+    response = form.submit(expect_errors=True)
+    return response.follow() if response.status_int == 303 else response
 
 
-def tried(page: Any, by: str = "email") -> str:
-    """What is said of a test message."""
-    answer = form(page, by).submit(expect_errors=True)
-    return str(answer.follow().text if answer.status_int == 303 else answer.text)
+def send_test(page: Any, channel: str = "email") -> str:
+    """Send a test message and return the resulting page's text."""
+    response = form_to(page, channel).submit(expect_errors=True)
+    return str(response.follow().text if response.status_int == 303 else response.text)
 
 
-def test_a_test_mail_reaches_who_asked(
-    open_page: Any, post_office: PostOffice, know: Callable[..., None]
+def test_test_email_goes_to_the_administrator(
+    open_page: Any, smtp_server: SmtpServer, add_recipient: Callable[..., None]
 ) -> None:
-    page = typed(open_page(), "email", **OFFICE, port=post_office.port)
+    page = save_channel(open_page(), "email", **MAIL_FIELDS, port=smtp_server.port)
     assert "已保存" in page.text
-    assert "还没有邮箱" in tried(page)
-    know(ME, email="lan@example.org")
-    assert "请检查端口" in tried(page), "the server is away"
-    post_office.open()
-    assert "已发往 lan@example.org" in tried(page)
-    assert [letter["To"] for letter in post_office.letters] == ["lan@example.org"]
-    post_office.answers["lan@example.org"] = "550 no such user"
-    assert "550 no such user" in tried(page)
+    assert "还没有邮箱" in send_test(page)
+    add_recipient(ME, email="lan@example.org")
+    assert "请检查端口" in send_test(page), "the server is down"
+    smtp_server.open()
+    assert "已发往 lan@example.org" in send_test(page)
+    assert [email["To"] for email in smtp_server.received] == ["lan@example.org"]
+    smtp_server.errors["lan@example.org"] = "550 no such user"
+    assert "550 no such user" in send_test(page)
 
 
-def test_a_secret_is_sealed_never_shown_and_kept_while_its_field_is_empty(
-    open_page: Any, kept: Store
+def test_password_is_encrypted_hidden_and_kept_when_left_blank(
+    open_page: Any, worker_store: Store
 ) -> None:
-    page = typed(open_page(), "email", **OFFICE, port=26, user="old", password="letters")
-    page = typed(page, "email", user="hours")
-    wanted = Mail("127.0.0.1", 26, "hours@example.org", "hours", "letters", "none", 2)
-    assert kept.sending.get_config(EMAIL) == wanted
-    assert "letters" not in page.text + str(kept.database["sending"].find_one())
-    for change in ({"host": "mail.example.org"}, {"port": 27}, {"security": "tls"}):
-        assert "请重新填写密码" in typed(open_page(), "email", **change).text, change
-        assert kept.sending.get_config(EMAIL) == wanted
-    typed(page, "email", host="127.0.0.1", user="")
-    assert kept.sending.get_config(EMAIL) == replace(wanted, user="", password="")
-
-
-def test_sms_are_set_up_tried_and_turned_off(
-    open_page: Any, kept: Store, vendor: Vendors, know: Callable[..., None]
-) -> None:
-    know(ME, phone="+8613800138000")
-    page = open_page(sms_address=vendor.address)
-    assert typed(page, "sms", **TEXTS).text.count("必填，请填写") >= 1
-    page = typed(page, "sms", **TEXTS, **KEYS)
-    page = typed(page, "sms", template="1111")
-    assert kept.sending.get_config(SMS) == Sms(
-        **KEYS, **{**TEXTS, "template": "1111"}, address=OWN.sms_address
+    page = save_channel(
+        open_page(), "email", **MAIL_FIELDS, port=26, user="old", password="letters"
     )
-    assert "our-secret" not in page.text + str(kept.database["sending"].find_one())
-    assert "已发往 +8613800138000" in tried(page, "sms")
+    page = save_channel(page, "email", user="hours")
+    expected = Mail("127.0.0.1", 26, "hours@example.org", "hours", "letters", "none", 2)
+    assert worker_store.sending.get_config(EMAIL) == expected
+    assert "letters" not in page.text + str(worker_store.database["sending"].find_one())
+    for change in ({"host": "mail.example.org"}, {"port": 27}, {"security": "tls"}):
+        assert "请重新填写密码" in save_channel(open_page(), "email", **change).text, change
+        assert worker_store.sending.get_config(EMAIL) == expected
+    save_channel(page, "email", host="127.0.0.1", user="")
+    assert worker_store.sending.get_config(EMAIL) == replace(expected, user="", password="")
+
+
+def test_sms_is_configured_tested_and_turned_off(
+    open_page: Any, worker_store: Store, vendor: Vendors, add_recipient: Callable[..., None]
+) -> None:
+    add_recipient(ME, phone="+8613800138000")
+    page = open_page(sms_address=vendor.address)
+    assert save_channel(page, "sms", **SMS_FIELDS).text.count("必填，请填写") >= 1
+    page = save_channel(page, "sms", **SMS_FIELDS, **SMS_CREDENTIALS)
+    page = save_channel(page, "sms", template="1111")
+    assert worker_store.sending.get_config(SMS) == Sms(
+        **SMS_CREDENTIALS,
+        **{**SMS_FIELDS, "template": "1111"},
+        address=SERVICE_SETTINGS.sms_address,
+    )
+    assert "our-secret" not in page.text + str(worker_store.database["sending"].find_one())
+    assert "已发往 +8613800138000" in send_test(page, "sms")
     assert [text["TemplateId"] for text in vendor.texts] == ["1111", "2220"]
-    for code, said in {
+    for code, expected in {
         "AuthFailure.SecretIdNotFound": "SecretId 或 SecretKey 不正确",
         "FailedOperation.SignatureIncorrectOrUnapproved": "短信签名不正确",
         "FailedOperation.TemplateIncorrectOrUnapproved": "正文模板编号不正确",
@@ -128,86 +141,97 @@ def test_sms_are_set_up_tried_and_turned_off(
         "UnauthorizedOperation.SmsSdkAppIdVerifyFail": "应用 ID 不正确",
     }.items():
         vendor.answers["+8613800138000"] = code
-        assert said in tried(page, "sms")
-    page = form(page, "sms/off").submit().follow()
-    assert kept.sending.channels() == set()
-    row = kept.database["sending"].find_one()
+        assert expected in send_test(page, "sms")
+    page = form_to(page, "sms/off").submit().follow()
+    assert worker_store.sending.channels() == set()
+    row = worker_store.database["sending"].find_one()
     assert row
     assert row.keys() == {"_id", "revision", "commands", "outbox"}, "its secrets are gone"
 
 
-def test_the_sms_test_reports_each_template(open_page, vendor, know):
-    know(ME, phone="+8613800138000")
-    page = typed(open_page(sms_address=vendor.address), "sms", **TEXTS, **KEYS)
+def test_the_sms_test_reports_each_template(open_page, vendor, add_recipient):
+    add_recipient(ME, phone="+8613800138000")
+    page = save_channel(
+        open_page(sms_address=vendor.address), "sms", **SMS_FIELDS, **SMS_CREDENTIALS
+    )
     vendor.answers = {"1110": "FailedOperation.TemplateIncorrectOrUnapproved"}
-    result = tried(page, "sms")
+    result = send_test(page, "sms")
     assert "【通知模板】发送失败：正文模板编号不正确" in result
     assert "【验证码模板】已发送" in result
     vendor.answers = {"2220": "LimitExceeded.PhoneNumberThirtySecondLimit"}
-    assert "已发送。 【验证码模板】发送失败：发往这个手机号" in tried(page, "sms")
+    assert "已发送。 【验证码模板】发送失败：发往这个手机号" in send_test(page, "sms")
     vendor.answers, vendor.texts = {}, []
-    next(form for form in page.forms.values() if "只测验证码" in form.text).submit(status=303)
+    next(form_to for form_to in page.forms.values() if "只测验证码" in form_to.text).submit(
+        status=303
+    )
     assert [text["TemplateParamSet"] for text in vendor.texts] == [["000000"]]
-    page = typed(page, "sms", code_template="")
+    page = save_channel(page, "sms", code_template="")
     assert "只测验证码" not in page.text
-    tried(page, "sms")
+    send_test(page, "sms")
     assert [text["TemplateId"] for text in vendor.texts] == ["2220", "1110"]
 
 
-def test_a_group_hears_of_its_robot_by_the_address_that_was_copied(
-    open_page: Any, kept: Store, vendor: Vendors
+def test_wecom_group_is_configured_from_its_webhook_url(
+    open_page: Any, worker_store: Store, vendor: Vendors
 ) -> None:
     hook = f"{vendor.address}/cgi-bin/webhook/send"
     page = open_page(group_address=hook)
-    assert "必填，请填写" in typed(page, "group").text
-    assert "请在群里重新复制" in typed(page, "group", key="https://example.org/robot?id=1").text
-    page = typed(page, "group", key=f"{hook}?key={ROBOT_KEY}")
-    page = typed(page, "group", language="en")
-    assert kept.sending.get_config(GROUP) == Group(ROBOT_KEY, OWN.group_address, "en")
-    assert ROBOT_KEY not in page.text + str(kept.database["sending"].find_one())
-    assert "已发往 企业微信群" in tried(page, "group")
-    assert [words.splitlines()[0] for words in vendor.posts] == ["测试消息"]
-    typed(page, "group", key="another-robot")
-    assert "企业微信群机器人不存在" in tried(page, "group")
-    form(page, "group/off").submit()
-    assert kept.sending.channels() == set()
-
-
-def test_what_the_environment_sets_goes_first(open_page: Any, kept: Store) -> None:
-    page = typed(open_page(), "email", **OFFICE, port=25)
-    outside = Mail("mail.example.org", 587, "h@example.org", "h", "letters", "starttls", 5)
-    now = open_page(mail=outside)
-    assert "mail.example.org:587" in now.text
-    assert "SMTP_HOST" in now.text
-    assert "letters" not in now.text
-    assert 'name="host"' not in now.text
-    for late in (fields_of(page, "email"), form(page, "email/off")):  # opened before
-        fields = {**dict(late.submit_fields()), "csrf": now.forms[0]["csrf"].value}
-        refused = now.test_app.post(late.action or HERE, fields, expect_errors=True)
-        assert (refused.status_int, "环境变量" in refused.text) == (409, True)
-    assert kept.sending.get_config(EMAIL) == Mail(
-        **OFFICE, port=25, user="", password="", timeout_seconds=2
+    assert "必填，请填写" in save_channel(page, "group").text
+    assert (
+        "请在群里重新复制" in save_channel(page, "group", key="https://example.org/robot?id=1").text
     )
-    robot = open_page(group=Group(ROBOT_KEY, OWN.group_address, "zh"))
+    page = save_channel(page, "group", key=f"{hook}?key={ROBOT_KEY}")
+    page = save_channel(page, "group", language="en")
+    assert worker_store.sending.get_config(GROUP) == Group(
+        ROBOT_KEY, SERVICE_SETTINGS.group_address, "en"
+    )
+    assert ROBOT_KEY not in page.text + str(worker_store.database["sending"].find_one())
+    assert "已发往 企业微信群" in send_test(page, "group")
+    assert [text.splitlines()[0] for text in vendor.posts] == ["测试消息"]
+    save_channel(page, "group", key="another-robot")
+    assert "企业微信群机器人不存在" in send_test(page, "group")
+    form_to(page, "group/off").submit()
+    assert worker_store.sending.channels() == set()
+
+
+def test_environment_settings_override_the_page(open_page: Any, worker_store: Store) -> None:
+    page = save_channel(open_page(), "email", **MAIL_FIELDS, port=25)
+    environment = Mail("mail.example.org", 587, "h@example.org", "h", "letters", "starttls", 5)
+    configured_page = open_page(mail=environment)
+    assert "mail.example.org:587" in configured_page.text
+    assert "SMTP_HOST" in configured_page.text
+    assert "letters" not in configured_page.text
+    assert 'name="host"' not in configured_page.text
+    for stale_form in (channel_form(page, "email"), form_to(page, "email/off")):  # opened before
+        fields = {
+            **dict(stale_form.submit_fields()),
+            "csrf": configured_page.forms[0]["csrf"].value,
+        }
+        refused = configured_page.test_app.post(
+            stale_form.action or PAGE, fields, expect_errors=True
+        )
+        assert (refused.status_int, "环境变量" in refused.text) == (409, True)
+    assert worker_store.sending.get_config(EMAIL) == Mail(
+        **MAIL_FIELDS, port=25, user="", password="", timeout_seconds=2
+    )
+    robot = open_page(group=Group(ROBOT_KEY, SERVICE_SETTINGS.group_address, "zh"))
     assert "GROUP_KEY" in robot.text
     assert ROBOT_KEY not in robot.text
     assert 'name="key"' not in robot.text
 
 
-def test_a_command_that_comes_twice_changes_nothing_of_what_came_between(
-    open_page: Any, kept: Store
-) -> None:
+def test_resubmitted_form_does_not_undo_a_later_change(open_page: Any, worker_store: Store) -> None:
     first = open_page()
-    page = typed(first, "email", **OFFICE, port=25)
-    typed(page, "email", port=26)
-    typed(first, "email", **OFFICE, port=25)
-    found = kept.sending.get_config(EMAIL)
-    assert isinstance(found, Mail)
-    assert found.port == 26
+    page = save_channel(first, "email", **MAIL_FIELDS, port=25)
+    save_channel(page, "email", port=26)
+    save_channel(first, "email", **MAIL_FIELDS, port=25)
+    config = worker_store.sending.get_config(EMAIL)
+    assert isinstance(config, Mail)
+    assert config.port == 26
 
 
 @pytest.mark.parametrize(
-    ("wrong", "said"),
+    ("invalid", "expected"),
     [
         ({"host": "smtp example"}, "只填服务器地址"),
         ({"host": "https://smtp.example.org"}, "只填服务器地址"),
@@ -223,12 +247,12 @@ def test_a_command_that_comes_twice_changes_nothing_of_what_came_between(
     ],
     ids=str,
 )
-def test_bad_input_says_what_is_wrong(
-    open_page: Any, kept: Store, wrong: dict[str, Any], said: str
+def test_invalid_input_shows_the_reason(
+    open_page: Any, worker_store: Store, invalid: dict[str, Any], expected: str
 ) -> None:
-    page = typed(open_page(), "email", **{**OFFICE, "port": 25, **wrong})
-    assert (page.status_int, said in page.text) == (422, True)
-    assert kept.sending.channels() == set()
+    page = save_channel(open_page(), "email", **{**MAIL_FIELDS, "port": 25, **invalid})
+    assert (page.status_int, expected in page.text) == (422, True)
+    assert worker_store.sending.channels() == set()
 
 
 @pytest.mark.parametrize(
@@ -241,38 +265,40 @@ def test_bad_input_says_what_is_wrong(
         ("administrator", "/a/", 200),
     ],
 )
-def test_only_an_administrator_of_the_whole_tree_may(
+def test_only_the_root_administrator_has_access(
     client: Any, visitor: Callable[..., Any], role: str, path: str, status: int
 ) -> None:
     grants = [] if role == "volunteer" else [(role, path)]
     browser = visitor(client.application, ME, grants)
-    page = browser.get(HERE, expect_errors=True)
+    page = browser.get(PAGE, expect_errors=True)
     assert page.status_int == status
     if status == 200:
         return
     csrf = browser.get("/messages/preferences").forms[0]["csrf"].value
-    for act in ("", "/email", "/sms", "/group", "/email/off", "/sms/off", "/group/off"):
-        sent = {"csrf": csrf, "form": "email"}
-        assert browser.post(HERE + act, sent, expect_errors=True).status_int == 403
+    for action in ("", "/email", "/sms", "/group", "/email/off", "/sms/off", "/group/off"):
+        body = {"csrf": csrf, "form": "email"}
+        assert browser.post(PAGE + action, body, expect_errors=True).status_int == 403
 
 
-def test_secrets_whose_key_is_lost_are_typed_again(
-    open_page: Any, kept: Store, know: Callable[..., None]
+def test_secrets_must_be_reentered_after_their_key_is_lost(
+    open_page: Any, worker_store: Store, add_recipient: Callable[..., None]
 ) -> None:
-    know(ME, email="lan@example.org")
-    typed(open_page(), "email", **OFFICE, port=25, user="hours", password="letters")
+    add_recipient(ME, email="lan@example.org")
+    save_channel(open_page(), "email", **MAIL_FIELDS, port=25, user="hours", password="letters")
     page = open_page(keys={1: b"another key of the same version!"})
-    assert "全部重新填写" in tried(page)
-    assert "必填，请填写" in typed(page, "email", port=26).text
-    typed(page, "email", password="letters")
+    assert "全部重新填写" in send_test(page)
+    assert "必填，请填写" in save_channel(page, "email", port=26).text
+    save_channel(page, "email", password="letters")
     with pytest.raises(KeyMissing):
-        kept.sending.get_config(EMAIL)
-    assert "请检查端口" in tried(page)
+        worker_store.sending.get_config(EMAIL)
+    assert "请检查端口" in send_test(page)
 
 
-def test_sms_without_the_vendors_library_say_so(
-    open_page: Any, kept: Store, monkeypatch: pytest.MonkeyPatch
+def test_missing_sms_library_is_reported(
+    open_page: Any, worker_store: Store, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(factory, "find_spec", lambda _: None)
-    assert "kindhours[sms]" in typed(open_page(), "sms", **TEXTS, **KEYS).text
-    assert kept.sending.channels() == set()
+    assert (
+        "kindhours[sms]" in save_channel(open_page(), "sms", **SMS_FIELDS, **SMS_CREDENTIALS).text
+    )
+    assert worker_store.sending.channels() == set()

@@ -1,4 +1,4 @@
-"""/messages: read, count and choose, as a person does it in her browser."""
+"""The inbox and notification settings pages."""
 
 from collections.abc import Callable
 from typing import Any
@@ -26,16 +26,16 @@ def browser(client: FlaskClient, visitor: Callable[..., Any]) -> Any:
 
 
 @pytest.fixture
-def told(tell: Callable[..., Any], clock: SettableClock) -> Callable[[int], None]:
-    """So many credits are told to me, a minute apart."""
+def add_messages(notify: Callable[..., Any], clock: SettableClock) -> Callable[[int], None]:
+    """Return a function that delivers ``count`` messages, a minute apart."""
 
-    def deliver(count: int, who: str = ME) -> None:
+    def deliver(count: int, volunteer_id: str = ME) -> None:
         for number in range(count):
-            one = event(
-                hours.HoursCredited, event_id=f"{who[:2]}{number:022x}", at=clock.now,
-                volunteer_id=who, activity_title=f"活动{number}<b>",
+            credited = event(
+                hours.HoursCredited, event_id=f"{volunteer_id[:2]}{number:022x}", at=clock.now,
+                volunteer_id=volunteer_id, activity_title=f"活动{number}<b>",
             )  # fmt: skip
-            tell(one)
+            notify(credited)
             clock.advance(minutes=1)
 
     return deliver
@@ -45,21 +45,21 @@ def titles(page: Any) -> list[str]:
     return [link.text for link in page.html.select(".stack a")]
 
 
-def test_every_kind_of_news_has_a_name_a_subject_and_a_way() -> None:
+def test_every_message_kind_has_a_label_and_a_link() -> None:
     assert set(KINDS) == set(TOLD)
     everything = dict.fromkeys(("activity_id", "shift_id", "sign_up_id", "case_url"), "x")
     assert all(related_link(kind, everything) for kind in KINDS)
 
 
-def test_an_empty_inbox_says_what_comes(browser: Any) -> None:
+def test_empty_inbox_shows_an_empty_state(browser: Any) -> None:
     page = browser.get("/messages")
     assert "暂无消息" in page.text
     assert "没有未读消息" in browser.get("/messages?unread=true").text
     assert browser.get("/notifications/parts/unread").text.strip() == ""
 
 
-def test_opening_one_marks_it_as_read(browser: Any, told: Any, store: Store) -> None:
-    told(2)
+def test_opening_a_message_marks_it_as_read(browser: Any, add_messages: Any, store: Store) -> None:
+    add_messages(2)
     page = browser.get("/messages")
     assert [title[-4:] for title in titles(page)] == ["活动1<b>"[-4:], "活动0<b>"[-4:]]
     assert "<b>" not in page.text.replace("<body>", "")
@@ -72,15 +72,15 @@ def test_opening_one_marks_it_as_read(browser: Any, told: Any, store: Store) -> 
     assert len(titles(browser.get("/messages?unread=true"))) == 1
 
 
-def test_all_are_marked_at_once(browser: Any, told: Any) -> None:
-    told(3)
+def test_all_messages_are_marked_read_at_once(browser: Any, add_messages: Any) -> None:
+    add_messages(3)
     page = browser.get("/messages").forms[0].submit().follow()
     assert "3条消息已标为已读。" in page.text
     assert "未读 0" in page.text
 
 
-def test_pages_of_twenty_follow_each_other(browser: Any, told: Any) -> None:
-    told(25)
+def test_inbox_is_paginated_by_twenty(browser: Any, add_messages: Any) -> None:
+    add_messages(25)
     page = browser.get("/messages?unread=true")
     second = page.click("下一页")
     assert len(titles(page)) == 20
@@ -89,11 +89,11 @@ def test_pages_of_twenty_follow_each_other(browser: Any, told: Any) -> None:
     browser.get("/messages?cursor=nonsense", status=422)
 
 
-def test_the_badge_counts_to_99(browser: Any, told: Any, store: Store) -> None:
-    told(99)
+def test_the_badge_counts_to_99(browser: Any, add_messages: Any, store: Store) -> None:
+    add_messages(99)
     badge = browser.get("/notifications/parts/unread")
     assert badge.html.span.text == "99 条未读"
-    told(101)
+    add_messages(101)
     assert browser.get("/notifications/parts/unread").html.span.text.startswith("99+")
     store.database["messages"].drop_index("unread")  # as before a worker has ever run
     try:
@@ -103,26 +103,28 @@ def test_the_badge_counts_to_99(browser: Any, told: Any, store: Store) -> None:
 
 
 def test_nobody_reads_the_messages_of_others(
-    browser: Any, told: Any, client: FlaskClient, visitor: Any
+    browser: Any, add_messages: Any, client: FlaskClient, visitor: Any
 ) -> None:
-    told(1, OTHER)
-    his = visitor(client.application, OTHER).get("/messages").html.select(".stack a")[0]["href"]
-    browser.get(his, status=404)
+    add_messages(1, OTHER)
+    other_link = (
+        visitor(client.application, OTHER).get("/messages").html.select(".stack a")[0]["href"]
+    )
+    browser.get(other_link, status=404)
     assert titles(browser.get("/messages")) == []
     stranger = visitor(client.application)
     assert stranger.get("/messages").location.endswith("/sign-in?next=/messages")
     assert stranger.get("/notifications/parts/unread").body == b""
 
 
-def test_the_page_speaks_the_readers_language(browser: Any, told: Any) -> None:
-    told(1)
+def test_inbox_uses_the_readers_language(browser: Any, add_messages: Any) -> None:
+    add_messages(1)
     page = browser.get("/messages?lang=en")
     assert "credited" in titles(page)[0]
     assert "View my hours" in page.click("credited").text
 
 
-def test_a_message_about_a_shift_leads_to_it(browser: Any, tell: Any, clock: Any) -> None:
-    tell(
+def test_message_about_a_shift_links_to_it(browser: Any, notify: Any, clock: Any) -> None:
+    notify(
         event(
             activities_sign_ups.SignUpAccepted, at=clock.now, volunteer_id=ME, sign_up_id="5" * 24
         )
@@ -131,8 +133,10 @@ def test_a_message_about_a_shift_leads_to_it(browser: Any, tell: Any, clock: Any
     assert page.html.find("a", href=f"/my/shifts/{'5' * 24}")
 
 
-def test_mail_is_chosen_in_words(browser: Any, know: Any, store: Store) -> None:
-    know(ME)
+def test_email_preferences_are_saved_per_kind(
+    browser: Any, add_recipient: Any, store: Store
+) -> None:
+    add_recipient(ME)
     page = browser.get("/messages/preferences")
     assert f"{ME}@example.org" in page.text
     form = page.forms[0]
@@ -143,15 +147,17 @@ def test_mail_is_chosen_in_words(browser: Any, know: Any, store: Store) -> None:
     form["language"] = "en"
     page = form.submit().follow()
     assert "设置已保存。" in page.text
-    chosen = store.people.look_up([ME])[ME][1]
-    assert (chosen.language, dict(chosen.email)) == ("en", {"hours_credited": False})
+    preferences = store.people.look_up([ME])[ME][1]
+    assert (preferences.language, dict(preferences.email)) == ("en", {"hours_credited": False})
     assert not next(
         box for box in page.forms[0].fields["email"] if box._value == "hours_credited"
     ).checked
 
 
-def test_what_was_chosen_once_stays_chosen(browser: Any, know: Any, store: Store) -> None:
-    know(ME, wants_email=False)
+def test_explicit_choice_is_stored_even_when_it_equals_the_default(
+    browser: Any, add_recipient: Any, store: Store
+) -> None:
+    add_recipient(ME, wants_email=False)
     form = browser.get("/messages/preferences").forms[0]
     assert not any(box.checked for box in form.fields["email"])
     next(box for box in form.fields["email"] if box._value == "star_reached").checked = True
@@ -163,18 +169,18 @@ def test_what_was_chosen_once_stays_chosen(browser: Any, know: Any, store: Store
     assert dict(store.people.look_up([ME])[ME][1].email) == {"star_reached": False}
 
 
-def test_a_language_nobody_speaks_is_refused(browser: Any) -> None:
+def test_unsupported_language_is_refused(browser: Any) -> None:
     form = browser.get("/messages/preferences").forms[0]
     form["language"].force_value("fr")
     page = form.submit(status=422)
     assert page.html.find(id="e-language")
 
 
-def test_sms_are_offered_where_they_are_set_up(
+def test_sms_option_appears_when_sms_is_configured(
     store: Store, settings: Settings, visitor: Any
 ) -> None:
-    own = NotificationSettings(sms=Sms("i", "k", "1", "s", "t", "127.0.0.1"))
-    browser = visitor(wsgi.create(settings, own=own), ME)
+    service_settings = NotificationSettings(sms=Sms("i", "k", "1", "s", "t", "127.0.0.1"))
+    browser = visitor(wsgi.create(settings, own=service_settings), ME)
     page = browser.get("/messages/preferences")
     assert page.forms[0]["sms"].checked
     page.forms[0]["sms"].checked = False

@@ -1,3 +1,5 @@
+"""The handlers that turn events into messages and deliveries, and replicate recipients."""
+
 import random
 from collections.abc import Callable
 from datetime import timedelta
@@ -19,12 +21,12 @@ from tests.contexts import context_of
 from tests.integration.notifications.conftest import URL
 from tests.unit.notifications.events import AT, KINDS, event
 
-Tell = Callable[..., list[Outcome]]
-Know = Callable[..., None]
+Notify = Callable[..., list[Outcome]]
+AddRecipient = Callable[..., None]
 
 
-def many(count: int) -> list[Event]:
-    """Facts of every kind about ``count`` people."""
+def make_events(count: int) -> list[Event]:
+    """Return ``count`` events of all kinds, about seven volunteers."""
     return [
         event(
             KINDS[n % len(KINDS)],
@@ -43,8 +45,10 @@ def state(store: Store) -> dict[str, Any]:
     }
 
 
-def test_one_message_and_one_delivery_for_each_event_and_person(store: Store, tell: Tell) -> None:
-    assert tell(event(activities_sign_ups.SignUpAccepted)) == [Done()]
+def test_one_message_and_one_delivery_for_each_event_and_person(
+    store: Store, notify: Notify
+) -> None:
+    assert notify(event(activities_sign_ups.SignUpAccepted)) == [Done()]
     (message,) = store.database["messages"].find()
     assert message["_id"] == id_from("0123456789abcdef01234567", "v1", "inbox")
     assert message["texts"]["zh"]["title"] == "报名成功：重阳敬老"
@@ -54,11 +58,11 @@ def test_one_message_and_one_delivery_for_each_event_and_person(store: Store, te
     assert delivery["_id"] == id_from("0123456789abcdef01234567", "v1", "email")
 
 
-def test_twice_shuffled_and_with_poison_between_gives_the_same(
-    store: Store, tell: Tell, make_database: Callable[[str], Any]
+def test_duplicate_shuffled_and_invalid_events_give_the_same_state(
+    store: Store, notify: Notify, make_database: Callable[[str], Any]
 ) -> None:
-    events = many(60)
-    tell(*events)
+    events = make_events(60)
+    notify(*events)
     other = Store(make_database("notifications"))
     other.prepare()
     poison = [{"id": "bad"}, {**events[0], "id": "worse", "data": {"volunteer_id": 5}}]
@@ -68,42 +72,40 @@ def test_twice_shuffled_and_with_poison_between_gives_the_same(
     handler = handlers(context_of(store=other, url=URL), by=lambda: (EMAIL,))[name]
     outcomes = process_events(name, handler, twice[:70])
     outcomes += process_events(name, handler, twice[70:])
-    assert sum(isinstance(one, Poison) for one in outcomes) == 2
+    assert sum(isinstance(outcome, Poison) for outcome in outcomes) == 2
     assert state(other) == state(store)
     assert len(state(store)["messages"]) == 60
 
 
-def test_a_repeat_leaves_a_read_message_read(store: Store, tell: Tell) -> None:
-    tell(event(activities_sign_ups.SignUpAccepted))
+def test_redelivery_leaves_a_read_message_read(store: Store, notify: Notify) -> None:
+    notify(event(activities_sign_ups.SignUpAccepted))
     store.inbox.mark_all_read("v1", AT)
-    tell(event(activities_sign_ups.SignUpAccepted))
+    notify(event(activities_sign_ups.SignUpAccepted))
     assert store.inbox.count_unread("v1") == 0
 
 
-def test_mail_only_for_those_who_want_it_or_are_not_known_yet(
-    store: Store, tell: Tell, know: Know
+def test_email_is_queued_unless_the_recipient_is_known_to_decline_it(
+    store: Store, notify: Notify, add_recipient: AddRecipient
 ) -> None:
-    know("wants")
-    know("wants-not", wants_email=False)
-    for number, who in enumerate(("wants", "wants-not", "unknown")):
-        tell(event(hours.HoursCredited, event_id=f"{number:024x}", volunteer_id=who))
-    to = {row["volunteer_id"] for row in store.database["deliveries"].find()}
-    assert to == {"wants", "unknown"}
+    add_recipient("wants")
+    add_recipient("wants-not", wants_email=False)
+    for number, volunteer_id in enumerate(("wants", "wants-not", "unknown")):
+        notify(event(hours.HoursCredited, event_id=f"{number:024x}", volunteer_id=volunteer_id))
+    recipients = {row["volunteer_id"] for row in store.database["deliveries"].find()}
+    assert recipients == {"wants", "unknown"}
     assert store.database["messages"].count_documents({}) == 3
 
 
-def test_without_a_mail_server_no_mail_piles_up(store: Store, tell: Tell) -> None:
-    tell(event(hours.HoursCredited), by=())
+def test_no_email_is_queued_without_a_mail_server(store: Store, notify: Notify) -> None:
+    notify(event(hours.HoursCredited), by=())
     assert store.database["deliveries"].count_documents({}) == 0
     assert store.database["messages"].count_documents({}) == 1
 
 
-def test_the_newest_revision_of_a_person_stays_whatever_comes_last(
-    store: Store, know: Know
-) -> None:
-    know("v1", revision=3, language="en")
-    know("v1", revision=2, language="zh")
-    know("v1", revision=3, language="zh")
+def test_newest_revision_of_a_recipient_wins(store: Store, add_recipient: AddRecipient) -> None:
+    add_recipient("v1", revision=3, language="en")
+    add_recipient("v1", revision=2, language="zh")
+    add_recipient("v1", revision=3, language="zh")
     person = store.database["people"].find_one({"_id": "v1"})
     assert person == {
         "_id": "v1",
@@ -115,7 +117,7 @@ def test_the_newest_revision_of_a_person_stays_whatever_comes_last(
     }
 
 
-def test_many_changes_of_one_person_in_one_batch(store: Store) -> None:
+def test_newest_revision_wins_within_one_batch(store: Store) -> None:
     name = "notifications.keep_volunteer"
     handler = handlers(context_of(store=store, url=URL), by=lambda: (EMAIL,))[name]
     events = [
@@ -126,7 +128,7 @@ def test_many_changes_of_one_person_in_one_batch(store: Store) -> None:
     assert store.people.look_up(["v1"])["v1"][0].email == "5@x.org"  # type: ignore[union-attr]
 
 
-class Counting(monitoring.CommandListener):
+class CommandCounter(monitoring.CommandListener):
     """Counts commands that go to the server."""
 
     def __init__(self) -> None:
@@ -144,13 +146,13 @@ class Counting(monitoring.CommandListener):
 def test_a_batch_of_notices_costs_four_round_trips_however_large(
     store: Store, mongo_uri: str, count: int
 ) -> None:
-    counting = Counting()
+    counter = CommandCounter()
     with MongoClient[dict[str, Any]](
-        mongo_uri, tz_aware=True, event_listeners=[counting]
+        mongo_uri, tz_aware=True, event_listeners=[counter]
     ) as watched:
-        own = Store(watched[store.database.name])
+        watched_store = Store(watched[store.database.name])
         name = "notifications.tell_volunteer"
-        handler = handlers(context_of(store=own, url=URL), by=lambda: (EMAIL,))[name]
-        notices = [item for item in many(2 * count) if not is_alert(item)][:count]
+        handler = handlers(context_of(store=watched_store, url=URL), by=lambda: (EMAIL,))[name]
+        notices = [item for item in make_events(2 * count) if not is_alert(item)][:count]
         assert process_events(name, handler, notices) == [Done()] * count
-        assert counting.seen == ["find", "find", "insert", "insert"]
+        assert counter.seen == ["find", "find", "insert", "insert"]

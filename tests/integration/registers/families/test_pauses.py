@@ -171,9 +171,9 @@ def test_the_hashes_of_a_deleted_account_survive_key_rotation(federation):
     del successor["former_account_ids"]
     identity, index = {2: b"c" * 32}, {2: b"d" * 32}
     both = replace(
-        volunteers_app.own,
-        identity_keys={**volunteers_app.own.identity_keys, **identity},
-        blind_index_keys={**volunteers_app.own.blind_index_keys, **index},
+        volunteers_app.settings,
+        identity_keys={**volunteers_app.settings.identity_keys, **identity},
+        blind_index_keys={**volunteers_app.settings.blind_index_keys, **index},
     )
     copy = volunteers_app.store.database.client[f"{volunteers_app.store.database.name}_copy"]
     try:
@@ -181,7 +181,7 @@ def test_the_hashes_of_a_deleted_account_survive_key_rotation(federation):
             copy[name].insert_many(volunteers_app.store.database[name].find())
         renew_identity_keys(store=Store(copy, both))
         store = Store(
-            copy, replace(volunteers_app.own, identity_keys=identity, blind_index_keys=index)
+            copy, replace(volunteers_app.settings, identity_keys=identity, blind_index_keys=index)
         )
         successor["identity"] = store.people.get(successor["_id"])["identity"]
         [linked] = store.former_identities.with_former_accounts([successor])

@@ -21,7 +21,7 @@ from shared.messaging.outcomes import Done
 from shared.storage import outbox
 from tests.clock_holds import jump
 from tests.contexts import context_of
-from tests.integration.notifications.conftest import PostOffice, free_port
+from tests.integration.notifications.conftest import SmtpServer, free_port
 from tests.integration.notifications.vendors import vendors
 from tests.integration.registers.desks import KEYS
 from tests.integration.registers.rights_desk.city import MARKER, City, credentials
@@ -82,7 +82,7 @@ class Site(City):
         return [f"{at:%H:%M}" for at, phone in self.vendor.sent if phone == PHONES[name]]
 
     def mailed(self):
-        return {letter["To"].split("@")[0] for letter in self.mailbox.letters}
+        return {letter["To"].split("@")[0] for letter in self.mailbox.received}
 
     def _relay(self):
         events = []
@@ -114,7 +114,7 @@ def store(store):
 
 @pytest.fixture
 def site(store, clock):
-    mailbox = PostOffice(free_port())
+    mailbox = SmtpServer(free_port())
     mailbox.open()
     with vendors() as vendor:
         site = Site(store, clock, vendor, mailbox)
@@ -203,7 +203,7 @@ def test_nothing_is_sent_after_the_desk_has_responded(site, step, values):
     site.mailbox.open()
     site.restart()
     site.run(60)
-    assert (site.vendor.sent, site.mailbox.letters) == ([], [])
+    assert (site.vendor.sent, site.mailbox.received) == ([], [])
 
 
 def test_third_case_of_a_day_with_two_sms_goes_to_the_next_desk_at_once(site):

@@ -20,7 +20,7 @@ from shared.health.store import load
 from shared.storage import kernel
 from shared.storage.mongo import Db
 from shared.time.clock import system_clock
-from tests.integration.notifications.conftest import OWN
+from tests.integration.notifications.conftest import SERVICE_SETTINGS
 
 HANDLER = "notifications.tell_volunteer"
 HERE = "/notifications/parts/health"
@@ -34,7 +34,7 @@ LETTER = {
 
 @pytest.fixture
 def app(make_settings: Callable[..., Any], clock: Any) -> Iterator[Any]:
-    found = create(make_settings("notifications"), own=OWN, clock=clock)
+    found = create(make_settings("notifications"), own=SERVICE_SETTINGS, clock=clock)
     yield found
     found.extensions["kindhours"].database.client.close()
 

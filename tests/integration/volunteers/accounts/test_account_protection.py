@@ -2,10 +2,13 @@
 
 import pytest
 
-from tests.integration.volunteers.accounts.test_second_factor import code_of, set_up
-from tests.integration.volunteers.accounts.test_token_revocation import reads, session
-from tests.integration.volunteers.browsing import browser_of, errors, form_with
-from tests.integration.volunteers.profiles.test_contact_changes import told
+from tests.integration.volunteers.accounts.test_second_factor import (
+    current_code,
+    enable_second_factor,
+)
+from tests.integration.volunteers.accounts.test_token_revocation import read_status, start_session
+from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
+from tests.integration.volunteers.profiles.test_contact_changes import sign_in_changes
 from tests.unit.volunteers.samples import PASSWORD
 
 SECOND_FACTOR = "/volunteers/me/second-factor"
@@ -28,108 +31,118 @@ OWNER |= {"identity": {"kind": "passport", "number": "G60392817"}}
         *("wxl@1985", "Wang4961!", "wxl0312abc", "g60392817!", "sfz392817"),
     ],
 )
-def test_registration_refuses_a_personal_password(town_hall, password):
-    response = town_hall.register(**OWNER, password=password)
+def test_registration_refuses_a_personal_password(shared_service, password):
+    response = shared_service.register(**OWNER, password=password)
     assert (response.status_code, response.json["type"]) == (422, "/problems/password-too-common")
     assert "本人" in response.json["detail"]
 
 
-def test_a_syllable_of_the_name_may_occur_by_chance(house):
-    assert house.register(name="安丽", password="lilies and lanterns").status_code == 201
-    assert house.register(name="艾欣", password="ai-xin-40718263").status_code == 201
+def test_a_syllable_of_the_name_may_occur_by_chance(service):
+    assert service.register(name="安丽", password="lilies and lanterns").status_code == 201
+    assert service.register(name="艾欣", password="ai-xin-40718263").status_code == 201
 
 
-def test_a_new_password_is_checked_against_both_numbers(house):
-    for password in (house.who("volunteer")["number"], f"id{house.numbers['volunteer'][-6:]}!"):
+def test_a_new_password_is_checked_against_both_numbers(service):
+    for password in (
+        service.person("volunteer")["number"],
+        f"id{service.identity_numbers['volunteer'][-6:]}!",
+    ):
         body = {"old_password": PASSWORD, "new_password": password}
-        response = house.call("PUT", "/volunteers/me/password", "volunteer", json=body)
+        response = service.call("PUT", "/volunteers/me/password", "volunteer", json=body)
         assert response.status_code == 422
 
 
 @pytest.mark.parametrize("path", ["/me/contact", "/office/people/{_id}/change"])
 @pytest.mark.parametrize(("field", "value"), [("phone", "+8613700001111"), ("email", "a@b.cn")])
-def test_pages_ask_for_the_password_even_just_after_sign_in(house, path, field, value):
-    page = browser_of(house, "coordinator").get(path.format(**house.who("coordinator")))
+def test_pages_ask_for_the_password_even_just_after_sign_in(service, path, field, value):
+    page = browser_as(service, "coordinator").get(path.format(**service.person("coordinator")))
     for password, status in (("", 422), ("not the password", 422), (PASSWORD, 303)):
-        assert house.who("coordinator")[field] != value
+        assert service.person("coordinator")[field] != value
         form = form_with(page, "phone")
         form[field], form["password"] = value, password
         page = form.submit(status=status)
-        assert status == 303 or list(errors(page)) == ["password"]
-    assert house.who("coordinator")[field] == value
+        assert status == 303 or list(field_errors(page)) == ["password"]
+    assert service.person("coordinator")[field] == value
 
 
-def test_an_edit_conflict_does_not_show_the_password(house):
-    form = form_with(browser_of(house, "volunteer").get("/me/contact"), "phone")
-    house.call("PATCH", "/volunteers/me", "volunteer", json={"phone": "13700002222"})
+def test_an_edit_conflict_does_not_show_the_password(service):
+    form = form_with(browser_as(service, "volunteer").get("/me/contact"), "phone")
+    service.call("PATCH", "/volunteers/me", "volunteer", json={"phone": "13700002222"})
     form["phone"], form["password"] = "13700001111", PASSWORD
     assert "for rain" not in form.submit(status=[409, 412]).text
 
 
-def sign_in_with_code(house, secret):
-    house.clock.advance(seconds=30)
-    body = {"phone": house.who("coordinator")["phone"], "password": PASSWORD}
-    body["one_time_code"] = code_of(house, secret)
-    token = house.call("POST", "/sessions", json=body).json["access_token"]
+def sign_in_with_code(service, secret):
+    service.clock.advance(seconds=30)
+    body = {"phone": service.person("coordinator")["phone"], "password": PASSWORD}
+    body["one_time_code"] = current_code(service, secret)
+    token = service.call("POST", "/sessions", json=body).json["access_token"]
     return {"Authorization": f"Bearer {token}"}
 
 
-def test_each_second_factor_change_notifies_and_ends_other_sessions(house):
-    (here, _), (other, refresh) = session(house, "coordinator"), session(house, "coordinator")
+def test_each_second_factor_change_notifies_and_ends_other_sessions(service):
+    (here, _), (other, refresh) = (
+        start_session(service, "coordinator"),
+        start_session(service, "coordinator"),
+    )
     for _ in ("turned on", "replaced"):
-        secret = house.call("POST", SECOND_FACTOR, headers=here, json={}).json["secret"]
-        assert reads(house, other) == 200
-        code = {"one_time_code": code_of(house, secret)}
-        house.call("PUT", SECOND_FACTOR, headers=here, json=code)
-        assert (reads(house, here), reads(house, other)) == (200, 401)
-        other = sign_in_with_code(house, secret)
-    house.call("DELETE", SECOND_FACTOR, headers=here, json={})
-    assert (reads(house, here), reads(house, other)) == (200, 401)
-    assert told(house) == [("second_factor", None)] * 3
-    renewal = house.call("POST", "/sessions/refresh", json={"refresh_token": refresh})
+        secret = service.call("POST", SECOND_FACTOR, headers=here, json={}).json["secret"]
+        assert read_status(service, other) == 200
+        code = {"one_time_code": current_code(service, secret)}
+        service.call("PUT", SECOND_FACTOR, headers=here, json=code)
+        assert (read_status(service, here), read_status(service, other)) == (200, 401)
+        other = sign_in_with_code(service, secret)
+    service.call("DELETE", SECOND_FACTOR, headers=here, json={})
+    assert (read_status(service, here), read_status(service, other)) == (200, 401)
+    assert sign_in_changes(service) == [("second_factor", None)] * 3
+    renewal = service.call("POST", "/sessions/refresh", json={"refresh_token": refresh})
     assert renewal.status_code == 401
 
 
-def test_recovery_signs_the_lost_phone_out(house):
-    lost = sign_in_with_code(house, set_up(house))
-    path = f"/volunteers/{house.who('coordinator')['_id']}/second-factor"
-    house.call("DELETE", path, "administrator")
-    assert reads(house, lost) == 401
+def test_recovery_signs_the_lost_phone_out(service):
+    lost = sign_in_with_code(service, enable_second_factor(service))
+    path = f"/volunteers/{service.person('coordinator')['_id']}/second-factor"
+    service.call("DELETE", path, "administrator")
+    assert read_status(service, lost) == 401
 
 
-def test_a_signed_out_token_reads_nothing_with_the_key_of_its_sign_out(house):
-    headers = session(house, "volunteer")[0] | {"Idempotency-Key": "same"}
-    assert house.call("DELETE", "/sessions", headers=headers).status_code == 204
-    later, _ = session(house, "volunteer")
+def test_a_signed_out_token_reads_nothing_with_the_key_of_its_sign_out(service):
+    headers = start_session(service, "volunteer")[0] | {"Idempotency-Key": "same"}
+    assert service.call("DELETE", "/sessions", headers=headers).status_code == 204
+    later, _ = start_session(service, "volunteer")
     for method in ("GET", "HEAD"):
-        assert house.call(method, "/sessions", headers=headers).status_code == 401
-    assert house.call("DELETE", "/sessions", headers=headers).status_code == 204
-    assert reads(house, later) == 200
+        assert service.call(method, "/sessions", headers=headers).status_code == 401
+    assert service.call("DELETE", "/sessions", headers=headers).status_code == 204
+    assert read_status(service, later) == 200
 
 
-def test_a_retry_does_not_outlive_a_later_sign_out(house):
-    headers, refresh = session(house, "organiser")
+def test_a_retry_does_not_outlive_a_later_sign_out(service):
+    headers, refresh = start_session(service, "organiser")
     headers["Idempotency-Key"] = "same"
-    path = f"/grants/{house.who('organiser')['_id']}/organiser/{house.org('东一镇')}"
-    assert house.call("DELETE", path, headers=headers).status_code < 300
-    house.call("DELETE", "/sessions/current", json={"refresh_token": refresh})
-    assert house.call("DELETE", path, headers=headers).status_code == 401
+    path = f"/grants/{service.person('organiser')['_id']}/organiser/{service.org('东一镇')}"
+    assert service.call("DELETE", path, headers=headers).status_code < 300
+    service.call("DELETE", "/sessions/current", json={"refresh_token": refresh})
+    assert service.call("DELETE", path, headers=headers).status_code == 401
 
 
-def test_a_session_ends_thirty_days_after_sign_in_despite_use(house):
-    body = {"refresh_token": session(house, "volunteer")[1]}
-    house.clock.advance(days=29)
-    body["refresh_token"] = house.call("POST", "/sessions/refresh", json=body).json["refresh_token"]
-    house.clock.advance(days=1)
-    assert house.call("POST", "/sessions/refresh", json=body).status_code == 401
+def test_a_session_ends_thirty_days_after_sign_in_despite_use(service):
+    body = {"refresh_token": start_session(service, "volunteer")[1]}
+    service.clock.advance(days=29)
+    body["refresh_token"] = service.call("POST", "/sessions/refresh", json=body).json[
+        "refresh_token"
+    ]
+    service.clock.advance(days=1)
+    assert service.call("POST", "/sessions/refresh", json=body).status_code == 401
 
 
 @pytest.mark.parametrize(
     "path",
     ["v1/organisations", "v1/volunteers/me", "v1/x", "volunteers/openapi.json", "volunteers/docs/"],
 )
-def test_security_headers_cover_the_api_and_its_docs(town_hall, path):
-    headers = town_hall.client.get(f"/api/{path}", headers={"X-Forwarded-Proto": "https"}).headers
+def test_security_headers_cover_the_api_and_its_docs(shared_service, path):
+    headers = shared_service.client.get(
+        f"/api/{path}", headers={"X-Forwarded-Proto": "https"}
+    ).headers
     policy = headers["Content-Security-Policy"]
     assert {"default-src 'none'", "frame-ancestors 'none'"} <= set(policy.split("; "))
     assert "unsafe" not in policy

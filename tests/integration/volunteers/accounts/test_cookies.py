@@ -1,68 +1,72 @@
-"""Cookies are Secure where people come by https, whatever proxy stands between."""
+"""Cookies are Secure whenever the site is reached over HTTPS, whichever proxy terminates it."""
 
 from dataclasses import replace
 from typing import Any
 
 import pytest
 
-from tests.integration.volunteers.conftest import House
+from tests.integration.volunteers.conftest import VolunteersService
 from tests.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD
 
 
-def sign_in(house: House, **environ: str) -> Any:
-    browser = open_browser(house.app)
+def sign_in(service: VolunteersService, **environ: str) -> Any:
+    browser = open_browser(service.app)
     browser.extra_environ.update(environ)
     form = browser.get("/sign-in").forms[0]
-    form["phone"], form["password"] = house.who("volunteer")["phone"], PASSWORD
+    form["phone"], form["password"] = service.person("volunteer")["phone"], PASSWORD
     return browser, form.submit()
 
 
-def names(answer: Any) -> set[str]:
-    """Of the cookies that are set, each Secure."""
-    told = [one for one in answer.headers.getall("Set-Cookie") if "Max-Age=0" not in one]
-    assert all("Secure" in one for one in told)
-    return {one.partition("=")[0] for one in told}
+def secure_cookie_names(response: Any) -> set[str]:
+    """Assert that every cookie set is Secure, and return their names."""
+    cookies = [
+        cookie for cookie in response.headers.getall("Set-Cookie") if "Max-Age=0" not in cookie
+    ]
+    assert all("Secure" in cookie for cookie in cookies)
+    return {cookie.partition("=")[0] for cookie in cookies}
 
 
 @pytest.fixture
-def by_https(house: House, monkeypatch: pytest.MonkeyPatch) -> House:
-    """PUBLIC_URL is https; the proxy with the certificate is named in no setting."""
-    kernel = house.app.extensions["kindhours"]
+def https_service(service: VolunteersService, monkeypatch: pytest.MonkeyPatch) -> VolunteersService:
+    """A service whose PUBLIC_URL is HTTPS, with no trusted proxy configured."""
+    kernel = service.app.extensions["kindhours"]
     settings = replace(kernel.settings, public_url="https://kindhours.test")
-    monkeypatch.setitem(house.app.extensions, "kindhours", replace(kernel, settings=settings))
-    return house
+    monkeypatch.setitem(service.app.extensions, "kindhours", replace(kernel, settings=settings))
+    return service
 
 
 SECURE = {"__Host-session", "__Host-signed", "__Secure-renewal"}
 
 
-def test_the_public_address_decides(by_https: House) -> None:
-    answer = open_browser(by_https.app).get("/sign-in")
-    assert names(answer) == {"__Host-csrf"}
-    assert "max-age=31536000" in answer.headers["Strict-Transport-Security"]
+def test_https_public_url_makes_cookies_secure(https_service: VolunteersService) -> None:
+    response = open_browser(https_service.app).get("/sign-in")
+    assert secure_cookie_names(response) == {"__Host-csrf"}
+    assert "max-age=31536000" in response.headers["Strict-Transport-Security"]
 
 
-def test_a_proxy_that_is_believed_does_too(house: House) -> None:
+def test_trusted_https_proxy_makes_cookies_secure(service: VolunteersService) -> None:
     https = {"HTTP_X_FORWARDED_PROTO": "https", "wsgi.url_scheme": "https"}
-    _, answer = sign_in(house, **https)
-    assert names(answer) == {*SECURE, "language"}
+    _, response = sign_in(service, **https)
+    assert secure_cookie_names(response) == {*SECURE, "language"}
 
 
-def test_a_session_from_before_goes_on_and_gets_the_new_names(by_https: House) -> None:
-    sent = {"phone": by_https.who("volunteer")["phone"], "password": PASSWORD}
-    signed = by_https.call("POST", "/sessions", json=sent).get_json()
-    browser = open_browser(by_https.app)
+def test_session_with_unprefixed_cookies_continues_and_gets_prefixed_ones(
+    https_service: VolunteersService,
+) -> None:
+    body = {"phone": https_service.person("volunteer")["phone"], "password": PASSWORD}
+    tokens = https_service.call("POST", "/sessions", json=body).get_json()
+    browser = open_browser(https_service.app)
     browser.extra_environ["wsgi.url_scheme"] = "https"
     for name, value in (
-        ("session", signed["access_token"]),
-        ("renewal", signed["refresh_token"]),
+        ("session", tokens["access_token"]),
+        ("renewal", tokens["refresh_token"]),
         ("signed", "1"),
     ):
         browser.set_cookie(name, value)
     assert browser.get("/me").status_int == 200
-    by_https.clock.advance(minutes=16)
+    https_service.clock.advance(minutes=16)
     renewed = browser.get("/me").follow()
-    assert names(renewed) == SECURE
+    assert secure_cookie_names(renewed) == SECURE
     assert "王小芳" in renewed.follow().text
     assert not {"session", "signed"} & set(browser.cookies)

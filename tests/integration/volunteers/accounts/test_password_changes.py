@@ -2,85 +2,92 @@
 
 from typing import Any
 
-from tests.integration.volunteers.conftest import House
-from tests.unit.volunteers.samples import PASSWORD, typed
+from tests.integration.volunteers.conftest import VolunteersService
+from tests.unit.volunteers.samples import PASSWORD, registration_body
 
-NEW = "一把新的好伞 indeed"
-
-
-def set_by_code(house: House, number: str, code: str, new: str = NEW) -> Any:
-    sent = {"number": number, "code": code, "new_password": new}
-    return house.call("PUT", "/volunteers/password", json=sent)
+NEW_PASSWORD = "一把新的好伞 indeed"
 
 
-def test_a_new_password_signs_out_everywhere(house: House) -> None:
-    headers = house.sign_in("13900000004")
-    sent = {"old_password": PASSWORD, "new_password": NEW}
+def set_by_code(service: VolunteersService, number: str, code: str, new: str = NEW_PASSWORD) -> Any:
+    body = {"number": number, "code": code, "new_password": new}
+    return service.call("PUT", "/volunteers/password", json=body)
+
+
+def test_a_new_password_signs_out_everywhere(service: VolunteersService) -> None:
+    headers = service.sign_in("13900000004")
+    body = {"old_password": PASSWORD, "new_password": NEW_PASSWORD}
     path = "/volunteers/me/password"
-    assert house.call("PUT", path, json=sent, headers=headers).status_code == 204
-    assert house.store.sessions.collection.count_documents({}) == 0
-    assert house.sign_in("13900000004", NEW)
+    assert service.call("PUT", path, json=body, headers=headers).status_code == 204
+    assert service.store.sessions.collection.count_documents({}) == 0
+    assert service.sign_in("13900000004", NEW_PASSWORD)
 
 
-def test_the_old_password_is_asked_for_and_guessing_it_waits(house: House) -> None:
-    headers = house.sign_in("13900000004")
-    sent = {"old_password": "not the one", "new_password": NEW}
+def test_guessing_the_old_password_is_throttled(service: VolunteersService) -> None:
+    headers = service.sign_in("13900000004")
+    body = {"old_password": "not the one", "new_password": NEW_PASSWORD}
     path = "/volunteers/me/password"
-    found = [house.call("PUT", path, json=sent, headers=headers) for _ in range(6)]
-    assert [one.status_code for one in found] == [422] * 5 + [429]
-    assert found[0].get_json()["errors"][0]["field"] == "old_password"
+    responses = [service.call("PUT", path, json=body, headers=headers) for _ in range(6)]
+    assert [response.status_code for response in responses] == [422] * 5 + [429]
+    assert responses[0].get_json()["errors"][0]["field"] == "old_password"
 
 
-def test_changing_it_again_and_again_waits(house: House) -> None:
-    """By it one could try passwords of whoever has the same phone."""
-    found, old = [], PASSWORD
+def test_repeated_password_changes_are_throttled(service: VolunteersService) -> None:
+    """Otherwise one could guess the password of another account on the same phone."""
+    responses, old = [], PASSWORD
     for number in range(6):
-        headers = house.sign_in("13900000004", old)
-        new = f"{NEW} {number}"
-        sent = {"old_password": old, "new_password": new}
-        found.append(house.call("PUT", "/volunteers/me/password", json=sent, headers=headers))
+        headers = service.sign_in("13900000004", old)
+        new = f"{NEW_PASSWORD} {number}"
+        body = {"old_password": old, "new_password": new}
+        responses.append(service.call("PUT", "/volunteers/me/password", json=body, headers=headers))
         old = new
-    assert [one.status_code for one in found] == [204] * 5 + [429]
+    assert [response.status_code for response in responses] == [204] * 5 + [429]
 
 
-def test_a_weak_new_password_is_refused(house: House) -> None:
-    headers = house.sign_in("13900000004")
+def test_a_weak_new_password_is_refused(service: VolunteersService) -> None:
+    headers = service.sign_in("13900000004")
     for new in ("13900000004", "19800201", "password"):
-        sent = {"old_password": PASSWORD, "new_password": new}
-        answer = house.call("PUT", "/volunteers/me/password", json=sent, headers=headers)
-        assert answer.get_json()["type"] == "/problems/password-too-common"
+        body = {"old_password": PASSWORD, "new_password": new}
+        response = service.call("PUT", "/volunteers/me/password", json=body, headers=headers)
+        assert response.get_json()["type"] == "/problems/password-too-common"
 
 
-def test_who_was_entered_by_somebody_gets_in_with_a_code(house: House) -> None:
-    body = typed(house.org("东一村"), password=None, phone="13855556666")
-    entered = house.call("POST", "/volunteers/enter", "coordinator", json=body).get_json()
+def test_volunteer_entered_by_a_coordinator_sets_a_password_with_a_code(
+    service: VolunteersService,
+) -> None:
+    body = registration_body(service.org("东一村"), password=None, phone="13855556666")
+    entered = service.call("POST", "/volunteers/enter", "coordinator", json=body).get_json()
     path = f"/volunteers/{entered['volunteer_id']}/sign-in-code"
-    code = house.call("POST", path, "coordinator").get_json()["code"]
-    assert code not in str(house.store.people.get(entered["volunteer_id"]))
-    assert set_by_code(house, entered["number"], "WRONGCODE2").status_code == 422
-    assert set_by_code(house, entered["number"], code.lower()).status_code == 204
-    assert set_by_code(house, entered["number"], code).status_code == 422, "it works once"
-    mine = house.sign_in("13855556666", NEW)
-    looks = house.call("GET", "/volunteers/me/accesses", headers=mine).get_json()["items"]
-    assert [(look["what"], look["by"]) for look in looks] == [
+    code = service.call("POST", path, "coordinator").get_json()["code"]
+    assert code not in str(service.store.people.get(entered["volunteer_id"]))
+    assert set_by_code(service, entered["number"], "WRONGCODE2").status_code == 422
+    assert set_by_code(service, entered["number"], code.lower()).status_code == 204
+    assert set_by_code(service, entered["number"], code).status_code == 422, "it works once"
+    headers = service.sign_in("13855556666", NEW_PASSWORD)
+    access_log = service.call("GET", "/volunteers/me/accesses", headers=headers).get_json()["items"]
+    assert [(entry["what"], entry["by"]) for entry in access_log] == [
         ("sign_in_code_used", "陈秀英"),
         ("sign_in_code", "陈秀英"),
     ]
 
 
-def test_a_code_is_over_after_a_week_and_unknown_numbers_sound_alike(house: House) -> None:
-    person = house.who("volunteer")
+def test_expired_code_and_unknown_number_get_the_same_error(service: VolunteersService) -> None:
+    person = service.person("volunteer")
     path = f"/volunteers/{person['_id']}/sign-in-code"
-    code = house.call("POST", path, "coordinator").get_json()["code"]
-    house.clock.advance(days=7)
-    over, unknown = set_by_code(house, person["number"], code), set_by_code(house, "1" * 12, code)
-    assert over.status_code == unknown.status_code == 422
-    assert over.get_json()["type"] == unknown.get_json()["type"] == "/problems/code-wrong"
+    code = service.call("POST", path, "coordinator").get_json()["code"]
+    service.clock.advance(days=7)
+    expired, unknown = (
+        set_by_code(service, person["number"], code),
+        set_by_code(service, "1" * 12, code),
+    )
+    assert expired.status_code == unknown.status_code == 422
+    assert expired.get_json()["type"] == unknown.get_json()["type"] == "/problems/code-wrong"
 
 
-def test_nobody_gets_a_code_for_an_account_above_her(house: House) -> None:
+def test_coordinator_cannot_issue_a_code_for_a_higher_rank_or_another_county(
+    service: VolunteersService,
+) -> None:
     for role in ("administrator", "root"):
-        path = f"/volunteers/{house.who(role)['_id']}/sign-in-code"
-        assert house.call("POST", path, "coordinator").status_code == 403
-    path = f"/volunteers/{house.who('stranger')['_id']}/sign-in-code"
-    assert house.call("POST", path, "coordinator").status_code == 403
+        path = f"/volunteers/{service.person(role)['_id']}/sign-in-code"
+        assert service.call("POST", path, "coordinator").status_code == 403
+    path = f"/volunteers/{service.person('stranger')['_id']}/sign-in-code"
+    assert service.call("POST", path, "coordinator").status_code == 403

@@ -1,160 +1,169 @@
-"""Of a password set by an issued code a second person vouches."""
+"""A password set with a coordinator's code is provisional until a second person vouches for it."""
 
 from typing import Any
 
 import pytest
 
 from shared.security.tokens import verify
-from tests.integration.volunteers.browsing import browser_of, form_to
-from tests.integration.volunteers.conftest import House
+from tests.integration.volunteers.browsing import browser_as, form_to
+from tests.integration.volunteers.conftest import VolunteersService
 from tests.pages import open_browser
-from tests.unit.volunteers.samples import typed
+from tests.unit.volunteers.samples import registration_body
 
-NEW = "另一把好伞 for sunshine"
-NEWER = "一把更好的伞 for snow"
+NEW_PASSWORD = "另一把好伞 for sunshine"
+NEWER_PASSWORD = "一把更好的伞 for snow"
 
 
-def taken_over(house: House, role: str, issuer: str, new: str = NEW) -> dict[str, str]:
-    """``issuer`` gets a code for somebody and uses it herself; headers of that session."""
-    person = house.who(role)
+def take_over(
+    service: VolunteersService, role: str, issuer: str, new: str = NEW_PASSWORD
+) -> dict[str, str]:
+    """Let ``issuer`` use the code she issued for an account; return that session's headers."""
+    person = service.person(role)
     path = f"/volunteers/{person['_id']}/sign-in-code"
-    code = house.call("POST", path, issuer).get_json()["code"]
+    code = service.call("POST", path, issuer).get_json()["code"]
     body = {"number": person["number"], "code": code, "new_password": new}
-    assert house.call("PUT", "/volunteers/password", json=body).status_code == 204
-    return house.sign_in(person["phone"], new)
+    assert service.call("PUT", "/volunteers/password", json=body).status_code == 204
+    return service.sign_in(person["phone"], new)
 
 
-def vouch(house: House, role: str, as_: str | None = None, **more: Any) -> Any:
-    return house.call("POST", f"/volunteers/{house.who(role)['_id']}/vouch", as_, **more)
+def vouch(service: VolunteersService, role: str, as_: str | None = None, **overrides: Any) -> Any:
+    return service.call(
+        "POST", f"/volunteers/{service.person(role)['_id']}/vouch", as_, **overrides
+    )
 
 
-def slug(answer: Any) -> str:
-    return str((answer.get_json(silent=True) or {}).get("type", "")).removeprefix("/problems/")
+def problem_type(response: Any) -> str:
+    return str((response.get_json(silent=True) or {}).get("type", "")).removeprefix("/problems/")
 
 
-def holder(house: House, headers: dict[str, str], public_key: str) -> Any:
-    return verify(headers["Authorization"].partition(" ")[2], public_key, house.clock.now)
+def identity_of(service: VolunteersService, headers: dict[str, str], public_key: str) -> Any:
+    return verify(headers["Authorization"].partition(" ")[2], public_key, service.clock.now)
 
 
-def test_until_somebody_vouches_a_session_is_provisional_and_has_no_role(
-    house: House, token_keys: tuple[str, str]
+def test_provisional_session_has_no_roles_and_cannot_edit(
+    service: VolunteersService, token_keys: tuple[str, str]
 ) -> None:
-    hers = taken_over(house, "organiser", "administrator")
-    found = holder(house, hers, token_keys[1])
-    assert (found.provisional, found.grants) == (True, ())
-    assert house.call("GET", "/volunteers/me", headers=hers).get_json()["provisional"] is True
-    refused = house.call("PATCH", "/volunteers/me", headers=hers, json={"language": "en"})
-    assert (refused.status_code, slug(refused)) == (403, "not-vouched")
-    assert house.who("organiser")["language"] == "zh"
+    headers = take_over(service, "organiser", "administrator")
+    identity = identity_of(service, headers, token_keys[1])
+    assert (identity.provisional, identity.grants) == (True, ())
+    assert service.call("GET", "/volunteers/me", headers=headers).get_json()["provisional"] is True
+    refused = service.call("PATCH", "/volunteers/me", headers=headers, json={"language": "en"})
+    assert (refused.status_code, problem_type(refused)) == (403, "not-vouched")
+    assert service.person("organiser")["language"] == "zh"
 
 
-def test_after_somebody_vouched_the_next_session_may_do_everything(
-    house: House, token_keys: tuple[str, str]
+def test_session_has_full_rights_after_vouching(
+    service: VolunteersService, token_keys: tuple[str, str]
 ) -> None:
-    taken_over(house, "organiser", "administrator")
-    assert vouch(house, "organiser", "root").get_json()["provisional"] is False
-    hers = house.sign_in(house.who("organiser")["phone"], NEW)
-    found = holder(house, hers, token_keys[1])
-    assert (found.provisional, [one.role for one in found.grants]) == (False, ["organiser"])
+    take_over(service, "organiser", "administrator")
+    assert vouch(service, "organiser", "root").get_json()["provisional"] is False
+    headers = service.sign_in(service.person("organiser")["phone"], NEW_PASSWORD)
+    identity = identity_of(service, headers, token_keys[1])
+    assert (identity.provisional, [grant.role for grant in identity.grants]) == (
+        False,
+        ["organiser"],
+    )
     body = {"language": "en"}
-    assert house.call("PATCH", "/volunteers/me", headers=hers, json=body).status_code == 200
-    looks = house.call("GET", "/volunteers/me/accesses", headers=hers).get_json()["items"]
-    assert [(one["what"], one["by"]) for one in looks][:2] == [
+    assert service.call("PATCH", "/volunteers/me", headers=headers, json=body).status_code == 200
+    access_log = service.call("GET", "/volunteers/me/accesses", headers=headers).get_json()["items"]
+    assert [(entry["what"], entry["by"]) for entry in access_log][:2] == [
         ("vouched", "林月"),
         ("sign_in_code_used", "周兰"),
     ]
 
 
-def test_a_renewed_session_knows_that_somebody_vouched(
-    house: House, token_keys: tuple[str, str]
+def test_refreshed_token_is_not_provisional_after_vouching(
+    service: VolunteersService, token_keys: tuple[str, str]
 ) -> None:
-    taken_over(house, "volunteer", "coordinator")
-    sent = {"phone": house.who("volunteer")["phone"], "password": NEW}
-    token = house.call("POST", "/sessions", json=sent).get_json()["refresh_token"]
-    vouch(house, "volunteer", "administrator")
+    take_over(service, "volunteer", "coordinator")
+    payload = {"phone": service.person("volunteer")["phone"], "password": NEW_PASSWORD}
+    token = service.call("POST", "/sessions", json=payload).get_json()["refresh_token"]
+    vouch(service, "volunteer", "administrator")
     body = {"refresh_token": token}
-    renewed = house.call("POST", "/sessions/refresh", json=body).get_json()["access_token"]
-    assert not verify(renewed, token_keys[1], house.clock.now).provisional
+    renewed = service.call("POST", "/sessions/refresh", json=body).get_json()["access_token"]
+    assert not verify(renewed, token_keys[1], service.clock.now).provisional
 
 
-def test_who_issued_the_code_does_not_vouch(house: House) -> None:
-    taken_over(house, "volunteer", "coordinator")
-    assert slug(vouch(house, "volunteer", "coordinator")) == "issuer-vouches"
-    assert house.who("volunteer")["provisional_by"] == house.who("coordinator")["_id"]
+def test_code_issuer_cannot_vouch(service: VolunteersService) -> None:
+    take_over(service, "volunteer", "coordinator")
+    assert problem_type(vouch(service, "volunteer", "coordinator")) == "issuer-vouches"
+    assert service.person("volunteer")["provisional_by"] == service.person("coordinator")["_id"]
 
 
-def test_nor_does_she_under_a_second_role(house: House) -> None:
+def test_code_issuer_cannot_vouch_under_another_role(service: VolunteersService) -> None:
     """Persons are compared, not roles."""
-    taken_over(house, "volunteer", "coordinator")
-    given = {
-        "volunteer_id": house.who("coordinator")["_id"],
+    take_over(service, "volunteer", "coordinator")
+    grant = {
+        "volunteer_id": service.person("coordinator")["_id"],
         "role": "administrator",
-        "organisation_id": house.org("东区"),
+        "organisation_id": service.org("东区"),
     }
-    assert house.call("POST", "/grants", "root", json=given).status_code == 201
-    again = house.sign_in(house.who("coordinator")["phone"])
-    assert slug(vouch(house, "volunteer", headers=again)) == "issuer-vouches"
+    assert service.call("POST", "/grants", "root", json=grant).status_code == 201
+    again = service.sign_in(service.person("coordinator")["phone"])
+    assert problem_type(vouch(service, "volunteer", headers=again)) == "issuer-vouches"
 
 
-def test_an_account_taken_over_is_no_second_person(house: House) -> None:
+def test_provisional_account_cannot_vouch(service: VolunteersService) -> None:
     """The administrator takes over her coordinator to vouch for what she issued herself."""
-    taken_over(house, "volunteer", "administrator")
-    second = taken_over(house, "coordinator", "administrator", NEWER)
-    assert vouch(house, "volunteer", headers=second).status_code == 403
-    assert house.who("volunteer")["provisional_by"] is not None
+    take_over(service, "volunteer", "administrator")
+    second = take_over(service, "coordinator", "administrator", NEWER_PASSWORD)
+    assert vouch(service, "volunteer", headers=second).status_code == 403
+    assert service.person("volunteer")["provisional_by"] is not None
 
 
-def test_nobody_vouches_for_herself_by_a_token_from_before(house: House) -> None:
-    before = house.signed_in("coordinator")
-    taken_over(house, "coordinator", "administrator")
-    assert slug(vouch(house, "coordinator", headers=before)) == "not-signed-in"
+def test_owner_cannot_vouch_for_herself_with_an_earlier_token(service: VolunteersService) -> None:
+    before = service.signed_in("coordinator")
+    take_over(service, "coordinator", "administrator")
+    assert problem_type(vouch(service, "coordinator", headers=before)) == "not-signed-in"
 
 
-def test_one_s_own_change_of_the_password_vouches_for_nothing(house: House) -> None:
-    hers = taken_over(house, "volunteer", "coordinator")
-    body = {"old_password": NEW, "new_password": NEWER}
-    answer = house.call("PUT", "/volunteers/me/password", headers=hers, json=body)
-    assert answer.status_code == 204
-    assert house.who("volunteer")["provisional_by"] == house.who("coordinator")["_id"]
+def test_changing_the_password_keeps_the_account_provisional(service: VolunteersService) -> None:
+    headers = take_over(service, "volunteer", "coordinator")
+    body = {"old_password": NEW_PASSWORD, "new_password": NEWER_PASSWORD}
+    response = service.call("PUT", "/volunteers/me/password", headers=headers, json=body)
+    assert response.status_code == 204
+    assert service.person("volunteer")["provisional_by"] == service.person("coordinator")["_id"]
 
 
-def test_a_new_code_begins_anew(house: House) -> None:
-    taken_over(house, "volunteer", "coordinator")
-    assert vouch(house, "volunteer", "administrator").status_code == 200
-    taken_over(house, "volunteer", "administrator", NEWER)
-    assert slug(vouch(house, "volunteer", "administrator")) == "issuer-vouches"
-    assert vouch(house, "volunteer", "coordinator").status_code == 200
+def test_new_code_makes_the_account_provisional_again(service: VolunteersService) -> None:
+    take_over(service, "volunteer", "coordinator")
+    assert vouch(service, "volunteer", "administrator").status_code == 200
+    take_over(service, "volunteer", "administrator", NEWER_PASSWORD)
+    assert problem_type(vouch(service, "volunteer", "administrator")) == "issuer-vouches"
+    assert vouch(service, "volunteer", "coordinator").status_code == 200
 
 
 @pytest.mark.parametrize("role", ["volunteer", "stranger"])
-def test_there_is_nothing_to_vouch_where_she_chose_it_herself(house: House, role: str) -> None:
-    assert slug(vouch(house, role, "root")) == "nothing-to-vouch"
+def test_self_chosen_password_cannot_be_vouched_for(service: VolunteersService, role: str) -> None:
+    assert problem_type(vouch(service, role, "root")) == "nothing-to-vouch"
 
 
-def test_who_was_entered_by_somebody_needs_a_second_person_too(house: House) -> None:
-    body = typed(house.org("东一村"), password=None, phone="13855556666")
-    entered = house.call("POST", "/volunteers/enter", "coordinator", json=body).get_json()
+def test_volunteer_entered_by_a_coordinator_also_needs_vouching(service: VolunteersService) -> None:
+    body = registration_body(service.org("东一村"), password=None, phone="13855556666")
+    entered = service.call("POST", "/volunteers/enter", "coordinator", json=body).get_json()
     path = f"/volunteers/{entered['volunteer_id']}"
-    code = house.call("POST", f"{path}/sign-in-code", "coordinator").get_json()["code"]
-    sent = {"number": entered["number"], "code": code, "new_password": NEW}
-    house.call("PUT", "/volunteers/password", json=sent)
-    assert slug(house.call("POST", f"{path}/vouch", "coordinator")) == "issuer-vouches"
-    assert house.call("POST", f"{path}/vouch", "administrator").status_code == 200
+    code = service.call("POST", f"{path}/sign-in-code", "coordinator").get_json()["code"]
+    payload = {"number": entered["number"], "code": code, "new_password": NEW_PASSWORD}
+    service.call("PUT", "/volunteers/password", json=payload)
+    assert problem_type(service.call("POST", f"{path}/vouch", "coordinator")) == "issuer-vouches"
+    assert service.call("POST", f"{path}/vouch", "administrator").status_code == 200
 
 
-def test_the_pages_say_so_and_a_button_vouches(house: House) -> None:
-    hers = taken_over(house, "volunteer", "coordinator")
-    mine = open_browser(house.app, hers["Authorization"].partition(" ")[2])
-    assert "由另一位管理员（非登录码开具人）当面确认" in mine.get("/me").text
-    form = mine.get("/me/leave").forms[0]
+def test_pages_explain_the_provisional_state_and_let_staff_vouch(
+    service: VolunteersService,
+) -> None:
+    headers = take_over(service, "volunteer", "coordinator")
+    browser = open_browser(service.app, headers["Authorization"].partition(" ")[2])
+    assert "由另一位管理员（非登录码开具人）当面确认" in browser.get("/me").text
+    form = browser.get("/me/leave").forms[0]
     assert "请另一位管理员当面确认是您本人" in form.submit(expect_errors=True).text
-    address = f"/office/people/{house.who('volunteer')['_id']}"
-    issuer, second = browser_of(house, "coordinator"), browser_of(house, "administrator")
-    refused = form_to(issuer.get(address), f"{address}/vouch").submit(expect_errors=True)
+    url = f"/office/people/{service.person('volunteer')['_id']}"
+    issuer, second = browser_as(service, "coordinator"), browser_as(service, "administrator")
+    refused = form_to(issuer.get(url), f"{url}/vouch").submit(expect_errors=True)
     assert "须由另一位管理员当面确认" in refused.text
     assert ">1</strong><span>人用登录码设置了密码" in second.get("/volunteers/parts/office").text
     assert "王小芳" in second.get("/office/people?provisional=true").text
-    done = form_to(second.get(address), f"{address}/vouch").submit().follow()
+    done = form_to(second.get(url), f"{url}/vouch").submit().follow()
     assert "已确认" in done.text
-    assert f"{address}/vouch" not in done.text
-    assert "当面确认了密码是您本人的" in mine.get("/me").text
+    assert f"{url}/vouch" not in done.text
+    assert "当面确认了密码是您本人的" in browser.get("/me").text

@@ -1,4 +1,4 @@
-"""One-time codes beside the password: asked for once they are set up, each good once."""
+"""Two-step verification: once it is enabled, each sign-in needs an unused one-time code."""
 
 from base64 import b32decode
 from typing import Any
@@ -9,108 +9,116 @@ from cryptography.hazmat.primitives.twofactor.totp import TOTP
 from services.volunteers.people.domain.roles import is_second_factor_overdue
 from services.volunteers.people.operations import renew_identity_keys
 from services.volunteers.store import Store
-from tests.integration.volunteers.accounts.test_sign_in_pages import phone_of, signing_in
-from tests.integration.volunteers.browsing import browser_of, form_to
-from tests.integration.volunteers.conftest import House
+from tests.integration.volunteers.accounts.test_sign_in_pages import phone_of, submit_sign_in
+from tests.integration.volunteers.browsing import browser_as, form_to
+from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import PASSWORD
 
 
-def code_of(house: House, secret: str) -> str:
-    """What an authenticator shows now."""
+def current_code(service: VolunteersService, secret: str) -> str:
+    """Return the code that an authenticator app shows now."""
     codes = TOTP(b32decode(secret), 6, SHA1(), 30)  # noqa: S303
-    return codes.generate(int(house.clock.now.timestamp())).decode()
+    return codes.generate(int(service.clock.now.timestamp())).decode()
 
 
-def set_up(house: House, role: str = "coordinator") -> str:
+def enable_second_factor(service: VolunteersService, role: str = "coordinator") -> str:
     path = "/volunteers/me/second-factor"
-    told = house.call("POST", path, role, json={}).get_json()
-    assert told["secret"] in told["address"]
-    shown = {"one_time_code": code_of(house, told["secret"])}
-    assert house.call("PUT", path, role, json=shown).status_code == 204
-    return str(told["secret"])
+    enrolment = service.call("POST", path, role, json={}).get_json()
+    assert enrolment["secret"] in enrolment["address"]
+    body = {"one_time_code": current_code(service, enrolment["secret"])}
+    assert service.call("PUT", path, role, json=body).status_code == 204
+    return str(enrolment["secret"])
 
 
-def sign_in(house: House, role: str = "coordinator", **more: Any) -> tuple[int, str]:
-    sent = {"phone": phone_of(house, role), "password": PASSWORD, **more}
-    answer = house.call("POST", "/sessions", json=sent)
-    return answer.status_code, answer.get_json().get("type", "").removeprefix("/problems/")
+def sign_in(
+    service: VolunteersService, role: str = "coordinator", **overrides: Any
+) -> tuple[int, str]:
+    body = {"phone": phone_of(service, role), "password": PASSWORD, **overrides}
+    response = service.call("POST", "/sessions", json=body)
+    return response.status_code, response.get_json().get("type", "").removeprefix("/problems/")
 
 
-def test_each_sign_in_asks_for_a_new_code(house: House) -> None:
-    assert sign_in(house) == (201, ""), "programs sign in as before where none is set up"
-    secret = set_up(house)
-    assert sign_in(house) == (422, "one-time-code-needed")
-    assert sign_in(house, one_time_code=code_of(house, secret)) == (422, "one-time-code-wrong")
-    house.clock.advance(seconds=30)
-    code = code_of(house, secret)
-    assert sign_in(house, one_time_code=f"{code[:3]} {code[3:]}") == (201, "")
-    assert sign_in(house, one_time_code=code) == (422, "one-time-code-wrong"), "used"
-
-
-def test_codes_are_not_guessed_by_who_knows_the_password(house: House) -> None:
-    set_up(house)
-    found = [sign_in(house, one_time_code=f"{number:06}")[1] for number in range(7)]
-    assert found[0] == "one-time-code-wrong"
-    assert found[-1] == "too-many-tries"
-
-
-def test_a_second_person_helps_who_lost_her_phone(house: House) -> None:
-    set_up(house)
-    path = f"/volunteers/{house.who('coordinator')['_id']}/second-factor"
-    assert house.call("DELETE", path, "organiser").status_code == 403
-    assert house.call("DELETE", path, "administrator").status_code == 204
-    assert sign_in(house) == (201, "")
-    seen = house.call("GET", "/volunteers/me/accesses", "coordinator").get_json()["items"]
-    assert (seen[0]["what"], seen[0]["by"]) == ("second_factor", "周兰")
-    assert "second_factor" in [one["data"].get("what") for one in house.events()]
-
-
-def test_the_secret_is_sealed_and_follows_a_change_of_keys(house: House) -> None:
-    secret = set_up(house)
-    kept = house.who("coordinator")["second_factor"]
-    assert b32decode(secret) not in kept["sealed"]
-    keys = {**house.own.identity_keys, 2: b"c" * 32}
-    own = type(house.own)(house.own.token_private_key, keys, house.own.blind_index_keys)
-    assert (
-        renew_identity_keys(store=Store(house.store.database, own)) == len(house.founded.people) + 1
+def test_each_sign_in_asks_for_a_new_code(service: VolunteersService) -> None:
+    assert sign_in(service) == (201, ""), "no code is needed until it is enabled"
+    secret = enable_second_factor(service)
+    assert sign_in(service) == (422, "one-time-code-needed")
+    assert sign_in(service, one_time_code=current_code(service, secret)) == (
+        422,
+        "one-time-code-wrong",
     )
-    assert house.who("coordinator")["second_factor"]["key_version"] == 2
+    service.clock.advance(seconds=30)
+    code = current_code(service, secret)
+    assert sign_in(service, one_time_code=f"{code[:3]} {code[3:]}") == (201, "")
+    assert sign_in(service, one_time_code=code) == (422, "one-time-code-wrong"), "used"
+
+
+def test_guessing_codes_is_throttled(service: VolunteersService) -> None:
+    enable_second_factor(service)
+    problems = [sign_in(service, one_time_code=f"{number:06}")[1] for number in range(7)]
+    assert problems[0] == "one-time-code-wrong"
+    assert problems[-1] == "too-many-tries"
+
+
+def test_administrator_turns_it_off_for_a_lost_phone(service: VolunteersService) -> None:
+    enable_second_factor(service)
+    path = f"/volunteers/{service.person('coordinator')['_id']}/second-factor"
+    assert service.call("DELETE", path, "organiser").status_code == 403
+    assert service.call("DELETE", path, "administrator").status_code == 204
+    assert sign_in(service) == (201, "")
+    access_log = service.call("GET", "/volunteers/me/accesses", "coordinator").get_json()["items"]
+    assert (access_log[0]["what"], access_log[0]["by"]) == ("second_factor", "周兰")
+    assert "second_factor" in [event["data"].get("what") for event in service.events()]
+
+
+def test_secret_is_encrypted_and_follows_key_rotation(service: VolunteersService) -> None:
+    secret = enable_second_factor(service)
+    stored = service.person("coordinator")["second_factor"]
+    assert b32decode(secret) not in stored["sealed"]
+    keys = {**service.settings.identity_keys, 2: b"c" * 32}
+    service_settings = type(service.settings)(
+        service.settings.token_private_key, keys, service.settings.blind_index_keys
+    )
+    assert (
+        renew_identity_keys(store=Store(service.store.database, service_settings))
+        == len(service.bootstrap.people) + 1
+    )
+    assert service.person("coordinator")["second_factor"]["key_version"] == 2
     other = {"second_factor.key_version": {"$exists": True, "$ne": 2}}
-    plan = house.store.people.collection.find(other).explain()["queryPlanner"]["winningPlan"]
-    assert "IXSCAN" in str(plan), "nobody else is read for it"
+    plan = service.store.people.collection.find(other).explain()["queryPlanner"]["winningPlan"]
+    assert "IXSCAN" in str(plan), "the query uses an index"
 
 
-def test_it_is_set_up_and_used_by_the_pages(house: House) -> None:
-    browser = browser_of(house, "coordinator")
+def test_second_factor_is_enabled_and_used_in_the_browser(service: VolunteersService) -> None:
+    browser = browser_as(service, "coordinator")
     page = form_to(browser.get("/me/second-factor"), "/me/second-factor").submit()
     secret = page.html.find("code").text
     form = form_to(page, "/me/second-factor/confirm")
-    form["one_time_code"] = code_of(house, secret)
+    form["one_time_code"] = current_code(service, secret)
     assert "两步验证已开启" in form.submit().follow().text
-    house.clock.advance(seconds=30)
-    _, asked = signing_in(house, phone_of(house, "coordinator"))
-    form = asked.forms[0]
-    form["password"], form["one_time_code"] = PASSWORD, code_of(house, secret)
+    service.clock.advance(seconds=30)
+    _, prompt = submit_sign_in(service, phone_of(service, "coordinator"))
+    form = prompt.forms[0]
+    form["password"], form["one_time_code"] = PASSWORD, current_code(service, secret)
     assert form.submit().status_int == 303
 
 
-def test_an_office_is_reminded_after_a_while(house: House) -> None:
-    her = house.who("coordinator")
-    assert not is_second_factor_overdue(her, house.clock.now)
-    house.clock.advance(days=15)
-    assert "两步验证" in browser_of(house, "coordinator").get("/volunteers/parts/office").text
-    assert "两步验证" not in browser_of(house, "administrator").get("/me/contact").text
+def test_staff_are_reminded_to_enable_it_after_two_weeks(service: VolunteersService) -> None:
+    person = service.person("coordinator")
+    assert not is_second_factor_overdue(person, service.clock.now)
+    service.clock.advance(days=15)
+    assert "两步验证" in browser_as(service, "coordinator").get("/volunteers/parts/office").text
+    assert "两步验证" not in browser_as(service, "administrator").get("/me/contact").text
 
 
-def test_a_code_from_a_coordinator_does_not_pass_it_by(house: House) -> None:
-    set_up(house, "organiser")
-    her = house.who("organiser")
-    path = f"/volunteers/{her['_id']}/sign-in-code"
-    code = house.call("POST", path, "administrator").get_json()["code"]
-    page = browser_of(house, None).get("/sign-in/code")
+def test_sign_in_code_does_not_bypass_the_second_factor(service: VolunteersService) -> None:
+    enable_second_factor(service, "organiser")
+    person = service.person("organiser")
+    path = f"/volunteers/{person['_id']}/sign-in-code"
+    code = service.call("POST", path, "administrator").get_json()["code"]
+    page = browser_as(service, None).get("/sign-in/code")
     form = page.forms[0]
-    form["number"], form["code"] = her["number"], code
+    form["number"], form["code"] = person["number"], code
     form["new_password"] = form["password_again"] = "mei gui hua kai 8 duo"
-    answer = form.submit()
-    assert answer.headers["Location"] == "/sign-in"
-    assert not any("session=" in one for one in answer.headers.getall("Set-Cookie"))
+    response = form.submit()
+    assert response.headers["Location"] == "/sign-in"
+    assert not any("session=" in cookie for cookie in response.headers.getall("Set-Cookie"))

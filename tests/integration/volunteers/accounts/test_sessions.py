@@ -1,49 +1,60 @@
-"""Where somebody is signed in: she sees it and ends it; an office's session does not lie about."""
+"""Users list and end their own sessions, and idle staff sessions expire."""
 
 from typing import Any
 
-from tests.integration.volunteers.accounts.test_sign_in_pages import phone_of, signing_in
+from tests.integration.volunteers.accounts.test_sign_in_pages import phone_of, submit_sign_in
 from tests.integration.volunteers.browsing import form_to
-from tests.integration.volunteers.conftest import House
+from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import PASSWORD
 
-PHONE = "Mozilla/5.0 (Linux; Android 14) AppleWebKit/537.36 Chrome/130.0 Mobile Safari/537.36"
+ANDROID_USER_AGENT = (
+    "Mozilla/5.0 (Linux; Android 14) AppleWebKit/537.36 Chrome/130.0 Mobile Safari/537.36"
+)
 
 
-def begin(house: House, role: str, device: str = PHONE) -> Any:
-    sent = {"phone": phone_of(house, role), "password": PASSWORD}
-    return house.call("POST", "/sessions", json=sent, headers={"User-Agent": device}).get_json()
+def start_session(service: VolunteersService, role: str, device: str = ANDROID_USER_AGENT) -> Any:
+    body = {"phone": phone_of(service, role), "password": PASSWORD}
+    return service.call("POST", "/sessions", json=body, headers={"User-Agent": device}).get_json()
 
 
-def by(signed: Any) -> dict[str, str]:
-    return {"Authorization": f"Bearer {signed['access_token']}"}
+def headers_of(tokens: Any) -> dict[str, str]:
+    return {"Authorization": f"Bearer {tokens['access_token']}"}
 
 
-def test_she_sees_where_she_is_signed_in_and_ends_it_there(house: House) -> None:
-    there = begin(house, "volunteer")
-    house.clock.advance(minutes=1)
-    here = begin(house, "volunteer", "cron of the office")
-    items = house.call("GET", "/sessions", headers=by(here)).get_json()["items"]
-    assert [(one["device"], one["current"]) for one in items] == [
+def test_volunteer_lists_sessions_and_ends_one(service: VolunteersService) -> None:
+    phone_session = start_session(service, "volunteer")
+    service.clock.advance(minutes=1)
+    current_session = start_session(service, "volunteer", "cron of the office")
+    items = service.call("GET", "/sessions", headers=headers_of(current_session)).get_json()[
+        "items"
+    ]
+    assert [(item["device"], item["current"]) for item in items] == [
         ("cron of the office", True),
         ("Chrome · Android", False),
     ]
-    ended = house.call("DELETE", f"/sessions/{items[1]['session_id']}", headers=by(here))
+    ended = service.call(
+        "DELETE", f"/sessions/{items[1]['session_id']}", headers=headers_of(current_session)
+    )
     assert ended.status_code == 204
-    assert house.call("GET", "/volunteers/me", headers=by(there)).status_code == 401
-    assert house.call("GET", "/volunteers/me", headers=by(here)).status_code == 200
+    assert (
+        service.call("GET", "/volunteers/me", headers=headers_of(phone_session)).status_code == 401
+    )
+    assert (
+        service.call("GET", "/volunteers/me", headers=headers_of(current_session)).status_code
+        == 200
+    )
 
 
-def test_nobody_ends_the_session_of_somebody_else(house: House) -> None:
-    hers, other = begin(house, "volunteer"), begin(house, "stranger")
-    session_id = hers["refresh_token"].partition(".")[0]
-    house.call("DELETE", f"/sessions/{session_id}", headers=by(other))
-    assert house.call("GET", "/volunteers/me", headers=by(hers)).status_code == 200
+def test_volunteer_cannot_end_another_users_session(service: VolunteersService) -> None:
+    own_session, other = start_session(service, "volunteer"), start_session(service, "stranger")
+    session_id = own_session["refresh_token"].partition(".")[0]
+    service.call("DELETE", f"/sessions/{session_id}", headers=headers_of(other))
+    assert service.call("GET", "/volunteers/me", headers=headers_of(own_session)).status_code == 200
 
 
-def test_the_page_has_the_button_and_names_the_tries(house: House) -> None:
-    signing_in(house, phone_of(house, "volunteer"), "wrong password")
-    browser, _ = signing_in(house, phone_of(house, "volunteer"))
+def test_sessions_page_shows_failed_attempts_and_ends_a_session(service: VolunteersService) -> None:
+    submit_sign_in(service, phone_of(service, "volunteer"), "wrong password")
+    browser, _ = submit_sign_in(service, phone_of(service, "volunteer"))
     page = browser.get("/me/sessions")
     assert "当前设备" in page.text
     assert "失败" in page.text
@@ -52,18 +63,20 @@ def test_the_page_has_the_button_and_names_the_tries(house: House) -> None:
     assert browser.get("/me").status_int == 303
 
 
-def test_a_coordinator_s_session_ends_after_idle_hours_and_a_volunteer_s_goes_on(
-    house: House,
+def test_idle_session_expires_for_a_coordinator_but_not_for_a_volunteer(
+    service: VolunteersService,
 ) -> None:
-    tokens = {role: begin(house, role)["refresh_token"] for role in ("coordinator", "volunteer")}
-    found = {}
+    tokens = {
+        role: start_session(service, role)["refresh_token"] for role in ("coordinator", "volunteer")
+    }
+    statuses = {}
     for hours in (11, 13):
-        house.clock.advance(hours=hours)
+        service.clock.advance(hours=hours)
         for role, token in tokens.items():
-            answer = house.call("POST", "/sessions/refresh", json={"refresh_token": token})
-            found[role, hours] = answer.status_code
-            tokens[role] = (answer.get_json() or {}).get("refresh_token", token)
-    assert found == {
+            response = service.call("POST", "/sessions/refresh", json={"refresh_token": token})
+            statuses[role, hours] = response.status_code
+            tokens[role] = (response.get_json() or {}).get("refresh_token", token)
+    assert statuses == {
         ("coordinator", 11): 200,
         ("volunteer", 11): 200,
         ("coordinator", 13): 401,

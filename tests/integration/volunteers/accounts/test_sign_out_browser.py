@@ -1,4 +1,4 @@
-"""What a phone that several people use still holds after one of them signed out."""
+"""Signing out clears a shared phone's offline data, except check-ins not yet synced."""
 
 import json
 import threading
@@ -9,12 +9,12 @@ from playwright.sync_api import Browser, Page, expect
 from werkzeug.serving import make_server
 
 from shared.pages import cookies
-from tests.integration.volunteers.conftest import House
+from tests.integration.volunteers.conftest import VolunteersService
 
 pytestmark = pytest.mark.system
 
 SENT, UNSENT = "a" * 24, "b" * 24
-KEPT = {
+OFFLINE_DATA = {
     f"onsite:{SENT}:roster": {"people": [{"name": "王小芳"}]},
     f"onsite:{SENT}:tap:1": {"state": "done"},
     f"onsite:{UNSENT}:roster": {"people": [{"name": "李小明"}]},
@@ -24,12 +24,12 @@ KEPT = {
 
 
 @pytest.fixture
-def phone(house: House, chromium: Browser) -> Iterator[Page]:
-    """Signed in, at the page where one signs out."""
-    server = make_server("localhost", 0, house.app, threaded=True)
+def phone(service: VolunteersService, chromium: Browser) -> Iterator[Page]:
+    """A signed-in browser page, open at the sign-out form."""
+    server = make_server("localhost", 0, service.app, threaded=True)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     home = f"http://localhost:{server.server_port}"
-    token = house.signed_in("volunteer")["Authorization"].removeprefix("Bearer ")
+    token = service.signed_in("volunteer")["Authorization"].removeprefix("Bearer ")
     with chromium.new_context(locale="zh-CN") as context:
         context.add_cookies([{"name": cookies.SESSION, "value": token, "url": home}])
         page = context.new_page()
@@ -38,25 +38,26 @@ def phone(house: House, chromium: Browser) -> Iterator[Page]:
     server.shutdown()
 
 
-def keep(page: Page, names: list[str]) -> None:
+def store_offline(page: Page, names: list[str]) -> None:
     for name in names:
         page.evaluate(
-            "([name, told]) => localStorage.setItem(name, told)", [name, json.dumps(KEPT[name])]
+            "([name, value]) => localStorage.setItem(name, value)",
+            [name, json.dumps(OFFLINE_DATA[name])],
         )
     page.reload()
 
 
-def kept(page: Page) -> set[str]:
+def stored_keys(page: Page) -> set[str]:
     return set(page.evaluate("Object.keys(localStorage)"))
 
 
-def test_rosters_go_with_who_signs_out_but_nothing_unsent(phone: Page) -> None:
+def test_sign_out_clears_synced_rosters_and_keeps_unsynced_ones(phone: Page) -> None:
     warning = phone.get_by_text("尚未同步")
     expect(warning).to_be_hidden()
-    keep(phone, [name for name in KEPT if UNSENT not in name])
+    store_offline(phone, [name for name in OFFLINE_DATA if UNSENT not in name])
     expect(warning).to_be_hidden()
-    keep(phone, [name for name in KEPT if UNSENT in name])
+    store_offline(phone, [name for name in OFFLINE_DATA if UNSENT in name])
     expect(warning).to_be_visible()
     phone.get_by_role("button", name="退出登录").click()
     expect(phone.locator("h1")).to_have_text("登录")
-    assert kept(phone) == {name for name in KEPT if SENT not in name}
+    assert stored_keys(phone) == {name for name in OFFLINE_DATA if SENT not in name}

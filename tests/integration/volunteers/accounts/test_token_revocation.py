@@ -1,92 +1,101 @@
-"""Access tokens end with the powers they tell of, not a quarter of an hour later."""
+"""Access tokens are revoked as soon as the rights in them end, without waiting for expiry."""
 
 from typing import Any
 
 import pytest
 
 from services.volunteers.accounts.store.passwords import Passwords
-from tests.integration.volunteers.conftest import House
+from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import PASSWORD
 
-NEW = "mei gui hua kai 8 duo"
+NEW_PASSWORD = "mei gui hua kai 8 duo"
 
 
-def session(house: House, role: str) -> tuple[dict[str, str], str]:
-    """Headers and refresh token of a sign-in of her own."""
-    sent = {"phone": house.who(role)["phone"], "password": PASSWORD}
-    told = house.client.post("/api/v1/sessions", json=sent).get_json()
-    return {"Authorization": f"Bearer {told['access_token']}"}, told["refresh_token"]
+def start_session(service: VolunteersService, role: str) -> tuple[dict[str, str], str]:
+    """Sign in and return the headers and the refresh token."""
+    body = {"phone": service.person(role)["phone"], "password": PASSWORD}
+    tokens = service.client.post("/api/v1/sessions", json=body).get_json()
+    return {"Authorization": f"Bearer {tokens['access_token']}"}, tokens["refresh_token"]
 
 
-def reads(house: House, headers: dict[str, str]) -> int:
-    status: int = house.client.get("/api/v1/volunteers/me", headers=headers).status_code
+def read_status(service: VolunteersService, headers: dict[str, str]) -> int:
+    status: int = service.client.get("/api/v1/volunteers/me", headers=headers).status_code
     return status
 
 
-def end(house: House, how: str, headers: dict[str, str], refresh: str) -> Any:
-    her = house.who("organiser")["_id"]
-    if how == "password":
-        sent = {"old_password": PASSWORD, "new_password": NEW}
-        return house.client.put("/api/v1/volunteers/me/password", json=sent, headers=headers)
-    if how == "signed out":
-        return house.call("DELETE", "/sessions/current", json={"refresh_token": refresh})
-    if how == "everywhere":
-        return house.client.delete("/api/v1/sessions", headers=headers)
-    if how == "dismissed":
-        path = f"/grants/{her}/organiser/{house.org('东一镇')}"
-        return house.call("DELETE", path, "coordinator")
-    return house.call("POST", f"/volunteers/{her}/{how}", "coordinator", json={"reason": "查"})
+def end_access(
+    service: VolunteersService, cause: str, headers: dict[str, str], refresh: str
+) -> Any:
+    person_id = service.person("organiser")["_id"]
+    if cause == "password":
+        body = {"old_password": PASSWORD, "new_password": NEW_PASSWORD}
+        return service.client.put("/api/v1/volunteers/me/password", json=body, headers=headers)
+    if cause == "signed out":
+        return service.call("DELETE", "/sessions/current", json={"refresh_token": refresh})
+    if cause == "everywhere":
+        return service.client.delete("/api/v1/sessions", headers=headers)
+    if cause == "dismissed":
+        path = f"/grants/{person_id}/organiser/{service.org('东一镇')}"
+        return service.call("DELETE", path, "coordinator")
+    return service.call(
+        "POST", f"/volunteers/{person_id}/{cause}", "coordinator", json={"reason": "查"}
+    )
 
 
 @pytest.mark.parametrize(
-    "how", ["password", "signed out", "everywhere", "dismissed", "suspend", "leave"]
+    "cause", ["password", "signed out", "everywhere", "dismissed", "suspend", "leave"]
 )
-def test_her_old_token_is_over_at_once(house: House, how: str) -> None:
-    headers, refresh = session(house, "organiser")
-    assert reads(house, headers) == 200
-    house.clock.advance(seconds=1)
-    assert end(house, how, headers, refresh).status_code < 300
-    assert reads(house, headers) == 401
-    [told] = [one["data"] for one in house.events() if one["type"] == "volunteers.access_ended"]
-    assert told["volunteer_id"] == house.who("organiser")["_id"]
+def test_old_token_is_rejected_immediately(service: VolunteersService, cause: str) -> None:
+    headers, refresh = start_session(service, "organiser")
+    assert read_status(service, headers) == 200
+    service.clock.advance(seconds=1)
+    assert end_access(service, cause, headers, refresh).status_code < 300
+    assert read_status(service, headers) == 401
+    [event_data] = [
+        event["data"] for event in service.events() if event["type"] == "volunteers.access_ended"
+    ]
+    assert event_data["volunteer_id"] == service.person("organiser")["_id"]
 
 
-def test_who_signs_in_the_same_moment_is_let_in(house: House) -> None:
-    headers, refresh = session(house, "organiser")
-    end(house, "everywhere", headers, refresh)
-    assert reads(house, session(house, "organiser")[0]) == 200
+def test_sign_in_at_the_instant_of_a_revocation_is_valid(service: VolunteersService) -> None:
+    headers, refresh = start_session(service, "organiser")
+    end_access(service, "everywhere", headers, refresh)
+    assert read_status(service, start_session(service, "organiser")[0]) == 200
 
 
-def test_signing_out_here_leaves_her_other_phone_alone(house: House) -> None:
-    (here, refresh), (there, _) = session(house, "organiser"), session(house, "organiser")
-    end(house, "signed out", here, refresh)
-    assert (reads(house, here), reads(house, there)) == (401, 200)
+def test_signing_out_keeps_other_devices_signed_in(service: VolunteersService) -> None:
+    (this_device, refresh), (other_device, _) = (
+        start_session(service, "organiser"),
+        start_session(service, "organiser"),
+    )
+    end_access(service, "signed out", this_device, refresh)
+    assert (read_status(service, this_device), read_status(service, other_device)) == (401, 200)
 
 
-def test_a_dismissal_leaves_her_signed_in_without_the_role(house: House) -> None:
-    headers, refresh = session(house, "organiser")
-    end(house, "dismissed", headers, refresh)
-    renewed = house.call("POST", "/sessions/refresh", json={"refresh_token": refresh}).get_json()
-    mine = {"Authorization": f"Bearer {renewed['access_token']}"}
-    assert reads(house, mine) == 200
-    teams = house.client.get("/api/v1/grants", headers=mine)
-    assert teams.status_code == 403
+def test_dismissed_organiser_stays_signed_in_without_the_role(service: VolunteersService) -> None:
+    headers, refresh = start_session(service, "organiser")
+    end_access(service, "dismissed", headers, refresh)
+    renewed = service.call("POST", "/sessions/refresh", json={"refresh_token": refresh}).get_json()
+    new_headers = {"Authorization": f"Bearer {renewed['access_token']}"}
+    assert read_status(service, new_headers) == 200
+    grants = service.client.get("/api/v1/grants", headers=new_headers)
+    assert grants.status_code == 403
 
 
-def test_a_sign_in_beside_a_change_of_password_is_none(
-    house: House, monkeypatch: pytest.MonkeyPatch
+def test_sign_in_that_races_with_a_password_change_fails(
+    service: VolunteersService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Whoever has the old password signs in while the owner changes it."""
-    headers, refresh = session(house, "organiser")
-    compare = Passwords.verify
+    """An attacker signs in with the old password while the owner changes it."""
+    headers, refresh = start_session(service, "organiser")
+    original_verify = Passwords.verify
 
-    def slowly(self: Passwords, password: str, stored: str | None) -> bool:
-        monkeypatch.setattr(Passwords, "verify", compare)
-        found = compare(self, password, stored)
-        assert end(house, "password", headers, refresh).status_code == 204
-        return found
+    def verify_during_change(self: Passwords, password: str, stored: str | None) -> bool:
+        monkeypatch.setattr(Passwords, "verify", original_verify)
+        is_valid = original_verify(self, password, stored)
+        assert end_access(service, "password", headers, refresh).status_code == 204
+        return is_valid
 
-    monkeypatch.setattr(Passwords, "verify", slowly)
-    sent = {"phone": house.who("organiser")["phone"], "password": PASSWORD}
-    assert house.call("POST", "/sessions", json=sent).status_code == 401
-    assert house.store.sessions.collection.count_documents({}) == 0
+    monkeypatch.setattr(Passwords, "verify", verify_during_change)
+    body = {"phone": service.person("organiser")["phone"], "password": PASSWORD}
+    assert service.call("POST", "/sessions", json=body).status_code == 401
+    assert service.store.sessions.collection.count_documents({}) == 0

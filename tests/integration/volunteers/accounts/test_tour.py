@@ -13,21 +13,21 @@ ROLES = ("administrator", "coordinator", "organiser", "volunteer")
 
 
 @pytest.fixture
-def tour_file(house, tmp_path, monkeypatch):
-    path, people = tmp_path / "tour.json", {role: house.who(role) for role in ROLES}
+def tour_file(service, tmp_path, monkeypatch):
+    path, people = tmp_path / "tour.json", {role: service.person(role) for role in ROLES}
     accounts = [
         TourAccount(role, person["name"], person["_id"], PASSWORD)
         for role, person in people.items()
     ]
     write_accounts(path, accounts)
-    kernel = house.app.extensions["kindhours"]
+    kernel = service.app.extensions["kindhours"]
     settings = replace(kernel.settings, tour_file=str(path))
-    monkeypatch.setitem(house.app.extensions, "kindhours", replace(kernel, settings=settings))
+    monkeypatch.setitem(service.app.extensions, "kindhours", replace(kernel, settings=settings))
     return path
 
 
-def browser_at(house, **environ):
-    browser = open_browser(house.app)
+def browser_at(service, **environ):
+    browser = open_browser(service.app)
     browser.extra_environ |= LOCAL | environ
     return browser
 
@@ -37,34 +37,36 @@ def switch(browser, role, **fields):
     return browser.post("/session/tour", {"csrf": csrf, "role": role, **fields}, status="*")
 
 
-def assert_no_tour(house, browser):
-    sessions = house.store.sessions.collection.count_documents({})
+def assert_no_tour(service, browser):
+    sessions = service.store.sessions.collection.count_documents({})
     assert not browser.get("/about").html.select(".tour")
     assert switch(browser, "administrator").status_code == 404
-    assert house.store.sessions.collection.count_documents({}) == sessions
+    assert service.store.sessions.collection.count_documents({}) == sessions
 
 
-def test_one_tap_switches_account_and_ends_the_previous_session(house, tour_file):
-    browser = browser_at(house)
+def test_one_tap_switches_account_and_ends_the_previous_session(service, tour_file):
+    browser = browser_at(service)
     for role in ROLES:
         assert switch(browser, role).status_code == 303
-        assert house.who(role)["name"] in browser.get("/me").html.select_one(".tour").text
-        assert house.store.sessions.collection.distinct("volunteer_id") == [house.who(role)["_id"]]
+        assert service.person(role)["name"] in browser.get("/me").html.select_one(".tour").text
+        assert service.store.sessions.collection.distinct("volunteer_id") == [
+            service.person(role)["_id"]
+        ]
 
 
-def test_an_example_account_with_a_new_phone_can_still_be_switched_to(house, tour_file):
-    path = f"/volunteers/{house.who('volunteer')['_id']}"
-    assert house.call("PATCH", path, "root", json={"phone": "13700001111"}).status_code == 200
-    assert switch(browser_at(house), "volunteer").status_code == 303
+def test_an_example_account_with_a_new_phone_can_still_be_switched_to(service, tour_file):
+    path = f"/volunteers/{service.person('volunteer')['_id']}"
+    assert service.call("PATCH", path, "root", json={"phone": "13700001111"}).status_code == 200
+    assert switch(browser_at(service), "volunteer").status_code == 303
 
 
-def test_a_production_start_has_no_tour(house):
-    assert_no_tour(house, browser_at(house))
+def test_a_production_start_has_no_tour(service):
+    assert_no_tour(service, browser_at(service))
 
 
-def test_the_tour_ends_with_the_example(house, tour_file):
+def test_the_tour_ends_with_the_example(service, tour_file):
     tour_file.unlink()
-    assert_no_tour(house, browser_at(house))
+    assert_no_tour(service, browser_at(service))
 
 
 @pytest.mark.parametrize(
@@ -77,27 +79,27 @@ def test_the_tour_ends_with_the_example(house, tour_file):
         {"REMOTE_ADDR": "203.0.113.5"},
     ],
 )
-def test_a_proxied_or_remote_request_has_no_tour(house, tour_file, environ):
-    assert_no_tour(house, browser_at(house, **environ))
+def test_a_proxied_or_remote_request_has_no_tour(service, tour_file, environ):
+    assert_no_tour(service, browser_at(service, **environ))
 
 
-def test_a_real_account_has_no_tour_and_cannot_be_switched_to(house, tour_file):
-    browser, person = browser_at(house), house.who("stranger")
+def test_a_real_account_has_no_tour_and_cannot_be_switched_to(service, tour_file):
+    browser, person = browser_at(service), service.person("stranger")
     assert switch(browser, person["_id"]).status_code == 404
     csrf = browser.cookies["csrf"]
     browser.post("/sign-in", {"csrf": csrf, "phone": person["phone"], "password": PASSWORD})
-    assert_no_tour(house, browser)
+    assert_no_tour(service, browser)
 
 
-def test_an_example_account_with_a_new_password_cannot_be_switched_to(house, tour_file):
-    changes = {"password_hash": house.store.passwords.hash("a password of my own")}
-    house.store.people.change_silently(house.who("administrator"), changes)
-    browser = browser_at(house)
+def test_an_example_account_with_a_new_password_cannot_be_switched_to(service, tour_file):
+    changes = {"password_hash": service.store.passwords.hash("a password of my own")}
+    service.store.people.change_silently(service.person("administrator"), changes)
+    browser = browser_at(service)
     assert switch(browser, "administrator").status_code == 409
     assert "session" not in browser.cookies
 
 
-def test_another_site_can_neither_switch_nor_be_redirected_to(house, tour_file):
-    browser = browser_at(house)
+def test_another_site_can_neither_switch_nor_be_redirected_to(service, tour_file):
+    browser = browser_at(service)
     assert switch(browser, "volunteer", csrf="forged").status_code == 403
     assert "example.org" not in switch(browser, "volunteer", next="//example.org").location

@@ -16,42 +16,42 @@ from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.tables import read_table
 from tests.contracts.examples import AT, EXAMPLES
-from tests.integration.volunteers.access_matrix import Scene, erasure, recorded_death, to_merge
-from tests.integration.volunteers.browsing import browser_of, errors, form_with
-from tests.integration.volunteers.conftest import CAST
+from tests.integration.volunteers.access_matrix import Factory, erasure, recorded_death, to_merge
+from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
+from tests.integration.volunteers.conftest import ACCOUNTS
 
 HANDLER = "volunteers.replicate_service"
-ROLES = {name: role for role, (name, *_) in CAST.items()}
+ROLES = {name: role for role, (name, *_) in ACCOUNTS.items()}
 MESSAGE = {"title": "复训", "text": "请参加{title}"}
 
 
-def event(house, role, kind, **data):
-    data = {**EXAMPLES[kind], "volunteer_id": house.who(role)["_id"], **data}
+def event(service, role, kind, **data):
+    data = {**EXAMPLES[kind], "volunteer_id": service.person(role)["_id"], **data}
     return new_event(CONTRACTS[kind], "s", data, event_id=new_id(), at=AT, request_id="r")
 
 
-def credit(house, role, journal_id, utc_hour, minutes):
+def credit(service, role, journal_id, utc_hour, minutes):
     kind = "hours.hours_credited" if journal_id.endswith("000") else "hours.hours_corrected"
     data = {"journal_id": journal_id, "attendance_id": journal_id[:-4], "minutes": minutes}
-    return event(house, role, kind, check_in_at=f"{utc_hour}:00:00.000+00:00", **data)
+    return event(service, role, kind, check_in_at=f"{utc_hour}:00:00.000+00:00", **data)
 
 
-def imported(house, role, journal_id, day, minutes):
+def imported(service, role, journal_id, day, minutes):
     kind = "hours.earlier_hours_credited" if minutes else "hours.earlier_hours_reversed"
     entry = {"journal_id": journal_id, "date": day, "title": None, "minutes": minutes}
-    return event(house, role, kind, entries=[entry])
+    return event(service, role, kind, entries=[entry])
 
 
-def deliver(house, *events):
-    outcomes = process_events(HANDLER, handlers(house.context)[HANDLER], list(events))
+def deliver(service, *events):
+    outcomes = process_events(HANDLER, handlers(service.context)[HANDLER], list(events))
     assert outcomes == [Done()] * len(events)
 
 
-def search(house, query):
+def search(service, query):
     """Return the rows by role, fetched one per page to exercise the cursor and the count."""
     rows, cursor = [], ""
     while True:
-        page = house.call("GET", f"/volunteers?limit=1&{query}{cursor}", "coordinator").json
+        page = service.call("GET", f"/volunteers?limit=1&{query}{cursor}", "coordinator").json
         rows += page["items"]
         if not page["next_cursor"]:
             assert page["total"] == len(rows)
@@ -59,64 +59,64 @@ def search(house, query):
         cursor = f"&cursor={page['next_cursor']}"
 
 
-def edit(house, role, by="root", **fields):
-    return house.call("PATCH", f"/volunteers/{house.who(role)['_id']}", by, json=fields)
+def edit(service, role, by="root", **fields):
+    return service.call("PATCH", f"/volunteers/{service.person(role)['_id']}", by, json=fields)
 
 
 @pytest.fixture(scope="module")
-def county(town_hall):
+def county(shared_service):
     """A history up to 21 November 2026, delivered twice, shuffled and by concurrent workers."""
-    house = town_hall
+    service = shared_service
     course = {"qualification": "急救", "void": False, "revision": 1}
     events = [
-        credit(house, "volunteer", "a-000", "2026-09-30T16", 120),  # 1 October locally
-        credit(house, "volunteer", "b-000", "2026-11-02T01", 200),
-        credit(house, "volunteer", "b-002", "2026-10-31T01", 30),  # corrected
-        credit(house, "volunteer", "c-000", "2026-11-10T01", 60),
-        credit(house, "volunteer", "c-001", "2026-11-10T01", 0),  # reversed
-        credit(house, "coordinator", "d-000", "2026-05-20T01", 90),
-        credit(house, "organiser", "d-002", "2026-05-20T01", 90),  # moved by a merge
-        credit(house, "stranger", "e-000", "2026-10-10T01", 60),
-        imported(house, "organiser", "f-000", "2025", 600),
-        imported(house, "organiser", "g-000", None, 60),
-        imported(house, "organiser", "h-000", "2026-10", 60),
-        imported(house, "organiser", "h-001", "2026-10", 0),
+        credit(service, "volunteer", "a-000", "2026-09-30T16", 120),  # 1 October locally
+        credit(service, "volunteer", "b-000", "2026-11-02T01", 200),
+        credit(service, "volunteer", "b-002", "2026-10-31T01", 30),  # corrected
+        credit(service, "volunteer", "c-000", "2026-11-10T01", 60),
+        credit(service, "volunteer", "c-001", "2026-11-10T01", 0),  # reversed
+        credit(service, "coordinator", "d-000", "2026-05-20T01", 90),
+        credit(service, "organiser", "d-002", "2026-05-20T01", 90),  # moved by a merge
+        credit(service, "stranger", "e-000", "2026-10-10T01", 60),
+        imported(service, "organiser", "f-000", "2025", 600),
+        imported(service, "organiser", "g-000", None, 60),
+        imported(service, "organiser", "h-000", "2026-10", 60),
+        imported(service, "organiser", "h-001", "2026-10", 0),
         event(
-            house,
+            service,
             "volunteer",
             "activities.course_passed",
             pass_id="p",
             until="2026-11-21",
             **course,
         ),
-        event(house, "organiser", "activities.course_passed", pass_id="q", until=None, **course),
-        event(house, "organiser", "hours.training_revoked", training_id="q"),
-        event(house, "volunteer", "hours.training_revoked", training_id="p"),
-        event(house, "volunteer", "hours.training_reinstated", training_id="p"),
+        event(service, "organiser", "activities.course_passed", pass_id="q", until=None, **course),
+        event(service, "organiser", "hours.training_revoked", training_id="q"),
+        event(service, "volunteer", "hours.training_revoked", training_id="p"),
+        event(service, "volunteer", "hours.training_reinstated", training_id="p"),
     ] * 2
     random.Random(1).shuffle(events)
     with ThreadPoolExecutor(3) as pool:
-        list(pool.map(lambda item: deliver(house, item), events))
+        list(pool.map(lambda item: deliver(service, item), events))
     expired = {
         "qualifications": ["急救"],
         "qualification_expiry": [{"name": "急救", "until": "2026-11-20"}],
     }
     edit(
-        house,
+        service,
         "volunteer",
         skills=["Sign language", "=1+1"],
         availability=["sat_morning"],
         **expired,
     )
-    edit(house, "organiser", skills=["sign painting"], availability=["sat_evening"], **expired)
-    edit(house, "coordinator", qualifications=["急救", "$name"])
+    edit(service, "organiser", skills=["sign painting"], availability=["sat_evening"], **expired)
+    edit(service, "coordinator", qualifications=["急救", "$name"])
     for role, fields in {
         "volunteer": {"birth_date": "2008-11-21"},
         "organiser": {"birth_date": "2008-11-22"},
         "administrator": {"created_at": AT - timedelta(days=400)},
     }.items():
-        house.store.people.change_silently(house.who(role), fields)
-    return house
+        service.store.people.change_silently(service.person(role), fields)
+    return service
 
 
 @pytest.mark.parametrize("sort", search_domain.SORTS)
@@ -180,7 +180,7 @@ def test_totals_follow_the_ledger(county):
         ("max_age=17", "organiser"),
     ],
 )
-def test_filters(county, query, expected):
+def test_each_filter_selects_the_matching_volunteers(county, query, expected):
     assert sorted(search(county, query)) == expected.split()
 
 
@@ -215,15 +215,15 @@ def test_sorting_pages_through_people_without_service(county, descending, ascend
 def test_a_bad_filter_is_refused_and_never_dropped(county, query, field):
     response = county.call("POST", f"/volunteers/messages?{query}", "coordinator", json=MESSAGE)
     assert response.status_code == 422
-    browser = browser_of(county, "coordinator")
+    browser = browser_as(county, "coordinator")
     params = dict(pair.split("=") for pair in query.split("&"))
-    assert list(errors(browser.get("/office/people", params, status=422))) == [field]
+    assert list(field_errors(browser.get("/office/people", params, status=422))) == [field]
     browser.get("/office/people/message", params, status=422)
     assert county.events("office_messages") == []
 
 
 def test_a_search_is_saved_and_exported(county):
-    browser = browser_of(county, "coordinator")
+    browser = browser_as(county, "coordinator")
     filters = {"period": "last_month", "min_hours": "两小时", "min_age": "１８岁", "q": "0004"}
     form = form_with(browser.get("/office/people", filters), "name")
     form["name"] = "骨干"
@@ -235,32 +235,32 @@ def test_a_search_is_saved_and_exported(county):
     [row] = read_table("a.xlsx", results.submit().body).rows
     assert (row.cells["姓名"], row.cells["分钟 2026-10-01 – 2026-10-31"]) == ("王小芳", "150")
     assert "*" in row.cells["电话"]
-    assert "导出了包含您的名单" in browser_of(county, "volunteer").get("/me/accesses")
+    assert "导出了包含您的名单" in browser_as(county, "volunteer").get("/me/accesses")
 
 
 def test_another_county_stays_out_of_reach(county):
     assert search(county, f"organisation_id={county.org('西区')}") == {}
-    assert search(county, f"volunteer_ids={county.who('stranger')['_id']}") == {}
+    assert search(county, f"volunteer_ids={county.person('stranger')['_id']}") == {}
     assert (
         search(county, f"organisation_id={county.org('西区')}&period=last_month&served=true") == {}
     )
     assert len(search(county, f"organisation_id={county.org('试点市')}")) == 4
 
 
-def test_messages_respect_preferences_and_the_daily_limit(house, monkeypatch):
-    page = browser_of(house, "coordinator").get("/office/people/message")
+def test_messages_respect_preferences_and_the_daily_limit(service, monkeypatch):
+    page = browser_as(service, "coordinator").get("/office/people/message")
     draft = form_with(page, "title")
     draft["title"], draft["text"] = MESSAGE.values()
-    form = form_with(browser_of(house, "volunteer").get("/me/availability"), "availability")
+    form = form_with(browser_as(service, "volunteer").get("/me/availability"), "availability")
     form["accepts_messages"] = False
     form.submit(status=303)
-    house.call("POST", f"/volunteers/{house.who('organiser')['_id']}/leave", "root", json={})
+    service.call("POST", f"/volunteers/{service.person('organiser')['_id']}/leave", "root", json={})
     page = draft.submit(status=409)
     assert "接收人数已变为2人" in page
     assert "消息已发给2人" in form_with(page, "title").submit().follow()
 
     def send(_=None):
-        return house.call("POST", "/volunteers/messages", "coordinator", json=MESSAGE)
+        return service.call("POST", "/volunteers/messages", "coordinator", json=MESSAGE)
 
     with ThreadPoolExecutor(4) as pool:
         assert sorted(response.status_code for response in pool.map(send, range(4))) == [
@@ -269,37 +269,37 @@ def test_messages_respect_preferences_and_the_daily_limit(house, monkeypatch):
             409,
             409,
         ]
-    recipients = [item["data"]["volunteer_id"] for item in house.events("office_messages")]
+    recipients = [item["data"]["volunteer_id"] for item in service.events("office_messages")]
     assert sorted(recipients) == sorted(
-        [house.who("coordinator")["_id"], house.who("administrator")["_id"]] * 3
+        [service.person("coordinator")["_id"], service.person("administrator")["_id"]] * 3
     )
-    house.clock.now += timedelta(hours=15)  # local midnight
+    service.clock.now += timedelta(hours=15)  # local midnight
     assert send().json["skipped"] == {"opted_out": 1, "not_active": 1}
     monkeypatch.setattr(search_domain, "MAX_RECIPIENTS", 3)
     assert send().status_code == 409
 
 
-def test_attested_qualifications_keep_their_expiry_until_removed(house):
-    url = f"/office/people/{house.who('volunteer')['_id']}/qualifications"
-    form = form_with(browser_of(house, "coordinator").get(url), "until")
+def test_attested_qualifications_keep_their_expiry_until_removed(service):
+    url = f"/office/people/{service.person('volunteer')['_id']}/qualifications"
+    form = form_with(browser_as(service, "coordinator").get(url), "until")
     form["name"], form["until"] = "急救", "2027-01-31"
     page = form.submit().follow()
-    held = edit(house, "volunteer", qualifications=["急救", "驾照"]).json["all_qualifications"]
+    held = edit(service, "volunteer", qualifications=["急救", "驾照"]).json["all_qualifications"]
     assert [entry["until"] for entry in held] == ["2027-01-31", None]
     form_with(page, "remove").submit(status=303)
-    assert house.who("volunteer")["qualifications"] == ["驾照"]
-    assert house.who("volunteer")["qualification_expiry"] == []
+    assert service.person("volunteer")["qualifications"] == ["驾照"]
+    assert service.person("volunteer")["qualification_expiry"] == []
     expiry = [{"name": "急救", "until": "2030-01-01"}]
-    assert edit(house, "volunteer", qualification_expiry=expiry).status_code == 422
-    assert edit(house, "coordinator", "coordinator", qualification_expiry=[]).status_code == 403
+    assert edit(service, "volunteer", qualification_expiry=expiry).status_code == 422
+    assert edit(service, "coordinator", "coordinator", qualification_expiry=[]).status_code == 403
 
 
-def test_merged_and_deleted_records_are_neither_listed_nor_counted(house):
-    scene = Scene(house)
+def test_merged_and_deleted_records_are_neither_listed_nor_counted(service):
+    factory = Factory(service)
     for prepare in (erasure, to_merge):
-        path, request = prepare(scene)
-        assert house.call("POST", path, "root", **request).status_code < 300
-    recorded_death(scene)
+        path, request = prepare(factory)
+        assert service.call("POST", path, "root", **request).status_code < 300
+    recorded_death(factory)
     dates = "&period_from=2026-01-02&period_to=2026-02-03&served=false"
     for query, expected in (
         ("", 6),
@@ -308,7 +308,7 @@ def test_merged_and_deleted_records_are_neither_listed_nor_counted(house):
         ("&period=this_year&served=false", 6),
     ):
         for limit in (1, 50):
-            page = house.call("GET", f"/volunteers?limit={limit}{query}", "coordinator").json
+            page = service.call("GET", f"/volunteers?limit={limit}{query}", "coordinator").json
             assert page["total"] == expected
-    sent = house.call("POST", "/volunteers/messages", "coordinator", json=MESSAGE).json
-    assert (sent["recipients"], sent["skipped"]) == (5, {"not_active": 1})
+    body = service.call("POST", "/volunteers/messages", "coordinator", json=MESSAGE).json
+    assert (body["recipients"], body["skipped"]) == (5, {"not_active": 1})

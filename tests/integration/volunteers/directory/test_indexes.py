@@ -1,4 +1,4 @@
-"""What the office opens first reads what it shows, however many people there are."""
+"""The office's first pages read only the documents they show, however many volunteers exist."""
 
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -17,36 +17,38 @@ AT, PEOPLE = datetime(2026, 1, 1, tzinfo=UTC), 600
 
 @pytest.fixture
 def store(make_database: Any) -> Store:
-    """Hundreds of people of whom a handful wait for something."""
-    own = VolunteerSettings("", identity_keys={1: b"a" * 32}, blind_index_keys={1: b"b" * 32})
-    made = Store(make_database("volunteers"), own)
-    made.prepare()
-    made.people.collection.insert_many(
+    """A store with hundreds of volunteers, a few of them suspended or unverified."""
+    service_settings = VolunteerSettings(
+        "", identity_keys={1: b"a" * 32}, blind_index_keys={1: b"b" * 32}
+    )
+    store = Store(make_database("volunteers"), service_settings)
+    store.prepare()
+    store.people.collection.insert_many(
         {
-            "_id": f"{at:024}",
-            "number": str(at),
+            "_id": f"{index:024}",
+            "number": str(index),
             "name": "王",
-            "sort_name": f"wang{at % 7}",
+            "sort_name": f"wang{index % 7}",
             "sex": "female",
             "phone": None,
             "team_ids": [],
             "organisation_id": "b",
             "organisation_path": "/a/b/",
             "ancestors": ["a", "b"],
-            "status": "suspended" if at % 200 == 0 else "active",
+            "status": "suspended" if index % 200 == 0 else "active",
             "identity": {
-                "kind": "unverified" if at % 150 == 1 else "resident_card",
-                "indexes": [at],
+                "kind": "unverified" if index % 150 == 1 else "resident_card",
+                "indexes": [index],
             },
-            "created_at": AT + timedelta(minutes=at),
+            "created_at": AT + timedelta(minutes=index),
         }
-        for at in range(PEOPLE)
+        for index in range(PEOPLE)
     )
-    return made
+    return store
 
 
 def examined(database: Db, work: Any) -> int:
-    """How many documents the database reads for it."""
+    """Return how many documents MongoDB examines while ``work`` runs."""
     database.command("profile", 2)
     work()
     database.command("profile", 0)
@@ -54,16 +56,16 @@ def examined(database: Db, work: Any) -> int:
     return sum(row.get("docsExamined", 0) for row in rows)
 
 
-def test_the_start_page_reads_who_waits(store: Store) -> None:
-    found: dict[str, int] = {}
-    read = examined(store.database, lambda: found.update(count_pending(store, ["/a/"], AT)))
-    assert (found["suspended"], found["unverified"]) == (3, 4)
+def test_start_page_examines_only_pending_volunteers(store: Store) -> None:
+    counts: dict[str, int] = {}
+    read = examined(store.database, lambda: counts.update(count_pending(store, ["/a/"], AT)))
+    assert (counts["suspended"], counts["unverified"]) == (3, 4)
     assert read <= 10
 
 
-def test_the_newest_people_are_read_from_the_newest_on(store: Store) -> None:
-    asked = Search(paths=["/a/"], sort="newest", limit=5)
-    names: list[Any] = []
-    read = examined(store.database, lambda: names.extend(search(asked, store)["items"]))
-    assert [one["number"] for one in names] == [str(PEOPLE - 1 - at) for at in range(5)]
+def test_newest_first_list_examines_only_its_page(store: Store) -> None:
+    query = Search(paths=["/a/"], sort="newest", limit=5)
+    rows: list[Any] = []
+    read = examined(store.database, lambda: rows.extend(search(query, store)["items"]))
+    assert [row["number"] for row in rows] == [str(PEOPLE - 1 - index) for index in range(5)]
     assert read <= 10

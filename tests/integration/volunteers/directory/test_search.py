@@ -1,4 +1,4 @@
-"""Coordinators find people of their scope, page by page, and every look leaves a trace."""
+"""Coordinators search within their scope, and every read is logged."""
 
 from datetime import timedelta
 from urllib.parse import quote
@@ -8,7 +8,7 @@ import pytest
 from services.volunteers.store.format import FORMAT
 from shared.storage.expiry import delete_expired
 from tests.conftest import NOW
-from tests.integration.volunteers.conftest import House
+from tests.integration.volunteers.conftest import VolunteersService
 
 PEOPLE = (
     ("单小梅", "13500007771", "东一镇"),
@@ -22,17 +22,17 @@ PEOPLE = (
 
 
 @pytest.fixture(scope="module")
-def town(town_hall: House) -> House:
-    """The town hall with more people in it."""
+def town(shared_service: VolunteersService) -> VolunteersService:
+    """The shared service with more volunteers."""
     for name, phone, organisation in PEOPLE:
-        assert town_hall.register(organisation, name=name, phone=phone).status_code == 201
-    return town_hall
+        assert shared_service.register(organisation, name=name, phone=phone).status_code == 201
+    return shared_service
 
 
-def found(house: House, query: str, by: str = "coordinator") -> list[str]:
-    answer = house.call("GET", f"/volunteers?{query}", by)
-    assert answer.status_code == 200, answer.get_json()
-    return [item["name"] for item in answer.get_json()["items"]]
+def search_names(service: VolunteersService, query: str, by: str = "coordinator") -> list[str]:
+    response = service.call("GET", f"/volunteers?{query}", by)
+    assert response.status_code == 200, response.get_json()
+    return [item["name"] for item in response.get_json()["items"]]
 
 
 @pytest.mark.parametrize(
@@ -59,40 +59,42 @@ def found(house: House, query: str, by: str = "coordinator") -> list[str]:
         ("$ne", []),
     ],
 )
-def test_by_characters_and_pinyin(town: House, q: str, names: list[str]) -> None:
-    assert found(town, f"q={quote(q)}") == names
+def test_name_is_found_by_characters_and_pinyin(
+    town: VolunteersService, q: str, names: list[str]
+) -> None:
+    assert search_names(town, f"q={quote(q)}") == names
 
 
-def test_by_the_end_of_a_phone_by_number_by_status(town: House) -> None:
-    assert found(town, "phone_tail=7772") == ["欧阳娜娜"]
-    assert found(town, "phone_tail=" + quote("７７７２")) == ["欧阳娜娜"]
-    assert found(town, f"number={town.who('organiser')['number']}") == ["张敏"]
-    assert found(town, "status=left") == []
+def test_search_by_phone_tail_number_and_status(town: VolunteersService) -> None:
+    assert search_names(town, "phone_tail=7772") == ["欧阳娜娜"]
+    assert search_names(town, "phone_tail=" + quote("７７７２")) == ["欧阳娜娜"]
+    assert search_names(town, f"number={town.person('organiser')['number']}") == ["张敏"]
+    assert search_names(town, "status=left") == []
 
 
-def test_only_within_the_scope(town: House) -> None:
-    assert found(town, "phone_tail=0006") == []
-    assert found(town, "phone_tail=0006", by="root") == ["单小梅"]
-    assert found(town, f"organisation_id={town.org('东一村')}") == ["欧阳娜娜", "王小芳"]
-    assert found(town, f"organisation_id={town.org('西区')}") == []
-    above = found(town, f"organisation_id={town.org('试点市')}")
-    assert above == found(town, ""), "what is above shows only one's own"
+def test_results_stay_within_the_callers_scope(town: VolunteersService) -> None:
+    assert search_names(town, "phone_tail=0006") == []
+    assert search_names(town, "phone_tail=0006", by="root") == ["单小梅"]
+    assert search_names(town, f"organisation_id={town.org('东一村')}") == ["欧阳娜娜", "王小芳"]
+    assert search_names(town, f"organisation_id={town.org('西区')}") == []
+    above = search_names(town, f"organisation_id={town.org('试点市')}")
+    assert above == search_names(town, ""), "a wider organisation does not widen the scope"
 
 
-def test_sorted_by_pinyin_in_pages_without_gap_or_repeat(town: House) -> None:
-    whole = found(town, "limit=200")
-    assert whole[:2] == ["Anna Maria Lee", "阿依古丽·买买提"]
+def test_pages_sorted_by_pinyin_have_no_gaps_or_duplicates(town: VolunteersService) -> None:
+    full = search_names(town, "limit=200")
+    assert full[:2] == ["Anna Maria Lee", "阿依古丽·买买提"]
     seen, cursor = [], ""
     while cursor is not None:
         query = f"/volunteers?limit=2&cursor={cursor}" if cursor else "/volunteers?limit=2"
         page = town.call("GET", query, "coordinator").get_json()
-        assert page["total"] == len(whole)
+        assert page["total"] == len(full)
         seen += [item["name"] for item in page["items"]]
         cursor = page["next_cursor"]
-    assert seen == whole
+    assert seen == full
 
 
-def test_newest_first_in_pages(town: House) -> None:
+def test_pages_sorted_by_newest_list_everyone_once(town: VolunteersService) -> None:
     first = town.call("GET", "/volunteers?sort=newest&limit=4", "root").get_json()
     cursor = first["next_cursor"]
     rest = town.call("GET", f"/volunteers?sort=newest&limit=50&cursor={cursor}", "root").get_json()
@@ -100,27 +102,27 @@ def test_newest_first_in_pages(town: House) -> None:
     assert len(ids) == len(set(ids)) == first["total"]
 
 
-def test_phones_are_masked_in_lists_and_whole_for_those_in_charge(town: House) -> None:
+def test_phones_are_masked_in_lists_and_complete_in_details(town: VolunteersService) -> None:
     (item,) = town.call("GET", "/volunteers?phone_tail=7772", "coordinator").get_json()["items"]
     assert item["phone"] == "135****7772"
-    whole = town.call("GET", f"/volunteers/{item['volunteer_id']}", "coordinator").get_json()
-    assert whole["phone"] == "+8613500007772"
+    full = town.call("GET", f"/volunteers/{item['volunteer_id']}", "coordinator").get_json()
+    assert full["phone"] == "+8613500007772"
 
 
-def test_who_looked_is_shown_to_the_volunteer(house: House) -> None:
-    mine = house.who("volunteer")["_id"]
-    house.call("GET", f"/volunteers/{mine}", "coordinator")
-    house.clock.advance(minutes=1)
-    house.call("GET", "/volunteers", "root")
-    assert house.call("GET", f"/volunteers/{mine}", "stranger").status_code == 403
-    house.call("GET", f"/volunteers/{mine}", "volunteer")
-    house.clock.advance(minutes=1)
-    sent = {"qualifications": ["急救员证"]}
-    house.call("PATCH", f"/volunteers/{mine}", "coordinator", json=sent)
-    looks = house.call("GET", "/volunteers/me/accesses", "volunteer").get_json()
-    change = looks["items"].pop(0)
+def test_volunteer_sees_who_read_her_data(service: VolunteersService) -> None:
+    volunteer_id = service.person("volunteer")["_id"]
+    service.call("GET", f"/volunteers/{volunteer_id}", "coordinator")
+    service.clock.advance(minutes=1)
+    service.call("GET", "/volunteers", "root")
+    assert service.call("GET", f"/volunteers/{volunteer_id}", "stranger").status_code == 403
+    service.call("GET", f"/volunteers/{volunteer_id}", "volunteer")
+    service.clock.advance(minutes=1)
+    body = {"qualifications": ["急救员证"]}
+    service.call("PATCH", f"/volunteers/{volunteer_id}", "coordinator", json=body)
+    access_log = service.call("GET", "/volunteers/me/accesses", "volunteer").get_json()
+    change = access_log["items"].pop(0)
     assert (change["what"], change["by"]) == ("change", "陈秀英")
-    assert looks["items"] == [
+    assert access_log["items"] == [
         {
             "at": "2026-11-21T01:01:00.000+00:00",
             "what": "list",
@@ -134,22 +136,22 @@ def test_who_looked_is_shown_to_the_volunteer(house: House) -> None:
             "organisation": "东区",
         },
     ]
-    first = house.call("GET", "/volunteers/me/accesses?limit=1", "volunteer").get_json()
+    first = service.call("GET", "/volunteers/me/accesses?limit=1", "volunteer").get_json()
     cursor = first["next_cursor"]
-    rest = house.call("GET", f"/volunteers/me/accesses?cursor={cursor}", "volunteer").get_json()
-    assert [*first["items"], *rest["items"]] == [change, *looks["items"]]
+    rest = service.call("GET", f"/volunteers/me/accesses?cursor={cursor}", "volunteer").get_json()
+    assert [*first["items"], *rest["items"]] == [change, *access_log["items"]]
 
 
-def test_looks_are_kept_for_three_years(house: House) -> None:
-    log = house.store.accesses
+def test_access_log_is_kept_for_three_years(service: VolunteersService) -> None:
+    log = service.store.accesses
     log.append("reader", NOW, {})
     for days, count in ((1094, 1), (1095, 0)):
         delete_expired(log.collection.database, FORMAT.indexes, NOW + timedelta(days=days))
         assert log.collection.count_documents({"by": "reader"}) == count
 
 
-def test_every_condition_of_a_search_has_an_index(town: House) -> None:
-    """A winning plan never reads the whole collection."""
+def test_every_condition_of_a_search_has_an_index(town: VolunteersService) -> None:
+    """No query plan scans the whole collection."""
     people = town.store.people.collection
     scope = {"ancestors": {"$in": [town.org("东区")]}}
     for condition in (

@@ -4,89 +4,93 @@ from concurrent.futures import ThreadPoolExecutor
 
 from services.volunteers.registration.operations.register import register_entered
 from shared.ids import new_id
-from tests.integration.volunteers.access_matrix import Scene
+from tests.integration.volunteers.access_matrix import Factory
 from tests.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD
 
 
-def merge(house, duplicate, survivor, caller="coordinator", **more):
-    body = {"into": survivor, "reason": "当面核对", "documents_checked": True, **more}
-    return house.call("POST", f"/volunteers/{duplicate}/merge", caller, json=body)
+def merge(service, duplicate, survivor, caller="coordinator", **overrides):
+    body = {"into": survivor, "reason": "当面核对", "documents_checked": True, **overrides}
+    return service.call("POST", f"/volunteers/{duplicate}/merge", caller, json=body)
 
 
-def undo(house, duplicate, caller="coordinator"):
-    return house.call("POST", f"/volunteers/{duplicate}/unmerge", caller, json={"reason": "有误"})
+def undo(service, duplicate, caller="coordinator"):
+    return service.call("POST", f"/volunteers/{duplicate}/unmerge", caller, json={"reason": "有误"})
 
 
 def problem(response):
     return response.json["type"].rpartition("/")[2]
 
 
-def walk_in(house, name, **more):
+def walk_in(service, name, **overrides):
     data = {"volunteer_id": new_id(), "name": name, "sex": "female", "birth_date": "1978-07-01"}
-    data |= {"phone": None, "organisation_id": house.org("东一镇"), "entered_by": new_id()}
-    register_entered(data | more, context=house.context)
+    data |= {"phone": None, "organisation_id": service.org("东一镇"), "entered_by": new_id()}
+    register_entered(data | overrides, context=service.context)
     return data["volunteer_id"]
 
 
-def suggested(house):
+def suggested(service):
     pairs, cursor = [], ""
     while cursor is not None:
         query = {"limit": 1, **({"cursor": cursor} if cursor else {})}
-        page = house.call("GET", "/volunteers/duplicates", "coordinator", query_string=query).json
+        page = service.call("GET", "/volunteers/duplicates", "coordinator", query_string=query).json
         pairs += [(row["duplicate"]["volunteer_id"], row["reasons"]) for row in page["items"]]
         cursor = page["next_cursor"]
     return pairs
 
 
-def test_suggestions_need_more_than_a_name_or_a_phone(house):
-    person = house.who("volunteer")
-    namesake = walk_in(house, "王小芳")
-    misspelt = walk_in(house, "王晓芳", phone=person["phone"], birth_date="2001-07-01")
-    walk_in(house, "王小芳", birth_date="1940-07-01")
-    walk_in(house, "李大山", phone=person["phone"])
-    walk_in(house, "赵倩", organisation_id=house.org("西一镇"))
-    house.register(name="张敏", birth_date="1981-03-04")
-    assert suggested(house) == [
+def test_suggestions_need_more_than_a_name_or_a_phone(service):
+    person = service.person("volunteer")
+    namesake = walk_in(service, "王小芳")
+    misspelt = walk_in(service, "王晓芳", phone=person["phone"], birth_date="2001-07-01")
+    walk_in(service, "王小芳", birth_date="1940-07-01")
+    walk_in(service, "李大山", phone=person["phone"])
+    walk_in(service, "赵倩", organisation_id=service.org("西一镇"))
+    service.register(name="张敏", birth_date="1981-03-04")
+    assert suggested(service) == [
         (misspelt, ["pinyin", "phone", "no_document"]),
         (namesake, ["name", "no_document"]),
     ]
-    house.call(
+    service.call(
         "POST",
         f"/volunteers/{namesake}/not-duplicate",
         "coordinator",
         json={"other_id": person["_id"]},
     )
-    merge(house, misspelt, person["_id"])
-    assert suggested(house) == []
+    merge(service, misspelt, person["_id"])
+    assert suggested(service) == []
 
 
-def test_refused_merges_write_nothing(house):
-    first, second, suspended = (Scene(house).person() for _ in range(3))
-    house.call("POST", f"/volunteers/{suspended}/suspend", "coordinator", json={"reason": "核查"})
+def test_refused_merges_write_nothing(service):
+    first, second, suspended = (Factory(service).new_volunteer() for _ in range(3))
+    service.call("POST", f"/volunteers/{suspended}/suspend", "coordinator", json={"reason": "核查"})
     refusals = [
         (first, first, "same-profile"),
-        (first, house.who("coordinator")["_id"], "own-merge"),
-        (house.who("coordinator")["_id"], first, "own-merge"),
-        (house.who("organiser")["_id"], first, "merge-has-roles"),
-        (first, house.who("administrator")["_id"], "ranks-above"),
-        (first, house.who("stranger")["_id"], "out-of-scope"),
-        (first, walk_in(house, "王小芳"), "merge-loses-document"),
+        (first, service.person("coordinator")["_id"], "own-merge"),
+        (service.person("coordinator")["_id"], first, "own-merge"),
+        (service.person("organiser")["_id"], first, "merge-has-roles"),
+        (first, service.person("administrator")["_id"], "ranks-above"),
+        (first, service.person("stranger")["_id"], "out-of-scope"),
+        (first, walk_in(service, "王小芳"), "merge-loses-document"),
         (suspended, first, "merge-inactive"),
         (first, new_id(), "unknown-volunteer"),
     ]
-    before = list(house.store.people.collection.find())
+    before = list(service.store.people.collection.find())
     for duplicate, survivor, expected in refusals:
-        assert problem(merge(house, duplicate, survivor)) == expected
-    assert problem(merge(house, first, second, documents_checked=False)) == "documents-differ"
-    assert problem(undo(house, first)) == "not-merged"
-    assert list(house.store.people.collection.find()) == before
+        assert problem(merge(service, duplicate, survivor)) == expected
+    assert problem(merge(service, first, second, documents_checked=False)) == "documents-differ"
+    assert problem(undo(service, first)) == "not-merged"
+    assert list(service.store.people.collection.find()) == before
 
 
-def test_an_undo_removes_only_what_that_duplicate_brought(house):
-    scene, people = Scene(house), house.store.people
-    first, second, survivor = (scene.person() for _ in range(3))
-    own, shared, single = scene.team(first, survivor), scene.team(first, second), scene.team(first)
+def test_an_undo_removes_only_what_that_duplicate_brought(service):
+    factory, people = Factory(service), service.store.people
+    first, second, survivor = (factory.new_volunteer() for _ in range(3))
+    own, shared, single = (
+        factory.team(first, survivor),
+        factory.team(first, second),
+        factory.team(first),
+    )
     for key, until in ((first, "2030-01-01"), (survivor, "2028-01-01")):
         body = {
             "qualifications": ["急救"],
@@ -97,51 +101,51 @@ def test_an_undo_removes_only_what_that_duplicate_brought(house):
     def holdings(key):
         return people.get(key)["team_ids"], people.get(key)["qualification_expiry"][0]["until"]
 
-    merge(house, first, survivor)
+    merge(service, first, survivor)
     people.change_silently(people.get(second), {"accepts_messages": False})
-    merge(house, second, survivor)
+    merge(service, second, survivor)
     assert people.get(survivor)["accepts_messages"] is False
     assert holdings(survivor) == ([own, shared, single], "2030-01-01")
-    undo(house, first)
+    undo(service, first)
     assert holdings(survivor) == ([own, shared], "2028-01-01")
     assert holdings(first) == ([own, shared, single], "2030-01-01")
-    undo(house, second)
+    undo(service, second)
     assert holdings(survivor) == ([own], "2028-01-01")
 
 
-def test_a_merged_record_is_closed_and_its_number_finds_the_survivor(house):
-    first, second, third = (Scene(house).person() for _ in range(3))
-    person = house.store.people.get(first)
-    merge(house, first, second)
-    merge(house, second, third)
+def test_a_merged_record_is_closed_and_its_number_finds_the_survivor(service):
+    first, second, third = (Factory(service).new_volunteer() for _ in range(3))
+    person = service.store.people.get(first)
+    merge(service, first, second)
+    merge(service, second, third)
     credentials = {"phone": person["phone"], "password": PASSWORD}
-    assert house.call("POST", "/sessions", json=credentials).status_code == 401
+    assert service.call("POST", "/sessions", json=credentials).status_code == 401
     assert (
-        problem(house.call("POST", f"/volunteers/{first}/return", "coordinator", json={}))
+        problem(service.call("POST", f"/volunteers/{first}/return", "coordinator", json={}))
         == "already-merged"
     )
     for text in (person["number"], f"王小芳 {person['number']}"):
-        match, _ = house.store.people.match_text(text, ["/"], house.context.today, field="q")
+        match, _ = service.store.people.match_text(text, ["/"], service.context.today, field="q")
         assert match["_id"] == third
-    assert problem(undo(house, first)) == "later-merge-first"
-    assert [undo(house, key).status_code for key in (second, first)] == [200, 200]
-    assert house.call("POST", "/sessions", json=credentials).status_code == 201
+    assert problem(undo(service, first)) == "later-merge-first"
+    assert [undo(service, key).status_code for key in (second, first)] == [200, 200]
+    assert service.call("POST", "/sessions", json=credentials).status_code == 201
 
 
-def test_only_one_of_two_opposite_merges_succeeds(house):
-    first, second = Scene(house).person(), Scene(house).person()
+def test_only_one_of_two_opposite_merges_succeeds(service):
+    first, second = Factory(service).new_volunteer(), Factory(service).new_volunteer()
     requests = [(first, second, "coordinator"), (second, first, "administrator")]
     for *_, caller in requests:
-        house.signed_in(caller)
+        service.signed_in(caller)
     with ThreadPoolExecutor(2) as pool:
-        responses = list(pool.map(lambda request: merge(house, *request), requests))
+        responses = list(pool.map(lambda request: merge(service, *request), requests))
     assert sorted(response.status_code for response in responses) == [200, 409]
 
 
-def test_compare_merge_and_undo_in_the_pages(house):
-    duplicate = house.store.people.get(walk_in(house, "王小芳"))
-    token = house.signed_in("coordinator")["Authorization"].split()[1]
-    browser = open_browser(house.app, token, "en")
+def test_compare_merge_and_undo_in_the_pages(service):
+    duplicate = service.store.people.get(walk_in(service, "王小芳"))
+    token = service.signed_in("coordinator")["Authorization"].split()[1]
+    browser = open_browser(service.app, token, "en")
 
     def submit(page, action):
         [form] = {form for form in page.forms.values() if form.action.endswith(action)}
@@ -149,7 +153,7 @@ def test_compare_merge_and_undo_in_the_pages(house):
         return form.submit().follow()
 
     search = browser.get(f"/office/people/{duplicate['_id']}/merge", {"q": "王小芳"}, status="*")
-    assert house.who("volunteer")["number"] in search.text
+    assert service.person("volunteer")["number"] in search.text
     page = browser.get("/office/people/duplicates").click("Compare")
     assert "Keep that profile instead" in page.click("Keep the other profile").text
     page = submit(page, "/merge").click(duplicate["number"])

@@ -1,85 +1,87 @@
 """The pages that browse, search, edit and paste the organisation tree."""
 
 from services.volunteers.reorganisation.operations import follow_moves
-from tests.integration.volunteers.browsing import browser_of, errors, form_to, form_with
-from tests.integration.volunteers.conftest import House
+from tests.integration.volunteers.browsing import browser_as, field_errors, form_to, form_with
+from tests.integration.volunteers.conftest import VolunteersService
 
 
-def test_the_tree_is_walked_and_grows(house: House) -> None:
-    browser = browser_of(house, "administrator")
+def test_administrator_browses_the_tree_and_adds_a_village(service: VolunteersService) -> None:
+    browser = browser_as(service, "administrator")
     page = browser.get("/office/organisations").click("东区").click("东一镇")
     assert "东一村" in page.text
     form = form_with(page.click("添加下级组织"), "level")
     assert {value for value, *_ in form["level"].options} == {"village", "grid", "unit"}
     form["name"], form["level"], form["code"] = "东二村", "village", "12"
-    wrong = form.submit(expect_errors=True)
-    assert set(errors(wrong)) == {"code"}
-    form = form_with(wrong, "level")
+    invalid = form.submit(expect_errors=True)
+    assert set(field_errors(invalid)) == {"code"}
+    form = form_with(invalid, "level")
     assert form["name"].value == "东二村"
     form["code"] = ""
     assert "东二村" in form.submit().follow().text
 
 
-def test_an_organisation_is_renamed_moved_closed_and_opened(house: House) -> None:
-    browser = browser_of(house, "root")
-    address = f"/office/organisations/{house.org('东一镇')}"
-    form = form_with(browser.get(f"{address}/rename"), "name")
+def test_an_organisation_is_renamed_moved_closed_and_opened(service: VolunteersService) -> None:
+    browser = browser_as(service, "root")
+    url = f"/office/organisations/{service.org('东一镇')}"
+    form = form_with(browser.get(f"{url}/rename"), "name")
     assert form["code"].value == "330106001"
     form["name"] = "东一街道"
     assert "东一街道" in form.submit().follow().text
-    form = form_with(browser.get(f"{address}/move"), "organisation_id")
-    form["organisation_id"] = house.org("东一村")
-    wrong = form.submit(expect_errors=True)
-    assert "下级之下" in errors(wrong)["organisation_id"]
-    form = form_with(wrong, "organisation_id")
-    form["organisation_id"] = house.org("西区")
+    form = form_with(browser.get(f"{url}/move"), "organisation_id")
+    form["organisation_id"] = service.org("东一村")
+    invalid = form.submit(expect_errors=True)
+    assert "下级之下" in field_errors(invalid)["organisation_id"]
+    form = form_with(invalid, "organisation_id")
+    form["organisation_id"] = service.org("西区")
     page = form.submit().follow()
     assert "西区" in page.text
-    follow_moves(context=house.context)
-    assert house.org("西区") in house.who("volunteer")["organisation_path"]
-    page = form_to(page, f"{address}/close").submit().follow()
+    follow_moves(context=service.context)
+    assert service.org("西区") in service.person("volunteer")["organisation_path"]
+    page = form_to(page, f"{url}/close").submit().follow()
     assert "已停用" in page.text
-    form_to(page, f"{address}/open").submit()
-    assert house.store.organisations.get(house.org("东一镇"))["status"] == "active"
+    form_to(page, f"{url}/open").submit()
+    assert service.store.organisations.get(service.org("东一镇"))["status"] == "active"
 
 
-def test_a_coordinator_sees_the_tree_and_changes_nothing(town_hall: House) -> None:
-    browser = browser_of(town_hall, "coordinator")
-    address = f"/office/organisations/{town_hall.org('东一镇')}"
-    assert "添加下级组织" not in browser.get(address).text
+def test_a_coordinator_sees_the_tree_and_changes_nothing(shared_service: VolunteersService) -> None:
+    browser = browser_as(shared_service, "coordinator")
+    url = f"/office/organisations/{shared_service.org('东一镇')}"
+    assert "添加下级组织" not in browser.get(url).text
     for step in ("add", "rename", "move"):
-        assert browser.get(f"{address}/{step}", expect_errors=True).status_int == 403
+        assert browser.get(f"{url}/{step}", expect_errors=True).status_int == 403
 
 
-def test_an_organisation_is_found_by_its_name(town_hall: House) -> None:
-    browser = browser_of(town_hall, "coordinator")
+def test_an_organisation_is_found_by_its_name(shared_service: VolunteersService) -> None:
+    browser = browser_as(shared_service, "coordinator")
     page = browser.get("/office/organisations", {"q": "东一"})
     assert "试点市 › 东区 › 东一镇 › 东一村" in page.text
     assert "未找到结果" in browser.get("/office/organisations", {"q": "西一"}).text
 
 
-def test_a_tree_is_typed_as_a_list_and_shown_as_a_tree(house: House) -> None:
-    browser = browser_of(house, "administrator")
-    form = form_with(browser.get(f"/office/organisations/{house.org('东区')}/list"), "rows")
+def test_pasted_outline_is_added_whole_or_not_at_all(service: VolunteersService) -> None:
+    browser = browser_as(service, "administrator")
+    form = form_with(browser.get(f"/office/organisations/{service.org('东区')}/list"), "rows")
     form["rows"] = "东一镇\n  东二村\n东三镇\n  东三村，330106003200\n  东三小学，单位"
     assert "已添加 4 个" in form.submit().follow().text, "东一镇 is there already"
     page = browser.get("/office/organisations")
     assert "d2" in page.html.find("a", string="东三小学").parent["class"]
     form["rows"] = "东四镇\n  东四村\n    东四网格\n      太深"
-    wrong = form.submit(expect_errors=True)
-    assert set(errors(wrong)) == {"rows"}
+    invalid = form.submit(expect_errors=True)
+    assert set(field_errors(invalid)) == {"rows"}
     assert "东四镇" not in browser.get("/office/organisations").text, "all or none"
 
 
-def test_one_box_finds_people_and_units(house: House) -> None:
-    browser = browser_of(house, "coordinator")
+def test_search_fragment_finds_volunteers_and_organisations(service: VolunteersService) -> None:
+    browser = browser_as(service, "coordinator")
     assert "王小芳" in browser.get("/volunteers/parts/search", {"q": "小芳"}).text
     assert "东一镇" in browser.get("/volunteers/parts/search", {"q": "东一"}).text
     assert browser.get("/volunteers/parts/search").text == ""
 
 
-def test_lost_indents_and_conflicting_codes_are_refused(house: House):
-    page = browser_of(house, "administrator").get(f"/office/organisations/{house.org('东区')}/list")
+def test_lost_indents_and_conflicting_codes_are_refused(service: VolunteersService):
+    page = browser_as(service, "administrator").get(
+        f"/office/organisations/{service.org('东区')}/list"
+    )
     form = form_with(page, "rows")
     for text in ("东四镇\n东四村", "东四镇，330106004\n东四镇，330106005"):
         form["rows"] = text

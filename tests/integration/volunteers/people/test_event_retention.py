@@ -1,4 +1,4 @@
-"""What was told of people long ago: the last state of each stays, and no refill misses anybody."""
+"""Old profile events are purged; each volunteer's latest state stays available for replay."""
 
 import json
 from typing import Any
@@ -13,148 +13,159 @@ from shared.contracts.envelope import Event, decode_body
 from shared.contracts.volunteers import SignInChanged, VolunteerRegistered
 from shared.storage import outbox
 from shared.storage.outbox import HISTORY
-from tests.integration.volunteers.conftest import CAST, House
+from tests.integration.volunteers.conftest import ACCOUNTS, VolunteersService
 
-HEARD = [kind.type for kind in SUBSCRIPTIONS["hours.keep_volunteer"]]
+EVENT_TYPES = [kind.type for kind in SUBSCRIPTIONS["hours.keep_volunteer"]]
 
 
 class Killed(BaseException):
-    """Stands for kill -9: nothing catches it."""
+    """Simulates kill -9: no handler catches it."""
 
 
 @pytest.fixture(autouse=True)
-def small_steps(monkeypatch: pytest.MonkeyPatch) -> None:
+def small_batches(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(people_operations, "BATCH_SIZE", 2)
 
 
-def publish(house: House) -> None:
-    """What the relay does, without a bus; a lot a record."""
+def publish(service: VolunteersService) -> None:
+    """Archive the outboxes as the relay does, with one message per record and no broker."""
     for name in OUTBOXES:
-        for record in outbox.pending(house.store.database, name, 1000):
-            outbox.archive_messages(house.store.database, outbox.build_messages([record]))
-            outbox.clear(house.store.database, name, [record])
+        for record in outbox.pending(service.store.database, name, 1000):
+            outbox.archive_messages(service.store.database, outbox.build_messages([record]))
+            outbox.clear(service.store.database, name, [record])
 
 
-def forget(house: House) -> int:
-    parts: dict[str, Any] = {"context": house.context}
-    return people_operations.forget_past_states(**parts)
+def purge(service: VolunteersService) -> int:
+    arguments: dict[str, Any] = {"context": service.context}
+    return people_operations.forget_past_states(**arguments)
 
 
-def change_phone(house: House, phone: str) -> None:
-    answer = house.call("PATCH", "/volunteers/me", "volunteer", json={"phone": phone})
-    assert answer.status_code == 200, answer.get_json()
-    publish(house)
+def change_phone(service: VolunteersService, phone: str) -> None:
+    response = service.call("PATCH", "/volunteers/me", "volunteer", json={"phone": phone})
+    assert response.status_code == 200, response.get_json()
+    publish(service)
 
 
-def everybody(events: list[Event]) -> dict[str, tuple[int, str]]:
-    """Whom a new service would learn of: revision and phone of the highest revision."""
-    found: dict[str, tuple[int, str]] = {}
+def replayed_state(events: list[Event]) -> dict[str, tuple[int, str]]:
+    """Return each volunteer's revision and phone, as a new consumer would replicate them."""
+    state: dict[str, tuple[int, str]] = {}
     for event in events:
         data = event["data"]
         new = (data["revision"], data["phone"])
-        found[data["volunteer_id"]] = max(found.get(data["volunteer_id"], new), new)
-    return found
+        state[data["volunteer_id"]] = max(state.get(data["volunteer_id"], new), new)
+    return state
 
 
-def true_people(house: House) -> dict[str, tuple[int, str]]:
-    rows = house.store.database["people"].find()
+def actual_state(service: VolunteersService) -> dict[str, tuple[int, str]]:
+    rows = service.store.database["people"].find()
     return {row["_id"]: (row["revision"], row["phone"]) for row in rows}
 
 
-def told(house: House) -> list[Event]:
-    return list(outbox.history(house.store.database, HEARD))
+def archived_events(service: VolunteersService) -> list[Event]:
+    return list(outbox.history(service.store.database, EVENT_TYPES))
 
 
 @pytest.fixture
-def moved(house: House) -> House:
-    """Two phones of hers hold no more, the second since today."""
-    publish(house)
-    house.clock.advance(days=20)
-    change_phone(house, "13800000001")
-    house.clock.advance(days=30)
-    change_phone(house, "13800000002")
-    return house
+def with_old_phones(service: VolunteersService) -> VolunteersService:
+    """A service whose volunteer changed her phone 30 days ago and again today."""
+    publish(service)
+    service.clock.advance(days=20)
+    change_phone(service, "13800000001")
+    service.clock.advance(days=30)
+    change_phone(service, "13800000002")
+    return service
 
 
-def test_a_phone_that_holds_no_more_is_forgotten_and_everybody_stays_known(moved: House) -> None:
-    assert forget(moved) > 0
-    assert everybody(told(moved)) == true_people(moved)
-    moved.clock.advance(days=moved.own.past_states_days, minutes=1)
-    assert forget(moved) > 0
-    kept = "".join(
-        decode_body(lot["body"]) for lot in outbox.archived_messages(moved.store.database, HEARD)
+def test_old_phones_are_purged_and_current_states_stay(with_old_phones: VolunteersService) -> None:
+    assert purge(with_old_phones) > 0
+    assert replayed_state(archived_events(with_old_phones)) == actual_state(with_old_phones)
+    with_old_phones.clock.advance(days=with_old_phones.settings.past_states_days, minutes=1)
+    assert purge(with_old_phones) > 0
+    stored = "".join(
+        decode_body(message["body"])
+        for message in outbox.archived_messages(with_old_phones.store.database, EVENT_TYPES)
     )
-    hers = [f"139000000{list(CAST).index('volunteer'):02d}", "13800000001", "13800000002"]
-    assert [phone in kept for phone in hers] == [False, False, True]
-    assert everybody(told(moved)) == true_people(moved)
-    assert len(told(moved)) == len(true_people(moved))
-    assert forget(moved) == 0
+    phones = [f"139000000{list(ACCOUNTS).index('volunteer'):02d}", "13800000001", "13800000002"]
+    assert [phone in stored for phone in phones] == [False, False, True]
+    assert replayed_state(archived_events(with_old_phones)) == actual_state(with_old_phones)
+    assert len(archived_events(with_old_phones)) == len(actual_state(with_old_phones))
+    assert purge(with_old_phones) == 0
 
 
-def test_what_was_told_lately_stays_as_it_was(house: House) -> None:
-    publish(house)
-    house.clock.advance(days=house.own.past_states_days - 1)
-    change_phone(house, "13800000001")
-    before = told(house)
-    assert forget(house) == 0
-    assert told(house) == before
+def test_recent_events_are_not_purged(service: VolunteersService) -> None:
+    publish(service)
+    service.clock.advance(days=service.settings.past_states_days - 1)
+    change_phone(service, "13800000001")
+    before = archived_events(service)
+    assert purge(service) == 0
+    assert archived_events(service) == before
 
 
-def test_other_facts_stay(moved: House) -> None:
+def test_organisation_and_team_events_are_not_purged(with_old_phones: VolunteersService) -> None:
     kinds = ["volunteers.organisation_changed", "volunteers.team_changed"]
-    before = list(outbox.archived_messages(moved.store.database, kinds))
-    moved.clock.advance(days=1000)
-    forget(moved)
-    assert list(outbox.archived_messages(moved.store.database, kinds)) == before
+    before = list(outbox.archived_messages(with_old_phones.store.database, kinds))
+    with_old_phones.clock.advance(days=1000)
+    purge(with_old_phones)
+    assert list(outbox.archived_messages(with_old_phones.store.database, kinds)) == before
 
 
 @pytest.mark.parametrize("written", [False, True])
-def test_cut_off_it_goes_on(moved: House, monkeypatch: pytest.MonkeyPatch, written: bool) -> None:
-    moved.clock.advance(days=100)
-    whole = PastStates._save_snapshots
+def test_interrupted_purge_resumes_without_loss(
+    with_old_phones: VolunteersService, monkeypatch: pytest.MonkeyPatch, written: bool
+) -> None:
+    with_old_phones.clock.advance(days=100)
+    save_snapshots = PastStates._save_snapshots
 
-    def dying(self: PastStates, states: Any) -> None:
+    def crash(self: PastStates, states: Any) -> None:
         if written:
-            whole(self, states)
+            save_snapshots(self, states)
         raise Killed
 
     with monkeypatch.context() as patch:
-        patch.setattr(PastStates, "_save_snapshots", dying)
+        patch.setattr(PastStates, "_save_snapshots", crash)
         with pytest.raises(Killed):
-            forget(moved)
-    assert everybody(told(moved)) == true_people(moved)
-    forget(moved)
-    assert len(told(moved)) == len(true_people(moved))
-    assert everybody(told(moved)) == true_people(moved)
+            purge(with_old_phones)
+    assert replayed_state(archived_events(with_old_phones)) == actual_state(with_old_phones)
+    purge(with_old_phones)
+    assert len(archived_events(with_old_phones)) == len(actual_state(with_old_phones))
+    assert replayed_state(archived_events(with_old_phones)) == actual_state(with_old_phones)
 
 
-def test_an_early_state_that_comes_again_replaces_no_later_one(moved: House) -> None:
-    again = list(outbox.archived_messages(moved.store.database, [VolunteerRegistered.type]))
-    assert again
-    moved.clock.advance(days=100)
-    forget(moved)
-    moved.store.database[HISTORY].insert_many({**lot, "_id": lot["_id"] + "0"} for lot in again)
-    forget(moved)
-    assert len(told(moved)) == len(true_people(moved))
-    assert everybody(told(moved)) == true_people(moved)
+def test_rearchived_early_event_does_not_replace_a_later_state(
+    with_old_phones: VolunteersService,
+) -> None:
+    early_messages = list(
+        outbox.archived_messages(with_old_phones.store.database, [VolunteerRegistered.type])
+    )
+    assert early_messages
+    with_old_phones.clock.advance(days=100)
+    purge(with_old_phones)
+    with_old_phones.store.database[HISTORY].insert_many(
+        {**message, "_id": message["_id"] + "0"} for message in early_messages
+    )
+    purge(with_old_phones)
+    assert len(archived_events(with_old_phones)) == len(actual_state(with_old_phones))
+    assert replayed_state(archived_events(with_old_phones)) == actual_state(with_old_phones)
 
 
-def test_a_refill_under_way_misses_nobody(moved: House) -> None:
-    history = moved.store.database[HISTORY]
-    first = next(outbox.archived_messages(moved.store.database, HEARD))
+def test_replay_during_a_purge_misses_no_volunteer(with_old_phones: VolunteersService) -> None:
+    history = with_old_phones.store.database[HISTORY]
+    first = next(outbox.archived_messages(with_old_phones.store.database, EVENT_TYPES))
     history.insert_many({**first, "_id": f"000{number:03}"} for number in range(150))
-    reading = outbox.archived_messages(moved.store.database, HEARD)
-    read = [next(reading)]  # and a hundred more are on their way
-    moved.clock.advance(days=100)
-    while forget(moved):
+    reading = outbox.archived_messages(with_old_phones.store.database, EVENT_TYPES)
+    read = [next(reading)]  # the cursor has buffered a hundred more
+    with_old_phones.clock.advance(days=100)
+    while purge(with_old_phones):
         pass
     read += reading
-    found = [event for lot in read for event in json.loads(decode_body(lot["body"]))]
-    assert everybody(found) == true_people(moved)
+    events = [event for message in read for event in json.loads(decode_body(message["body"]))]
+    assert replayed_state(events) == actual_state(with_old_phones)
 
 
-def test_sign_in_events_expire_without_any_profile_event(moved: House) -> None:
-    history = moved.store.database[HISTORY]
+def test_sign_in_events_expire_without_any_profile_event(
+    with_old_phones: VolunteersService,
+) -> None:
+    history = with_old_phones.store.database[HISTORY]
     history.update_many({}, {"$set": {"type": SignInChanged.type}})
-    moved.clock.advance(days=100)
-    assert forget(moved) > 0
+    with_old_phones.clock.advance(days=100)
+    assert purge(with_old_phones) > 0

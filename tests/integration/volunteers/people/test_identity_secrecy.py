@@ -1,4 +1,4 @@
-"""An identity number leaves the service nowhere: no answer, log, record, event or message."""
+"""Identity numbers appear in no response, log, stored record, event or message."""
 
 import hashlib
 import io
@@ -16,28 +16,28 @@ from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import ZLIB_PREFIX, decode_body
 from shared.messaging import topology
 from shared.messaging.relay import Relay
-from tests.integration.volunteers.conftest import House
-from tests.unit.volunteers.samples import PASSWORD, card, typed
+from tests.integration.volunteers.conftest import VolunteersService
+from tests.unit.volunteers.samples import PASSWORD, card, registration_body
 
 QUEUES = [name for name, kinds in SUBSCRIPTIONS.items() if kinds[0].type.startswith("volunteers.")]
 
 
 @pytest.fixture
-def log(house: House) -> Iterator[io.StringIO]:
+def log(service: VolunteersService) -> Iterator[io.StringIO]:
     """Everything logged from now on, pymongo's commands included."""
-    found, root = io.StringIO(), logging.getLogger()
-    handler, level = logging.StreamHandler(found), root.level
+    output, root = io.StringIO(), logging.getLogger()
+    handler, level = logging.StreamHandler(output), root.level
     structlog.reset_defaults()
     structlog.configure(
-        logger_factory=structlog.PrintLoggerFactory(found), cache_logger_on_first_use=False
+        logger_factory=structlog.PrintLoggerFactory(output), cache_logger_on_first_use=False
     )
     root.addHandler(handler)
     root.setLevel(logging.DEBUG)
-    for name in ("pymongo", "pymongo.command"):  # configuring logging elsewhere shuts them
+    for name in ("pymongo", "pymongo.command"):  # other tests' logging set-up disables them
         logging.getLogger(name).disabled = False
         logging.getLogger(name).propagate = True
         logging.getLogger(name).setLevel(logging.NOTSET)
-    yield found
+    yield output
     root.setLevel(level)
     root.removeHandler(handler)
     structlog.reset_defaults()
@@ -45,7 +45,7 @@ def log(house: House) -> Iterator[io.StringIO]:
 
 @pytest.fixture
 def broker(amqp_uri: str) -> Iterator[Connection]:
-    """A connection; the queues that hear of people are empty."""
+    """A broker connection, with the queues for volunteers' events emptied."""
     with Connection(amqp_uri) as connection:
         topology.declare(connection)
         for queue in QUEUES:
@@ -54,14 +54,14 @@ def broker(amqp_uri: str) -> Iterator[Connection]:
 
 
 def traces(number: str) -> list[bytes]:
-    """The number, most of it, and what it could be guessed from: hashes without a key."""
+    """Return the number, its long fragments and its unkeyed hashes."""
     plain = number.encode()
     hashes = [hashlib.new(name, plain).hexdigest().encode() for name in ("md5", "sha1", "sha256")]
     return [plain, plain.lower(), plain[:14], plain[6:], plain[::-1], *hashes]
 
 
 def stored(store: Store) -> Iterator[bytes]:
-    """Every record of every collection as it lies in the database."""
+    """Yield every stored record as raw bytes, and its compressed parts."""
     for name in store.database.list_collection_names():
         raw: Any = store.database[name].with_options(
             store.database.codec_options.with_options(document_class=RawBSONDocument)
@@ -73,10 +73,10 @@ def stored(store: Store) -> Iterator[bytes]:
 
 
 def unpacked(value: Any) -> Iterator[bytes]:
-    """Whatever lies packed in a record: facts of outboxes, lots of the history."""
+    """Yield the decompressed outbox entries and archived messages within a value."""
     if isinstance(value, dict | list):
-        for one in value.values() if isinstance(value, dict) else value:
-            yield from unpacked(one)
+        for item in value.values() if isinstance(value, dict) else value:
+            yield from unpacked(item)
     elif isinstance(value, bytes) and value.startswith(ZLIB_PREFIX):
         try:
             yield decode_body(value).encode()
@@ -85,44 +85,47 @@ def unpacked(value: Any) -> Iterator[bytes]:
 
 
 def published(connection: Connection) -> Iterator[bytes]:
-    """Every message that stands in a queue now."""
+    """Yield every queued message."""
     for queue in QUEUES:
         while message := connection.default_channel.basic_get(queue, no_ack=True):
             yield decode_body(message.body).encode()
 
 
-def live(house: House) -> list[str]:
-    """Register, fail to register, change and look, with and without keys; the numbers used."""
+def exercise_routes(service: VolunteersService) -> list[str]:
+    """Send identity numbers through every route that takes them; return the numbers."""
     numbers = [card(sequence=place) for place in range(300, 306)]
     key = {"Idempotency-Key": "one-key-for-all"}
-    town = house.org("东一镇")
-    sent = typed(town, number=numbers[0])
-    first = house.call("POST", "/volunteers", json=sent, headers=key).get_json()["volunteer_id"]
-    house.call("POST", "/volunteers", json=sent, headers=key)
-    house.call("POST", "/volunteers", json=typed(town, number=numbers[0]))
-    misplace(house, numbers[1])
-    entry = typed(town, number=numbers[2], password=None)
-    house.call("POST", "/volunteers/enter", "coordinator", json=entry, headers=key)
+    town = service.org("东一镇")
+    body = registration_body(town, number=numbers[0])
+    first = service.call("POST", "/volunteers", json=body, headers=key).get_json()["volunteer_id"]
+    service.call("POST", "/volunteers", json=body, headers=key)
+    service.call("POST", "/volunteers", json=registration_body(town, number=numbers[0]))
+    send_in_wrong_fields(service, numbers[1])
+    entry = registration_body(town, number=numbers[2], password=None)
+    service.call("POST", "/volunteers/enter", "coordinator", json=entry, headers=key)
     for number in (numbers[3], numbers[0]):
         new = {"identity": {"kind": "resident_card", "number": number}}
-        path = f"/volunteers/{house.who('volunteer')['_id']}"
-        house.call("PATCH", path, "coordinator", json=new, headers=key)
-    house.call("POST", "/sessions", json={"phone": numbers[4], "password": PASSWORD})
-    house.call("POST", "/sessions", json={"phone": "13800138000", "password": numbers[4]})
-    house.call("PUT", "/volunteers/password", json={"number": numbers[4], "code": numbers[4]})
+        path = f"/volunteers/{service.person('volunteer')['_id']}"
+        service.call("PATCH", path, "coordinator", json=new, headers=key)
+    service.call("POST", "/sessions", json={"phone": numbers[4], "password": PASSWORD})
+    service.call("POST", "/sessions", json={"phone": "13800138000", "password": numbers[4]})
+    service.call("PUT", "/volunteers/password", json={"number": numbers[4], "code": numbers[4]})
     for path in (f"/volunteers/{first}", "/volunteers", f"/volunteers?q={numbers[0]}", "/grants"):
-        house.call("GET", path, "root")
-    house.call("POST", f"/volunteers/{first}/suspend", "root", json={"reason": "x"})
-    house.call("POST", "/volunteers/me/data", "volunteer")
-    house.call("POST", "/volunteers/me/erasure", "volunteer", json={"password": PASSWORD})
-    return [*numbers, *house.numbers.values()]
+        service.call("GET", path, "root")
+    service.call("POST", f"/volunteers/{first}/suspend", "root", json={"reason": "x"})
+    service.call("POST", "/volunteers/me/data", "volunteer")
+    service.call("POST", "/volunteers/me/erasure", "volunteer", json={"password": PASSWORD})
+    return [*numbers, *service.identity_numbers.values()]
 
 
-def misplace(house: House, number: str) -> None:
-    """Type the number into every other field, with a slip, and into broken JSON."""
-    wrong, key = number[:-1] + ("0" if number[-1] != "0" else "1"), {"Idempotency-Key": "another"}
-    for more in (
-        {"number": wrong},
+def send_in_wrong_fields(service: VolunteersService, number: str) -> None:
+    """Send the number in every other field, with a typo, and in malformed JSON."""
+    mistyped, key = (
+        number[:-1] + ("0" if number[-1] != "0" else "1"),
+        {"Idempotency-Key": "another"},
+    )
+    for overrides in (
+        {"number": mistyped},
         {"birth_date": number, "number": number},
         {"sex": number, "number": number},
         {"identity": {"kind": number, "number": number, "country": number}},
@@ -130,25 +133,27 @@ def misplace(house: House, number: str) -> None:
         *({name: number} for name in ("name", "phone", "residence_code", "guardian", "identity")),
         *({name: number} for name in ("language", "organisation_id", "consent_version", "email")),
     ):
-        body = {**typed(house.org("东一镇")), **more}
-        house.call("POST", "/volunteers", json=body, headers=key)
+        body = {**registration_body(service.org("东一镇")), **overrides}
+        service.call("POST", "/volunteers", json=body, headers=key)
     for kind in ("text/json", "application/json"):
-        house.call("POST", "/volunteers", data=f'{{"number": {number}', content_type=kind)
+        service.call("POST", "/volunteers", data=f'{{"number": {number}', content_type=kind)
 
 
-def test_it_is_nowhere(house: House, log: io.StringIO, broker: Connection, amqp_uri: str) -> None:
-    numbers = live(house)
-    relay = Relay(house.store.database, OUTBOXES, lambda: Connection(amqp_uri), idle_seconds=0.1)
+def test_identity_number_never_leaks(
+    service: VolunteersService, log: io.StringIO, broker: Connection, amqp_uri: str
+) -> None:
+    numbers = exercise_routes(service)
+    relay = Relay(service.store.database, OUTBOXES, lambda: Connection(amqp_uri), idle_seconds=0.1)
     assert relay.pump() >= 15
     messages = list(published(broker))
-    records = list(stored(house.store))
+    records = list(stored(service.store))
     assert len(messages) >= len(QUEUES)
     assert len(records) > 25
-    assert any(b"volunteer_registered" in one for one in records), "packed events were opened"
-    assert any(b"volunteer_registered" in one for one in messages)
-    assert len(house.answers) > 25
+    assert any(b"volunteer_registered" in record for record in records), "packed events were opened"
+    assert any(b"volunteer_registered" in message for message in messages)
+    assert len(service.response_bodies) > 25
     places = {
-        "answer": house.answers,
+        "response": service.response_bodies,
         "log": [log.getvalue().encode()],
         "record": records,
         "message": messages,
@@ -160,13 +165,13 @@ def test_it_is_nowhere(house: House, log: io.StringIO, broker: Connection, amqp_
                 assert not any(trace in text for text in texts), f"{place}: {trace!r}"
 
 
-def test_no_secret_is_in_an_answer_or_message(house: House) -> None:
-    """Hashes, codes and keys stay in their records too."""
-    person = house.who("volunteer")
-    house.call("GET", f"/volunteers/{person['_id']}", "root")
-    house.call("GET", "/volunteers/me", "volunteer")
-    house.call("GET", "/volunteers", "root")
-    said = b"".join(house.answers) + str(house.events()).encode()
+def test_no_secret_is_in_a_response_or_event(service: VolunteersService) -> None:
+    """Password hashes, blind indexes and ciphertexts do not leave the database either."""
+    person = service.person("volunteer")
+    service.call("GET", f"/volunteers/{person['_id']}", "root")
+    service.call("GET", "/volunteers/me", "volunteer")
+    service.call("GET", "/volunteers", "root")
+    output = b"".join(service.response_bodies) + str(service.events()).encode()
     for secret in (person["password_hash"], *person["identity"]["indexes"]):
-        assert secret.encode() not in said
-    assert b"cipher" not in said
+        assert secret.encode() not in output
+    assert b"cipher" not in output

@@ -5,41 +5,41 @@ from concurrent.futures import ThreadPoolExecutor
 from tests.pages import open_browser
 
 
-def open_form(house):
-    token = house.signed_in("coordinator")["Authorization"].removeprefix("Bearer ")
-    browser = open_browser(house.app, token, "en")
-    return edit_form(browser.get(f"/office/people/{house.who('volunteer')['_id']}/change"))
+def open_form(service):
+    token = service.signed_in("coordinator")["Authorization"].removeprefix("Bearer ")
+    browser = open_browser(service.app, token, "en")
+    return edit_form(browser.get(f"/office/people/{service.person('volunteer')['_id']}/change"))
 
 
 def edit_form(page):
     return next(form for form in page.forms.values() if "revision" in form.fields)
 
 
-def patch(house, headers=None, as_="administrator", **fields):
-    path = f"/volunteers/{house.who('volunteer')['_id']}"
-    return house.call("PATCH", path, as_, json=fields, headers=headers or {})
+def patch(service, headers=None, as_="administrator", **fields):
+    path = f"/volunteers/{service.person('volunteer')['_id']}"
+    return service.call("PATCH", path, as_, json=fields, headers=headers or {})
 
 
 def conflict_rows(page):
     return [[cell.text for cell in row] for row in page.html.select(".conflict tbody tr")]
 
 
-def test_a_stale_form_keeps_both_the_new_phone_and_what_was_typed(house):
-    form = open_form(house)
-    patch(house, phone="13700001111")
+def test_a_stale_form_keeps_both_the_new_phone_and_what_was_typed(service):
+    form = open_form(service)
+    patch(service, phone="13700001111")
     form["name"] = "王晓芳"
     refused = form.submit(status=412)
-    assert house.who("volunteer")["name"] == "王小芳"
+    assert service.person("volunteer")["name"] == "王小芳"
     [(_, latest, _)] = conflict_rows(refused)
     assert latest.endswith("13700001111")
     edit_form(refused).submit(status=303)
-    person = house.who("volunteer")
+    person = service.person("volunteer")
     assert (person["name"], person["phone"][-11:]) == ("王晓芳", "13700001111")
 
 
-def test_both_values_are_shown_when_both_edited_a_field(house):
-    form = open_form(house)
-    patch(house, name="王小方", organisation_id=house.org("东一村"))
+def test_both_values_are_shown_when_both_edited_a_field(service):
+    form = open_form(service)
+    patch(service, name="王小方", organisation_id=service.org("东一村"))
     form["name"] = "<b>王晓芳"
     refused = form.submit(status=412)
     name, organisation = conflict_rows(refused)
@@ -48,21 +48,21 @@ def test_both_values_are_shown_when_both_edited_a_field(house):
     assert edit_form(refused)["name"].value == "<b>王晓芳"
 
 
-def test_redisplaying_a_form_does_not_hide_a_conflict(house):
-    form = open_form(house)
-    patch(house, name="王小方")
+def test_redisplaying_a_form_does_not_hide_a_conflict(service):
+    form = open_form(service)
+    patch(service, name="王小方")
     searched = form.response.goto("", "post", params=[*form.submit_fields(), ("find", "1")])
     assert conflict_rows(edit_form(searched).submit(status=412))[0][1] == "王小方"
 
 
-def test_submitting_twice_is_no_conflict(house):
-    form = open_form(house)
+def test_submitting_twice_is_no_conflict(service):
+    form = open_form(service)
     form["phone"] = "137 0000 1111"
     assert [form.submit().status_code for _ in range(2)] == [303, 303]
 
 
-def test_only_one_of_several_simultaneous_saves_succeeds(house):
-    forms = {name: open_form(house) for name in ("王一", "王二", "王三", "王四")}
+def test_only_one_of_several_simultaneous_saves_succeeds(service):
+    forms = {name: open_form(service) for name in ("王一", "王二", "王三", "王四")}
 
     def save(name):
         forms[name]["name"] = name
@@ -71,14 +71,14 @@ def test_only_one_of_several_simultaneous_saves_succeeds(house):
     with ThreadPoolExecutor(4) as pool:
         statuses = dict(zip(forms, pool.map(save, forms), strict=True))
     assert sorted(statuses.values()) == [303, 412, 412, 412]
-    assert statuses[house.who("volunteer")["name"]] == 303
+    assert statuses[service.person("volunteer")["name"]] == 303
 
 
-def test_if_match_is_optional_and_lets_a_retry_through(house):
-    etag = patch(house, name="王一").headers["ETag"]
+def test_if_match_is_optional_and_lets_a_retry_through(service):
+    etag = patch(service, name="王一").headers["ETag"]
     retried = {"If-Match": f"W/{etag}", "Idempotency-Key": "rename"}
-    assert [patch(house, retried, name="王二").status_code for _ in range(2)] == [200, 200]
+    assert [patch(service, retried, name="王二").status_code for _ in range(2)] == [200, 200]
     for stale in (etag, "nonsense"):
-        assert patch(house, {"If-Match": stale}, name="王三").status_code == 412
-    assert house.who("volunteer")["name"] == "王二"
-    assert patch(house, {"If-Match": "*"}, name="王三").status_code == 200
+        assert patch(service, {"If-Match": stale}, name="王三").status_code == 412
+    assert service.person("volunteer")["name"] == "王二"
+    assert patch(service, {"If-Match": "*"}, name="王三").status_code == 200

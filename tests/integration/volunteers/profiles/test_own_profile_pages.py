@@ -1,36 +1,36 @@
-"""One's own record on pages."""
+"""The pages on which volunteers view and edit their own profile."""
 
 from shared.contracts.volunteers import SignInCodeIssued
-from tests.integration.volunteers.accounts.test_sign_in_pages import signing_in
-from tests.integration.volunteers.browsing import browser_of, errors, form_to, form_with
-from tests.integration.volunteers.conftest import House
+from tests.integration.volunteers.accounts.test_sign_in_pages import submit_sign_in
+from tests.integration.volunteers.browsing import browser_as, field_errors, form_to, form_with
+from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import PASSWORD
 
-NEW = "另一把好伞 for sunshine"
+NEW_PASSWORD = "另一把好伞 for sunshine"
 
 
-def test_my_record_shows_all_but_the_number_of_my_document(house: House) -> None:
-    page = browser_of(house, "volunteer").get("/me")
+def test_profile_shows_everything_except_the_identity_number(service: VolunteersService) -> None:
+    page = browser_as(service, "volunteer").get("/me")
     for text in ("王小芳", "试点市 › 东区 › 东一镇", "居民身份证", "1980-02-01", "+8613900000004"):
         assert text in page.text
-    assert house.numbers["volunteer"] not in page.text
+    assert service.identity_numbers["volunteer"] not in page.text
     assert "国家标准保存不少于10年" in page.text
 
 
-def test_who_is_not_signed_in_is_sent_to_the_sign_in(town_hall: House) -> None:
-    answer = browser_of(town_hall, None).get("/me")
-    assert (answer.status_int, answer.headers["Location"]) == (303, "/sign-in?next=/me")
+def test_anonymous_visitor_is_redirected_to_sign_in(shared_service: VolunteersService) -> None:
+    response = browser_as(shared_service, None).get("/me")
+    assert (response.status_int, response.headers["Location"]) == (303, "/sign-in?next=/me")
 
 
-def test_contact_and_skills_are_changed(house: House) -> None:
-    browser = browser_of(house, "volunteer")
+def test_contact_and_skills_are_changed(service: VolunteersService) -> None:
+    browser = browser_as(service, "volunteer")
     form = form_with(browser.get("/me/contact"), "skills")
     form["phone"], form["skills"], form["language"] = "138 1234 0009", "急救、手语", "en"
     form["email"], form["wants_email"] = "wang@example.org", True
     form["password"] = PASSWORD
     page = form.submit().follow()
     assert "Your profile has been updated." in page.text
-    person = house.who("volunteer")
+    person = service.person("volunteer")
     assert (person["phone"], person["skills"]) == ("+8613812340009", ["急救", "手语"])
     assert (person["email"], person["wants_email"]) == ("wang@example.org", True)
     form = form_with(browser.get("/me/contact"), "skills")
@@ -39,20 +39,25 @@ def test_contact_and_skills_are_changed(house: House) -> None:
     form["email"], form["wants_email"], form["skills"] = "", False, ""
     form["password"] = PASSWORD
     form.submit()
-    assert (house.who("volunteer")["email"], house.who("volunteer")["skills"]) == (None, [])
+    assert (service.person("volunteer")["email"], service.person("volunteer")["skills"]) == (
+        None,
+        [],
+    )
 
 
-def test_a_wrong_phone_stands_beside_its_field(town_hall: House) -> None:
-    form = form_with(browser_of(town_hall, "volunteer").get("/me/contact"), "skills")
+def test_invalid_phone_shows_a_field_error_and_keeps_the_input(
+    shared_service: VolunteersService,
+) -> None:
+    form = form_with(browser_as(shared_service, "volunteer").get("/me/contact"), "skills")
     form["phone"], form["skills"] = "12", "理发"
-    wrong = form.submit(expect_errors=True)
-    assert wrong.status_int == 422
-    assert set(errors(wrong)) == {"phone"}
-    assert (wrong.forms[0]["phone"].value, wrong.forms[0]["skills"].value) == ("12", "理发")
+    invalid = form.submit(expect_errors=True)
+    assert invalid.status_int == 422
+    assert set(field_errors(invalid)) == {"phone"}
+    assert (invalid.forms[0]["phone"].value, invalid.forms[0]["skills"].value) == ("12", "理发")
 
 
-def test_typed_markup_shows_as_text(house: House) -> None:
-    browser = browser_of(house, "volunteer")
+def test_markup_in_input_is_escaped(service: VolunteersService) -> None:
+    browser = browser_as(service, "volunteer")
     form = form_with(browser.get("/me/contact"), "skills")
     form["skills"] = '<script>alert("x")</script>'
     page = form.submit().follow()
@@ -61,90 +66,100 @@ def test_typed_markup_shows_as_text(house: House) -> None:
     assert "<script>alert" not in browser.get("/me/contact").text
 
 
-def test_another_organisation_is_chosen(house: House) -> None:
-    browser = browser_of(house, "volunteer")
+def test_volunteer_changes_organisation(service: VolunteersService) -> None:
+    browser = browser_as(service, "volunteer")
     form = form_with(browser.get("/me/organisation"), "organisation_id")
-    assert form["organisation_id"].value == house.org("东一镇")
-    form["organisation_id"] = house.org("西一镇")
+    assert form["organisation_id"].value == service.org("东一镇")
+    form["organisation_id"] = service.org("西一镇")
     assert "西一镇" in form.submit().follow().text
-    assert house.who("volunteer")["organisation_id"] == house.org("西一镇")
+    assert service.person("volunteer")["organisation_id"] == service.org("西一镇")
 
 
-def test_the_password_is_changed_and_i_stay_signed_in_here(house: House) -> None:
-    phone = house.who("volunteer")["phone"]
-    browser, _ = signing_in(house, phone)
+def test_password_change_keeps_only_the_current_session(service: VolunteersService) -> None:
+    phone = service.person("volunteer")["phone"]
+    browser, _ = submit_sign_in(service, phone)
     form = form_with(browser.get("/me/password"), "old_password")
-    form["old_password"], form["new_password"] = "wrong one", NEW
-    form["password_again"] = NEW
-    wrong = form.submit(expect_errors=True)
-    assert errors(wrong) == {"old_password": "当前密码不正确。"}
-    form = wrong.forms[0]
-    form["old_password"], form["new_password"], form["password_again"] = PASSWORD, NEW, NEW
+    form["old_password"], form["new_password"] = "wrong one", NEW_PASSWORD
+    form["password_again"] = NEW_PASSWORD
+    invalid = form.submit(expect_errors=True)
+    assert field_errors(invalid) == {"old_password": "当前密码不正确。"}
+    form = invalid.forms[0]
+    form["old_password"], form["new_password"], form["password_again"] = (
+        PASSWORD,
+        NEW_PASSWORD,
+        NEW_PASSWORD,
+    )
     assert "密码已修改" in form.submit().follow().text
-    assert house.store.sessions.collection.count_documents({}) == 1
-    house.clock.advance(minutes=16)
+    assert service.store.sessions.collection.count_documents({}) == 1
+    service.clock.advance(minutes=16)
     assert "王小芳" in browser.get("/me").follow().follow().text
-    assert signing_in(house, phone, PASSWORD)[1].status_int == 422
+    assert submit_sign_in(service, phone, PASSWORD)[1].status_int == 422
 
 
-def test_signing_out_everywhere_ends_every_session(house: House) -> None:
-    phone = house.who("volunteer")["phone"]
-    one, _ = signing_in(house, phone)
-    other, _ = signing_in(house, phone)
-    answer = form_to(one.get("/me"), "/me/sign-out").submit()
-    assert answer.headers["Location"] == "/sign-in"
-    house.clock.advance(minutes=16)
+def test_signing_out_everywhere_ends_every_session(service: VolunteersService) -> None:
+    phone = service.person("volunteer")["phone"]
+    browser, _ = submit_sign_in(service, phone)
+    other, _ = submit_sign_in(service, phone)
+    response = form_to(browser.get("/me"), "/me/sign-out").submit()
+    assert response.headers["Location"] == "/sign-in"
+    service.clock.advance(minutes=16)
     assert other.get("/me").follow().headers["Location"] == "/sign-in?next=/me"
 
 
-def test_leaving_is_asked_once_and_says_what_stays(house: House) -> None:
-    browser, _ = signing_in(house, house.who("volunteer")["phone"])
+def test_leave_page_explains_retention_and_signs_the_volunteer_out(
+    service: VolunteersService,
+) -> None:
+    browser, _ = submit_sign_in(service, service.person("volunteer")["phone"])
     page = browser.get("/me/leave")
     assert "保存不少于10年" in page.text
     form = form_with(page, "reason")
     form["reason"] = "搬家"
-    answer = form.submit()
-    assert (answer.status_int, answer.headers["Location"]) == (303, "/")
-    assert house.who("volunteer")["status"] == "left"
-    assert house.who("volunteer")["standings"][-1]["reason"] == "搬家"
+    response = form.submit()
+    assert (response.status_int, response.headers["Location"]) == (303, "/")
+    assert service.person("volunteer")["status"] == "left"
+    assert service.person("volunteer")["standings"][-1]["reason"] == "搬家"
     assert "session" not in browser.cookies
 
 
-def test_the_last_administrator_is_told_why_she_cannot_leave(house: House) -> None:
-    form = form_with(browser_of(house, "root").get("/me/leave"), "reason")
+def test_the_last_administrator_is_told_why_she_cannot_leave(service: VolunteersService) -> None:
+    form = form_with(browser_as(service, "root").get("/me/leave"), "reason")
     refused = form.submit(expect_errors=True)
     assert refused.status_int == 409
     assert "请先任命接任者" in refused.text
 
 
-def test_every_look_at_my_data_is_told(house: House) -> None:
-    person = house.who("volunteer")
-    assert "暂无访问记录" in browser_of(house, "volunteer").get("/me/accesses").text
-    browser_of(house, "coordinator").get(f"/office/people/{person['_id']}")
-    page = browser_of(house, "volunteer").get("/me/accesses")
+def test_access_log_page_lists_a_coordinators_view(service: VolunteersService) -> None:
+    person = service.person("volunteer")
+    assert "暂无访问记录" in browser_as(service, "volunteer").get("/me/accesses").text
+    browser_as(service, "coordinator").get(f"/office/people/{person['_id']}")
+    page = browser_as(service, "volunteer").get("/me/accesses")
     assert "陈秀英" in page.text
     assert "查看了您的资料" in page.text
 
 
-def test_a_code_somebody_issued_is_told_on_my_page(house: House) -> None:
-    person = house.who("volunteer")
-    house.call("POST", f"/volunteers/{person['_id']}/sign-in-code", "coordinator")
-    page = browser_of(house, "volunteer").get("/me")
+def test_issued_sign_in_code_is_shown_on_the_profile_and_published(
+    service: VolunteersService,
+) -> None:
+    person = service.person("volunteer")
+    service.call("POST", f"/volunteers/{person['_id']}/sign-in-code", "coordinator")
+    page = browser_as(service, "volunteer").get("/me")
     assert "陈秀英（东区）为您开具了登录码" in page.text
-    [told] = [one["data"] for one in house.events() if one["type"] == SignInCodeIssued.type]
-    coordinator = house.who("coordinator")["_id"]
-    assert told == {
+    [event_data] = [
+        event["data"] for event in service.events() if event["type"] == SignInCodeIssued.type
+    ]
+    coordinator = service.person("coordinator")["_id"]
+    assert event_data == {
         "volunteer_id": person["_id"],
         "issued_by": coordinator,
         "organisation": "东区",
     }
 
 
-def test_the_use_of_a_code_is_told_too(house: House) -> None:
-    person = house.who("volunteer")
+def test_used_sign_in_code_is_shown_on_the_profile(service: VolunteersService) -> None:
+    person = service.person("volunteer")
     path = f"/volunteers/{person['_id']}/sign-in-code"
-    code = house.call("POST", path, "coordinator").get_json()["code"]
-    body = {"number": person["number"], "code": code, "new_password": NEW}
-    assert house.call("PUT", "/volunteers/password", json=body).status_code == 204
-    browser, _ = signing_in(house, person["phone"], NEW)
+    code = service.call("POST", path, "coordinator").get_json()["code"]
+    body = {"number": person["number"], "code": code, "new_password": NEW_PASSWORD}
+    assert service.call("PUT", "/volunteers/password", json=body).status_code == 204
+    browser, _ = submit_sign_in(service, person["phone"], NEW_PASSWORD)
     assert "陈秀英（东区）开具的登录码被用来设置了您的密码" in browser.get("/me").text

@@ -1,125 +1,128 @@
-"""What changes in a record, by whom, and that every change is told with a greater revision."""
+"""Editing a profile: who may change which field, and the events that are published."""
 
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from services.volunteers.people.domain.documents import parse_document
-from tests.integration.volunteers.conftest import House
+from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import card
 
 
-def change_me(house: House, **fields: Any) -> Any:
-    return house.call("PATCH", "/volunteers/me", "volunteer", json=fields)
+def change_me(service: VolunteersService, **fields: Any) -> Any:
+    return service.call("PATCH", "/volunteers/me", "volunteer", json=fields)
 
 
-def change(house: House, role: str, by: str = "coordinator", **fields: Any) -> Any:
-    return house.call("PATCH", f"/volunteers/{house.who(role)['_id']}", by, json=fields)
+def change(service: VolunteersService, role: str, by: str = "coordinator", **fields: Any) -> Any:
+    return service.call("PATCH", f"/volunteers/{service.person(role)['_id']}", by, json=fields)
 
 
-def last_event(house: House, role: str) -> Any:
-    return house.events(_id=house.who(role)["_id"])[-1]
+def last_event(service: VolunteersService, role: str) -> Any:
+    return service.events(_id=service.person(role)["_id"])[-1]
 
 
-def test_a_volunteer_changes_her_contact(house: House) -> None:
-    answer = change_me(
-        house, phone="137 0000 1111", email="wang@example.cn", wants_email=True, language="en"
+def test_a_volunteer_changes_her_contact(service: VolunteersService) -> None:
+    response = change_me(
+        service, phone="137 0000 1111", email="wang@example.cn", wants_email=True, language="en"
     )
-    assert answer.status_code == 200
-    assert answer.get_json()["phone"] == "+8613700001111"
-    event = last_event(house, "volunteer")
+    assert response.status_code == 200
+    assert response.get_json()["phone"] == "+8613700001111"
+    event = last_event(service, "volunteer")
     assert (event["type"], event["data"]["change"]) == ("volunteers.volunteer_changed", "details")
     assert event["data"]["email"] == "wang@example.cn"
-    assert event["data"]["revision"] == house.who("volunteer")["revision"] == 2
+    assert event["data"]["revision"] == service.person("volunteer")["revision"] == 2
 
 
-def test_what_stays_the_same_is_not_told(house: House) -> None:
-    assert change_me(house, phone="13900000004").status_code == 200
-    assert house.who("volunteer")["revision"] == 1
+def test_unchanged_value_creates_no_revision(service: VolunteersService) -> None:
+    assert change_me(service, phone="13900000004").status_code == 200
+    assert service.person("volunteer")["revision"] == 1
 
 
-def test_a_volunteer_does_not_change_her_name_herself(house: House) -> None:
+def test_volunteer_cannot_change_protected_fields(service: VolunteersService) -> None:
     for field, value in (("name", "李"), ("status", "active"), ("grants", []), ("number", "1")):
-        answer = change_me(house, **{field: value})
-        assert answer.status_code == 422
-        assert answer.get_json()["errors"][0]["field"] == field
+        response = change_me(service, **{field: value})
+        assert response.status_code == 422
+        assert response.get_json()["errors"][0]["field"] == field
 
 
-def test_mail_needs_an_address(house: House) -> None:
-    assert change_me(house, wants_email=True).get_json()["errors"][0]["field"] == "email"
-    assert change_me(house, wants_email=True, email="a@example.cn").status_code == 200
-    assert change_me(house, email=None).get_json()["errors"][0]["field"] == "email"
+def test_email_notifications_need_an_address(service: VolunteersService) -> None:
+    assert change_me(service, wants_email=True).get_json()["errors"][0]["field"] == "email"
+    assert change_me(service, wants_email=True, email="a@example.cn").status_code == 200
+    assert change_me(service, email=None).get_json()["errors"][0]["field"] == "email"
 
 
-def test_a_coordinator_puts_a_name_right_and_it_is_found_by_its_new_readings(house: House) -> None:
-    assert change(house, "volunteer", name="单小芳").status_code == 200
-    event = last_event(house, "volunteer")
+def test_corrected_name_is_found_by_its_new_pinyin(service: VolunteersService) -> None:
+    assert change(service, "volunteer", name="单小芳").status_code == 200
+    event = last_event(service, "volunteer")
     assert "shanxiaofang" in event["data"]["pinyin"]
-    found = house.call("GET", "/volunteers?q=danxiao", "coordinator").get_json()
-    assert [item["name"] for item in found["items"]] == ["单小芳"]
+    results = service.call("GET", "/volunteers?q=danxiao", "coordinator").get_json()
+    assert [item["name"] for item in results["items"]] == ["单小芳"]
 
 
-def test_birth_date_sex_and_document_agree(house: House) -> None:
-    assert change(house, "volunteer", sex="male").get_json()["errors"][0]["field"] == "sex"
-    wrong = change(house, "volunteer", birth_date="1981-02-01")
-    assert wrong.get_json()["type"] == "/problems/birth-date-differs"
+def test_birth_date_and_sex_must_match_the_document(service: VolunteersService) -> None:
+    assert change(service, "volunteer", sex="male").get_json()["errors"][0]["field"] == "sex"
+    invalid = change(service, "volunteer", birth_date="1981-02-01")
+    assert invalid.get_json()["type"] == "/problems/birth-date-differs"
     number = card("19810201", "male", sequence=350)
-    right = change(
-        house,
+    valid = change(
+        service,
         "volunteer",
         birth_date="1981-02-01",
         sex="male",
         identity={"kind": "resident_card", "number": number},
     )
-    assert right.status_code == 200
-    person = house.who("volunteer")
-    assert house.store.vault.decrypt(person["identity"], person["_id"]) == parse_document(
+    assert valid.status_code == 200
+    person = service.person("volunteer")
+    assert service.store.vault.decrypt(person["identity"], person["_id"]) == parse_document(
         "resident_card", number
     )
 
 
-def test_a_document_of_somebody_else_is_refused(house: House) -> None:
-    taken = {"kind": "resident_card", "number": house.numbers["stranger"]}
-    answer = change(house, "volunteer", identity=taken)
-    assert (answer.status_code, answer.get_json()["type"]) == (409, "/problems/already-registered")
+def test_a_document_of_somebody_else_is_refused(service: VolunteersService) -> None:
+    taken = {"kind": "resident_card", "number": service.identity_numbers["stranger"]}
+    response = change(service, "volunteer", identity=taken)
+    assert (response.status_code, response.get_json()["type"]) == (
+        409,
+        "/problems/already-registered",
+    )
 
 
-def test_nobody_attests_her_own_qualification(house: House) -> None:
+def test_nobody_attests_her_own_qualification(service: VolunteersService) -> None:
     for role in ("coordinator", "root"):
-        answer = change(house, role, role, qualifications=["急救员证"])
-        assert answer.status_code == 403
-        assert answer.get_json()["type"] == "/problems/own-qualification"
-        assert house.who(role)["qualifications"] == []
+        response = change(service, role, role, qualifications=["急救员证"])
+        assert response.status_code == 403
+        assert response.get_json()["type"] == "/problems/own-qualification"
+        assert service.person(role)["qualifications"] == []
 
 
-def test_qualifications_are_told_as_such(house: House) -> None:
-    assert change(house, "volunteer", qualifications=["急救员证"]).status_code == 200
-    assert last_event(house, "volunteer")["data"]["change"] == "qualifications"
+def test_qualification_change_is_published_with_its_own_type(service: VolunteersService) -> None:
+    assert change(service, "volunteer", qualifications=["急救员证"]).status_code == 200
+    assert last_event(service, "volunteer")["data"]["change"] == "qualifications"
 
 
-def test_moving_to_another_organisation(house: House) -> None:
-    assert change_me(house, organisation_id=house.org("西一镇")).status_code == 200
-    assert last_event(house, "volunteer")["data"]["organisation_id"] == house.org("西一镇")
-    assert change(house, "volunteer", name="王芳").status_code == 403
-    outside = change(house, "organiser", organisation_id=house.org("西一镇"))
+def test_moved_volunteer_leaves_the_coordinators_scope(service: VolunteersService) -> None:
+    assert change_me(service, organisation_id=service.org("西一镇")).status_code == 200
+    assert last_event(service, "volunteer")["data"]["organisation_id"] == service.org("西一镇")
+    assert change(service, "volunteer", name="王芳").status_code == 403
+    outside = change(service, "organiser", organisation_id=service.org("西一镇"))
     assert outside.status_code == 403
 
 
-def test_accounts_above_are_not_touched(house: House) -> None:
-    assert change(house, "administrator", phone="13700001111").status_code == 403
-    assert change(house, "coordinator", "administrator", phone="13700001111").status_code == 200
+def test_coordinator_cannot_edit_a_higher_rank(service: VolunteersService) -> None:
+    assert change(service, "administrator", phone="13700001111").status_code == 403
+    assert change(service, "coordinator", "administrator", phone="13700001111").status_code == 200
 
 
-def test_parallel_changes_all_count(house: House) -> None:
-    headers = house.signed_in("volunteer")
+def test_parallel_changes_each_get_a_revision(service: VolunteersService) -> None:
+    headers = service.signed_in("volunteer")
 
-    def work(number: int) -> int:
-        client = house.app.test_client()
-        sent = {"skills": [f"技能{number}"]}
-        return client.patch("/api/v1/volunteers/me", json=sent, headers=headers).status_code
+    def change_skills(number: int) -> int:
+        client = service.app.test_client()
+        body = {"skills": [f"技能{number}"]}
+        return client.patch("/api/v1/volunteers/me", json=body, headers=headers).status_code
 
     with ThreadPoolExecutor(6) as pool:
-        assert set(pool.map(work, range(6))) == {200}
-    person = house.who("volunteer")
-    revisions = [event["data"]["revision"] for event in house.events(_id=person["_id"])]
+        assert set(pool.map(change_skills, range(6))) == {200}
+    person = service.person("volunteer")
+    revisions = [event["data"]["revision"] for event in service.events(_id=person["_id"])]
     assert sorted(revisions) == [1, 2, 3, 4, 5, 6, 7]
     assert person["revision"] == 7

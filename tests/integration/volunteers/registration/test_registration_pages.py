@@ -1,42 +1,44 @@
-"""Registering by the page: few fields, errors beside them, the number never back on the page."""
+"""The registration form: its fields and errors. The identity number is never sent back."""
 
 from typing import Any
 
 import pytest
 
-from tests.integration.volunteers.browsing import browser_of, errors, form_with
-from tests.integration.volunteers.conftest import House
+from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
+from tests.integration.volunteers.conftest import VolunteersService
 from tests.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD, card
 
 
-def filled(house: House, browser: Any, **more: str) -> Any:
-    """The form as a woman from the village fills it in; nothing but what is asked."""
+def filled_form(service: VolunteersService, browser: Any, **overrides: str) -> Any:
+    """Return the form with only its required fields filled in."""
     form = form_with(browser.get("/register?next=/me"), "identity.number")
-    typed = {
+    values = {
         "name": "王 小芳",
         "identity.number": card(birth="19650308"),
         "phone": "13712345678",
-        "organisation_id": house.org("东一村"),
+        "organisation_id": service.org("东一村"),
         "password": PASSWORD,
         "password_again": PASSWORD,
         "consent_version": "1",
-        **more,
+        **overrides,
     }
-    for name, value in typed.items():
+    for name, value in values.items():
         form[name] = value
     return form
 
 
-def test_what_the_card_and_the_organisation_tell_is_not_asked_again(house: House) -> None:
-    browser = open_browser(house.app)
-    answer = filled(house, browser).submit()
-    assert (answer.status_int, answer.headers["Location"]) == (303, "/me")
-    page = answer.follow()
+def test_sex_birth_date_and_area_are_derived_from_the_card_and_organisation(
+    service: VolunteersService,
+) -> None:
+    browser = open_browser(service.app)
+    response = filled_form(service, browser).submit()
+    assert (response.status_int, response.headers["Location"]) == (303, "/me")
+    page = response.follow()
     assert "注册成功，王小芳" in page.text
-    [person] = house.store.people.collection.find({"phone": "+8613712345678"})
-    kept = {name: person[name] for name in ("name", "sex", "birth_date", "residence_code")}
-    assert kept == {
+    [person] = service.store.people.collection.find({"phone": "+8613712345678"})
+    stored = {name: person[name] for name in ("name", "sex", "birth_date", "residence_code")}
+    assert stored == {
         "name": "王小芳",
         "sex": "female",
         "birth_date": "1965-03-08",
@@ -45,27 +47,29 @@ def test_what_the_card_and_the_organisation_tell_is_not_asked_again(house: House
     assert person["consents"][0]["version"] == "1"
 
 
-def test_a_mistake_stands_beside_its_field_and_what_was_typed_stays(house: House) -> None:
-    browser, number = open_browser(house.app), card(birth="19650309")
-    wrong = filled(
-        house, browser, phone="12", skills="急救、手语", **{"identity.number": number}
+def test_error_keeps_the_input_except_identity_number_and_password(
+    service: VolunteersService,
+) -> None:
+    browser, number = open_browser(service.app), card(birth="19650309")
+    invalid = filled_form(
+        service, browser, phone="12", skills="急救、手语", **{"identity.number": number}
     ).submit(expect_errors=True)
-    assert wrong.status_int == 422
-    assert set(errors(wrong)) == {"phone"}
-    form = form_with(wrong, "identity.number")
+    assert invalid.status_int == 422
+    assert set(field_errors(invalid)) == {"phone"}
+    form = form_with(invalid, "identity.number")
     assert (form["name"].value, form["skills"].value) == ("王 小芳", "急救、手语")
     assert form["consent_version"].checked
     assert form["identity.number"].value == ""
-    assert "证件号码和密码不会留在页面上" in wrong.text
-    assert number not in wrong.text
-    assert PASSWORD not in wrong.text
+    assert "证件号码和密码不会留在页面上" in invalid.text
+    assert number not in invalid.text
+    assert PASSWORD not in invalid.text
     form["phone"], form["identity.number"] = "13712345679", number
     form["password"] = form["password_again"] = PASSWORD
     assert form.submit().status_int == 303
 
 
 @pytest.mark.parametrize(
-    ("field", "value", "beside"),
+    ("field", "value", "error_field"),
     [
         ("identity.number", "110101198002010021", "identity.number"),
         ("password", "12345678", "password"),
@@ -77,38 +81,42 @@ def test_a_mistake_stands_beside_its_field_and_what_was_typed_stays(house: House
         ("identity.kind", "passport", "identity.number"),
     ],
 )
-def test_each_mistake_has_its_place(town_hall: House, field: str, value: str, beside: str) -> None:
-    browser = open_browser(town_hall.app)
-    more = {field: value} | ({"password_again": value} if field == "password" else {})
-    wrong = filled(town_hall, browser, **more).submit(expect_errors=True)
-    assert wrong.status_int == 422
-    assert beside in errors(wrong)
+def test_each_error_is_shown_at_its_field(
+    shared_service: VolunteersService, field: str, value: str, error_field: str
+) -> None:
+    browser = open_browser(shared_service.app)
+    overrides = {field: value} | ({"password_again": value} if field == "password" else {})
+    invalid = filled_form(shared_service, browser, **overrides).submit(expect_errors=True)
+    assert invalid.status_int == 422
+    assert error_field in field_errors(invalid)
 
 
-def test_without_consent_nobody_is_registered(town_hall: House) -> None:
-    browser = open_browser(town_hall.app)
-    form = filled(town_hall, browser)
+def test_without_consent_nobody_is_registered(shared_service: VolunteersService) -> None:
+    browser = open_browser(shared_service.app)
+    form = filled_form(shared_service, browser)
     form["consent_version"].checked = False
-    wrong = form.submit(expect_errors=True)
-    assert errors(wrong) == {"consent_version": "请阅读并勾选同意。"}
+    invalid = form.submit(expect_errors=True)
+    assert field_errors(invalid) == {"consent_version": "请阅读并勾选同意。"}
 
 
-def test_a_passport_asks_for_what_it_does_not_tell(house: House) -> None:
-    browser = open_browser(house.app)
-    more = {"identity.kind": "passport", "identity.number": "E12345678"}
-    wrong = filled(house, browser, **more).submit(expect_errors=True)
-    assert set(errors(wrong)) == {"birth_date"}
-    more |= {"birth_date": "1970/5/6", "sex": "female", "identity.country": "DEU"}
-    assert filled(house, browser, **more).submit().status_int == 303
+def test_passport_needs_a_birth_date(service: VolunteersService) -> None:
+    browser = open_browser(service.app)
+    overrides = {"identity.kind": "passport", "identity.number": "E12345678"}
+    invalid = filled_form(service, browser, **overrides).submit(expect_errors=True)
+    assert set(field_errors(invalid)) == {"birth_date"}
+    overrides |= {"birth_date": "1970/5/6", "sex": "female", "identity.country": "DEU"}
+    assert filled_form(service, browser, **overrides).submit().status_int == 303
 
 
-def test_a_child_needs_her_guardian_and_the_group_opens(house: House) -> None:
-    browser, number = open_browser(house.app), card(birth="20160508")
-    wrong = filled(house, browser, **{"identity.number": number}).submit(expect_errors=True)
-    assert "未满14周岁须经监护人同意" in wrong.text
-    assert '<details class="section" open' in wrong.text
-    form = filled(
-        house,
+def test_child_needs_a_guardian_and_that_section_opens(service: VolunteersService) -> None:
+    browser, number = open_browser(service.app), card(birth="20160508")
+    invalid = filled_form(service, browser, **{"identity.number": number}).submit(
+        expect_errors=True
+    )
+    assert "未满14周岁须经监护人同意" in invalid.text
+    assert '<details class="section" open' in invalid.text
+    form = filled_form(
+        service,
         browser,
         **{
             "identity.number": number,
@@ -119,79 +127,81 @@ def test_a_child_needs_her_guardian_and_the_group_opens(house: House) -> None:
     )
     form["guardian.accompanies"].checked = True
     assert form.submit().status_int == 303
-    [child] = house.store.people.collection.find({"birth_date": "2016-05-08"})
+    [child] = service.store.people.collection.find({"birth_date": "2016-05-08"})
     assert child["guardian"]["name"] == "王大"
 
 
-def test_the_same_form_sent_twice_registers_one_person(house: House) -> None:
-    browser = open_browser(house.app)
-    form = filled(house, browser)
-    sent = form.submit_fields()
-    before = house.store.people.collection.count_documents({})
+def test_the_same_form_sent_twice_registers_one_person(service: VolunteersService) -> None:
+    browser = open_browser(service.app)
+    form = filled_form(service, browser)
+    body = form.submit_fields()
+    before = service.store.people.collection.count_documents({})
     for _ in range(2):
-        assert browser.post("/register?next=/me", sent).status_int == 303
+        assert browser.post("/register?next=/me", body).status_int == 303
         browser.reset()
-        browser.set_cookie("csrf", dict(sent)["csrf"])
-    assert house.store.people.collection.count_documents({}) == before + 1
+        browser.set_cookie("csrf", dict(body)["csrf"])
+    assert service.store.people.collection.count_documents({}) == before + 1
 
 
-def test_a_document_that_is_known_is_refused_without_a_word_on_whose_it_is(house: House) -> None:
-    browser = open_browser(house.app)
-    known = house.numbers["stranger"]
-    wrong = filled(house, browser, **{"identity.number": known}).submit(expect_errors=True)
-    assert wrong.status_int == 409
-    assert "如您曾经注册过" in wrong.text
-    assert "赵倩" not in wrong.text
+def test_duplicate_document_is_refused_without_naming_its_holder(
+    service: VolunteersService,
+) -> None:
+    browser = open_browser(service.app)
+    known = service.identity_numbers["stranger"]
+    invalid = filled_form(service, browser, **{"identity.number": known}).submit(expect_errors=True)
+    assert invalid.status_int == 409
+    assert "如您曾经注册过" in invalid.text
+    assert "赵倩" not in invalid.text
 
 
-def test_a_coordinator_enters_somebody_who_cannot(house: House) -> None:
-    browser = browser_of(house, "coordinator")
+def test_coordinator_enters_a_volunteer(service: VolunteersService) -> None:
+    browser = browser_as(service, "coordinator")
     form = form_with(browser.get("/office/people/enter"), "identity.number")
     offered = {value for value, *_ in form["organisation_id"].options}
-    assert house.org("西一镇") not in offered
+    assert service.org("西一镇") not in offered
     form["name"], form["identity.number"] = "李大妈", card(birth="19500101")
-    form["phone"], form["organisation_id"] = "13712345680", house.org("东一镇")
+    form["phone"], form["organisation_id"] = "13712345680", service.org("东一镇")
     form["consent_version"] = "1"
     page = form.submit().follow()
     assert "已登记 李大妈" in page.text
     assert "需开具登录码" in page.text
-    [person] = house.store.people.collection.find({"name": "李大妈"})
-    assert person["consents"][0]["entered_by"] == house.who("coordinator")["_id"]
+    [person] = service.store.people.collection.find({"name": "李大妈"})
+    assert person["consents"][0]["entered_by"] == service.person("coordinator")["_id"]
 
 
 def test_a_large_tree_is_searched_instead_of_listed(
-    house: House, monkeypatch: pytest.MonkeyPatch
+    service: VolunteersService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.volunteers.organisations.pages.picker.MAX_OPTIONS", 3)
-    browser = open_browser(house.app)
+    browser = open_browser(service.app)
     form = form_with(browser.get("/register"), "organisation_q")
     form["name"], form["organisation_q"] = "王小芳", "东一"
-    found = form.submit("find", value="1")
-    form = form_with(found, "organisation_q")
+    results = form.submit("find", value="1")
+    form = form_with(results, "organisation_q")
     labels = [label for _, _, label in form["organisation_id"].options]
     assert "试点市 › 东区 › 东一镇 › 东一村" in labels
     assert form["name"].value == "王小芳"
-    assert errors(found) == {}
+    assert field_errors(results) == {}
 
 
 def test_enter_in_a_field_of_a_large_tree_does_not_search_again(
-    house: House, monkeypatch: pytest.MonkeyPatch
+    service: VolunteersService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Enter presses the first button of a form. Typed after a new word for the search it looks."""
+    """Enter presses a form's first button, and searches only if the search text changed."""
     monkeypatch.setattr("services.volunteers.organisations.pages.picker.MAX_OPTIONS", 3)
-    browser = open_browser(house.app)
+    browser = open_browser(service.app)
     page = browser.get("/register")
     first = page.html.select_one("main form button")
     assert first is not None
     assert "name" not in first.attrs
     form = form_with(page, "organisation_q")
     form["organisation_q"] = "东一"
-    found = form.submit()
-    assert errors(found) == {}
-    refused = form_with(found, "organisation_q").submit(status="*")
-    assert "name" in errors(refused)
+    results = form.submit()
+    assert field_errors(results) == {}
+    refused = form_with(results, "organisation_q").submit(status="*")
+    assert "name" in field_errors(refused)
 
 
-def test_the_page_is_whole_in_english(town_hall: House) -> None:
-    page = open_browser(town_hall.app, language="en").get("/register")
+def test_page_is_available_in_english(shared_service: VolunteersService) -> None:
+    page = open_browser(shared_service.app, language="en").get("/register")
     assert "Register with your real name" in page.text

@@ -1,52 +1,64 @@
-"""The history of roles is only added to, and whoever is above sees what a role was used for."""
+"""The role history is append-only, and superiors can audit how a role was used."""
 
 from typing import Any
 
-from tests.integration.volunteers.conftest import House
-from tests.integration.volunteers.roles.test_grants import give, take
+from tests.integration.volunteers.conftest import VolunteersService
+from tests.integration.volunteers.roles.test_grants import grant_role_as, revoke_role_as
 
 
-def history(house: House, of: str) -> list[tuple[str, str, str | None]]:
-    told = house.call("GET", f"/volunteers/{house.who(of)['_id']}", "root").get_json()
-    return [(one["step"], one["role"], one["by"]) for one in told["role_history"]]
+def history(service: VolunteersService, of: str) -> list[tuple[str, str, str | None]]:
+    profile = service.call("GET", f"/volunteers/{service.person(of)['_id']}", "root").get_json()
+    return [(entry["step"], entry["role"], entry["by"]) for entry in profile["role_history"]]
 
 
-def uses(house: House, of: str, by: str) -> Any:
-    return house.call("GET", f"/grants/{house.who(of)['_id']}/uses", by)
+def uses(service: VolunteersService, of: str, by: str) -> Any:
+    return service.call("GET", f"/grants/{service.person(of)['_id']}/uses", by)
 
 
-def test_who_gave_and_who_took_stays(house: House) -> None:
-    giver, taker = house.who("coordinator")["_id"], house.who("administrator")["_id"]
-    assert history(house, "organiser") == [("given", "organiser", None)]
-    give(house, "coordinator", "volunteer", "organiser", "东一镇")
-    take(house, "administrator", "volunteer", "organiser", "东一镇")
-    first = [("given", "organiser", giver), ("taken", "organiser", taker)]
-    assert history(house, "volunteer") == first
-    give(house, "administrator", "volunteer", "coordinator", "东一镇")
-    path = f"/volunteers/{house.who('volunteer')['_id']}/leave"
-    assert house.call("POST", path, "administrator", json={}).status_code == 200
-    again = [("given", "coordinator", taker), ("taken", "coordinator", taker)]
-    assert history(house, "volunteer") == first + again
+def test_history_records_who_granted_and_revoked(service: VolunteersService) -> None:
+    granter, revoker = service.person("coordinator")["_id"], service.person("administrator")["_id"]
+    assert history(service, "organiser") == [("given", "organiser", None)]
+    grant_role_as(service, "coordinator", "volunteer", "organiser", "东一镇")
+    revoke_role_as(service, "administrator", "volunteer", "organiser", "东一镇")
+    first = [("given", "organiser", granter), ("taken", "organiser", revoker)]
+    assert history(service, "volunteer") == first
+    grant_role_as(service, "administrator", "volunteer", "coordinator", "东一镇")
+    path = f"/volunteers/{service.person('volunteer')['_id']}/leave"
+    assert service.call("POST", path, "administrator", json={}).status_code == 200
+    again = [("given", "coordinator", revoker), ("taken", "coordinator", revoker)]
+    assert history(service, "volunteer") == first + again
 
 
-def test_a_role_from_before_the_history_is_in_it_once_it_is_taken(house: House) -> None:
-    take(house, "coordinator", "organiser", "organiser", "东一镇")
-    steps = [("given", "organiser", None), ("taken", "organiser", house.who("coordinator")["_id"])]
-    assert history(house, "organiser") == steps
+def test_role_that_predates_the_history_is_recorded_when_revoked(
+    service: VolunteersService,
+) -> None:
+    revoke_role_as(service, "coordinator", "organiser", "organiser", "东一镇")
+    steps = [
+        ("given", "organiser", None),
+        ("taken", "organiser", service.person("coordinator")["_id"]),
+    ]
+    assert history(service, "organiser") == steps
 
 
-def test_whom_a_coordinator_looked_at_is_seen_by_who_could_dismiss_her(house: House) -> None:
-    her = house.who("volunteer")["_id"]
-    house.call("GET", f"/volunteers/{her}", "coordinator")
-    [seen] = uses(house, "coordinator", "administrator").get_json()["items"]
-    assert (seen["what"], seen["whom"]) == ("details", [{"volunteer_id": her, "name": "王小芳"}])
-    assert uses(house, "administrator", "coordinator").status_code == 403
-    assert uses(house, "coordinator", "coordinator").status_code == 200, "her own"
+def test_coordinators_reads_are_visible_to_her_and_her_superiors(
+    service: VolunteersService,
+) -> None:
+    person_id = service.person("volunteer")["_id"]
+    service.call("GET", f"/volunteers/{person_id}", "coordinator")
+    [entry] = uses(service, "coordinator", "administrator").get_json()["items"]
+    assert (entry["what"], entry["whom"]) == (
+        "details",
+        [{"volunteer_id": person_id, "name": "王小芳"}],
+    )
+    assert uses(service, "administrator", "coordinator").status_code == 403
+    assert uses(service, "coordinator", "coordinator").status_code == 200, "her own"
 
 
-def test_who_is_outside_one_s_scope_is_only_counted(house: House) -> None:
-    give(house, "root", "coordinator", "coordinator", "西区")
-    house.call("GET", f"/volunteers/{house.who('stranger')['_id']}", "coordinator")
-    take(house, "root", "coordinator", "coordinator", "西区")
-    [seen] = uses(house, "coordinator", "administrator").get_json()["items"]
-    assert (seen["whom"], seen["others"]) == ([], 1)
+def test_audit_counts_volunteers_outside_the_scope_without_naming_them(
+    service: VolunteersService,
+) -> None:
+    grant_role_as(service, "root", "coordinator", "coordinator", "西区")
+    service.call("GET", f"/volunteers/{service.person('stranger')['_id']}", "coordinator")
+    revoke_role_as(service, "root", "coordinator", "coordinator", "西区")
+    [entry] = uses(service, "coordinator", "administrator").get_json()["items"]
+    assert (entry["whom"], entry["others"]) == ([], 1)

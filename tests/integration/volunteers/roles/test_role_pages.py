@@ -2,76 +2,76 @@
 
 import pytest
 
-from tests.integration.volunteers.browsing import browser_of, form_to, form_with
-from tests.integration.volunteers.conftest import House
+from tests.integration.volunteers.browsing import browser_as, form_to, form_with
+from tests.integration.volunteers.conftest import VolunteersService
 
 
-def test_a_role_is_given_and_taken_back(house: House) -> None:
-    browser = browser_of(house, "coordinator")
-    number = house.who("volunteer")["number"]
+def test_coordinator_grants_and_revokes_a_role(service: VolunteersService) -> None:
+    browser = browser_as(service, "coordinator")
+    number = service.person("volunteer")["number"]
     form = form_with(browser.get(f"/office/grants/new?number={number}"), "number")
     assert form["number"].value == number
     assert [value for value, *_ in form["role"].options] == ["organiser"]
-    form["organisation_id"] = house.org("东一镇")
+    form["organisation_id"] = service.org("东一镇")
     page = form.submit().follow()
     assert "已授予 王小芳" in page.text
-    [given] = house.who("volunteer")["grants"]
-    assert (given["role"], given["organisation_id"]) == ("organiser", house.org("东一镇"))
-    taking = next(
-        one
-        for one in page.forms.values()
-        if one.action == "/office/grants/withdraw"
-        and one["volunteer_id"].value == house.who("volunteer")["_id"]
+    [grant] = service.person("volunteer")["grants"]
+    assert (grant["role"], grant["organisation_id"]) == ("organiser", service.org("东一镇"))
+    revoke_form = next(
+        form
+        for form in page.forms.values()
+        if form.action == "/office/grants/withdraw"
+        and form["volunteer_id"].value == service.person("volunteer")["_id"]
     )
-    assert "角色已撤销" in taking.submit().follow().text
-    assert house.who("volunteer")["grants"] == []
+    assert "角色已撤销" in revoke_form.submit().follow().text
+    assert service.person("volunteer")["grants"] == []
 
 
 @pytest.mark.parametrize(
-    ("as_", "role", "whom", "says"),
+    ("as_", "role", "target", "message"),
     [
         ("coordinator", "organiser", "coordinator", "不能给自己授予角色"),
         ("administrator", "administrator", "nobody", "没有找到"),
     ],
 )
-def test_what_is_refused_is_said(
-    town_hall: House, as_: str, role: str, whom: str, says: str
+def test_refused_grant_shows_the_reason(
+    shared_service: VolunteersService, as_: str, role: str, target: str, message: str
 ) -> None:
-    browser = browser_of(town_hall, as_)
-    number = "100000000000" if whom == "nobody" else town_hall.who(whom)["number"]
+    browser = browser_as(shared_service, as_)
+    number = "100000000000" if target == "nobody" else shared_service.person(target)["number"]
     form = form_with(browser.get("/office/grants/new"), "number")
     form["number"], form["role"] = number, role
-    form["organisation_id"] = town_hall.org("东一镇")
+    form["organisation_id"] = shared_service.org("东一镇")
     refused = form.submit(expect_errors=True)
     assert refused.status_int in (403, 422)
-    assert says in refused.text
+    assert message in refused.text
 
 
-def test_an_organiser_lays_down_her_own_role(house: House) -> None:
-    browser = browser_of(house, "organiser")
+def test_organiser_resigns_her_own_role(service: VolunteersService) -> None:
+    browser = browser_as(service, "organiser")
     form = form_to(browser.get("/me"), "/office/grants/withdraw")
-    answer = form.submit()
-    assert answer.headers["Location"] == "/me"
-    assert house.who("organiser")["grants"] == []
+    response = form.submit()
+    assert response.headers["Location"] == "/me"
+    assert service.person("organiser")["grants"] == []
 
 
-def test_a_role_is_given_by_name(house: House) -> None:
-    house.register("东一镇", name="王小芳", phone="13812345555")
-    browser = browser_of(house, "coordinator")
+def test_role_is_granted_by_choosing_among_namesakes(service: VolunteersService) -> None:
+    service.register("东一镇", name="王小芳", phone="13812345555")
+    browser = browser_as(service, "coordinator")
     form = form_with(browser.get("/office/grants/new"), "number")
-    form["number"], form["organisation_id"] = "王小芳", house.org("东一镇")
+    form["number"], form["organisation_id"] = "王小芳", service.org("东一镇")
     several = form.submit(expect_errors=True)
     assert "有多位志愿者符合" in several.text
-    number = house.who("volunteer")["number"]
+    number = service.person("volunteer")["number"]
     page = browser.get(several.html.find("a", href=lambda to: to and to.endswith(number))["href"])
     form = form_with(page, "number")
-    form["organisation_id"] = house.org("东一镇")
+    form["organisation_id"] = service.org("东一镇")
     assert "已授予 王小芳" in form.submit().follow().text
 
 
-def test_the_access_audit_states_the_retention_period(house: House) -> None:
-    browser = browser_of(house, "administrator")
-    url = f"/office/grants/{house.who('coordinator')['_id']}/uses"
-    assert f"近{house.own.accesses_days}天没有访问记录" in browser.get(url).text
-    house.call("GET", f"/volunteers/{house.who('volunteer')['_id']}", "coordinator")
-    assert f"保留{house.own.accesses_days}天" in browser.get(url).text
+def test_the_access_audit_states_the_retention_period(service: VolunteersService) -> None:
+    browser = browser_as(service, "administrator")
+    url = f"/office/grants/{service.person('coordinator')['_id']}/uses"
+    assert f"近{service.settings.accesses_days}天没有访问记录" in browser.get(url).text
+    service.call("GET", f"/volunteers/{service.person('volunteer')['_id']}", "coordinator")
+    assert f"保留{service.settings.accesses_days}天" in browser.get(url).text

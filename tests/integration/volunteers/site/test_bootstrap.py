@@ -1,4 +1,4 @@
-"""The beginning of an installation, and what the worker is made of."""
+"""Bootstrapping creates the first organisations and accounts."""
 
 from typing import Any
 
@@ -9,41 +9,41 @@ from services.volunteers.site.operations import (
     InitialAccount,
     bootstrap_installation,
 )
-from tests.integration.volunteers.conftest import TREE, House
-from tests.unit.volunteers.samples import card, typed
+from tests.integration.volunteers.conftest import TREE, VolunteersService
+from tests.unit.volunteers.samples import card, registration_body
 
 
-def again(house: House, **more: Any) -> Any:
+def bootstrap_again(service: VolunteersService, **overrides: Any) -> Any:
     people = []
-    for person in house.founded.people:
-        number = house.numbers["root"]
-        fields = typed("", name=person["name"], phone=person["phone"], number=number)
+    for person in service.bootstrap.people:
+        number = service.identity_numbers["root"]
+        fields = registration_body("", name=person["name"], phone=person["phone"], number=number)
         del fields["organisation_id"], fields["consent_version"]
         people.append(InitialAccount(fields, "东区"))
-    plan = BootstrapPlan(more.get("tree", TREE), more.get("people", people))
-    return bootstrap_installation(plan, context=house.context)
+    plan = BootstrapPlan(overrides.get("tree", TREE), overrides.get("people", people))
+    return bootstrap_installation(plan, context=service.context)
 
 
-def test_everybody_is_there_and_told(house: House) -> None:
-    assert len(house.events("organisations")) == 6
-    assert len(house.events("people")) == 6
-    assert house.sign_in("13900000000")
+def test_bootstrap_creates_accounts_and_publishes_events(service: VolunteersService) -> None:
+    assert len(service.events("organisations")) == 6
+    assert len(service.events("people")) == 6
+    assert service.sign_in("13900000000")
 
 
-def test_a_second_time_changes_nothing(house: House) -> None:
-    house.call("PATCH", f"/organisations/{house.org('东区')}", "root", json={"name": "新东区"})
-    before = list(house.store.people.collection.find())
-    found = again(house)
-    assert list(house.store.people.collection.find()) == before
-    assert found.organisations["东区"]["name"] == "新东区", "what was changed since stays"
-    assert house.store.organisations.collection.count_documents({}) == 6
+def test_second_bootstrap_changes_nothing(service: VolunteersService) -> None:
+    service.call("PATCH", f"/organisations/{service.org('东区')}", "root", json={"name": "新东区"})
+    before = list(service.store.people.collection.find())
+    result = bootstrap_again(service)
+    assert list(service.store.people.collection.find()) == before
+    assert result.organisations["东区"]["name"] == "新东区", "later edits are kept"
+    assert service.store.organisations.collection.count_documents({}) == 6
 
 
-def test_a_wrong_plan_is_refused(house: House) -> None:
+def test_invalid_plan_is_refused(service: VolunteersService) -> None:
     twice = {"name": "甲", "level": "city", "children": [{"name": "甲", "level": "county"}]}
     with pytest.raises(ValueError, match="duplicate organisation name"):
-        again(house, tree=twice, people=[])
-    fields = typed("", name="新人", number=card())
+        bootstrap_again(service, tree=twice, people=[])
+    fields = registration_body("", name="新人", number=card())
     del fields["organisation_id"], fields["consent_version"]
     with pytest.raises(ValueError, match="unknown role"):
-        again(house, people=[InitialAccount(fields, "东区", [("queen", "东区")])])
+        bootstrap_again(service, people=[InitialAccount(fields, "东区", [("queen", "东区")])])

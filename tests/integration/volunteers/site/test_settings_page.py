@@ -1,4 +1,4 @@
-"""The page on which an administrator says whose site this is."""
+"""The page on which an administrator sets the site's name, logo and texts."""
 
 import io
 from typing import Any
@@ -7,87 +7,87 @@ from PIL import Image
 from webtest import Upload
 
 from shared.replicas.site import load_logo, load_site
-from tests.integration.volunteers.browsing import browser_of, errors, form_with
-from tests.integration.volunteers.conftest import House
+from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
+from tests.integration.volunteers.conftest import VolunteersService
 
-_PLACE = 0x8825  # of the photo, in what a phone notes
+_GPS_TAG = 0x8825  # the EXIF block with a photo's location
 
 
-def settings(house: House) -> Any:
-    return form_with(browser_of(house, "root").get("/office/settings"), "welcome")
+def settings_form(service: VolunteersService) -> Any:
+    return form_with(browser_as(service, "root").get("/office/settings"), "welcome")
 
 
 def picture(side: int, kind: str = "JPEG") -> bytes:
-    written = io.BytesIO()
-    noted = Image.Exif()
-    noted.get_ifd(_PLACE)[1] = "N"
-    Image.new("RGB", (side, side // 2), "#93306b").save(written, kind, exif=noted)
-    return written.getvalue()
+    buffer = io.BytesIO()
+    exif = Image.Exif()
+    exif.get_ifd(_GPS_TAG)[1] = "N"
+    Image.new("RGB", (side, side // 2), "#93306b").save(buffer, kind, exif=exif)
+    return buffer.getvalue()
 
 
-def test_it_is_shown_on_every_page_and_told_to_the_others(house: House) -> None:
-    form = settings(house)
+def test_saved_settings_appear_on_pages_and_are_published(service: VolunteersService) -> None:
+    form = settings_form(service)
     form["name"], form["colour"], form["filing"] = "东一县妇女联合会", "plum", "浙ICP备00000001号"
     form["logo"] = Upload("logo.jpg", picture(3000))
     assert "已保存" in form.submit().follow().text
-    page = browser_of(house, None).get("/sign-in")
+    page = browser_as(service, None).get("/sign-in")
     assert 'class="plum"' in page.text
     assert "东一县妇女联合会" in page.text
     assert "浙ICP备00000001号" in page.text
-    site = load_site(house.store.database)
-    answer = browser_of(house, None).get(f"/assets/{site.logo}/logo.png")
-    assert "immutable" in answer.headers["Cache-Control"]
-    logo = Image.open(io.BytesIO(answer.body))
+    site = load_site(service.store.database)
+    response = browser_as(service, None).get(f"/assets/{site.logo}/logo.png")
+    assert "immutable" in response.headers["Cache-Control"]
+    logo = Image.open(io.BytesIO(response.body))
     assert logo.size == (144, 72)
     assert not logo.getexif()
-    [event] = house.events("site")[-1:]
+    [event] = service.events("site")[-1:]
     assert event["data"]["logo_version"] == site.logo
     assert len(event["data"]["logo"]) < 20_000
 
 
-def test_the_same_again_tells_nothing(house: House) -> None:
-    settings(house).submit()
-    before = house.store.site.get()["revision"]
-    settings(house).submit()
-    assert house.store.site.get()["revision"] == before
+def test_saving_unchanged_settings_creates_no_revision(service: VolunteersService) -> None:
+    settings_form(service).submit()
+    before = service.store.site.get()["revision"]
+    settings_form(service).submit()
+    assert service.store.site.get()["revision"] == before
 
 
-def test_bad_input_is_said_beside_its_field(house: House) -> None:
-    before = house.store.site.get()
-    form = settings(house)
+def test_invalid_input_shows_a_field_error(service: VolunteersService) -> None:
+    before = service.store.site.get()
+    form = settings_form(service)
     form["name"], form["welcome"] = " ", "邻里互助"
-    wrong = form.submit(expect_errors=True)
-    assert set(errors(wrong)) == {"name"}
-    assert form_with(wrong, "welcome")["welcome"].value == "邻里互助"
+    invalid = form.submit(expect_errors=True)
+    assert set(field_errors(invalid)) == {"name"}
+    assert form_with(invalid, "welcome")["welcome"].value == "邻里互助"
     for file in (b"name,phone\n", b"\x89PNG\r\n\x1a\n and no more", b"<svg onload='alert(1)'/>"):
-        form = settings(house)
+        form = settings_form(service)
         form["logo"] = Upload("logo.png", file)
-        wrong = form.submit(expect_errors=True)
-        assert wrong.status_int == 422
-        assert set(errors(wrong)) == {"logo"}
-    assert house.store.site.get() == before
+        invalid = form.submit(expect_errors=True)
+        assert invalid.status_int == 422
+        assert set(field_errors(invalid)) == {"logo"}
+    assert service.store.site.get() == before
 
 
-def test_what_is_typed_is_text_and_no_script(house: House) -> None:
-    form = settings(house)
+def test_markup_in_settings_is_escaped(service: VolunteersService) -> None:
+    form = settings_form(service)
     form["name"] = form["contact"] = form["privacy"] = "<script>alert(1)</script>"
     form.submit()
-    page = browser_of(house, None).get("/about")
+    page = browser_as(service, None).get("/about")
     assert "<script>alert" not in page.text
     assert page.text.count("&lt;script&gt;alert") >= 3
 
 
-def test_a_logo_goes_again(house: House) -> None:
-    form = settings(house)
+def test_logo_can_be_removed(service: VolunteersService) -> None:
+    form = settings_form(service)
     form["logo"] = Upload("logo.png", picture(200, "PNG"))
     form.submit()
-    assert load_logo(house.store.database)
-    form = settings(house)
+    assert load_logo(service.store.database)
+    form = settings_form(service)
     form["without_logo"] = "on"
     form.submit()
-    assert load_logo(house.store.database) is None
+    assert load_logo(service.store.database) is None
 
 
-def test_only_who_administers_the_whole_tree_changes_it(house: House) -> None:
-    for role in ("coordinator", "administrator"):  # of a part of it
-        assert browser_of(house, role).get("/office/settings", status=403)
+def test_only_the_root_administrator_can_open_the_settings(service: VolunteersService) -> None:
+    for role in ("coordinator", "administrator"):  # of one county only
+        assert browser_as(service, role).get("/office/settings", status=403)

@@ -13,42 +13,42 @@ from services.volunteers.organisations.operations import new_node
 from services.volunteers.site.operations import issue_setup_link
 from services.volunteers.site.store import Setup
 from shared.pages import cookies
-from tests.integration.volunteers.browsing import browser_of, errors, form_with
+from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
 from tests.unit.volunteers.samples import PASSWORD
 
 IDENTITY = "330481197903080020"
-OFFICE = {"federation": "海宁市妇联", "level": "county", "name": "王丽", "phone": "13857300001"}
-FIRST_OFFICE = json.dumps({**OFFICE, "code": "330481", "identity": IDENTITY})
+FEDERATION = {"federation": "海宁市妇联", "level": "county", "name": "王丽", "phone": "13857300001"}
+FIRST_OFFICE = json.dumps({**FEDERATION, "code": "330481", "identity": IDENTITY})
 FIRST_PASSWORDS = json.dumps(dict.fromkeys(FIRST_ROLES, PASSWORD))
 COLLECTIONS = ("organisations", "people", "site")
 
 
 @pytest.fixture
-def link(house, monkeypatch):
+def link(service, monkeypatch):
     """Empty the installation and return a set-up link."""
-    monkeypatch.setattr(first_people, "service_context", lambda: house.context)
+    monkeypatch.setattr(first_people, "service_context", lambda: service.context)
     for name in COLLECTIONS:
-        house.store.database[name].delete_many({})
-    return issue_setup_link("", context=house.context)
+        service.store.database[name].delete_many({})
+    return issue_setup_link("", context=service.context)
 
 
-def filled(house, link, **changes):
-    form = form_with(browser_of(house, None, "en").get(link), "password")
-    values = {**OFFICE, "birth_date": "1979年3月8日", "sex": "female", "consent_version": True}
+def filled_form(service, link, **changes):
+    form = form_with(browser_as(service, None, "en").get(link), "password")
+    values = {**FEDERATION, "birth_date": "1979年3月8日", "sex": "female", "consent_version": True}
     values |= {"password": PASSWORD, "password_again": PASSWORD, **changes}
     for name in values.keys() & form.fields.keys():
         form[name] = values[name]
     return form
 
 
-def counts(house):
-    return [house.store.database[name].count_documents({}) for name in COLLECTIONS]
+def counts(service):
+    return [service.store.database[name].count_documents({}) for name in COLLECTIONS]
 
 
-def test_identity_number_and_area_code_are_added_later(house, link):
-    response = filled(house, link).submit(status=303)
-    browser, person = response.test_app, house.store.people.collection.find_one()
-    assert counts(house) == [1, 1, 1]
+def test_identity_number_and_area_code_are_added_later(service, link):
+    response = filled_form(service, link).submit(status=303)
+    browser, person = response.test_app, service.store.people.collection.find_one()
+    assert counts(service) == [1, 1, 1]
     assert (person["identity"]["kind"], person["residence_code"]) == ("unverified", None)
     for label, field, value in (
         ("Add the area code", "code", "330481"),
@@ -58,90 +58,94 @@ def test_identity_number_and_area_code_are_added_later(house, link):
         form[field] = value
         form.submit(status=303)
         assert label not in browser.get("/volunteers/parts/office").text
-    person = house.store.people.get(person["_id"])
-    assert house.store.vault.decrypt(person["identity"], person["_id"]).number == IDENTITY
-    assert house.store.organisations.root()["code"] == "330481"
+    person = service.store.people.get(person["_id"])
+    assert service.store.vault.decrypt(person["identity"], person["_id"]).number == IDENTITY
+    assert service.store.organisations.root()["code"] == "330481"
 
 
-def test_identity_number_supplies_birth_date_and_sex(house, link):
-    filled(house, link, birth_date="", sex="", **{"identity.number": IDENTITY}).submit(status=303)
-    person = house.store.people.collection.find_one()
+def test_identity_number_supplies_birth_date_and_sex(service, link):
+    filled_form(service, link, birth_date="", sex="", **{"identity.number": IDENTITY}).submit(
+        status=303
+    )
+    person = service.store.people.collection.find_one()
     assert (person["birth_date"], person["sex"]) == ("1979-03-08", "female")
 
 
-def test_bad_input_names_its_field_and_writes_nothing(house, link):
+def test_bad_input_names_its_field_and_writes_nothing(service, link):
     for field, value in (
         *(("federation", " "), ("level", ""), ("code", "999999"), ("name", "123")),
         *(("phone", "138"), ("identity.number", IDENTITY[:-1] + "1"), ("birth_date", "")),
         *(("birth_date", "2018-01-01"), ("birth_date", "2099-01-01"), ("sex", "")),
         *(("password_again", "other"), ("consent_version", False)),
     ):
-        page = filled(house, link, **{field: value}).submit(status=422)
-        assert list(errors(page)) == [field]
+        page = filled_form(service, link, **{field: value}).submit(status=422)
+        assert list(field_errors(page)) == [field]
         assert PASSWORD not in page.text
-        assert counts(house) == [0, 0, 0]
+        assert counts(service) == [0, 0, 0]
 
 
-def test_only_a_valid_link_opens_the_form(house, link):
-    browser, form = browser_of(house, None, "en"), filled(house, link)
-    assert link.partition("=")[2] not in str(list(house.store.database["setup"].find()))
+def test_only_a_valid_link_opens_the_form(service, link):
+    browser, form = browser_as(service, None, "en"), filled_form(service, link)
+    assert link.partition("=")[2] not in str(list(service.store.database["setup"].find()))
     assert "kindhours setup-link" in browser.get("/sign-in").follow().text
     assert "incomplete" in browser.get(link[:-1], status=403).text
-    house.clock.now += timedelta(hours=24)
+    service.clock.now += timedelta(hours=24)
     assert "expired" in form.submit(status=403).text
-    assert counts(house) == [0, 0, 0]
+    assert counts(service) == [0, 0, 0]
 
 
-def test_one_of_simultaneous_submissions_wins(house, link):
-    forms = [filled(house, link, federation=f"妇联{n}", phone=f"1385730000{n}") for n in range(4)]
+def test_one_of_simultaneous_submissions_wins(service, link):
+    forms = [
+        filled_form(service, link, federation=f"妇联{n}", phone=f"1385730000{n}") for n in range(4)
+    ]
     with ThreadPoolExecutor(4) as pool:
         statuses = list(pool.map(lambda form: form.submit(status="*").status_int, forms))
     assert sorted(statuses) == [303, 409, 409, 409]
-    assert counts(house) == [1, 1, 1]
+    assert counts(service) == [1, 1, 1]
     winner = forms[statuses.index(303)]
     jar = winner.response.test_app.cookiejar
     session = next(cookie for cookie in jar if cookie.name == cookies.SESSION)
     jar.clear(session.domain, session.path, session.name)  # a double click loses the first response
     assert "Set-up is complete" in winner.submit(status=303).follow().text
-    assert counts(house) == [1, 1, 1]
-    assert issue_setup_link("", context=house.context) is None
+    assert counts(service) == [1, 1, 1]
+    assert issue_setup_link("", context=service.context) is None
 
 
-def test_interrupted_submission_leaves_nothing_and_survives_a_restart(house, link, monkeypatch):
+def test_interrupted_submission_leaves_nothing_and_survives_a_restart(service, link, monkeypatch):
     def fail(*_):
         raise AutoReconnect
 
-    form = filled(house, link)
+    form = filled_form(service, link)
     with monkeypatch.context() as patch:
         patch.setattr(Setup, "complete", fail)
         form.submit(status=503)
-    assert counts(house) == [0, 0, 0]
-    assert issue_setup_link("", context=house.context) != link
+    assert counts(service) == [0, 0, 0]
+    assert issue_setup_link("", context=service.context) != link
     form.submit(status=303)
 
 
-def test_organisation_without_administrator_is_adopted(house, link):
-    root = new_node("a" * 24, "桐乡市妇联", "county", None, None, house.clock())
-    house.store.organisations.insert(root, house.clock())
-    filled(house, link).submit(status=303)
-    assert counts(house) == [1, 1, 1]
-    assert house.store.people.collection.find_one()["grants"][0]["organisation_id"] == root["_id"]
+def test_organisation_without_administrator_is_adopted(service, link):
+    root = new_node("a" * 24, "桐乡市妇联", "county", None, None, service.clock())
+    service.store.organisations.insert(root, service.clock())
+    filled_form(service, link).submit(status=303)
+    assert counts(service) == [1, 1, 1]
+    assert service.store.people.collection.find_one()["grants"][0]["organisation_id"] == root["_id"]
 
 
-def test_first_people_adds_nobody_after_setup(house, link):
-    filled(house, link).submit(status=303)
+def test_first_people_adds_nobody_after_setup(service, link):
+    filled_form(service, link).submit(status=303)
     assert first_people.create_initial_accounts(FIRST_PASSWORDS) == "[]"
     with pytest.raises(first_people.BadSetting, match="already set up"):
         first_people.create_initial_accounts(FIRST_PASSWORDS, FIRST_OFFICE)
-    assert counts(house) == [1, 1, 1]
+    assert counts(service) == [1, 1, 1]
 
 
-def test_first_office_is_atomic_and_gets_no_trial_accounts_later(house, link):
+def test_first_office_is_atomic_and_gets_no_trial_accounts_later(service, link):
     with pytest.raises(first_people.BadSetting, match=r"FIRST_PASSWORDS: .*at least 8"):
         first_people.create_initial_accounts('{"administrator": "short"}', FIRST_OFFICE)
-    assert counts(house) == [0, 0, 0]
+    assert counts(service) == [0, 0, 0]
     [account] = json.loads(first_people.create_initial_accounts(FIRST_PASSWORDS, FIRST_OFFICE))
-    house.sign_in(account["phone"])
+    service.sign_in(account["phone"])
     assert first_people.create_initial_accounts(FIRST_PASSWORDS) == "[]"
-    assert counts(house) == [1, 1, 1]
-    browser_of(house, None).get(link, status=409)
+    assert counts(service) == [1, 1, 1]
+    browser_as(service, None).get(link, status=409)

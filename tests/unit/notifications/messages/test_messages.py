@@ -1,3 +1,5 @@
+"""The wording of notifications, in Chinese and English."""
+
 from datetime import UTC, datetime
 from typing import Any
 from zoneinfo import ZoneInfo
@@ -14,18 +16,18 @@ from tests.unit.notifications.events import AT, KINDS, event
 SHANGHAI = ZoneInfo("Asia/Shanghai")
 
 
-def told(contract: type[Contract], language: str, **data: Any) -> str:
+def render(contract: type[Contract], language: str, **data: Any) -> str:
     text = build_message(event(contract, **data), SHANGHAI).texts[language]
     return f"{text.title}\n{text.body}"
 
 
-def test_every_fact_heard_has_words_and_no_words_wait_for_a_fact_nobody_publishes() -> None:
-    heard = {kind.type.split(".")[1] for kind in SUBSCRIPTIONS["notifications.tell_volunteer"]}
-    assert heard == set(KINDS_WITH_WORDS) == {kind.type.split(".")[1] for kind in KINDS}
+def test_templates_match_the_subscribed_events() -> None:
+    subscribed = {kind.type.split(".")[1] for kind in SUBSCRIPTIONS["notifications.tell_volunteer"]}
+    assert subscribed == set(KINDS_WITH_WORDS) == {kind.type.split(".")[1] for kind in KINDS}
 
 
 @pytest.mark.parametrize("contract", KINDS, ids=lambda kind: kind.type)
-def test_every_fact_says_something_whole_in_both_languages(contract: type[Contract]) -> None:
+def test_every_event_renders_completely_in_both_languages(contract: type[Contract]) -> None:
     message = build_message(event(contract), SHANGHAI)
     assert (message.volunteer_id, message.at) == ("v1", AT)
     assert message.kind == contract.type.split(".")[1]
@@ -38,41 +40,41 @@ def test_every_fact_says_something_whole_in_both_languages(contract: type[Contra
         assert "\n" not in text.title
 
 
-def test_accepted_says_what_when_where_and_as_what() -> None:
-    zh = told(activities_sign_ups.SignUpAccepted, "zh")
+def test_acceptance_names_the_activity_time_place_and_role() -> None:
+    zh = render(activities_sign_ups.SignUpAccepted, "zh")
     for part in ("重阳敬老", "陪护", "2026年11月21日（周六）08:30–11:30", "东门街道"):
         assert part in zh
-    assert "Sat 21 Nov 2026, 08:30–11:30" in told(activities_sign_ups.SignUpAccepted, "en")
+    assert "Sat 21 Nov 2026, 08:30–11:30" in render(activities_sign_ups.SignUpAccepted, "en")
 
 
 def test_over_midnight_both_days_are_named() -> None:
     end = "2026-11-21T18:00:00.000+00:00"
-    assert "08:30–2026年11月22日（周日）02:00" in told(
+    assert "08:30–2026年11月22日（周日）02:00" in render(
         activities_sign_ups.SignUpAccepted, "zh", end=end
     )
 
 
-def test_the_place_on_the_waitlist() -> None:
-    assert "候补第4位" in told(activities_sign_ups.SignUpWaitlisted, "zh")
-    assert "number 4" in told(activities_sign_ups.SignUpWaitlisted, "en")
+def test_waitlist_message_gives_the_position() -> None:
+    assert "候补第4位" in render(activities_sign_ups.SignUpWaitlisted, "zh")
+    assert "number 4" in render(activities_sign_ups.SignUpWaitlisted, "en")
 
 
 def test_a_course_is_one_message_that_says_how_many_lessons() -> None:
-    assert "共3节课都已报名" in told(activities_sign_ups.SignUpMovedUp, "zh", lessons=3)
-    left = told(activities_sign_ups.SignUpWithdrawn, "en", lessons=3, was="accepted")
+    assert "共3节课都已报名" in render(activities_sign_ups.SignUpMovedUp, "zh", lessons=3)
+    left = render(activities_sign_ups.SignUpWithdrawn, "en", lessons=3, was="accepted")
     assert "your sign-up has ended for all 3. Thank you" in left
 
 
 def test_a_reason_is_given_once_and_with_one_full_stop() -> None:
-    assert told(activities_sign_ups.SignUpCancelled, "zh").endswith("已取消。原因：台风。")
-    assert told(activities_sign_ups.SignUpCancelled, "en").endswith("Reason: 台风.")
-    assert "原因" not in told(activities_sign_ups.SignUpDeclined, "zh")
-    assert "名额给了新人" in told(activities_sign_ups.SignUpDeclined, "zh", reason="名额给了新人")
+    assert render(activities_sign_ups.SignUpCancelled, "zh").endswith("已取消。原因：台风。")
+    assert render(activities_sign_ups.SignUpCancelled, "en").endswith("Reason: 台风.")
+    assert "原因" not in render(activities_sign_ups.SignUpDeclined, "zh")
+    assert "名额给了新人" in render(activities_sign_ups.SignUpDeclined, "zh", reason="名额给了新人")
 
 
 def test_what_changed_is_named_and_an_unknown_field_still_shows() -> None:
-    assert "地点、场次时间" in told(activities_sign_ups.SignUpRescheduled, "zh")
-    assert "location, parking" in told(
+    assert "地点、场次时间" in render(activities_sign_ups.SignUpRescheduled, "zh")
+    assert "location, parking" in render(
         activities_sign_ups.SignUpRescheduled, "en", changes=["address", "parking"]
     )
 
@@ -88,21 +90,23 @@ UNTIL = "2026-11-20T02:30:00.000+00:00"
         activities_sign_ups.SignUpRescheduled,
     ],
 )
-def test_who_has_a_place_reads_until_when_she_can_say_no(contract: type[Contract]) -> None:
-    assert "请在2026年11月20日（周五）10:30前取消报名" in told(contract, "zh", withdraw_until=UNTIL)
-    assert "by Fri 20 Nov 2026, 10:30." in told(contract, "en", withdraw_until=UNTIL)
-    assert "请尽早取消报名" in told(contract, "zh"), "an event of the first release"
+def test_accepted_volunteer_is_given_the_cancellation_deadline(contract: type[Contract]) -> None:
+    assert "请在2026年11月20日（周五）10:30前取消报名" in render(
+        contract, "zh", withdraw_until=UNTIL
+    )
+    assert "by Fri 20 Nov 2026, 10:30." in render(contract, "en", withdraw_until=UNTIL)
+    assert "请尽早取消报名" in render(contract, "zh"), "an event of the first release"
 
 
-def test_who_is_entered_on_site_is_not_asked_to_give_it_back() -> None:
+def test_volunteer_added_on_site_is_not_asked_to_cancel() -> None:
     begun = {"start": "2026-11-20T01:00:00.000+00:00", "done_by": "organiser"}
-    said = told(activities_sign_ups.SignUpAccepted, "en", done_by_name="王芳", **begun)
-    assert "The organiser 王芳 signed you up as 陪护" in said
-    assert "please cancel" not in said
+    text = render(activities_sign_ups.SignUpAccepted, "en", done_by_name="王芳", **begun)
+    assert "The organiser 王芳 signed you up as 陪护" in text
+    assert "please cancel" not in text
 
 
 @pytest.mark.parametrize(
-    ("contract", "data", "said", "not_said"),
+    ("contract", "data", "expected", "unexpected"),
     [
         (activities_sign_ups.SignUpWithdrawn, {}, "Thank you for letting us know", "organiser"),
         (
@@ -164,44 +168,44 @@ def test_who_is_entered_on_site_is_not_asked_to_give_it_back() -> None:
     ],
 )
 def test_each_message_says_who_did_what(
-    contract: type[Contract], data: dict[str, Any], said: str, not_said: str
+    contract: type[Contract], data: dict[str, Any], expected: str, unexpected: str
 ) -> None:
-    text = told(contract, "en", **data)
-    assert said in text
-    assert not_said not in text
-    assert "  " not in text + told(contract, "zh", **data)
+    text = render(contract, "en", **data)
+    assert expected in text
+    assert unexpected not in text
+    assert "  " not in text + render(contract, "zh", **data)
 
 
 def test_hours_come_with_their_explanation() -> None:
-    assert "2小时5分钟。全程在场。" in told(hours.HoursCredited, "zh")
-    assert "with 2 h 5 min for “重阳敬老” (Sat 21 Nov 2026, 08:30–10:35). Present" in told(
+    assert "2小时5分钟。全程在场。" in render(hours.HoursCredited, "zh")
+    assert "with 2 h 5 min for “重阳敬老” (Sat 21 Nov 2026, 08:30–10:35). Present" in render(
         hours.HoursCredited, "en"
     )
-    assert "with 1 min for “重阳敬老” (Sat 21 Nov 2026, 08:30–10:35). Present" in told(
+    assert "with 1 min for “重阳敬老” (Sat 21 Nov 2026, 08:30–10:35). Present" in render(
         hours.HoursCredited, "en", minutes=1
     )
-    assert "0分钟" in told(hours.HoursCredited, "zh", minutes=0)
-    assert "1小时" in told(hours.HoursCredited, "zh", minutes=60)
+    assert "0分钟" in render(hours.HoursCredited, "zh", minutes=0)
+    assert "1小时" in render(hours.HoursCredited, "zh", minutes=60)
 
 
 def test_a_correction_says_before_after_and_why() -> None:
-    assert "由3小时更正为2小时5分钟。原因：签退时间有误。" in told(hours.HoursCorrected, "zh")
-    assert "from 3 h to 2 h 5 min. Reason: 签退时间有误." in told(hours.HoursCorrected, "en")
+    assert "由3小时更正为2小时5分钟。原因：签退时间有误。" in render(hours.HoursCorrected, "zh")
+    assert "from 3 h to 2 h 5 min. Reason: 签退时间有误." in render(hours.HoursCorrected, "en")
 
 
-def test_a_star_and_its_total() -> None:
-    assert told(hours.StarReached, "zh").startswith(
+def test_star_message_gives_the_total_hours() -> None:
+    assert render(hours.StarReached, "zh").startswith(
         "恭喜您成为1星级志愿者\n您的爱心计时累计100小时"
     )
 
 
-def test_braces_line_breaks_and_dollars_of_an_organiser_stay_what_they_are() -> None:
-    wild = told(
+def test_braces_and_dollars_in_a_title_are_not_interpreted() -> None:
+    text = render(
         activities_sign_ups.SignUpAccepted, "zh", activity_title="{0.__class__}\r\n$gt {role}"
     )
-    assert "报名成功：{0.__class__} $gt {role}" in wild
+    assert "报名成功：{0.__class__} $gt {role}" in text
 
 
 def test_the_same_event_gives_the_same_message() -> None:
-    one = event(activities_sign_ups.SignUpAccepted, at=datetime(2026, 1, 1, tzinfo=UTC))
-    assert build_message(one, SHANGHAI) == build_message(dict(one), SHANGHAI)
+    accepted = event(activities_sign_ups.SignUpAccepted, at=datetime(2026, 1, 1, tzinfo=UTC))
+    assert build_message(accepted, SHANGHAI) == build_message(dict(accepted), SHANGHAI)

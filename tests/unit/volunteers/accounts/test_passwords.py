@@ -16,7 +16,7 @@ from services.volunteers.accounts.domain import (
 from services.volunteers.accounts.store.passwords import Passwords, personal_data
 
 
-def test_passwords() -> None:
+def test_common_short_and_long_passwords_are_refused() -> None:
     check_password("八个字的好密码呀")
     for bad in ("password", "Password", "11111111", "Woaini1314"):
         with pytest.raises(PasswordTooCommon):
@@ -27,12 +27,12 @@ def test_passwords() -> None:
         check_password("x1" * 65)
 
 
-def test_waiting_doubles_and_ends() -> None:
+def test_delay_doubles_up_to_a_limit() -> None:
     assert [delay_after(tries) for tries in (1, 4, 5, 6, 7, 8)] == [0, 0, 1, 2, 4, 8]
     assert delay_after(10_000) == MAX_DELAY_SECONDS
 
 
-def test_passwords_at_rest() -> None:
+def test_password_is_hashed_and_verified() -> None:
     quick = Passwords("quick", workers=2)
     stored = quick.hash("八个字的好密码呀")
     assert quick.verify("八个字的好密码呀", stored)
@@ -49,40 +49,40 @@ def test_the_standard_profile_is_no_weaker_than_owasp_asks() -> None:
 
 
 @pytest.mark.parametrize(
-    "common",
+    "password",
     ["Password1!", "P@ssw0rd123", "zaq12wsx", "Charlie1", "19900101", "Ab123456", "woaini13145"],
 )
-def test_what_is_really_common_is_no_password(common: str) -> None:
+def test_common_password_is_refused(password: str) -> None:
     with pytest.raises(PasswordTooCommon):
-        Passwords("quick", 1).check(common, owner=personal_data("王芳", None, date(1970, 1, 2)))
+        Passwords("quick", 1).check(password, owner=personal_data("王芳", None, date(1970, 1, 2)))
 
 
 @pytest.mark.parametrize(
-    "fair",
+    "password",
     ["ai-xin-00000042", "fulian-hu-zhen", "春风十里不如你啊", "horse battery 7"],
 )
-def test_what_few_would_think_of_is_one(fair: str) -> None:
-    Passwords("quick", 1).check(fair, owner=personal_data("王芳", None, date(1970, 1, 2)))
+def test_uncommon_password_is_accepted(password: str) -> None:
+    Passwords("quick", 1).check(password, owner=personal_data("王芳", None, date(1970, 1, 2)))
 
 
-def test_only_so_many_passwords_are_hashed_at_once() -> None:
+def test_concurrent_hashing_is_limited() -> None:
     standard = Passwords("standard", workers=1)
     running: list[int] = []
-    seen: list[int] = []
+    concurrency: list[int] = []
     hasher = standard._hasher
 
-    class Watched:
+    class CountingHasher:
         def hash(self, password: str) -> str:
             running.append(1)
-            seen.append(len(running))
-            found = hasher.hash(password)
+            concurrency.append(len(running))
+            digest = hasher.hash(password)
             running.pop()
-            return found
+            return digest
 
-    standard._hasher = Watched()  # type: ignore[assignment]
+    standard._hasher = CountingHasher()  # type: ignore[assignment]
     threads = [Thread(target=standard.hash, args=("八个字的好密码呀",)) for _ in range(6)]
     for thread in threads:
         thread.start()
     for thread in threads:
         thread.join()
-    assert seen == [1] * 6
+    assert concurrency == [1] * 6

@@ -1,4 +1,4 @@
-"""The districts are read once, whoever asks first."""
+"""The district codes are loaded safely by concurrent threads."""
 
 import sys
 from collections.abc import Iterator
@@ -13,23 +13,23 @@ THREADS = 8
 
 
 @pytest.fixture
-def _restless() -> Iterator[None]:
-    """Threads take turns as often as they can."""
+def _frequent_thread_switches() -> Iterator[None]:
+    """Make threads switch as often as possible."""
     usual = sys.getswitchinterval()
     sys.setswitchinterval(1e-6)
     yield
     sys.setswitchinterval(usual)
 
 
-@pytest.mark.usefixtures("_restless")
-def test_nobody_finds_the_tree_half_read() -> None:
+@pytest.mark.usefixtures("_frequent_thread_switches")
+def test_concurrent_first_lookups_all_find_the_district() -> None:
     """A fresh process gets its first registrations all at once."""
     tree._read_codes.cache_clear()
-    together = Barrier(THREADS)
+    barrier = Barrier(THREADS)
 
-    def ask(_: int) -> bool:
-        together.wait()
+    def look_up(_: int) -> bool:
+        barrier.wait()
         return tree.is_district("330624")
 
     with ThreadPoolExecutor(THREADS) as threads:
-        assert list(threads.map(ask, range(THREADS))) == [True] * THREADS
+        assert list(threads.map(look_up, range(THREADS))) == [True] * THREADS

@@ -1,4 +1,4 @@
-"""A list typed as a tree is read as one."""
+"""An indented outline is parsed into an organisation tree."""
 
 import pytest
 from hypothesis import given, seed, settings
@@ -12,7 +12,7 @@ from services.volunteers.organisations.domain.outlines import (
     parse_outline,
 )
 
-TYPED = """
+OUTLINE = """
 青禾镇妇联，330603100
   青禾村妇联
   \t卫生院妇委会， 单位
@@ -21,8 +21,8 @@ TYPED = """
 """
 
 
-def test_what_stands_further_in_stands_below() -> None:
-    assert parse_outline(TYPED) == [
+def test_indentation_gives_the_depth() -> None:
+    assert parse_outline(OUTLINE) == [
         Line(0, "青禾镇妇联", "330603100", False, 2),
         Line(1, "青禾村妇联", None, False, 3),
         Line(2, "卫生院妇委会", None, True, 4),
@@ -31,7 +31,7 @@ def test_what_stands_further_in_stands_below() -> None:
     ]
 
 
-def test_a_list_has_an_end() -> None:
+def test_too_many_lines_are_refused() -> None:
     with pytest.raises(TooManyLines):
         parse_outline("村\n" * (MAX_LINES + 1))
 
@@ -45,7 +45,7 @@ def test_a_list_has_an_end() -> None:
         "　　白鹭镇 330603100\v　　　东村\v　　　西村",
     ],
 )
-def test_tables_and_numbered_lists(text):
+def test_tables_and_numbered_lists_are_parsed(text):
     assert [line[:3] for line in parse_outline(text)] == [
         (0, "白鹭镇", "330603100"),
         (1, "东村", None),

@@ -35,8 +35,8 @@ def node(level: str, path: str = "/a/", status: str = "active") -> dict[str, Any
         ("unit", ["city", "county", "town", "village", "unit"]),
     ],
 )
-def test_what_stands_under_what(level: str, above: list[str]) -> None:
-    assert [one for one in tree.LEVELS if fits(level, one)] == above
+def test_each_level_fits_only_under_its_allowed_parents(level: str, above: list[str]) -> None:
+    assert [parent for parent in tree.LEVELS if fits(level, parent)] == above
 
 
 def fits(level: str, above: str) -> bool:
@@ -47,7 +47,7 @@ def fits(level: str, above: str) -> bool:
     return True
 
 
-def test_nothing_begins_under_what_is_closed_or_too_deep() -> None:
+def test_closed_or_too_deep_parent_is_refused() -> None:
     check_placement("city", None)
     with pytest.raises(ParentClosed):
         check_placement("town", node("county", status="closed"))
@@ -55,7 +55,7 @@ def test_nothing_begins_under_what_is_closed_or_too_deep() -> None:
         check_placement("unit", node("unit", "/" + "a/" * 12))
 
 
-def test_moves() -> None:
+def test_move_under_itself_or_too_deep_is_refused() -> None:
     check_move(node("town", "/a/b/"), node("county", "/c/"), 2)
     with pytest.raises(MovedUnderItself):
         check_move(node("unit", "/a/b/"), node("unit", "/a/b/c/"), 1)
@@ -66,7 +66,7 @@ def test_moves() -> None:
 
 
 @pytest.mark.parametrize(
-    ("level", "text", "kept"),
+    ("level", "text", "expected"),
     [
         ("city", "3301", "330100"),
         ("city", "110000", "110000"),
@@ -77,8 +77,10 @@ def test_moves() -> None:
         ("unit", None, None),
     ],
 )
-def test_area_codes(level: str, text: str | None, kept: str | None) -> None:
-    assert parse_area_code(level, text, is_district) == kept
+def test_area_code_is_normalised_for_its_level(
+    level: str, text: str | None, expected: str | None
+) -> None:
+    assert parse_area_code(level, text, is_district) == expected
 
 
 @pytest.mark.parametrize(
@@ -92,12 +94,12 @@ def test_area_codes(level: str, text: str | None, kept: str | None) -> None:
         ("town", "33010600x"),
     ],
 )
-def test_unknown_area_codes(level: str, text: str) -> None:
+def test_unknown_area_code_is_refused(level: str, text: str) -> None:
     with pytest.raises(CodeUnknown):
         parse_area_code(level, text, is_district)
 
 
-def test_areas_to_live_in() -> None:
+def test_residence_code_must_be_a_known_area() -> None:
     assert parse_residence_code("330106001051", is_district) == "330106001051"
     with pytest.raises(AreaMissing):
         parse_residence_code(" ", is_district)

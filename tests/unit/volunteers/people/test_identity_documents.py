@@ -1,4 +1,4 @@
-"""Identity documents: forms, check characters, and what a number says of its holder."""
+"""Identity documents: formats, check characters, and the details that a number encodes."""
 
 from datetime import date
 
@@ -19,17 +19,17 @@ from services.volunteers.people.domain.documents import (
 from shared.parsing.identity_numbers import check_character
 from tests.unit.volunteers.samples import card
 
-GOOD = "11010519491231002X"  # the example of GB 11643-1999
+VALID_NUMBER = "11010519491231002X"  # the example of GB 11643-1999
 
 
-def test_the_example_of_the_standard_is_right() -> None:
-    read = parse_document("resident_card", GOOD)
-    assert read.number == GOOD
-    assert (read.birth_date(), read.sex()) == (date(1949, 12, 31), "female")
+def test_example_from_the_standard_is_parsed() -> None:
+    document = parse_document("resident_card", VALID_NUMBER)
+    assert document.number == VALID_NUMBER
+    assert (document.birth_date(), document.sex()) == (date(1949, 12, 31), "female")
 
 
 @pytest.mark.parametrize(
-    "spelt",
+    "spelling",
     [
         "11010519491231002x",
         "１１０１０５１９４９１２３１００２Ｘ",
@@ -37,13 +37,13 @@ def test_the_example_of_the_standard_is_right() -> None:
         "110105-19491231-002x",
     ],
 )
-def test_however_it_is_typed_it_is_one_number(spelt: str) -> None:
-    assert parse_document("resident_card", spelt).number == GOOD
+def test_number_is_normalised(spelling: str) -> None:
+    assert parse_document("resident_card", spelling).number == VALID_NUMBER
 
 
 @pytest.mark.parametrize("place", ["110102", "320502", "422129", "513721"])
 def test_abolished_districts_stay_valid(place: str) -> None:
-    """320502 (沧浪区), 422129 and 513721 were abolished; the cards of their people hold on."""
+    """320502 (沧浪区), 422129 and 513721 were abolished, but cards issued there stay valid."""
     assert parse_document("resident_card", card(place=place)).kind == "resident_card"
 
 
@@ -53,11 +53,13 @@ def test_abolished_districts_stay_valid(place: str) -> None:
     st.dates(date(1900, 1, 1), date(2026, 1, 1)),
     st.integers(0, 499),
 )
-def test_any_single_wrong_digit_is_found(place: int, step: int, birth: date, sequence: int) -> None:
+def test_any_single_wrong_digit_is_detected(
+    place: int, step: int, birth: date, sequence: int
+) -> None:
     number = card(birth.strftime("%Y%m%d"), sequence=sequence)
-    wrong = number[:place] + str((int(number[place]) + step) % 10) + number[place + 1 :]
+    mistyped = number[:place] + str((int(number[place]) + step) % 10) + number[place + 1 :]
     with pytest.raises((DocumentMistyped, DocumentMisspelt)):
-        parse_document("resident_card", wrong)
+        parse_document("resident_card", mistyped)
 
 
 @pytest.mark.parametrize(
@@ -71,12 +73,12 @@ def test_any_single_wrong_digit_is_found(place: int, step: int, birth: date, seq
         "９" * 30,
     ],
 )
-def test_what_has_not_the_form_is_refused(number: str) -> None:
+def test_malformed_number_is_refused(number: str) -> None:
     with pytest.raises(DocumentMisspelt):
         parse_document("resident_card", number)
 
 
-def test_a_birth_date_that_is_no_day_is_refused() -> None:
+def test_impossible_birth_date_is_refused() -> None:
     with pytest.raises(DocumentMistyped):
         parse_document("resident_card", card("19800230"))
 
@@ -96,7 +98,7 @@ def test_a_birth_date_that_is_no_day_is_refused() -> None:
         ("foreigner_card", "USA311234567890"),
     ],
 )
-def test_each_kind_has_its_form(kind: str, number: str) -> None:
+def test_each_document_kind_accepts_its_format(kind: str, number: str) -> None:
     assert parse_document(kind, number).kind == kind
 
 
@@ -114,14 +116,14 @@ def test_each_kind_has_its_form(kind: str, number: str) -> None:
         ("foreigner_card", "US3112345678901"),
     ],
 )
-def test_a_number_of_another_form_is_refused(kind: str, number: str) -> None:
+def test_number_in_another_kinds_format_is_refused(kind: str, number: str) -> None:
     with pytest.raises(DocumentMisspelt):
         parse_document(kind, number)
 
 
 def test_an_unknown_kind_is_refused() -> None:
     with pytest.raises(UnknownDocumentKind):
-        parse_document("library_card", GOOD)
+        parse_document("library_card", VALID_NUMBER)
 
 
 def test_a_passport_belongs_to_its_country() -> None:
@@ -139,21 +141,21 @@ def test_renewals_of_a_permit_are_one_document() -> None:
     assert first.key() == renewed.key()
 
 
-def test_what_was_typed_is_held_against_the_number() -> None:
-    read = parse_document("resident_card", GOOD)
-    check_matches_holder(read, date(1949, 12, 31), "female")
+def test_birth_date_and_sex_must_match_the_number() -> None:
+    document = parse_document("resident_card", VALID_NUMBER)
+    check_matches_holder(document, date(1949, 12, 31), "female")
     with pytest.raises(BirthDateDiffers):
-        check_matches_holder(read, date(1949, 12, 30), "female")
+        check_matches_holder(document, date(1949, 12, 30), "female")
     with pytest.raises(SexDiffers):
-        check_matches_holder(read, date(1949, 12, 31), "male")
+        check_matches_holder(document, date(1949, 12, 31), "male")
     check_matches_holder(parse_document("passport", "EA1234567"), date(2000, 1, 1), "male")
 
 
-def test_the_number_is_in_no_repr() -> None:
-    assert GOOD not in repr(parse_document("resident_card", GOOD))
+def test_repr_hides_the_number() -> None:
+    assert VALID_NUMBER not in repr(parse_document("resident_card", VALID_NUMBER))
 
 
-def test_check_characters_of_all_remainders() -> None:
-    found = {check_character(f"{number:017d}") for number in range(40)}
-    assert found == set("0123456789X")
+def test_every_check_character_occurs() -> None:
+    characters = {check_character(f"{number:017d}") for number in range(40)}
+    assert characters == set("0123456789X")
     assert set(documents.KINDS) >= {"resident_card", "foreigner_card"}

@@ -23,14 +23,14 @@ DOTS = st.sampled_from("·•‧・･．.")
 
 @settings(max_examples=200, deadline=None, derandomize=True)
 @given(HAN, st.lists(BLANKS, min_size=6, max_size=6))
-def test_blanks_in_a_chinese_name_make_no_difference(name: str, blanks: list[str]) -> None:
-    typed = "".join(blank + sign for blank, sign in zip(blanks, name, strict=False))
-    assert parse_name(typed) == name
+def test_spaces_in_a_chinese_name_are_removed(name: str, blanks: list[str]) -> None:
+    text = "".join(blank + character for blank, character in zip(blanks, name, strict=False))
+    assert parse_name(text) == name
 
 
 @settings(max_examples=100, deadline=None, derandomize=True)
 @given(HAN, HAN, DOTS, BLANKS)
-def test_every_middle_dot_is_the_same(first: str, last: str, dot: str, blank: str) -> None:
+def test_middle_dots_are_normalised(first: str, last: str, dot: str, blank: str) -> None:
     assert parse_name(f"{first}{blank}{dot}{blank}{last}") == f"{first}·{last}"
 
 
@@ -40,22 +40,22 @@ def test_other_names_keep_their_words_and_are_found_by_each(words: list[str]) ->
     name = parse_name("  ".join(words))
     assert name == " ".join(words)
     for word in words:
-        assert any(piece.startswith(normalise_query(word)) for piece in name_suffixes(name))
+        assert any(suffix.startswith(normalise_query(word)) for suffix in name_suffixes(name))
 
 
 @settings(max_examples=200, deadline=None, derandomize=True)
 @given(HAN, st.data())
-def test_any_piece_of_a_chinese_name_finds_it(name: str, data: st.DataObject) -> None:
+def test_any_part_of_a_chinese_name_finds_it(name: str, data: st.DataObject) -> None:
     start = data.draw(st.integers(0, len(name) - 1))
-    typed = name[start : data.draw(st.integers(start + 1, len(name)))]
+    text = name[start : data.draw(st.integers(start + 1, len(name)))]
     assert any(
-        piece.startswith(normalise_query(typed)) for piece in name_suffixes(parse_name(name))
+        suffix.startswith(normalise_query(text)) for suffix in name_suffixes(parse_name(name))
     )
 
 
 @settings(max_examples=500, deadline=None, derandomize=True)
 @given(st.text(max_size=60))
-def test_whatever_is_typed_is_a_name_for_good_or_refused(text: str) -> None:
+def test_any_text_is_refused_or_normalised_idempotently(text: str) -> None:
     with suppress(NameUnreadable):
         name = parse_name(text)
         assert parse_name(name) == name
@@ -63,13 +63,13 @@ def test_whatever_is_typed_is_a_name_for_good_or_refused(text: str) -> None:
 
 
 @pytest.mark.parametrize("text", ["", "13800138000", "王芳=1+1", "·", "王\x00芳", "a" * 51])
-def test_what_is_no_name_is_refused(text: str) -> None:
+def test_unreadable_name_is_refused(text: str) -> None:
     with pytest.raises(NameUnreadable):
         parse_name(text)
 
 
 @pytest.mark.parametrize(
-    ("typed", "kept"),
+    ("text", "expected"),
     [
         ("王 小芳", "王小芳"),
         (" 阿依古丽•买买提 ", "阿依古丽·买买提"),
@@ -79,25 +79,25 @@ def test_what_is_no_name_is_refused(text: str) -> None:
         ("Zoë", "Zoë"),
     ],
 )
-def test_one_spelling_for_a_name(typed: str, kept: str) -> None:
-    assert parse_name(typed) == kept
+def test_name_is_normalised(text: str, expected: str) -> None:
+    assert parse_name(text) == expected
 
 
 @pytest.mark.parametrize(
-    "typed", ["", "  ", "王3芳", "·", "<b>王", "王" * 51, "a\x00b", "😀", "=1+1"]
+    "text", ["", "  ", "王3芳", "·", "<b>王", "王" * 51, "a\x00b", "😀", "=1+1"]
 )
-def test_what_is_no_name(typed: str) -> None:
+def test_blank_or_invalid_name_is_refused(text: str) -> None:
     with pytest.raises(NameUnreadable):
-        parse_name(typed)
+        parse_name(text)
 
 
-def test_a_name_is_found_by_its_pieces() -> None:
+def test_name_suffixes_are_listed_for_search() -> None:
     assert name_suffixes("王小芳") == ["王小芳", "小芳", "芳"]
     assert name_suffixes("Anna Maria Lee") == ["anna maria lee", "maria lee", "lee"]
 
 
 @pytest.mark.parametrize(
-    ("name", "likeliest", "also"),
+    ("name", "likeliest", "alternative"),
     [
         ("王小芳", "wangxiaofang", "wxf"),
         ("单于", "shanyu", "danyu"),
@@ -109,13 +109,15 @@ def test_a_name_is_found_by_its_pieces() -> None:
         ("Zoë Müller", "zoemuller", "zm"),
     ],
 )
-def test_all_readings_of_a_name(name: str, likeliest: str, also: str) -> None:
-    found = readings(name)
-    assert found[0] == likeliest
-    assert also in found
-    assert len(found) <= 48
-    assert len(set(found)) == len(found)
+def test_pinyin_lists_the_likeliest_reading_first(
+    name: str, likeliest: str, alternative: str
+) -> None:
+    spellings = readings(name)
+    assert spellings[0] == likeliest
+    assert alternative in spellings
+    assert len(spellings) <= 48
+    assert len(set(spellings)) == len(spellings)
 
 
-def test_letters_as_they_are_searched() -> None:
+def test_tones_case_and_hyphens_are_ignored_in_search() -> None:
     assert normalise_name("Wáng Xiǎo-Fāng") == "wangxiaofang"

@@ -8,7 +8,7 @@ from shared.parsing.phones import PhoneUnreadable, mask_phone, national_digits, 
 
 
 @pytest.mark.parametrize(
-    "typed",
+    "text",
     [
         "13800138000",
         "１３８００１３８０００",
@@ -20,12 +20,12 @@ from shared.parsing.phones import PhoneUnreadable, mask_phone, national_digits, 
         "（138）00138000",
     ],
 )
-def test_one_spelling_for_a_phone(typed: object) -> None:
-    assert parse_phone(typed, "CN") == "+8613800138000"
+def test_phone_is_normalised(text: object) -> None:
+    assert parse_phone(text, "CN") == "+8613800138000"
 
 
 @pytest.mark.parametrize(
-    "typed",
+    "text",
     [
         "",
         "12345",
@@ -40,12 +40,12 @@ def test_one_spelling_for_a_phone(typed: object) -> None:
         -5,
     ],
 )
-def test_what_is_no_phone(typed: Any) -> None:
+def test_invalid_phone_is_refused(text: Any) -> None:
     with pytest.raises(PhoneUnreadable):
-        parse_phone(typed, "CN")
+        parse_phone(text, "CN")
 
 
-def test_other_phones() -> None:
+def test_landline_and_foreign_numbers_are_parsed_and_mobiles_masked() -> None:
     assert parse_phone("0571-88001234", "CN") == "+8657188001234"
     assert parse_phone("+852 9123 4567", "CN") == "+85291234567"
     assert national_digits("+8657188001234") == "057188001234"

@@ -11,25 +11,25 @@ from services.volunteers.teams import domain as teams_domain
 NOW = datetime(2026, 11, 21, tzinfo=UTC)
 
 
-def person(**more: Any) -> dict[str, Any]:
+def person(**overrides: Any) -> dict[str, Any]:
     lists: dict[str, Any] = {"team_ids": [], "standings": [], "grants": []}
-    return {"_id": "p", "name": "王", "status": "active", **lists, **more}
+    return {"_id": "p", "name": "王", "status": "active", **lists, **overrides}
 
 
-def test_standings() -> None:
+def test_status_changes_are_recorded_and_invalid_ones_refused() -> None:
     suspended = volunteers.status_changes(person(), "suspended", by="c", reason="r", at=NOW)
     assert suspended["status"] == "suspended"
     assert "grants" not in suspended
-    gone = volunteers.status_changes(person(**suspended), "left", by="p", reason=None, at=NOW)
-    assert (gone["status"], gone["grants"], gone["password_hash"]) == ("left", [], None)
-    back = volunteers.status_changes(person(**gone), "returned", by="c", reason=None, at=NOW)
-    assert [entry["step"] for entry in back["standings"]] == ["suspended", "left", "returned"]
+    left = volunteers.status_changes(person(**suspended), "left", by="p", reason=None, at=NOW)
+    assert (left["status"], left["grants"], left["password_hash"]) == ("left", [], None)
+    returned = volunteers.status_changes(person(**left), "returned", by="c", reason=None, at=NOW)
+    assert [entry["step"] for entry in returned["standings"]] == ["suspended", "left", "returned"]
     for status, step in (("suspended", "suspended"), ("left", "suspended"), ("active", "returned")):
         with pytest.raises(volunteers.StandingUnfit):
             volunteers.status_changes(person(status=status), step, by="c", reason=None, at=NOW)
 
 
-def test_teams() -> None:
+def test_team_membership_rules_are_enforced() -> None:
     team = {"_id": "t", "status": "active", "leader_ids": ["p"], "organisation_path": "/a/"}
     assert teams_domain.join(team, person(team_ids=["t"])) == ["t"]
     with pytest.raises(teams_domain.LeaderStays):
