@@ -1,13 +1,16 @@
-"""The client retries transient failures with the same key, and returns refusals."""
+"""The client retries transient failures with the same key, and users keep their sessions."""
 
 import json
 import threading
 from collections.abc import Iterator
+from datetime import timedelta
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 
 from deploy.county.client import Client, RequestFailed
+from deploy.county.users import Api, User
+from tests.moments import START
 
 OK, UNAVAILABLE, REFUSED = (201, {"ok": True}), (503, {}), (409, {"type": "/problems/wrong-status"})
 RUNNING = (409, {"type": "/problems/still-running"})
@@ -87,3 +90,34 @@ def test_a_closed_client_stops_retrying(serve: type[Server]) -> None:
     server.client.close()  # gives up at once
     with pytest.raises(RequestFailed, match="after 1 tries"):
         server.client.send("POST", "/x", {})
+
+
+def session(token: str) -> tuple[int, dict[str, object]]:
+    expires_at = (START + timedelta(minutes=15)).isoformat()
+    tokens = {"access_token": token, "refresh_token": f"refresh {token}"}
+    return 201, {**tokens, "volunteer_id": "1", "expires_at": expires_at}
+
+
+def test_only_a_users_duplicate_command_shares_a_key(serve: type[Server]) -> None:
+    server = serve([OK] * 5)
+    api = Api(server.client, lambda: START)
+    first, second = User(api, "1", ""), User(api, "2", "")
+    for user in (first, second):
+        user.use_token("token", START + timedelta(hours=1))
+    for user, number in ((first, 1), (first, 1), (first, 2), (second, 1)):
+        user.post("x", {"number": number})
+    first.post("x", {"number": 1}, keyed=False)
+    original, duplicate, other_body, other_user, unkeyed = server.keys
+    assert original == duplicate
+    assert len({original, other_body, other_user}) == 3
+    assert unkeyed is None
+
+
+def test_a_user_signs_in_again_when_the_refresh_is_refused(serve: type[Server]) -> None:
+    server = serve([session("first"), session("refreshed"), REFUSED, session("second")])
+    user = User(Api(server.client, lambda: START), "1", "password")
+    assert user.token() == user.token() == "first"
+    user.expire_token()
+    assert user.token() == "refreshed"
+    user.expire_token()
+    assert user.token() == "second"
