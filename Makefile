@@ -5,7 +5,6 @@ PYTHON := .venv/bin/python
 # Otherwise each of the many processes that commands and tests start would compile the source again.
 unexport PYTHONDONTWRITEBYTECODE
 ARGS ?=
-WITHOUT_BROWSER ?= skip
 PARALLEL := -n 2 --dist loadfile --no-loadscope-reorder
 # tests/suites.py divides the tests between the quick suite and the system suite.
 QUICK := $(if $(ARGS),,SUITE=quick)
@@ -27,8 +26,7 @@ demo: setup ## simulate a season and verify the hours; make demo VOLUNTEERS=300 
 	@$(PYTHON) -m deploy.cli demo --volunteers $(VOLUNTEERS)
 
 test: setup ## run unit and integration tests; make test ARGS="tests/unit -k hours" for a subset
-	@sh deploy/setup.sh optional-browser
-	@$(QUICK) WITHOUT_BROWSER=$(WITHOUT_BROWSER) $(PYTHON) -m pytest $(or $(ARGS),$(PARALLEL))
+	@$(QUICK) $(PYTHON) -m pytest $(or $(ARGS),$(PARALLEL))
 
 system: setup ## run system tests: browser, fault injection, installation, upgrade, backup
 	@sh deploy/setup.sh browser

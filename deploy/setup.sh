@@ -3,7 +3,6 @@
 # Needs only Python 3.11 or later: no root, pip, ensurepip or compiler. Never prompts.
 #   setup.sh bench             uses a separate environment, var/bench, with the tools to compare against
 #   setup.sh browser           also requires Chromium and a Chinese font, from apt-get if permitted
-#   setup.sh optional-browser  the same, but continues without them
 #   setup.sh docs              only the tools that build the manual's site, in var/docs
 #   setup.sh command           only what the `kindhours` command needs: no servers or test tools
 # Follows the mirror settings of uv, pip and conda (docs/operate/offline.md).
@@ -207,7 +206,6 @@ case ${1:-} in
         install_medici
         install_ephios
         ;;
-    optional-browser) install_browser ;;
     browser)
         install_browser
         require_browser

@@ -11,17 +11,15 @@ from playwright.sync_api import Browser, sync_playwright
 
 from deploy.local.chromium import BrowserMissing, find_chromium
 
-# Each window draws the list under its line of addresses, which nobody sees.
+# Otherwise each window spends time drawing the address bar's suggestions.
 _NO_POPUPS = "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup"
 
 
-def how() -> dict[str, Any]:
-    """Return the launch options. A missing browser fails the test unless WITHOUT_BROWSER=skip."""
+def launch_options() -> dict[str, Any]:
+    """Return the launch options. A missing browser fails the test with instructions."""
     try:
         program = find_chromium()
     except BrowserMissing as missing:
-        if os.environ.get("WITHOUT_BROWSER") == "skip":
-            pytest.skip(missing.message)
         pytest.fail(missing.message, pytrace=False)
     as_root = ["--no-sandbox"] if os.geteuid() == 0 else []
     return {"executable_path": program, "args": [*as_root, "--disable-dev-shm-usage", _NO_POPUPS]}
@@ -29,8 +27,8 @@ def how() -> dict[str, Any]:
 
 @contextmanager
 def opened_chromium() -> Iterator[Browser]:
-    """A browser."""
-    options = how()
+    """Yield a running browser."""
+    options = launch_options()
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(**options)
         yield browser
@@ -39,14 +37,16 @@ def opened_chromium() -> Iterator[Browser]:
 
 @contextmanager
 def with_camera(browser: Browser, film: Path) -> Iterator[Browser]:
-    """Another one, with a camera that sees ``film`` (JPEGs one after the other, *.mjpeg), which is
-    read anew whenever a page opens the camera; whoever is asked says yes."""
-    told = how()
-    told["args"] += [
+    """Yield a second browser whose fake camera plays ``film``, with access always granted.
+
+    ``film`` is an MJPEG file, which is read again each time a page opens the camera.
+    """
+    options = launch_options()
+    options["args"] += [
         "--use-fake-ui-for-media-stream",
         "--use-fake-device-for-media-stream",
         f"--use-file-for-fake-video-capture={film}",
     ]
-    found = browser.browser_type.launch(**told)
-    yield found
-    found.close()
+    camera_browser = browser.browser_type.launch(**options)
+    yield camera_browser
+    camera_browser.close()

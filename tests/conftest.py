@@ -1,6 +1,6 @@
-"""Real parts for all tests: a MongoDB replica set and a RabbitMQ node, ours alone.
+"""Fixtures for all tests, including a temporary MongoDB replica set and RabbitMQ node.
 
-``KINDHOURS_TEST_MONGO_URI`` and ``KINDHOURS_TEST_AMQP_URI`` name running ones instead.
+``KINDHOURS_TEST_MONGO_URI`` and ``KINDHOURS_TEST_AMQP_URI`` name running servers to use instead.
 """
 
 import gc
@@ -35,13 +35,12 @@ from tests.contexts import NOW
 from tests.databases import drop_spare_databases
 from tests.moments import START
 from tests.pages import open_browser
-from tests.response_checks import Listener
-from tests.scheduling import Pieces, astray, needs_whole, place_of
+from tests.response_checks import ResponseListener
+from tests.scheduling import GroupScheduler, is_misgrouped, needs_live_system, position_of
 from tests.suites import QUICK, SYSTEM_FOLDERS, is_selected
 
-revocation_cache.RELOAD_SECONDS = (
-    0.0  # whose access ended is known at the next request, not after seconds
-)
+# Revocations take effect at the next request, without the cache's delay.
+revocation_cache.RELOAD_SECONDS = 0.0
 
 
 def pytest_ignore_collect(collection_path: Path) -> bool | None:
@@ -70,7 +69,7 @@ def compiled_templates(tmp_path_factory: pytest.TempPathFactory) -> None:
 
 
 class SettableClock:
-    """A clock that stands until it is moved. ``now`` is an aware datetime in UTC."""
+    """A clock that changes only when a test moves it. ``now`` is an aware datetime in UTC."""
 
     def __init__(self, now: datetime) -> None:
         self.now = now
@@ -79,7 +78,7 @@ class SettableClock:
         return self.now
 
     def advance(self, **delta: float) -> datetime:
-        """Move on by ``timedelta(**delta)``."""
+        """Advance by ``timedelta(**delta)``."""
         self.now += timedelta(**delta)
         return self.now
 
@@ -108,51 +107,60 @@ def amqp_uri() -> Iterator[str]:
         yield uri
 
 
-_WHOLE = pytest.StashKey[ExitStack]()
-# Any hour is night to it, so that something is found in a scene of an hour.
-_WATCHFUL = '{"night_from": 0, "night_until": 23, "night_minutes": 1}'
+_LIVE_RESOURCES = pytest.StashKey[ExitStack]()
+# Every hour counts as night, so that the sample office's short history yields a finding.
+_STRICT_DETECTORS = '{"night_from": 0, "night_until": 23, "night_minutes": 1}'
 
 
 @pytest.fixture(scope="session")
-def whole(request: pytest.FixtureRequest) -> Iterator[ExitStack]:
-    """What ends with the last test that needs it, and not with the session."""
-    with request.session.stash.setdefault(_WHOLE, ExitStack()) as found:
-        yield found
+def live_resources(request: pytest.FixtureRequest) -> Iterator[ExitStack]:
+    """Resources that close after the last test that needs them, before the session ends."""
+    with request.session.stash.setdefault(_LIVE_RESOURCES, ExitStack()) as resources:
+        yield resources
 
 
 @pytest.fixture(scope="session")
-def live_system(whole: ExitStack) -> DemoStack:
+def live_system(live_resources: ExitStack) -> DemoStack:
     """The whole system, running; for tests/journeys and tests/browser."""
-    return whole.enter_context(
+    return live_resources.enter_context(
         open_demo_stack(
-            1, Console(quiet=True), begins=START, settings={"HOURS_FINDINGS": _WATCHFUL}
+            1, Console(quiet=True), begins=START, settings={"HOURS_FINDINGS": _STRICT_DETECTORS}
         )
     )
 
 
 @pytest.hookimpl(optionalhook=True)
-def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> Pieces:
-    return Pieces(config, log)
+def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> GroupScheduler:
+    return GroupScheduler(config, log)
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """One process alone has the whole system last, so that it runs beside no others; of two,
-    one begins with it."""
+    """Select the suite's tests and order them.
+
+    A single process runs the tests of the whole system last, so that it slows no other test. Of two
+    processes, one starts with them.
+    """
     config.hook.pytest_deselected(items=[item for item in items if not is_selected(item)])
     items[:] = filter(is_selected, items)
-    if lost := [item.nodeid for item in items if astray(item)]:
-        raise pytest.UsageError(f"tests/scheduling.py does not see what they share: {lost}")
+    if misgrouped := [item.nodeid for item in items if is_misgrouped(item)]:
+        raise pytest.UsageError(
+            f"tests/scheduling.py does not see the shared fixtures of: {misgrouped}"
+        )
     if "PYTEST_XDIST_WORKER" in os.environ:
-        items.sort(key=lambda item: (place_of(item.nodeid), needs_whole(item)))
+        items.sort(key=lambda item: (position_of(item.nodeid), needs_live_system(item)))
     else:
-        items.sort(key=needs_whole)
+        items.sort(key=needs_live_system)
 
 
 @pytest.hookimpl(trylast=True)
 def pytest_runtest_teardown(item: pytest.Item, nextitem: pytest.Item | None) -> None:
-    """The whole system and the browser go when no further test needs them."""
-    if needs_whole(item) and not needs_whole(nextitem) and _WHOLE in item.session.stash:
-        item.session.stash[_WHOLE].close()
+    """Stop the whole system and the browser when no further test needs them."""
+    if (
+        needs_live_system(item)
+        and not needs_live_system(nextitem)
+        and _LIVE_RESOURCES in item.session.stash
+    ):
+        item.session.stash[_LIVE_RESOURCES].close()
 
 
 @pytest.fixture(scope="session")
@@ -173,7 +181,7 @@ def token_keys() -> tuple[str, str]:
 
 @pytest.fixture(scope="session")
 def cleaner(mongo_uri: str) -> Iterator[MongoClient[dict[str, Any]]]:
-    """Who drops databases after tests; to connect takes longer than that."""
+    """A shared client for dropping test databases, which is faster than connecting each time."""
     with MongoClient[dict[str, Any]](mongo_uri) as client:
         yield client
 
@@ -183,11 +191,11 @@ def make_settings(
     mongo_uri: str, token_keys: tuple[str, str], cleaner: MongoClient[dict[str, Any]]
 ) -> Iterator[Callable[..., Settings]]:
     """Settings of a service with a database of its own, dropped afterwards."""
-    made: list[str] = []
+    names: list[str] = []
 
     def make(service: str, **more: Any) -> Settings:
         name = more.pop("mongo_database", f"test_{service}_{new_id()}")
-        made.append(name)
+        names.append(name)
         return Settings(
             service=service,
             mongo_uri=mongo_uri,
@@ -199,7 +207,7 @@ def make_settings(
         )
 
     yield make
-    for name in made:
+    for name in names:
         cleaner.drop_database(name)
 
 
@@ -221,7 +229,7 @@ def make_database(make_settings: Callable[..., Settings]) -> Iterator[Callable[[
 
 @pytest.fixture
 def clock() -> SettableClock:
-    """Stands at 2026-11-21 09:00 in Shanghai."""
+    """A clock set to 2026-11-21 09:00 in Shanghai."""
     return SettableClock(NOW)
 
 
@@ -250,8 +258,8 @@ def bearer(token_keys: tuple[str, str], clock: SettableClock) -> Callable[..., d
 
 @pytest.fixture
 def answers_as_documented() -> Iterator[None]:
-    """Every answer of every service is what its OpenAPI document says. For tests of all routes."""
-    listener = Listener()
+    """Check every response of every service against its OpenAPI document."""
+    listener = ResponseListener()
     with request_finished.connected_to(listener):
         yield
     assert listener.faults == []
@@ -259,8 +267,10 @@ def answers_as_documented() -> Iterator[None]:
 
 @pytest.fixture
 def visitor(bearer: Callable[..., dict[str, str]]) -> Callable[..., Any]:
-    """A browser without a script: ``visitor(app, volunteer_id, [("organiser", "/a/")])`` is signed
-    in, ``visitor(app)`` is not. See ``tests/pages.py``."""
+    """Open a browser without JavaScript (see ``tests/pages.py``).
+
+    ``visitor(app, volunteer_id, [("organiser", "/a/")])`` is signed in; ``visitor(app)`` is not.
+    """
 
     def make(app: Flask, volunteer_id: str | None = None, *who: Any, **more: Any) -> Any:
         if volunteer_id is None:
@@ -272,6 +282,6 @@ def visitor(bearer: Callable[..., dict[str, str]]) -> Callable[..., Any]:
 
 
 @pytest.fixture(scope="session")
-def chromium(whole: ExitStack) -> Browser:
-    """One browser for all tests: its driver keeps an event loop, and there can be only one."""
-    return whole.enter_context(opened_chromium())
+def chromium(live_resources: ExitStack) -> Browser:
+    """One browser for all tests, because its driver allows only one event loop."""
+    return live_resources.enter_context(opened_chromium())

@@ -1,4 +1,4 @@
-"""The means of a service as tests need them; what a test does not care about is given."""
+"""Build a service context for tests, with defaults for whatever a test does not set."""
 
 from datetime import UTC, datetime
 from typing import Any
@@ -17,6 +17,6 @@ def context_of(
     zone: Any = "Asia/Shanghai",
     url: str = "http://kindhours.test",
 ) -> Context[Any, Any]:
-    """A context over this store."""
+    """Return a context for this store."""
     where = ZoneInfo(zone) if isinstance(zone, str) else zone
     return Context(store, clock, settings, where, url)

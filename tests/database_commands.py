@@ -1,4 +1,4 @@
-"""Counting what MongoDB is asked: a figure that no busy machine changes."""
+"""Count MongoDB commands, a measure that does not depend on the machine's load."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -15,7 +15,7 @@ from shared.storage.mongo import Db, Document
 
 
 class Commands(CommandListener):
-    """The names of the commands sent, in their order."""
+    """Records the names of the commands sent, in order."""
 
     def __init__(self) -> None:
         self.names: list[str] = []
@@ -32,7 +32,7 @@ class Commands(CommandListener):
 
 @contextmanager
 def counted(mongo_uri: str, database: str) -> Iterator[tuple[Db, Commands]]:
-    """A database by a connection of its own, whose commands are counted."""
+    """Yield a database on a connection of its own, whose commands are recorded."""
     commands = Commands()
     with MongoClient[Document](
         mongo_uri, tz_aware=True, w="majority", event_listeners=[commands]

@@ -1,4 +1,4 @@
-"""Proves a step from one format to the next: ``carried`` is all that its test needs."""
+"""Test a migration step with ``carried``, which interrupts it between every two writes."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -13,11 +13,11 @@ _WRITES = ("insert", "update", "replace", "delete", "bulk", "find_one_and", "ren
 
 
 class CutOff(Exception):
-    """The process was killed."""
+    """Simulates the process being killed."""
 
 
 class Killed:
-    """A database, or a collection of it, that takes ``left`` more writes."""
+    """A database or collection that raises CutOff after ``left`` more writes."""
 
     def __init__(self, it: Any, left: list[int]) -> None:
         self._it, self._left = it, left
@@ -26,39 +26,39 @@ class Killed:
         return Killed(self._it[name], self._left)
 
     def __getattr__(self, name: str) -> Any:
-        found = getattr(self._it, name)
+        attribute = getattr(self._it, name)
         if not name.startswith(_WRITES):
-            return found
+            return attribute
 
         def write(*args: Any, **more: Any) -> Any:
             if not self._left[0]:
                 raise CutOff
             self._left[0] -= 1
-            return found(*args, **more)
+            return attribute(*args, **more)
 
         return write
 
 
 def carried(database: Db, step: Migration, before: Data) -> dict[str, list[Document]]:
-    """What ``step`` makes of the documents ``before``, by collection.
+    """Return the documents, by collection, that ``step`` makes of ``before``.
 
-    Fails when it makes something else of them after it was cut off, between any two writes, and
-    run again; or when it changes what it has made.
+    Fails if the result differs after an interruption between any two writes and a rerun, or if a
+    rerun changes migrated data.
     """
     _fill(database, {})
-    step.work(database, _nobody)  # a new installation of an earlier release has no data
+    step.work(database, _ignore_progress)  # a new installation of an earlier release has no data
     _fill(database, before)
     with patch.object(formats, "_BATCH", 1):
-        step.work(database, _nobody)
+        step.work(database, _ignore_progress)
         after = _all(database)
-        step.work(database, _nobody)
+        step.work(database, _ignore_progress)
         assert _all(database) == after, "a second time it changes what it has made"
         for writes in range(1_000):
             _fill(database, before)
             try:
-                step.work(Killed(database, [writes]), _nobody)  # type: ignore[arg-type]
+                step.work(Killed(database, [writes]), _ignore_progress)  # type: ignore[arg-type]
             except CutOff:
-                step.work(database, _nobody)
+                step.work(database, _ignore_progress)
                 assert _all(database) == after, f"cut off after {writes} writes"
             else:
                 return after
@@ -74,8 +74,10 @@ def _fill(database: Db, documents: Data) -> None:
 
 def _all(database: Db) -> dict[str, list[Document]]:
     names = sorted(database.list_collection_names())
-    return {name: found for name in names if (found := list(database[name].find().sort("_id")))}
+    return {
+        name: documents for name in names if (documents := list(database[name].find().sort("_id")))
+    }
 
 
-def _nobody(_: int, __: int) -> None:
-    """Hears the progress."""
+def _ignore_progress(_: int, __: int) -> None:
+    """Discard progress messages."""

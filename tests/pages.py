@@ -1,4 +1,4 @@
-"""A reader with a browser that has no script: follows links, fills in forms, keeps cookies."""
+"""A test browser without JavaScript, which follows links, submits forms and keeps cookies."""
 
 from typing import Any
 
@@ -9,7 +9,7 @@ from shared.pages import cookies
 
 
 def open_browser(app: Flask, token: str | None = None, language: str | None = None) -> Any:
-    """A browser at ``app``; ``token``: signed in; ``language``: the one it was set to."""
+    """Return a browser for ``app``, signed in by ``token`` and set to ``language``."""
     browser = TestApp(
         app, extra_environ={"HTTP_HOST": "kindhours.test", "HTTP_ACCEPT": "text/html"}
     )

@@ -1,6 +1,6 @@
-"""Whether what a service answers is what its OpenAPI document says.
+"""Check services' responses against their OpenAPI documents.
 
-``answers_as_documented`` in tests/conftest.py holds every answer against it that a test gets.
+The ``answers_as_documented`` fixture in tests/conftest.py applies this to a test's responses.
 """
 
 import json
@@ -16,8 +16,8 @@ Plain = dict[str, Any]
 _PART = re.compile(r"<(?:[^<>]*:)?(\w+)>")
 
 
-class Documented:
-    """Holds answers against one document. Schemas are strict here: no field may be untold."""
+class ResponseChecker:
+    """Checks responses against one document, strictly: undocumented fields are faults."""
 
     def __init__(self, document: Plain) -> None:
         self.paths = document["paths"]
@@ -29,13 +29,13 @@ class Documented:
 
     def fault(self, operation: Plain, status: int, kind: str, body: bytes) -> str | None:
         """What is wrong with an answer; ``kind`` is its Content-Type."""
-        said = operation["responses"].get(str(status))
-        if said is None and status < 400:
+        documented = operation["responses"].get(str(status))
+        if documented is None and status < 400:
             return f"{status} is not told of"
-        said = said or operation["responses"]["default"]
-        if "$ref" in said:
-            said = self._parts["responses"][said["$ref"].rpartition("/")[2]]
-        kind, contents = kind.partition(";")[0], said.get("content", {})
+        documented = documented or operation["responses"]["default"]
+        if "$ref" in documented:
+            documented = self._parts["responses"][documented["$ref"].rpartition("/")[2]]
+        kind, contents = kind.partition(";")[0], documented.get("content", {})
         if not contents and (status == 204 or not body):
             return None
         if kind not in contents:
@@ -53,10 +53,10 @@ class Documented:
             yield f"{'.'.join(map(str, error.instance_path))}: {error.message}"
 
 
-class Listener:
-    """Hears every answer of every application in this process; ``faults`` has what was wrong."""
+class ResponseListener:
+    """Checks every response in this process, and collects the problems in ``faults``."""
 
-    _documents: ClassVar[WeakKeyDictionary[Flask, Documented]] = WeakKeyDictionary()
+    _documents: ClassVar[WeakKeyDictionary[Flask, ResponseChecker]] = WeakKeyDictionary()
 
     def __init__(self) -> None:
         self.faults: list[str] = []
@@ -67,21 +67,21 @@ class Listener:
             return
         if app not in self._documents:
             api = app.extensions["flask-smorest"]["apis"][""]["ext_obj"]
-            self._documents[app] = Documented(api.document())
+            self._documents[app] = ResponseChecker(api.document())
         document = self._documents[app]
         operation = document.paths[_PART.sub(r"{\1}", rule.rule)].get(request.method.lower())
         if operation is None:  # HEAD, OPTIONS
             return
         kind = response.headers.get("Content-Type", "")
-        found = document.fault(operation, response.status_code, kind, response.get_data())
+        fault = document.fault(operation, response.status_code, kind, response.get_data())
         if response.status_code < 300:
-            found = found or _asked(operation)
-        if found:
-            self.faults.append(f"{request.method} {rule.rule} {response.status_code}: {found}")
+            fault = fault or _request_faults(operation)
+        if fault:
+            self.faults.append(f"{request.method} {rule.rule} {response.status_code}: {fault}")
 
 
-def _asked(operation: Plain) -> str | None:
-    """What the document wants of a request, and did not get: yet it was taken."""
+def _request_faults(operation: Plain) -> str | None:
+    """Report what the document requires but a successful request left out."""
     if "Authorization" not in request.headers and operation.get("security") != []:
         return "is open, and declared as closed"
     if not request.content_length and operation.get("requestBody", {}).get("required"):

@@ -1,9 +1,9 @@
-"""How two processes share the tests.
+"""Distribute the tests between two pytest processes.
 
-A file of tests is one piece of work. Files that need the whole system or chromium are one piece
-together, so that these start once; but the look at every page, as long as all the others, has its
-own. Files with a broker are one piece too: a run may be given it from outside, and they empty its
-queues. Each process has a MongoDB of its own.
+Each test file is one group. Files that need the whole system or Chromium form one group, so that
+these start once; test_every_page.py takes as long as all of them, and is a group of its own. Files
+that need a broker also form one group, because they empty its queues and it may be supplied from
+outside. Each process has its own MongoDB.
 """
 
 import re
@@ -14,11 +14,11 @@ import pytest
 from xdist.scheduler import LoadScopeScheduling
 
 ROOT = Path(__file__).parents[1]
-WHOLE, PAGES, BROKER = "whole", "pages", "broker"
-FIXTURES = {"live_system": WHOLE, "chromium": WHOLE, "amqp_uri": BROKER}
-# The longest first: what comes last is shared best when it is short.
+LIVE_SYSTEM, PAGES, BROKER = "whole", "pages", "broker"
+FIXTURES = {"live_system": LIVE_SYSTEM, "chromium": LIVE_SYSTEM, "amqp_uri": BROKER}
+# Longest first: short groups at the end balance the two processes best.
 _ORDER = (
-    WHOLE,
+    LIVE_SYSTEM,
     PAGES,
     "tests/installation/",
     "tests/faults/",
@@ -31,51 +31,51 @@ _ORDER = (
 )
 _FOLDER = "tests/browser/"  # its fixtures need the whole system
 _EVERY_PAGE = f"{_FOLDER}test_every_page.py"
-_HELPER = re.compile(r"^def _\w+\([^)]*\)", re.MULTILINE)  # no test: asks for nothing
+_HELPER = re.compile(r"^def _\w+\([^)]*\)", re.MULTILINE)  # its parameters are not fixtures
 
 
-class Pieces(LoadScopeScheduling):
-    """Hands out one piece after the other to whoever is free.
+class GroupScheduler(LoadScopeScheduling):
+    """Hands the next group to whichever process is free.
 
-    xdist's own ``loadgroup`` marks groups in a way that pytest 9.2 no longer reads: it deals out
-    single tests, and says nothing.
+    xdist's own ``loadgroup`` marks groups in a way that pytest 9.2 does not read, so it would
+    silently distribute single tests.
     """
 
     def _split_scope(self, nodeid: str) -> str:
-        return piece_of(nodeid)
+        return group_of(nodeid)
 
 
 @cache
-def _shared(file: str) -> str | None:
-    """What the tests of a file share with other files, by the fixtures they ask for."""
+def _shared_group(file: str) -> str | None:
+    """Return the group that a file joins because of its fixtures, if any."""
     if file == _EVERY_PAGE:
         return PAGES
     text = _HELPER.sub("", (ROOT / file).read_text(encoding="utf-8"))
-    asked = {FIXTURES[name] for name in re.findall(rf"\b({'|'.join(FIXTURES)}): ", text)}
-    if file.startswith(_FOLDER) or WHOLE in asked:
-        return WHOLE
-    return BROKER if BROKER in asked else None
+    groups = {FIXTURES[name] for name in re.findall(rf"\b({'|'.join(FIXTURES)}): ", text)}
+    if file.startswith(_FOLDER) or LIVE_SYSTEM in groups:
+        return LIVE_SYSTEM
+    return BROKER if BROKER in groups else None
 
 
-def piece_of(nodeid: str) -> str:
-    """The piece of work a test belongs to: a file, or what files share."""
+def group_of(nodeid: str) -> str:
+    """Return a test's group: its file, or the resource that several files share."""
     file = nodeid.partition("::")[0]
-    return _shared(file) or file
+    return _shared_group(file) or file
 
 
-def place_of(nodeid: str) -> int:
-    """Where its piece stands when two processes share them."""
-    piece = piece_of(nodeid)
-    found = (number for number, start in enumerate(_ORDER) if piece.startswith(start))
-    return next(found, len(_ORDER))
+def position_of(nodeid: str) -> int:
+    """Return the position of the test's group in the running order."""
+    group = group_of(nodeid)
+    positions = (number for number, start in enumerate(_ORDER) if group.startswith(start))
+    return next(positions, len(_ORDER))
 
 
-def needs_whole(item: pytest.Item | None) -> bool:
-    """Whether a test needs the whole system, or a browser."""
-    return any(FIXTURES.get(name) == WHOLE for name in getattr(item, "fixturenames", ()))
+def needs_live_system(item: pytest.Item | None) -> bool:
+    """Return whether a test needs the whole system or a browser."""
+    return any(FIXTURES.get(name) == LIVE_SYSTEM for name in getattr(item, "fixturenames", ()))
 
 
-def astray(item: pytest.Item) -> bool:
-    """Whether a test asks for what is shared by a way its file does not show."""
-    wanted = {FIXTURES[name] for name in getattr(item, "fixturenames", ()) if name in FIXTURES}
-    return bool(wanted) and piece_of(item.nodeid) not in (WHOLE, PAGES, *wanted)
+def is_misgrouped(item: pytest.Item) -> bool:
+    """Return whether a test uses a shared fixture in a way that its file's text does not show."""
+    groups = {FIXTURES[name] for name in getattr(item, "fixturenames", ()) if name in FIXTURES}
+    return bool(groups) and group_of(item.nodeid) not in (LIVE_SYSTEM, PAGES, *groups)

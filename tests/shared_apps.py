@@ -1,6 +1,6 @@
-"""One application for all tests of a service: to build it takes longer than most tests.
+"""Share one application between a service's tests, as building it takes longer than most tests.
 
-Its routes hold what they were built on; here that stands for what the running test has.
+The application is built on proxies, which point to the running test's store and clock.
 """
 
 from collections.abc import Callable
@@ -14,32 +14,32 @@ from tests.databases import filled_collections, restore
 Plain = dict[str, Any]
 
 
-class Now:
-    """Stands in for a store or a clock; ``it`` is the one of the running test."""
+class Proxy:
+    """Forwards to the running test's store or clock, ``target``."""
 
-    it: Any = None
+    target: Any = None
 
     def __getattr__(self, name: str) -> Any:
-        return getattr(self.it, name)
+        return getattr(self.target, name)
 
     def __call__(self) -> Any:
-        return self.it()
+        return self.target()
 
 
 class Standing:
-    """The application ``wsgi.create`` makes, built once on a ``store`` and a ``clock``."""
+    """A service's application, built once and reused with each test's store and clock."""
 
     def __init__(self, wsgi: Any, first_store: Any, create: Callable[..., Flask]) -> None:
         """``create`` takes the clock; the module ``wsgi`` makes a ``Store`` in it."""
-        self.store, self.clock = Now(), Now()
-        self.store.it = first_store
+        self.store, self.clock = Proxy(), Proxy()
+        self.store.target = first_store
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(wsgi, "Store", lambda *_, **__: self.store)
             self.app = create(self.clock)
 
     def on(self, store: Any, clock: Any) -> Flask:
-        """The application on this store and clock."""
-        self.store.it, self.clock.it = store, clock
+        """Point the application at this store and clock, and return it."""
+        self.store.target, self.clock.target = store, clock
         return self.app
 
 

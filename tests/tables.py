@@ -1,4 +1,4 @@
-"""A table a test was given back: its first sheet, below its first line."""
+"""Read a downloaded table: the rows of its first sheet below the header."""
 
 from typing import NamedTuple
 
@@ -17,7 +17,7 @@ class Table(NamedTuple):
 
 
 def read_table(name: str, data: bytes) -> Table:
-    """Raises what read_sheets raises."""
+    """Read the first sheet. Raises the same errors as ``read_sheets``."""
     sheet = read_sheets(name, data)[0]
     header, *lines = sheet.lines
     columns = unique_column_names(header.cells, sheet)

@@ -1,4 +1,4 @@
-"""Our own Python files, read as text and as syntax."""
+"""Read the project's Python files as text and as syntax trees."""
 
 import ast
 import sys
@@ -12,7 +12,7 @@ SERVICES = tuple(
 
 
 def files(*folders: str) -> list[Path]:
-    """All Python files below these folders of the repository."""
+    """Return all Python files below these folders of the repository."""
     return sorted(path for folder in folders for path in (ROOT / folder).rglob("*.py"))
 
 
@@ -35,19 +35,19 @@ def tree_of(path: Path) -> ast.Module:
 
 
 def imports_of(path: Path) -> set[str]:
-    """The modules a file imports, with their whole names."""
-    found: set[str] = set()
+    """Return the full names of the modules that a file imports."""
+    modules: set[str] = set()
     for node in ast.walk(tree_of(path)):
         if isinstance(node, ast.Import):
-            found |= {alias.name for alias in node.names}
+            modules |= {alias.name for alias in node.names}
         elif isinstance(node, ast.ImportFrom):
             assert node.level == 0, f"{name_of(path)}: imports are absolute here"
             for alias in node.names:
                 name = f"{node.module}.{alias.name}"
                 target = ROOT / name.replace(".", "/")
                 is_module = target.is_dir() or target.with_suffix(".py").exists()
-                found.add(name if is_module else node.module or "")
-    return found
+                modules.add(name if is_module else node.module or "")
+    return modules
 
 
 def is_standard(module: str) -> bool:

@@ -17,23 +17,23 @@ from tests.architecture.sources import (
 
 @pytest.mark.parametrize("service", SERVICES)
 def test_the_consumers_of_a_service_are_those_of_the_catalogue(service: str) -> None:
-    """Each name stands as a whole in consumers.py, so that one git grep shows the road."""
-    found: set[str] = set()
+    """Each consumer's full name appears in consumers.py, so that one git grep finds it."""
+    consumers: set[str] = set()
     for path in in_layer("consumers", service):
         for node in ast.walk(tree_of(path)):
             if isinstance(node, ast.Dict):
-                found |= {
+                consumers |= {
                     key.value
                     for key in node.keys
                     if isinstance(key, ast.Constant) and isinstance(key.value, str)
                 }
-    assert {name for name in found if "." in name} == set(handlers_of(service))
+    assert {name for name in consumers if "." in name} == set(handlers_of(service))
 
 
-def test_a_type_is_spelt_out_only_in_its_contract() -> None:
-    """Publishers and hearers name the contract, never its text."""
+def test_an_event_type_is_spelt_out_only_in_its_contract() -> None:
+    """Publishers and consumers refer to the contract, never to the type's text."""
     spelt = re.compile(r"\"(volunteers|activities|hours)\.[a-z_]+\"")
     types = {kind.type for kinds in SUBSCRIPTIONS.values() for kind in kinds}
     for path in files("services"):
-        for found in spelt.finditer(path.read_text(encoding="utf-8")):
-            assert found[0].strip('"') not in types, f"{name_of(path)}: {found[0]}"
+        for match in spelt.finditer(path.read_text(encoding="utf-8")):
+            assert match[0].strip('"') not in types, f"{name_of(path)}: {match[0]}"

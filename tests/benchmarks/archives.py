@@ -27,7 +27,7 @@ from shared.ids import new_id
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.imports import service_memory
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
-from tests.browser.sample_office import Scene
+from tests.browser.sample_office import SampleOffice
 from tests.moments import START
 
 _FULL_SIZE, _VOLUNTEERS, _PHOTOS, _PATIENCE = 1500, 20, 3, 3600
@@ -40,17 +40,20 @@ def _photo(seed: int) -> bytes:
     return out.getvalue()
 
 
-def populate(scene: Scene, size: int) -> int:
+def populate(office: SampleOffice, size: int) -> int:
     """Hold one activity, copy it in the database, and return its year."""
-    scene.begin_at(9)
-    people = [scene.newcomer() for _ in range(_VOLUNTEERS)]
-    held = scene.publish("巡河", begins=timedelta(minutes=30), lasts=timedelta(minutes=30))
-    sign_ups, held_id = scene.sign_up(held, *people), held["activity_id"]
+    office.begin_at(9)
+    people = [office.newcomer() for _ in range(_VOLUNTEERS)]
+    held = office.publish("巡河", begins=timedelta(minutes=30), lasts=timedelta(minutes=30))
+    sign_ups, held_id = office.sign_up(held, *people), held["activity_id"]
     for action in ("in", "out"):
-        scene.pass_by(minutes=31)
-        scene.call(held, action, sign_ups)
-    scene.post(f"activities/{held_id}/close", {}, scene.organiser)
-    database, images = scene.live_system.county.databases.activities, [*map(_photo, range(_PHOTOS))]
+        office.advance_clock(minutes=31)
+        office.call(held, action, sign_ups)
+    office.post(f"activities/{held_id}/close", {}, office.organiser)
+    database, images = (
+        office.live_system.county.databases.activities,
+        [*map(_photo, range(_PHOTOS))],
+    )
     activity = database.activities.find_one(held_id, {"outbox": 0})
     roster = [*database.sign_ups.find({"activity_id": held_id}, {"outbox": 0})]
     for index in range(size):
@@ -80,9 +83,9 @@ def main(activities: int, publish: bool) -> None:
         open_demo_stack(0, Console(quiet=True), begins=START) as demo,
         tempfile.TemporaryDirectory() as folder,
     ):
-        scene, file = Scene(demo), Path(folder, "package.zip")
-        year, user = populate(scene, activities), scene.coordinator
-        client = Client(url=scene.url, phone=user.phone, password=user.password, language="en")
+        office, file = SampleOffice(demo), Path(folder, "package.zip")
+        year, user = populate(office, activities), office.coordinator
+        client = Client(url=office.url, phone=user.phone, password=user.password, language="en")
         client.sign_in()
         memory, finished = [service_memory(demo.stack)], threading.Event()
 

@@ -28,7 +28,7 @@ from tests.benchmarks import volunteers
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
 from tests.benchmarks.result import percentile
-from tests.browser.sample_office import Scene
+from tests.browser.sample_office import SampleOffice
 from tests.moments import START
 
 _ROWS_EACH, _MINUTES, _PATIENCE = 10, 150, 900
@@ -52,23 +52,23 @@ def build_workbooks(size: int) -> tuple[bytes, bytes]:
 class Move:
     """One run on a started stack."""
 
-    def __init__(self, scene: Scene, *, kill: bool) -> None:
-        self.scene, self._kill, self._stack = scene, kill, scene.live_system.stack
+    def __init__(self, office: SampleOffice, *, kill: bool) -> None:
+        self.office, self._kill, self._stack = office, kill, office.live_system.stack
         self.finished = threading.Event()
         self.idle_memory = self.peak_memory = service_memory(self._stack)
         self._started = time.monotonic()
 
     def run(self, people: bytes, hours: bytes, size: int) -> float:
         """Return the seconds until every service has the imported hours."""
-        scene, rows = self.scene, size * _ROWS_EACH
-        databases = scene.live_system.county.databases
+        office, rows = self.office, size * _ROWS_EACH
+        databases = office.live_system.county.databases
         path = self._upload("volunteers", people)
         self._wait("people written", lambda: self._get(path)["written"], size)
         path = self._upload("hours", hours, source="志愿汇")
         self._wait("rows checked", lambda: self._get(path)["done"], rows, "volunteers")
         self._wait("rows submitted", lambda: self._get(path)["written"], rows, "volunteers")
         self._wait("job finished", lambda: int(self._get(path)["state"] == "done"), 1)
-        scene.post(f"{path}/approve", None, scene.people["administrator"])
+        office.post(f"{path}/approve", None, office.people["administrator"])
         self._wait(
             "people approved",
             lambda: self._get(f"{path}/approval")["credited_people"],
@@ -91,7 +91,7 @@ class Move:
             size,
         )
         listed = {
-            "ancestors": scene.coordinator.organisation_id,
+            "ancestors": office.coordinator.organisation_id,
             "service.minutes": _ROWS_EACH * _MINUTES,
         }
         self._wait(
@@ -116,7 +116,7 @@ class Move:
         while not self.finished.wait(2.5) and len(seconds) < 6 * len(sign_ups):  # 3 visits a day
             turn, is_out = divmod(len(seconds), 2)
             started = time.monotonic()
-            self.scene.call(activity, "out" if is_out else "in", [sign_ups[turn % len(sign_ups)]])
+            self.office.call(activity, "out" if is_out else "in", [sign_ups[turn % len(sign_ups)]])
             seconds.append(time.monotonic() - started)
         return seconds
 
@@ -125,9 +125,9 @@ class Move:
             self.peak_memory = max(self.peak_memory, service_memory(self._stack))
 
     def _upload(self, kind: str, file: bytes, **form: str) -> str:
-        by = self.scene.coordinator
+        by = self.office.coordinator
         response = requests.post(
-            f"{self.scene.url}/api/v1/imports/{kind}",
+            f"{self.office.url}/api/v1/imports/{kind}",
             data={"organisation_id": by.organisation_id, **form},
             files={"file": (f"{kind}.xlsx", file)},
             headers={"Authorization": f"Bearer {by.token}"},
@@ -139,7 +139,7 @@ class Move:
         return f"imports/{kind}/{response.json()['id']}"
 
     def _get(self, path: str) -> JsonDict:
-        job = self.scene.get(path, self.scene.coordinator)
+        job = self.office.get(path, self.office.coordinator)
         if job.get("state") in ("refused", "failed"):
             raise click.ClickException(f"{job['state']}: {job['problems'][:3]}")
         return job
@@ -181,12 +181,12 @@ def main(people: int, kill: bool, publish: bool) -> None:
         open_demo_stack(0, Console(quiet=True), begins=START) as demo,
         ThreadPoolExecutor(2) as pool,
     ):
-        scene = Scene(demo)
-        present = [scene.newcomer() for _ in range(20)]
-        activity = scene.publish("巡河", begins=timedelta(minutes=10), lasts=timedelta(hours=3))
-        sign_ups = scene.sign_up(activity, *present)
-        scene.pass_by(minutes=10)
-        move = Move(scene, kill=kill)
+        office = SampleOffice(demo)
+        present = [office.newcomer() for _ in range(20)]
+        activity = office.publish("巡河", begins=timedelta(minutes=10), lasts=timedelta(hours=3))
+        sign_ups = office.sign_up(activity, *present)
+        office.advance_clock(minutes=10)
+        move = Move(office, kill=kill)
         pool.submit(move.watch_memory)
         calls = pool.submit(move.check_in_and_out, activity, sign_ups)
         try:

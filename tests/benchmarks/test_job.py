@@ -1,4 +1,4 @@
-"""The job of the benchmark: its events, its verifier, what the peers write, what is counted."""
+"""The benchmark's workload: its events, its verifier, the peers' writes and round trips."""
 
 from collections.abc import Callable
 from typing import Any
@@ -24,7 +24,7 @@ def books(mongo_uri: str) -> Books:
     return Books(shape.learn(mongo_uri))
 
 
-def test_the_events_keep_their_contract_and_one_in_a_hundred_repeats() -> None:
+def test_events_match_their_contract_and_one_in_a_hundred_is_a_duplicate() -> None:
     events = events_with_repeats(500)
     assert len(events) == 505
     assert len({event["id"] for event in events}) == 500
@@ -32,7 +32,7 @@ def test_the_events_keep_their_contract_and_one_in_a_hundred_repeats() -> None:
 
 
 @pytest.mark.parametrize("batched", [True, False])
-def test_the_peers_books_are_exact_whatever_repeats(
+def test_the_peers_ledger_is_exact_despite_duplicates(
     make_database: Callable[[str], Db], books: Books, batched: bool
 ) -> None:
     database, events = make_database("hours"), events_with_repeats(200)
@@ -62,7 +62,7 @@ BREAK: dict[str, Callable[[Db], object]] = {
 
 
 @pytest.mark.parametrize("wrong", BREAK)
-def test_the_verifier_sees_what_is_wrong(
+def test_the_verifier_detects_a_wrong_ledger(
     make_database: Callable[[str], Db], books: Books, wrong: str
 ) -> None:
     database = make_database("hours")
@@ -71,8 +71,10 @@ def test_the_verifier_sees_what_is_wrong(
     assert faults_in(database, 50)
 
 
-def test_the_peers_write_what_we_write(make_database: Callable[[str], Db], books: Books) -> None:
-    """The same fields, the same bytes within a twentieth, the same indexes: nobody wins there."""
+def test_the_peers_write_the_same_data_as_kindhours(
+    make_database: Callable[[str], Db], books: Books
+) -> None:
+    """The same fields and indexes, and the same bytes within 5%, so that the comparison is fair."""
     events = [attendance(number) for number in range(400)]
     ours, theirs = make_database("hours"), make_database("hours")
     assert Bank(ours).credit(events)
@@ -88,7 +90,7 @@ def test_the_peers_write_what_we_write(make_database: Callable[[str], Db], books
 
 
 def _fields(rows: list[dict[str, Any]]) -> set[str]:
-    """The outbox stands in a page of ours and in a journal of theirs."""
+    """Kindhours embeds the outbox in a ledger page, and the peers in a journal."""
     counted = [row for row in rows if "lines" in row or "journals" in row]
     return set().union(*counted) - {"outbox"}
 
@@ -97,8 +99,8 @@ def _keys(database: Db, name: str) -> list[Any]:
     return sorted(str(one["key"]) for one in database[name].index_information().values())
 
 
-def test_round_trips_a_credit_stay_within_the_goal(mongo_uri: str) -> None:
-    """P8 of the goals, counted and not timed."""
+def test_round_trips_per_credit_stay_within_the_goal(mongo_uri: str) -> None:
+    """Goal P8, counted and not timed."""
     trips, exact = round_trips(mongo_uri, 1_000)
     assert exact
     assert trips <= 0.03

@@ -1,4 +1,4 @@
-"""Real laps, small ones: the right ones count, the wrong are found out, the absent are said."""
+"""Small real benchmark laps: correct ones count, wrong ones fail, missing peers are reported."""
 
 from pathlib import Path
 
@@ -36,7 +36,7 @@ def test_a_lap_is_timed_weighed_and_verified(parts: Parts) -> None:
     assert not parts.children
 
 
-def test_a_rival_that_is_not_there_is_said_and_gone_on_without(
+def test_a_missing_peer_is_reported_and_skipped(
     plan: Plan, capsys: pytest.CaptureFixture[str]
 ) -> None:
     absent, fainting = BROKEN + "absent", BROKEN + "fainting"
@@ -51,17 +51,17 @@ def test_a_rival_that_is_not_there_is_said_and_gone_on_without(
     assert f"left out: {fainting}" in capsys.readouterr().out
 
 
-def test_without_npm_the_ledgers_row_says_so(
+def test_the_ledger_row_reports_missing_npm(
     plan: Plan, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(ledger, "MODULES", tmp_path / "nothing was installed")
-    (found,) = ledger.measure(plan)
-    assert found.value is None
-    assert not found.wrong
-    assert "medici was left out" in found.note
+    (result,) = ledger.measure(plan)
+    assert result.value is None
+    assert not result.wrong
+    assert "medici was left out" in result.note
 
 
-def test_without_kindhours_there_is_no_race(plan: Plan) -> None:
+def test_the_race_fails_without_kindhours(plan: Plan) -> None:
     with pytest.raises(Missing):
         Field().leave_out("ours", "it does not start")
 
@@ -74,15 +74,15 @@ def test_a_wrong_ledger_fails_loudly(plan: Plan) -> None:
         best_choice(plan.parts, wrong, (500, 500), plan.say)
 
 
-def test_of_settings_that_come_close_a_whole_lap_decides(
+def test_a_full_lap_decides_between_close_settings(
     parts: Parts, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     settings = [{"messages": 2, "packed": True}, {"messages": 4, "packed": True}]
     monkeypatch.setattr(bare_limit, "CHOICES", settings)
     monkeypatch.setattr(race, "_CLOSE", 0)
-    said: list[str] = []
-    choice, tried = best_choice(parts, "bare_limit", (500, 900), said.append)
-    tries = [line.partition(" messages ")[2][0] for line in said]
+    messages: list[str] = []
+    choice, tried = best_choice(parts, "bare_limit", (500, 900), messages.append)
+    tries = [line.partition(" messages ")[2][0] for line in messages]
     assert tries[:2] == ["2", "4"]
     assert sorted(tries[2:]) == ["2", "4"]
     assert [row["choice"] for row in tried] == settings
@@ -96,7 +96,7 @@ def test_a_round_counts_only_if_it_was_exact() -> None:
     good = Field(laps={"ours": [lap(30), lap(40)], "other": [lap(10), lap(10)]})
     assert _against("A", "≥ 3 ×", ["other"], good).value == 3.5
     bad = Field(laps={"ours": [lap(30), lap(40, "two are missing")], "other": [lap(10), lap(10)]})
-    found = _against("A", "≥ 3 ×", ["other"], bad)
-    assert found.value == 3
-    assert found.wrong
-    assert not found.reached
+    result = _against("A", "≥ 3 ×", ["other"], bad)
+    assert result.value == 3
+    assert result.wrong
+    assert not result.reached

@@ -1,4 +1,4 @@
-"""The page: what is missed is said with its reason, what is reached is not; two runs compared."""
+"""The benchmark page explains missed targets, and two runs can be compared."""
 
 import json
 from pathlib import Path
@@ -63,14 +63,14 @@ def test_feature_results_replace_only_their_own_rows(tmp_path: Path) -> None:
     assert "benchmarks.figures" not in text
 
 
-def test_less_is_better_where_the_goal_says_so() -> None:
+def test_lower_is_better_for_goals_with_an_upper_limit() -> None:
     assert Result("P8", "≤ 0.03", "round trips", 0.02, exact=True).reached
     assert not Result("P8", "≤ 0.03", "round trips", 0.04, exact=True).reached
     assert not Result("P8", "≤ 0.03", "round trips", 0.02).reached
     assert Result("ledger", "", "times", 0.02).reached is None
 
 
-def test_two_runs_stand_side_by_side(tmp_path: Path) -> None:
+def test_two_runs_are_compared_side_by_side(tmp_path: Path) -> None:
     rounds = [{"ours": 8.0, "other": 1.0}, {"ours": {"rate": 26.0}, "other": {"rate": 2.0}}]
     rows = compare(
         {
@@ -94,26 +94,26 @@ def test_two_runs_stand_side_by_side(tmp_path: Path) -> None:
     assert "far apart" in in_lines(rows, "old.json")[1]
 
 
-def test_the_command_compares_what_was_measured_and_knows_what_it_can_measure(
+def test_the_command_compares_runs_and_rejects_unknown_measures(
     tmp_path: Path,
 ) -> None:
     run = {"id": "now", "asked": {"events": 500, "rounds": 1}, "finished": True}
     for name, value in (("old.json", 10.0), ("bench.json", 11.0)):
-        kept = {"run": run, "machine": MACHINE, "P1": row(value, events=500, run=name)}
-        (tmp_path / name).write_text(json.dumps(kept), encoding="utf-8")
+        saved = {"run": run, "machine": MACHINE, "P1": row(value, events=500, run=name)}
+        (tmp_path / name).write_text(json.dumps(saved), encoding="utf-8")
     words = ["--no-measure", "--var", str(tmp_path), "--compare", str(tmp_path / "old.json")]
-    said = CliRunner().invoke(main, words)
-    assert said.exit_code == 0, said.output
-    assert "+10.0%" in said.output
+    result = CliRunner().invoke(main, words)
+    assert result.exit_code == 0, result.output
+    assert "+10.0%" in result.output
     unknown = CliRunner().invoke(main, ["--only", "P99", "--var", str(tmp_path)])
     assert unknown.exit_code == 2
     assert "rush, county" in unknown.output
 
 
-def test_only_whole_runs_are_published_and_only_of_one_machine() -> None:
+def test_only_complete_runs_from_one_machine_are_published() -> None:
     known = {"machine": {**MACHINE, "python": "2"}, "P6": row(20.0), "P3": row(1.0)}
-    kept = {"machine": MACHINE, "run": {"id": "now"}, "P3": row(12.0)}
-    kept |= {"P4": row(9.0, events=5_000), "P6": row(2.0, run="before")}
-    assert publish.merge(known, kept) == {"machine": MACHINE, "P6": row(20.0), "P3": row(12.0)}
+    saved = {"machine": MACHINE, "run": {"id": "now"}, "P3": row(12.0)}
+    saved |= {"P4": row(9.0, events=5_000), "P6": row(2.0, run="before")}
+    assert publish.merge(known, saved) == {"machine": MACHINE, "P6": row(20.0), "P3": row(12.0)}
     for change in ({"cores": "64"}, {"MongoDB": "6"}):
-        assert "P6" not in publish.merge({**known, "machine": MACHINE | change}, kept)
+        assert "P6" not in publish.merge({**known, "machine": MACHINE | change}, saved)

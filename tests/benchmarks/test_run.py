@@ -1,4 +1,4 @@
-"""A run: stopped and continued, wrong, broken, alone; what it keeps and what it leaves behind."""
+"""A benchmark run saves its results, resumes after interruption and cleans up."""
 
 import json
 import signal
@@ -26,7 +26,7 @@ ASKED = {"only": "", "events": 500, "rounds": 1}
 
 @pytest.fixture(autouse=True)
 def short_pace(monkeypatch: pytest.MonkeyPatch) -> None:
-    """How fast the machine is does not matter here."""
+    """Shorten the machine speed probe, which does not matter here."""
     monkeypatch.setattr(pace, "_SECONDS", 0.01)
 
 
@@ -66,31 +66,31 @@ def make(path: Path, measures: dict[str, tuple], *, code: str = "a", again: bool
     return run
 
 
-def test_each_result_is_kept_whole(tmp_path: Path) -> None:
+def test_each_result_is_saved_complete(tmp_path: Path) -> None:
     assert make(tmp_path, {"good": GOOD, "other": OTHER}).trouble == []
-    kept = json.loads((tmp_path / "bench.json").read_text())
+    saved = json.loads((tmp_path / "bench.json").read_text())
     for field in ("goal", "value", "unit", "ours", "other", "rounds", "exact"):
-        assert field in kept["P1"]
-    assert kept["P1"]["reached"]
-    assert not kept["P10-x"]["reached"]
-    assert kept["run"]["finished"]
-    assert "P2" not in kept
+        assert field in saved["P1"]
+    assert saved["P1"]["reached"]
+    assert not saved["P10-x"]["reached"]
+    assert saved["run"]["finished"]
+    assert "P2" not in saved
 
 
-def test_an_interrupted_run_goes_on_where_it_was(tmp_path: Path) -> None:
+def test_an_interrupted_run_resumes_where_it_stopped(tmp_path: Path) -> None:
     with pytest.raises(KeyboardInterrupt):
         make(tmp_path, {"good": GOOD, "other": (("P10", "P10-x"), stopped)})
-    kept = Notebook(tmp_path / "bench.json").kept
-    assert "P1" in kept
-    assert "P10" not in kept
-    assert not kept["run"]["finished"]
+    saved = Notebook(tmp_path / "bench.json").kept
+    assert "P1" in saved
+    assert "P10" not in saved
+    assert not saved["run"]["finished"]
     again = make(tmp_path, {"good": (("P1",), broken), "other": OTHER})
     assert again.trouble == []
     assert "P10" in again.notes.kept
 
 
 @pytest.mark.parametrize("change", [{"code": "b"}, {"again": True}])
-def test_other_code_begins_anew_and_so_does_who_asks_for_it(
+def test_changed_code_or_a_request_restarts_the_run(
     tmp_path: Path, change: dict[str, str | bool]
 ) -> None:
     with pytest.raises(KeyboardInterrupt):
@@ -99,12 +99,12 @@ def test_other_code_begins_anew_and_so_does_who_asks_for_it(
     assert run.trouble
 
 
-def test_a_finished_run_is_not_gone_on_with(tmp_path: Path) -> None:
+def test_a_finished_run_is_not_resumed(tmp_path: Path) -> None:
     make(tmp_path, {"good": GOOD})
     assert make(tmp_path, {"good": (("P1",), broken)}).trouble
 
 
-def test_what_cannot_be_measured_stops_nothing_else_and_is_tried_again(tmp_path: Path) -> None:
+def test_a_failed_measure_does_not_stop_the_others_and_is_retried(tmp_path: Path) -> None:
     run = make(tmp_path, {"broken": (("P9",), broken), "good": GOOD})
     assert run.trouble == ["broken could not be measured: OSError: no disk is left"]
     assert "P1" in run.notes.kept
@@ -142,7 +142,7 @@ def test_the_default_run_measures_everything_on_the_page() -> None:
     assert set(TITLES) <= set().union(*selected)
 
 
-def test_a_wrong_ledger_is_trouble_and_measured_again(tmp_path: Path) -> None:
+def test_a_wrong_ledger_is_an_error_and_is_measured_again(tmp_path: Path) -> None:
     def wrong(_: Plan) -> list[Result]:
         return [Result("P1", "≥ 2", "times", 3.0, rounds=[{"faults": ["one is missing"]}])]
 
@@ -152,7 +152,7 @@ def test_a_wrong_ledger_is_trouble_and_measured_again(tmp_path: Path) -> None:
     assert not run.notes.done("P1")
 
 
-def test_only_says_which() -> None:
+def test_the_only_option_selects_measures() -> None:
     goals = ("P1", "P10", "P10-roster")
     assert wanted("", "web", goals) == list(goals)
     assert wanted("web", "web", goals) == list(goals)
@@ -162,7 +162,7 @@ def test_only_says_which() -> None:
     assert wanted("P3", "web", goals) == []
 
 
-def test_two_benches_do_not_run_in_one_folder(tmp_path: Path) -> None:
+def test_two_runs_cannot_share_a_folder(tmp_path: Path) -> None:
     folder = tmp_path / "bench-run"
     folder.mkdir()
     (folder / "left by one that was killed").touch()
@@ -174,7 +174,7 @@ def test_two_benches_do_not_run_in_one_folder(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("how", [signal.SIGINT, signal.SIGTERM, signal.SIGKILL])
-def test_nothing_is_left_behind_however_it_ends(tmp_path: Path, how: signal.Signals) -> None:
+def test_no_process_is_left_however_the_run_ends(tmp_path: Path, how: signal.Signals) -> None:
     command = ["tests.benchmarks.main", "--only", "limits", "--events", "5000", "--no-docs"]
     bench = subprocess.Popen(
         [sys.executable, "-m", *command, "--var", str(tmp_path)],

@@ -1,4 +1,4 @@
-"""A person's browser: phone or desk, Chinese or English, with a script or without."""
+"""Open browser sessions for the sample office's users, and watch them for errors."""
 
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, contextmanager
@@ -9,31 +9,31 @@ from urllib.parse import urlsplit
 from playwright.sync_api import Browser, BrowserContext, Page, StorageState, expect
 
 from deploy.county.waiting import wait_for
-from tests.browser.profiles import DESK, PHONE, Way
-from tests.browser.sample_office import Person, Scene
+from tests.browser.profiles import DESKTOP, PHONE, BrowserProfile
+from tests.browser.sample_office import Person, SampleOffice
 
-_HEIGHT = {PHONE: 844, DESK: 900}
-_BUSY = 20_000  # milliseconds: the machine may be loaded
+_HEIGHT = {PHONE: 844, DESKTOP: 900}
+_TIMEOUT = 20_000  # milliseconds: the machine may be loaded
 expect.set_options(timeout=10_000)
 
 
 @dataclass(slots=True)
-class Heard:
-    """What went wrong beside what the page shows."""
+class PageErrors:
+    """Script errors, console errors and requests to other sites."""
 
     lines: list[str] = field(default_factory=list)
 
     def take(self) -> list[str]:
-        """What was heard since the last time."""
-        found, self.lines = self.lines, []
-        return found
+        """Return and clear the errors collected so far."""
+        lines, self.lines = self.lines, []
+        return lines
 
 
-class Visits:
-    """Opens browsers of the people of a scene; each signs in once, on the page for it."""
+class Browsers:
+    """Opens pages for the sample office's users. Each user signs in once, on the sign-in page."""
 
-    def __init__(self, browser: Browser, scene: Scene) -> None:
-        self.browser, self.scene = browser, scene
+    def __init__(self, browser: Browser, office: SampleOffice) -> None:
+        self.browser, self.office = browser, office
         self._signed: dict[str, StorageState] = {}
 
     @contextmanager
@@ -46,28 +46,30 @@ class Visits:
         script: bool = True,
         **more: Any,
     ) -> Iterator[Page]:
-        """A page of ``who``: a person, a role of the scene, or "" for nobody in particular.
+        """Yield a page for ``who``: a person, a role in the office, or "" for an anonymous visitor.
 
-        On leaving nothing may have gone wrong in it: no script failed, nothing was refused by the
-        policy, nothing was asked of another site.
+        On exit, assert that no script failed, the content security policy blocked nothing, and no
+        other site was contacted.
         """
-        context = self.context_of(who, width, language, script, **more)
+        context = self.signed_in_context(who, width, language, script, **more)
         page = context.new_page()
-        heard = listen(page, self.scene.url)
+        errors = collect_errors(page, self.office.url)
         try:
             yield page
         finally:
             context.close()
-        assert heard.take() == []
+        assert errors.take() == []
 
-    def by(self, way: Way, who: Person | str = "", **more: Any) -> AbstractContextManager[Page]:
-        """A page of ``who`` in the browser ``way``."""
-        width, language, script = way
+    def by(
+        self, profile: BrowserProfile, who: Person | str = "", **more: Any
+    ) -> AbstractContextManager[Page]:
+        """Open a page for ``who`` with the given browser profile."""
+        width, language, script = profile
         return self.opened(who, width=width, language=language, script=script, **more)
 
-    def context_of(self, who: Person | str, *how: Any, **more: Any) -> BrowserContext:
-        """A browser in which ``who`` is signed in, unless it is nobody."""
-        person = self.scene.people[who] if isinstance(who, str) and who else who
+    def signed_in_context(self, who: Person | str, *how: Any, **more: Any) -> BrowserContext:
+        """Return a browser context in which ``who``, if given, is signed in."""
+        person = self.office.people[who] if isinstance(who, str) and who else who
         if isinstance(person, Person):
             more["storage_state"] = self._state(person)
         return self.context(*how, **more)
@@ -75,9 +77,9 @@ class Visits:
     def context(
         self, width: int = PHONE, language: str = "zh", script: bool = True, **more: Any
     ) -> BrowserContext:
-        """A browser nobody has used before."""
+        """Return a new, empty browser context."""
         context = self.browser.new_context(
-            base_url=self.scene.url,
+            base_url=self.office.url,
             viewport={"width": width, "height": _HEIGHT[width]},
             locale={"zh": "zh-CN", "en": "en-GB"}[language],
             timezone_id="Asia/Shanghai",
@@ -85,8 +87,8 @@ class Visits:
             reduced_motion="reduce",
             **more,
         )
-        context.set_default_timeout(_BUSY)
-        speak(context, self.scene.url, language)
+        context.set_default_timeout(_TIMEOUT)
+        set_preferences(context, self.office.url, language)
         return context
 
     def _state(self, person: Person) -> StorageState:
@@ -95,15 +97,15 @@ class Visits:
             page = context.new_page()
             sign_in(page, person)
             state = context.storage_state()
-            # Which language and size she wants is another matter in each test.
-            kept = [one for one in state["cookies"] if one["name"] not in ("language", "size")]
-            self._signed[person.phone] = {**state, "cookies": kept}
+            # Each test sets its own language and text size.
+            cookies = [one for one in state["cookies"] if one["name"] not in ("language", "size")]
+            self._signed[person.phone] = {**state, "cookies": cookies}
             context.close()
         return self._signed[person.phone]
 
 
 def sign_in(page: Page, person: Person, language: str = "zh") -> None:
-    """Type phone and password, as she does."""
+    """Sign in with phone and password on the sign-in page."""
     page.goto("/sign-in?next=/me")
     phone = {"zh": "手机号或志愿者编号", "en": "Phone or volunteer number"}[language]
     page.get_by_label(phone).fill(person.phone)
@@ -112,8 +114,10 @@ def sign_in(page: Page, person: Person, language: str = "zh") -> None:
     expect(page.locator("main")).to_contain_text(person.number)
 
 
-def speak(context: BrowserContext, url: str, language: str, *, large: bool = False) -> None:
-    """Set the language and the type, as the links on top of each page do."""
+def set_preferences(
+    context: BrowserContext, url: str, language: str, *, large: bool = False
+) -> None:
+    """Set the language and text size cookies, as the links in the top bar do."""
     size = "large" if large else "normal"
     context.add_cookies(
         [
@@ -123,28 +127,28 @@ def speak(context: BrowserContext, url: str, language: str, *, large: bool = Fal
     )
 
 
-def listen(page: Page, url: str) -> Heard:
-    """Hear what fails in the page, and who else is asked."""
-    heard, host = Heard(), urlsplit(url).netloc
+def collect_errors(page: Page, url: str) -> PageErrors:
+    """Collect the page's errors and its requests to other sites."""
+    errors, host = PageErrors(), urlsplit(url).netloc
 
-    def asked(address: str) -> None:
+    def on_request(address: str) -> None:
         where = urlsplit(address)
         if where.scheme in ("http", "https", "ws", "wss") and where.netloc != host:
-            heard.lines.append(f"another site: {address[:80]}")
+            errors.lines.append(f"another site: {address[:80]}")
 
-    def said(kind: str, text: str) -> None:
+    def on_console(kind: str, text: str) -> None:
         # A refused form is answered 4xx: chromium notes that as an error of the page.
         if kind == "error" and "Failed to load resource" not in text:
-            heard.lines.append(f"console: {text[:160]}")
+            errors.lines.append(f"console: {text[:160]}")
 
-    page.on("request", lambda request: asked(request.url))
-    page.on("console", lambda message: said(message.type, message.text))
-    page.on("pageerror", lambda error: heard.lines.append(f"script: {error}"[:160]))
-    return heard
+    page.on("request", lambda request: on_request(request.url))
+    page.on("console", lambda message: on_console(message.type, message.text))
+    page.on("pageerror", lambda error: errors.lines.append(f"script: {error}"[:160]))
+    return errors
 
 
-def until(page: Page, path: str, text: str, *, seconds: float = 20) -> None:
-    """Open ``path`` again until it says ``text``: what another service tells comes in a moment."""
+def reload_until(page: Page, path: str, text: str, *, seconds: float = 20) -> None:
+    """Reload ``path`` until it shows ``text``, which may come from another service's event."""
 
     def says() -> bool:
         page.goto(path)
@@ -154,7 +158,7 @@ def until(page: Page, path: str, text: str, *, seconds: float = 20) -> None:
 
 
 def search(page: Page, typed: str) -> None:
-    """In the list of activities, which shows twenty at a time."""
+    """Search the activity list, which shows twenty at a time."""
     page.locator("#q").fill(typed)
     page.locator("main form[role=search] button").first.click()
     expect(page.locator("#q")).to_have_value(typed)

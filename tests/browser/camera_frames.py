@@ -1,4 +1,4 @@
-"""What a camera sees of a picture, and the reader of our pages to look at it."""
+"""Simulate camera frames of a QR code, and decode them with the product's reader."""
 
 import base64
 import io
@@ -25,8 +25,11 @@ _READ = """async (address) => {
 
 @dataclass(frozen=True, slots=True)
 class View:
-    """How a code lies before the camera: its side in pixels of a picture 640 wide, turned by
-    degrees, tilted by about this share, blurred by pixels, in uneven light (0 to 1)."""
+    """A code's position before the camera.
+
+    Its side in pixels of a frame 640 wide, rotation in degrees, tilt as a fraction, blur in pixels,
+    and unevenness of the light from 0 to 1.
+    """
 
     side: int = 300
     turn: int = 7
@@ -36,7 +39,7 @@ class View:
     seed: int = 1
 
 
-def seen(code: Image.Image, view: View) -> bytes:
+def photograph_code(code: Image.Image, view: View) -> bytes:
     """A JPEG of ``code`` on a table."""
     chance = random.Random(view.seed)
     wide, high = 640, 480
@@ -62,20 +65,20 @@ def seen(code: Image.Image, view: View) -> bytes:
     return file.getvalue()
 
 
-def pictured(shown: Locator, view: View | None = None) -> bytes:
-    """A camera's JPEG of what stands on a page."""
-    return seen(Image.open(io.BytesIO(shown.screenshot())), view or View())
+def photograph_element(shown: Locator, view: View | None = None) -> bytes:
+    """Return a simulated camera JPEG of a page element."""
+    return photograph_code(Image.open(io.BytesIO(shown.screenshot())), view or View())
 
 
-def teach(page: Page) -> None:
-    """Give an empty page the reader that our own pages have."""
+def load_reader(page: Page) -> None:
+    """Load the product's QR reader into an empty page."""
     for name in ("qr_decoder.js", "qr_locator.js"):
         page.add_script_tag(path=_SCRIPTS / name)
 
 
 def read(page: Page, jpeg: bytes) -> str | None:
-    """The text of the code in the picture, as a page that was taught reads it."""
-    found: str | None = page.evaluate(
+    """Decode the QR code in a picture, on a page prepared by ``load_reader``."""
+    text: str | None = page.evaluate(
         _READ, f"data:image/jpeg;base64,{base64.b64encode(jpeg).decode()}"
     )
-    return found
+    return text

@@ -1,4 +1,4 @@
-"""What a job costs who does it: presses, and fields to fill in."""
+"""Count the clicks and typed fields that a task costs the user."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -8,7 +8,7 @@ from playwright.sync_api import Locator, Page
 
 @dataclass(slots=True)
 class Effort:
-    """Counts what is done on ``page`` through it."""
+    """Performs actions on ``page`` and counts them."""
 
     page: Page
     presses: int = 0

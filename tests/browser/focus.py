@@ -1,10 +1,10 @@
-"""What the keyboard alone reaches of an open page, and whether it is seen where one is."""
+"""Check that a page works by keyboard alone, with the focus always visible."""
 
 from typing import Any
 
 from playwright.sync_api import BrowserContext, Page
 
-MOST_STOPS = 150  # the rest of a long page is given the focus one by one, without walking there
+MAX_STOPS = 150  # the rest of a long page is given the focus one by one, without walking there
 _STUCK = 16  # presses on one element: a day and time have seven fields and a picker
 _TAB = {"type": "rawKeyDown", "key": "Tab", "code": "Tab", "windowsVirtualKeyCode": 9}
 # Runs before the page's own scripts: who listens to a click is written down.
@@ -171,19 +171,19 @@ _END = f"""(most) => {{ {_TOOLS}
 }}"""
 
 
-def hear_clicks(context: BrowserContext) -> None:
-    """Must be called before a page is opened that ``by_keyboard`` is to look at."""
+def track_click_handlers(context: BrowserContext) -> None:
+    """Record click handlers. Call this before opening a page for ``keyboard_problems``."""
     context.add_init_script(LISTEN)
 
 
-def by_keyboard(page: Page) -> list[str]:
-    """What cannot be done here without a mouse; each finding is one line.
+def keyboard_problems(page: Page) -> list[str]:
+    """Return one line for each control that needs a mouse or hides the focus.
 
-    Tab is pressed until everything one can act on has had the focus, the first ``MOST_STOPS`` in
-    the order of the page; menus are opened before. At each stop the mark of the focus must be seen.
+    Opens the menus, then presses Tab until each of the first ``MAX_STOPS`` controls has had the
+    focus.
     """
     whole: int = page.evaluate(_BEGIN)
-    most = min(whole, MOST_STOPS)
+    most = min(whole, MAX_STOPS)
     pressed, batch = 0, most + 1
     hand = page.context.new_cdp_session(page)  # half of what page.keyboard.press takes
     while pressed < 2 * most + 4 * _STUCK:
@@ -195,5 +195,5 @@ def by_keyboard(page: Page) -> list[str]:
             break
         batch = _STUCK
     hand.detach()
-    found: list[str] = page.evaluate(_END, MOST_STOPS)
-    return found
+    problems: list[str] = page.evaluate(_END, MAX_STOPS)
+    return problems

@@ -1,8 +1,8 @@
-"""A hand that has a keyboard and nothing else."""
+"""Operate a page with the keyboard only."""
 
 from playwright.sync_api import Page, expect
 
-_MOST_TABS = 90
+_MAX_TABS = 90
 _FOCUS = """(css) => {
   const one = document.activeElement;
   if (!one || one === document.body) return {text: '', seen: true, here: false, where: ''};
@@ -19,8 +19,11 @@ _FOCUS = """(css) => {
 
 
 def tab_to(page: Page, css: str, text: str = "", *, back: bool = False) -> None:
-    """Press Tab until what has the focus is ``css`` and says ``text``; each stop must be seen."""
-    for _ in range(_MOST_TABS):
+    """Press Tab until the element matching ``css`` and ``text`` has the focus.
+
+    Every stop must be visible.
+    """
+    for _ in range(_MAX_TABS):
         page.keyboard.press("Shift+Tab" if back else "Tab")
         now = page.evaluate(_FOCUS, css)
         assert now["seen"], f"nobody sees where the focus is: {now['where']}"
@@ -30,27 +33,27 @@ def tab_to(page: Page, css: str, text: str = "", *, back: bool = False) -> None:
 
 
 def enter(page: Page, css: str, text: str = "") -> None:
-    """Go to it and press Enter."""
+    """Tab to an element and press Enter."""
     tab_to(page, css, text)
     page.keyboard.press("Enter")
 
 
-def leave_by(page: Page, css: str, text: str = "") -> None:
-    """Go to it, press Enter, and be on the page that answers."""
+def enter_and_navigate(page: Page, css: str, text: str = "") -> None:
+    """Tab to an element, press Enter and wait for the next page."""
     tab_to(page, css, text)
     with page.expect_navigation():
         page.keyboard.press("Enter")
 
 
-def past_the_navigation(page: Page) -> None:
-    """Tab and Enter on a page that has just been opened: the way past the navigation."""
+def skip_navigation(page: Page) -> None:
+    """Use the skip link of a page that has just loaded."""
     page.keyboard.press("Tab")
     page.keyboard.press("Enter")
     expect(page.locator("#content")).to_be_focused()
 
 
 def write(page: Page, css: str, text: str) -> None:
-    """Go to a field and type over what stands in it."""
+    """Tab to a field and replace its text."""
     tab_to(page, css)
     page.keyboard.press("Control+A")
     page.keyboard.type(text)

@@ -1,4 +1,4 @@
-"""The journey from three untidy workbooks to a certificate with ten years on it, and out again."""
+"""Import three untidy workbooks, get a certificate covering ten years, and export the data."""
 
 import io
 import subprocess
@@ -13,7 +13,7 @@ from pypdf import PdfReader
 from deploy.county.people import identity_number
 from shared.tables import read_table, workbook
 from tests.browser import page_checks
-from tests.browser.browser_sessions import until
+from tests.browser.browser_sessions import reload_until
 from tests.browser.sample_office import PASSWORD
 
 VETERAN, ELDER, COLLEAGUE = (
@@ -49,8 +49,8 @@ HONOURS = {
 }
 
 
-def move_in(office, url, chromium):
-    """Play the journey; ``office`` is the page of a new installation's administrator."""
+def move_in(office_page, url, chromium):
+    """Import the workbooks. ``office_page`` belongs to a new installation's administrator."""
     with (
         chromium.new_context(base_url=url, locale="zh-CN") as first,
         chromium.new_context(base_url=url, locale="zh-CN") as second,
@@ -58,24 +58,24 @@ def move_in(office, url, chromium):
         veteran, colleague = first.new_page(), second.new_page()
         _register(veteran, "沈桂香", VETERAN, "13857300011")
         _register(colleague, "陆敏", COLLEAGUE, "13857300012")
-        office.goto("/office/grants/new")
-        office.fill("#f-number", "陆敏")
-        office.select_option("#f-role", "coordinator")
-        office.select_option("#f-organisation_id", label="海宁市妇联")
-        _submit(office)
+        office_page.goto("/office/grants/new")
+        office_page.fill("#f-number", "陆敏")
+        office_page.select_option("#f-role", "coordinator")
+        office_page.select_option("#f-organisation_id", label="海宁市妇联")
+        _submit(office_page)
 
-        _upload(office, "导入志愿者", PEOPLE)
-        office.get_by_label("队员").select_option("name")
-        office.select_option("#f-all_consent", "yes")
-        assert VETERAN not in office.content()
-        assert page_checks.layout(office) == []
-        _submit(office)
-        _confirm(office, "导入完成")
+        _upload(office_page, "导入志愿者", PEOPLE)
+        office_page.get_by_label("队员").select_option("name")
+        office_page.select_option("#f-all_consent", "yes")
+        assert VETERAN not in office_page.content()
+        assert page_checks.layout(office_page) == []
+        _submit(office_page)
+        _confirm(office_page, "导入完成")
 
-        _upload(office, "导入历史时长", HOURS, source="纸质台账")
-        _confirm(office, "查看审核情况")
+        _upload(office_page, "导入历史时长", HOURS, source="纸质台账")
+        _confirm(office_page, "查看审核情况")
         second.clear_cookies()  # the new role applies at once after signing in
-        review = office.get_by_role("link", name="查看审核情况").get_attribute("href")
+        review = office_page.get_by_role("link", name="查看审核情况").get_attribute("href")
         colleague.goto(review)
         colleague.fill("#f-phone", "13857300012")
         colleague.fill("#f-password", PASSWORD)
@@ -83,14 +83,14 @@ def move_in(office, url, chromium):
         expect(colleague.locator("main")).to_contain_text("通过并计入")
         colleague.get_by_role("button", name="通过并计入").click()
 
-        _upload(office, "导入荣誉", HONOURS)
-        office.get_by_label("评为").select_option("title")
-        office.fill("#f-all_unit", "嘉兴市妇联")
-        _submit(office)
-        _confirm(office, "导入完成")
+        _upload(office_page, "导入荣誉", HONOURS)
+        office_page.get_by_label("评为").select_option("title")
+        office_page.fill("#f-all_unit", "嘉兴市妇联")
+        _submit(office_page)
+        _confirm(office_page, "导入完成")
 
-        until(veteran, "/honours", "最美志愿者")
-        until(veteran, "/hours", "纸质台账")
+        reload_until(veteran, "/honours", "最美志愿者")
+        reload_until(veteran, "/hours", "纸质台账")
         veteran.goto("/my/certificates/new?from=2015-01-01&to=2024-12-31")
         veteran.get_by_role("button", name="开具证明").click()
         pdf = veteran.request.get(
@@ -101,22 +101,22 @@ def move_in(office, url, chromium):
         assert expected in "".join(text.split())
 
 
-def move_out(office, url, folder):
+def move_out(office_page, url, folder):
     """Export what ``move_in`` imported, with the page and with the command."""
-    office.goto("/office/move-out")
-    office.check("#f-identity_numbers")
-    office.get_by_role("button", name="下载人员数据").click()
-    expect(office.locator("#e-reason")).to_contain_text("须填写理由")
-    office.fill("#f-reason", "迁往市级平台")
+    office_page.goto("/office/move-out")
+    office_page.check("#f-identity_numbers")
+    office_page.get_by_role("button", name="下载人员数据").click()
+    expect(office_page.locator("#e-reason")).to_contain_text("须填写理由")
+    office_page.fill("#f-reason", "迁往市级平台")
     for button, name, expected in (
         ("下载人员数据", "volunteers.xlsx", ELDER),
         ("下载时长数据", "hours.xlsx", "朱阿婆"),
     ):
-        with office.expect_download() as download:
-            office.get_by_role("button", name=button).click()
+        with office_page.expect_download() as download:
+            office_page.get_by_role("button", name=button).click()
         with ZipFile(download.value.path()) as archive:
             assert expected in str(read_table(name, archive.read(name)))
-    until(office, "/office/move-out", "王丽 · 海宁市妇联 · 含证件号码 · 迁往市级平台")
+    reload_until(office_page, "/office/move-out", "王丽 · 海宁市妇联 · 含证件号码 · 迁往市级平台")
     sign_in = ["--url", url, "--phone", "13857300012", "--password", PASSWORD]
     subprocess.run([sys.executable, "-m", "deploy.cli", "export", folder, *sign_in], check=True)
     hours, people = (
@@ -159,7 +159,7 @@ def _upload(page, step, sheets, **fields):
 
 
 def _confirm(page, outcome):
-    until(page, page.url, "尚未导入")
+    reload_until(page, page.url, "尚未导入")
     expect(page.get_by_role("heading", name="错误")).to_have_count(0)
     page.locator("form[action$='/decide'] button").click()
-    until(page, page.url, outcome)
+    reload_until(page, page.url, outcome)

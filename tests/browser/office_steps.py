@@ -1,4 +1,4 @@
-"""Ways through the office that every road of it takes."""
+"""Steps in the office pages that several browser scenarios share."""
 
 import re
 from io import BytesIO
@@ -10,16 +10,16 @@ from python_calamine import CalamineWorkbook
 from shared.pages.navigation import MENU
 
 
-def start(page: Page) -> None:
-    """The office's start page, by the navigation of whatever page is open."""
+def open_office(page: Page) -> None:
+    """Open the office's start page from the navigation of the current page."""
     page.locator("nav a[href='/office']").first.click()
     expect(page.locator("#today")).to_be_visible()
 
 
-def enter(page: Page, path: str) -> None:
-    """From the front page to one of the subjects that the navigation lists."""
+def open_office_page(page: Page, path: str) -> None:
+    """Go from the front page to an office page through the menu."""
     page.goto("/")
-    start(page)
+    open_office(page)
     part = next(one for one in MENU if path in [page_.href for page_ in one.pages])
     name = re.compile(f"^({part.zh}|{part.en})$")
     page.locator(".ways .part").filter(has_text=name).click()
@@ -28,23 +28,23 @@ def enter(page: Page, path: str) -> None:
 
 
 def downloaded(page: Page, link: Locator) -> bytes:
-    """The file that a link gives."""
-    with page.expect_download() as told:
+    """Click a link and return the downloaded file."""
+    with page.expect_download() as download:
         link.click()
-    return Path(told.value.path()).read_bytes()
+    return Path(download.value.path()).read_bytes()
 
 
-def sheet(table: bytes) -> str:
-    """All that stands in the first sheet of a file for Excel."""
+def sheet_text(table: bytes) -> str:
+    """Return the text of a workbook's first sheet."""
     rows = CalamineWorkbook.from_filelike(BytesIO(table)).get_sheet_by_index(0).to_python()
     return "\n".join("\t".join(map(str, row)) for row in rows)
 
 
-def said(page: Page) -> None:
-    """What was just done is said on top of the page."""
+def expect_confirmation(page: Page) -> None:
+    """Assert that a status message confirms the last action."""
     expect(page.get_by_role("status").first).to_be_visible()
 
 
-def send(form: Locator) -> None:
-    """Press the button of a form."""
+def submit_form(form: Locator) -> None:
+    """Press a form's submit button."""
     form.locator("[type=submit]").click()

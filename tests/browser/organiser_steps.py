@@ -1,5 +1,4 @@
-"""What the roads of organisers share: an activity of their own that is about to begin, and the way
-to it from the front page."""
+"""Steps that the organisers' browser scenarios share."""
 
 import re
 from datetime import timedelta
@@ -8,40 +7,42 @@ from typing import Any
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser import page_checks
-from tests.browser.sample_office import Person, Plain, Scene
+from tests.browser.sample_office import Person, Plain, SampleOffice
 
 
-def held(
-    scene: Scene, title: str, *people: Person, **more: Any
+def publish_starting_soon(
+    office: SampleOffice, title: str, *people: Person, **more: Any
 ) -> tuple[Plain, list[Plain], list[Person]]:
-    """An activity that begins in ten minutes, who signed up (two newcomers, unless ``people`` are
-    given), and their sign-ups."""
-    found = scene.publish(title, begins=timedelta(minutes=10), lasts=timedelta(hours=2), **more)
-    who = list(people) or [scene.newcomer(), scene.newcomer()]
-    return found, scene.sign_up(found, *who), who
+    """Publish an activity that starts in ten minutes.
+
+    Return it, its people (by default two new volunteers) and their sign-ups.
+    """
+    activity = office.publish(title, begins=timedelta(minutes=10), lasts=timedelta(hours=2), **more)
+    who = list(people) or [office.newcomer(), office.newcomer()]
+    return activity, office.sign_up(activity, *who), who
 
 
-def open_desk(page: Page) -> None:
-    """From the front page to what she organises."""
+def open_own_activities(page: Page) -> None:
+    """Go from the front page to the organiser's activities."""
     page.goto("/")
     page.locator("nav a[href='/office']").first.click()
     page.locator(".ways a.part[href='/organise']").click()
     expect(page).to_have_url(re.compile("/organise$"))
 
 
-def entry(page: Page, title: str) -> Locator:
-    """The activity in the list of what she organises."""
-    found = page.locator("main ul.rows > li")
-    return found.filter(has=page.get_by_role("link", name=title, exact=True))
+def activity_row(page: Page, title: str) -> Locator:
+    """Return the activity's row in the organiser's list."""
+    rows = page.locator("main ul.rows > li")
+    return rows.filter(has=page.get_by_role("link", name=title, exact=True))
 
 
 def go_on_site(page: Page, title: str) -> None:
-    """From the front page into the square."""
-    open_desk(page)
-    entry(page, title).locator("a[href^='/onsite/']").click()
+    """Go from the front page to the activity's on-site page."""
+    open_own_activities(page)
+    activity_row(page, title).locator("a[href^='/onsite/']").click()
     expect(page.locator("#square")).to_be_visible()
 
 
-def seen_well(page: Page) -> None:
-    """Nothing scrolls sideways, no target is too small."""
+def assert_layout(page: Page) -> None:
+    """Assert that nothing scrolls sideways and no touch target is too small."""
     assert page_checks.layout(page) == [], page.url

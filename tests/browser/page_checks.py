@@ -1,4 +1,4 @@
-"""What can be seen of an open page without knowing which it is: each finding is one line."""
+"""Generic checks of an open page. Each returns one line for each problem."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -7,8 +7,8 @@ from typing import Any
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Page
 
-LEAST_TARGET = 44  # CSS pixels; half of one is lost in rounding
-_LOOK = """(least) => {
+MIN_TARGET = 44  # CSS pixels; half of one is lost in rounding
+_CHECK_LAYOUT = """(least) => {
   const found = [];
   const root = document.documentElement;
   if (root.scrollWidth > root.clientWidth) {
@@ -82,34 +82,34 @@ _HAN = re.compile(r"[\u3400-\u9fff]")
 
 
 def is_chinese(text: str) -> bool:
-    """Whether there is a Chinese character in it."""
+    """Return whether the text has a Chinese character."""
     return bool(_HAN.search(text))
 
 
 def layout(page: Page) -> list[str]:
-    """Sideways scrolling, and targets that a thumb misses."""
-    found: list[str] = page.evaluate(_LOOK, LEAST_TARGET)
-    return found
+    """Report sideways scrolling and touch targets that are too small."""
+    problems: list[str] = page.evaluate(_CHECK_LAYOUT, MIN_TARGET)
+    return problems
 
 
 def frame(page: Page, language: str) -> list[str]:
-    """Title, the one heading, and the language the page says it is in."""
-    seen: dict[str, Any] = page.evaluate(_FRAME)
-    found = []
-    if seen["lang"] != {"zh": "zh-CN", "en": "en"}[language]:
-        found.append(f"lang={seen['lang']}")
-    if len(seen["headings"]) != 1 or not seen["headings"][0]:
-        found.append(f"{len(seen['headings'])} h1: {seen['headings']}")
+    """Check the title, the single main heading and the declared language."""
+    details: dict[str, Any] = page.evaluate(_FRAME)
+    problems = []
+    if details["lang"] != {"zh": "zh-CN", "en": "en"}[language]:
+        problems.append(f"lang={details['lang']}")
+    if len(details["headings"]) != 1 or not details["headings"][0]:
+        problems.append(f"{len(details['headings'])} h1: {details['headings']}")
     if (
-        not seen["title"].strip(" ·")
-        or {"zh": "爱心计时", "en": "Kindhours"}[language] not in seen["title"]
+        not details["title"].strip(" ·")
+        or {"zh": "爱心计时", "en": "Kindhours"}[language] not in details["title"]
     ):
-        found.append(f"title: {seen['title']!r}")
-    return found
+        problems.append(f"title: {details['title']!r}")
+    return problems
 
 
 def chinese(page: Page, data: Sequence[str]) -> list[str]:
-    """Chinese on an English page that is not ``data``, the longest first."""
+    """Report untranslated Chinese on an English page. ``data`` is user content, longest first."""
     texts: list[str] = page.evaluate(_WORDS)
     return [f"Chinese: {text[:60]!r}" for text in texts if _HAN.search(_without(text, data))]
 
@@ -122,7 +122,7 @@ def _without(text: str, data: Iterable[str]) -> str:
 
 
 def axe(page: Page) -> list[str]:
-    """Violations of the rules of axe, all of them; the sign-in bar and all else included."""
+    """Report violations of all axe accessibility rules on the whole page."""
     violations = page.evaluate(_RUN_AXE, None)
     return page.evaluate(_RUN_AXE, _AXE_SOURCE) if violations is None else violations
 
@@ -134,13 +134,13 @@ def mark_checked_links(page: Page) -> None:
 
 
 def headers(told: dict[str, str]) -> list[str]:
-    """What the answer must say about scripts, frames and kinds."""
+    """Check a response's security headers for scripts, frames and content types."""
     policy = told.get("content-security-policy", "")
-    found = []
+    problems = []
     if "default-src 'none'" not in policy or "unsafe" in policy:
-        found.append(f"policy: {policy!r}")
+        problems.append(f"policy: {policy!r}")
     if told.get("x-frame-options") != "DENY" and "frame-ancestors 'none'" not in policy:
-        found.append("may be framed")
+        problems.append("may be framed")
     if told.get("x-content-type-options") != "nosniff":
-        found.append("kinds may be guessed")
-    return found
+        problems.append("kinds may be guessed")
+    return problems

@@ -1,10 +1,9 @@
-"""``python -m tests.browser.page_speed``: how long each page takes at 20 requests a second.
+"""Time each page at 20 requests a second: ``python -m tests.browser.page_speed``.
 
-On the demo's data, with a day after its season going on; then the pages of one activity again with
-10,000 more sign-ups on it. From the request to the last byte of the answer, at the one address
-(nginx, pieces of other services, gunicorn, MongoDB), without a browser. Nothing is asserted: a
-figure depends on the machine, and what else ran on it, so that is printed too. The goal is
-p99 ≤ 60 ms.
+Runs on the demo's data plus a day in progress, then repeats one activity's pages with 10,000 more
+sign-ups. Times run from the request to the last byte through nginx, without a browser. The goal is
+p99 ≤ 60 ms. Nothing is asserted, because the figures depend on the machine and its load, which is
+printed too.
 """
 
 import os
@@ -42,8 +41,8 @@ _MORE = (
 _CROWDED = ("{now}", "{shift}", "{sign_up}", "/my/shifts", "/organise?all=1")
 
 
-class Took(NamedTuple):
-    """Milliseconds."""
+class Timing(NamedTuple):
+    """A page's response times in milliseconds."""
 
     half: float
     most: float
@@ -60,36 +59,36 @@ def main(volunteers: int, seconds: int) -> None:
     with open_demo_stack(volunteers, console, begins=START) as live_system:
         simulate_season(live_system.county)
         today = create_live_day(live_system.county)
-        wanted = [*PAGES, *_MORE]
-        usual = {page: _measure(live_system, today, page, seconds) for page in wanted}
+        pages = [*PAGES, *_MORE]
+        usual = {page: _measure(live_system, today, page, seconds) for page in pages}
         _show(console, f"{_data(live_system)}; {RATE} requests a second for {seconds} s", usual)
-        crowd(live_system, today)
-        under = [page for page in wanted if any(part in page.path for part in _CROWDED)]
+        add_sign_ups(live_system, today)
+        under = [page for page in pages if any(part in page.path for part in _CROWDED)]
         full = {page: _measure(live_system, today, page, seconds) for page in under}
         title = f"{_data(live_system)}, of these {CROWD:,} more on the activity that is on"
         _show(console, title, full)
-        _judge(
+        _summary(
             console, {**usual, **{page._replace(name=f"{page.name}*"): full[page] for page in full}}
         )
 
 
-def crowd(live_system: DemoStack, today: LiveDay) -> None:
-    """Write as many sign-ups of people nobody knows into the shift that is on now."""
+def add_sign_ups(live_system: DemoStack, today: LiveDay) -> None:
+    """Insert sign-ups of made-up people into the running shift."""
     rows = live_system.county.databases.activities["sign_ups"]
     one = rows.find_one({"_id": today.ids["sign_up"]})
     if one is None:
         raise click.ClickException("the sign-up is gone")
-    made = []
+    sign_ups = []
     for number in range(CROWD):
         her = id_from("crowd", str(number))
         state = {"status": "waitlisted", "queue": number + 1} if number % 2 else {}
         mine = {"_id": id_from(today.ids["shift"], her), "volunteer_id": her}
-        made.append({**one, **mine, **state, "name_key": f"n{number}", "outbox": []})
-    rows.insert_many(made, ordered=False)
+        sign_ups.append({**one, **mine, **state, "name_key": f"n{number}", "outbox": []})
+    rows.insert_many(sign_ups, ordered=False)
 
 
-def _measure(live_system: DemoStack, today: LiveDay, page: PageSpec, seconds: int) -> Took:
-    """Requests at their times, whether those before them are answered or not."""
+def _measure(live_system: DemoStack, today: LiveDay, page: PageSpec, seconds: int) -> Timing:
+    """Send requests on schedule, without waiting for earlier responses."""
     cookie = f"session={today.tokens[page.role]}" if page.role else ""
     headers = {"Cookie": cookie, "Accept": "text/html", "Accept-Encoding": "gzip"}
     url = live_system.stack.url + page.path.format(**today.ids)
@@ -107,14 +106,14 @@ def _measure(live_system: DemoStack, today: LiveDay, page: PageSpec, seconds: in
         for number in range(RATE * seconds):
             time.sleep(max(0.0, begun + number / RATE - time.perf_counter()))
             waiting.append(threads.submit(ask, number))
-        found = [one.result() for one in waiting]
-    taken = sorted(one for one, _ in found)
+        results = [one.result() for one in waiting]
+    taken = sorted(one for one, _ in results)
     hundredths = statistics.quantiles(taken, n=100, method="inclusive")
-    return Took(hundredths[49], hundredths[98], taken[-1], {status for _, status in found})
+    return Timing(hundredths[49], hundredths[98], taken[-1], {status for _, status in results})
 
 
 def _data(live_system: DemoStack) -> str:
-    """How much there is to look through."""
+    """Describe the size of the data."""
     databases = live_system.county.databases
     counted = (
         (databases.volunteers["people"], "volunteers"),
@@ -125,11 +124,11 @@ def _data(live_system: DemoStack) -> str:
     return ", ".join(f"{rows.estimated_document_count():,} {word}" for rows, word in counted)
 
 
-def _reached(took: Took) -> bool:
+def _reached(took: Timing) -> bool:
     return took.most <= GOAL and took.statuses == {200}
 
 
-def _show(console: Console, title: str, found: dict[PageSpec, Took]) -> None:
+def _show(console: Console, title: str, found: dict[PageSpec, Timing]) -> None:
     table = Table(title=title, title_justify="left", caption=_load(), caption_justify="left")
     for column in ("page", "p50 ms", "p99 ms", "max ms", "answered", f"p99 ≤ {GOAL:.0f} ms"):
         table.add_column(column, justify="left" if column == "page" else "right")
@@ -141,12 +140,12 @@ def _show(console: Console, title: str, found: dict[PageSpec, Took]) -> None:
 
 
 def _load() -> str:
-    """Whether the figures can be trusted: alone, the demo keeps less than one core busy."""
+    """Describe the machine's load. By itself, the demo keeps less than one core busy."""
     return f"{os.cpu_count()} cores, load of the last minute {os.getloadavg()[0]:.1f}"
 
 
-def _judge(console: Console, found: dict[PageSpec, Took]) -> None:
-    """The line that says it all; a page with * is one under the crowd."""
+def _summary(console: Console, found: dict[PageSpec, Timing]) -> None:
+    """Return the summary line. A * marks a page measured with the extra sign-ups."""
     missed = [page.name for page, took in found.items() if not _reached(took)]
     console.print(f"{len(found) - len(missed)} of {len(found)} reached p99 ≤ {GOAL:.0f} ms.")
     if missed:

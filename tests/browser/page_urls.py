@@ -1,7 +1,7 @@
-"""Every page of the services, with what stands in its address in the scene.
+"""The URL of every page of every service, filled with ids from the sample office.
 
-The list is asked of the services themselves (``tests.browser.routes``), so that no page is left
-out: a new one needs nothing here unless its address has a part that no other page has.
+The services list their own routes (``tests.browser.routes``), so no page is missed. A new page
+needs an entry here only if it has a new kind of URL parameter.
 """
 
 import json
@@ -11,12 +11,12 @@ from dataclasses import dataclass
 
 from shared.contracts.catalogue import SERVICES
 from tests.browser import sample_awards
-from tests.browser.sample_office import Scene
+from tests.browser.sample_office import SampleOffice
 
 _PART = re.compile(r"<(?:[^<>]*:)?(\w+)>")
 
 # Whose browser opens a page, where its own guard says less than its operation.
-_WHO = (
+_ROLES = (
     ("/organise", "organiser"),
     ("/onsite", "organiser"),
     ("/office", "coordinator"),
@@ -110,9 +110,9 @@ _FILES = re.compile(
     r"|/template|/session/renew$"
 )
 # Where a browser lands that loads a form's address again: it is sent on, to a page listed here.
-_SENT_ON = re.compile(r"/(sign-up|withdraw|renew|decide|read-all)$|<any\('in','out'\):way>$")
+_REDIRECTS = re.compile(r"/(sign-up|withdraw|renew|decide|read-all)$|<any\('in','out'\):way>$")
 # Pages that need months of data; tests/integration/hours opens them.
-_NOT_HERE = {
+_EXCLUDED = {
     "/office/organisations/import/<string:job_id>": "as an import of volunteers",
     "/office/teams/import/<string:job_id>": "as an import of volunteers",
     "/office/people/import-qualifications/<string:job_id>": "as an import of volunteers",
@@ -129,49 +129,49 @@ _NOT_HERE = {
 
 
 @dataclass(frozen=True, slots=True)
-class Address:
-    """A page and who opens it: a role of the scene, or "" for somebody who is not signed in."""
+class PageUrl:
+    """A page's URL and the role that opens it, or "" for an anonymous visitor."""
 
     rule: str
     path: str
     who: str
 
 
-def rules(scene: Scene, service: str) -> list[dict[str, str]]:
-    """What the service itself says it answers."""
-    stack = scene.live_system.stack
-    told = stack.run_module(service, "tests.browser.routes", SERVICE=service)
-    found: list[dict[str, str]] = json.loads(told)
-    return sorted(found, key=lambda one: one["rule"])
+def rules(office: SampleOffice, service: str) -> list[dict[str, str]]:
+    """Ask a service for its page routes."""
+    stack = office.live_system.stack
+    output = stack.run_module(service, "tests.browser.routes", SERVICE=service)
+    routes: list[dict[str, str]] = json.loads(output)
+    return sorted(routes, key=lambda one: one["rule"])
 
 
-def pages_of(scene: Scene, service: str) -> Iterator[Address]:
-    """The pages of a service. Raises LookupError for a part of an address that nothing fills."""
-    for one in rules(scene, service):
+def pages_of(office: SampleOffice, service: str) -> Iterator[PageUrl]:
+    """Return a service's pages. Raises LookupError for a URL parameter without a value."""
+    for one in rules(office, service):
         rule = one["rule"]
-        if _FILES.search(rule) or _SENT_ON.search(rule) or rule in _NOT_HERE:
+        if _FILES.search(rule) or _REDIRECTS.search(rule) or rule in _EXCLUDED:
             continue
         if rule.startswith(tuple(_CASES)) and rule not in _PARTS:
             continue
         if sample_awards.is_similar_page(rule):
             continue
-        who = next((role for start, role in _WHO if rule.startswith(start)), one["role"])
+        who = next((role for start, role in _ROLES if rule.startswith(start)), one["role"])
         who = one["role"] if one["role"] == "administrator" else who
-        yield Address(rule, _filled(rule, scene), "" if who == "public" else who)
+        yield PageUrl(rule, _filled(rule, office), "" if who == "public" else who)
 
 
-def _filled(rule: str, scene: Scene) -> str:
+def _filled(rule: str, office: SampleOffice) -> str:
     names = _PARTS.get(rule, {})
 
     def fill(part: re.Match[str]) -> str:
         name = names.get(part[1], part[1])
         if name == "token":
-            return str(scene.code(scene.known["shift_id"])["url"]).rpartition("/")[2]
-        if name not in scene.known:
+            return str(office.code(office.known["shift_id"])["url"]).rpartition("/")[2]
+        if name not in office.known:
             raise LookupError(f"{rule}: the scene has no {name}; see tests/browser/page_urls.py")
-        return scene.known[name]
+        return office.known[name]
 
-    return _PART.sub(fill, rule) + _QUERIES.get(rule, "").format(**scene.known)
+    return _PART.sub(fill, rule) + _QUERIES.get(rule, "").format(**office.known)
 
 
-__all__ = ["SERVICES", "Address", "pages_of", "rules"]
+__all__ = ["SERVICES", "PageUrl", "pages_of", "rules"]

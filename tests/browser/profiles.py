@@ -1,4 +1,4 @@
-"""The browsers a road is walked in: phone or desk, Chinese or English, with a script or without."""
+"""Browser profiles: phone or desktop, Chinese or English, JavaScript on or off."""
 
 import itertools
 from typing import NamedTuple
@@ -6,11 +6,11 @@ from zlib import crc32
 
 import pytest
 
-PHONE, DESK = 390, 1280
+PHONE, DESKTOP = 390, 1280
 
 
-class Way(NamedTuple):
-    """One browser: its width in CSS pixels, the language it asks for, whether scripts run."""
+class BrowserProfile(NamedTuple):
+    """A viewport width in CSS pixels, a language, and whether JavaScript runs."""
 
     width: int = PHONE
     language: str = "zh"
@@ -20,25 +20,30 @@ class Way(NamedTuple):
         return f"{self.width}-{self.language}-{'script' if self.script else 'plain'}"
 
     def say(self, zh: str, en: str) -> str:
-        """What stands on the page in this browser's language."""
+        """Return the text in this profile's language."""
         return {"zh": zh, "en": en}[self.language]
 
 
-EVERY = [Way(*one) for one in itertools.product((PHONE, DESK), ("zh", "en"), (True, False))]
+ALL_PROFILES = [
+    BrowserProfile(*one) for one in itertools.product((PHONE, DESKTOP), ("zh", "en"), (True, False))
+]
 
 
-def ways(road: str, *, every: bool, needs_script: bool) -> list[Way]:
-    """The browsers a road is walked in, by its name: all (``every``: ``make browser``), or two that
-    have no setting in common (``make system``). Which two they are changes from road to road, so
-    that those of an area see all settings. One that ``needs_script`` has no walk without."""
+def select_profiles(test_name: str, *, every: bool, needs_script: bool) -> list[BrowserProfile]:
+    """Return the profiles in which a test runs.
+
+    With ``every`` (``make browser``) these are all profiles; otherwise two with no setting in
+    common. The test's name selects the two, so that the tests of a feature cover all settings
+    between them. With ``needs_script``, JavaScript is always on.
+    """
     if every:
-        return [one for one in EVERY if one.script or not needs_script]
-    turn = crc32(road.encode())
-    first = Way(PHONE, ("zh", "en")[turn & 1], needs_script or bool(turn & 2))
-    return [first, Way(DESK, first.say("en", "zh"), needs_script or not first.script)]
+        return [one for one in ALL_PROFILES if one.script or not needs_script]
+    checksum = crc32(test_name.encode())
+    first = BrowserProfile(PHONE, ("zh", "en")[checksum & 1], needs_script or bool(checksum & 2))
+    return [first, BrowserProfile(DESKTOP, first.say("en", "zh"), needs_script or not first.script)]
 
 
-def walks_with(fixture: str, request: pytest.FixtureRequest) -> list[Way]:
-    """The browsers of all walks of this run that ask for a fixture: it is made for them at once."""
+def profiles_using(fixture: str, request: pytest.FixtureRequest) -> list[BrowserProfile]:
+    """Return the profiles of all selected tests that use a fixture, to prepare them together."""
     items = [item for item in request.session.items if isinstance(item, pytest.Function)]
-    return sorted({one.callspec.params["way"] for one in items if fixture in one.fixturenames})
+    return sorted({one.callspec.params["profile"] for one in items if fixture in one.fixturenames})

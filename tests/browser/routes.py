@@ -1,6 +1,6 @@
-"""``python -m tests.browser.routes`` in the surroundings of a service: its pages, as JSON.
+"""Print the page routes of the service named by ``SERVICE`` as JSON: [{rule, role}].
 
-``SERVICE`` names it. A page is what a browser opens with GET: [{rule, role}].
+Run ``python -m tests.browser.routes`` with that service's environment variables.
 """
 
 import json

@@ -1,4 +1,4 @@
-"""One of each care record for the scene, and the ids that their pages need."""
+"""One care record of each kind for the sample office, and the ids that their pages need."""
 
 PATHS = {
     "families": "family_id",
@@ -10,21 +10,19 @@ PATHS = {
 }
 
 
-def add_care_records(scene):
+def add_care_records(office):
     """The coordinator must already sit on a desk."""
 
     def add(path, **body):
         name = PATHS[path]
-        scene.known[name] = scene.post(path, body, scene.coordinator)[name]
-        return {name: scene.known[name]}
+        office.known[name] = office.post(path, body, office.coordinator)[name]
+        return {name: office.known[name]}
 
-    office = {"organisation_id": scene.coordinator.organisation_id}
-    helper = {"volunteer_id": scene.people["helper"].volunteer_id}
-    family = add("families", name="Lin Yu", types=["left_behind"], consent="guardian", **office)
-    add("screenings", checked_on=str(scene.clock.now().date()), source="Police", **helper, **office)
+    unit = {"organisation_id": office.coordinator.organisation_id}
+    helper = {"volunteer_id": office.people["helper"].volunteer_id}
+    family = add("families", name="Lin Yu", types=["left_behind"], consent="guardian", **unit)
+    add("screenings", checked_on=str(office.clock.now().date()), source="Police", **helper, **unit)
     add("pairings", guardian_consent=True, **family, **helper)
     add("visits", outcome="phoned", **family)
     add("gifts", kind="gift", cash=200, planned=True, **family)
-    add(
-        "visit-pauses", volunteer_id=scene.people["late"].volunteer_id, reason="Complaint", **office
-    )
+    add("visit-pauses", volunteer_id=office.people["late"].volunteer_id, reason="Complaint", **unit)

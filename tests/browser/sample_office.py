@@ -1,4 +1,4 @@
-"""A small office in which everything there is a page for has happened once."""
+"""The sample office that the browser tests share, and API shortcuts to add records to it."""
 
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
@@ -21,7 +21,7 @@ _NAMES = ("王小芳", "李秀兰", "张桂英", "刘玉梅", "陈美华", "杨�
 
 @dataclass(slots=True)
 class Person:
-    """Somebody who can sign in. ``phone`` and ``password`` are what she types."""
+    """A user who can sign in with ``phone`` and ``password``."""
 
     name: str
     phone: str
@@ -32,8 +32,8 @@ class Person:
     organisation_id: str
 
 
-class Scene:
-    """The office as the API knows it; ``known`` holds the ids pages are about, by name."""
+class SampleOffice:
+    """The office as seen through the API. ``known`` holds the ids that pages need, by name."""
 
     def __init__(self, live_system: DemoStack) -> None:
         self.live_system = live_system
@@ -41,8 +41,10 @@ class Scene:
         self.clock = live_system.county.clock
         self.url = live_system.stack.url
         self.known: dict[str, str] = {}
-        self.people = {one.role: self._known(one.phone, one.password) for one in live_system.people}
-        self._born = 0
+        self.people = {
+            one.role: self._sign_in(one.phone, one.password) for one in live_system.people
+        }
+        self._registered = 0
 
     @property
     def organiser(self) -> Person:
@@ -53,20 +55,20 @@ class Scene:
         return self.people["coordinator"]
 
     def post(self, path: str, body: Any, by: Person, *, key: str | None = None) -> Plain:
-        """What a command answers; it must succeed."""
+        """Send a command that must succeed, and return its response."""
         return self.client.send_ok("POST", f"/api/v1/{path}", body, token=by.token, key=key)
 
     def get(self, path: str, by: Person) -> Plain:
         return self.client.get(f"/api/v1/{path}", by.token)
 
     def newcomer(self) -> Person:
-        """Somebody who has just registered in the organiser's unit, known to all services."""
-        self._born += 1
-        birth_date = date(1961, 3, 8) + timedelta(days=self._born)
-        phone = f"1391575{self._born:04d}"
-        number = identity_number("330603", birth_date, "female", Random(self._born))
+        """Register a volunteer in the organiser's unit, and wait for the replicas."""
+        self._registered += 1
+        birth_date = date(1961, 3, 8) + timedelta(days=self._registered)
+        phone = f"1391575{self._registered:04d}"
+        number = identity_number("330603", birth_date, "female", Random(self._registered))
         body = {
-            "name": _NAMES[self._born % len(_NAMES)],
+            "name": _NAMES[self._registered % len(_NAMES)],
             "sex": "female",
             "birth_date": birth_date.isoformat(),
             "identity": {"kind": "resident_card", "number": number},
@@ -76,26 +78,25 @@ class Scene:
             "organisation_id": self.organiser.organisation_id,
             "consent_version": self.client.get("/api/v1/volunteers/terms")["consent_version"],
         }
-        self.client.send_ok("POST", "/api/v1/volunteers", body, key=f"newcomer {self._born}")
+        self.client.send_ok("POST", "/api/v1/volunteers", body, key=f"newcomer {self._registered}")
         self.settle()
-        return self._known(phone, PASSWORD)
+        return self._sign_in(phone, PASSWORD)
 
     def settle(self) -> None:
-        """Wait until every service knows the people and places as they are now."""
-        wait_for(lambda: are_replicas_current(self.live_system.county.databases), "the copies")
+        """Wait until every service's replicas of people and organisations are current."""
+        wait_for(lambda: are_replicas_current(self.live_system.county.databases), "the replicas")
 
     def publish(self, title: str, *, begins: timedelta, lasts: timedelta, **more: Any) -> Plain:
-        """An activity with one shift, known to the hour bank too; the organiser of the first
-        people is in charge."""
+        """Publish an activity with one shift as the organiser, and wait for the hours replica."""
         start = self.clock.now() + begins
         activity_id = self.draft(title, start, start + lasts, **more)
-        made = self.post(f"activities/{activity_id}/publish", None, self.organiser)
-        copies = self.live_system.county.databases.hours["activities"]
-        wait_for(lambda: copies.count_documents({"_id": activity_id}) == 1, "the bank's copy")
-        return made
+        activity = self.post(f"activities/{activity_id}/publish", None, self.organiser)
+        replicas = self.live_system.county.databases.hours["activities"]
+        wait_for(lambda: replicas.count_documents({"_id": activity_id}) == 1, "the hours replica")
+        return activity
 
     def draft(self, title: str, start: datetime, end: datetime, **more: Any) -> str:
-        """The id of a draft."""
+        """Create a draft activity and return its id."""
         body = {
             "title": title,
             "kind": "环境保护",
@@ -114,46 +115,45 @@ class Scene:
             ],
             **more,
         }
-        made = self.client.send_ok("POST", _ACTIVITIES, body, token=self.organiser.token)
-        return str(made["activity_id"])
+        activity = self.client.send_ok("POST", _ACTIVITIES, body, token=self.organiser.token)
+        return str(activity["activity_id"])
 
     def sign_up(self, activity: Plain, *people: Person) -> list[Plain]:
-        """Their sign-ups for the activity's first shift."""
+        """Sign people up for the activity's first shift."""
         path = f"shifts/{activity['shifts'][0]['shift_id']}/sign-ups"
         return [self.post(path, {}, one) for one in people]
 
     def call(self, activity: Plain, action: str, rows: list[Plain]) -> None:
-        """The organiser calls these sign-ups in or out."""
+        """Check these sign-ups in or out by the organiser's roll call."""
         path = f"shifts/{activity['shifts'][0]['shift_id']}/roll-call"
         calls = [{"sign_up_id": one["sign_up_id"], "action": action} for one in rows]
         answer = self.post(path, {"rows": calls}, self.organiser)
         assert all(row["outcome"] != "refused" for row in answer["rows"]), answer
 
     def code(self, shift_id: str) -> Plain:
-        """What the organiser's screen shows now: {url, digits, …}."""
+        """Return the current check-in code: {url, digits, …}."""
         return self.get(f"shifts/{shift_id}/code", self.organiser)
 
     def begin_at(self, hour: int) -> None:
-        """Put the clock forward to the next time it is this hour, local: what a scene shows must
-        not hang on the hour somebody plays it."""
+        """Advance the clock to this local hour, so that the data is the same at any time."""
         now = self.clock.now().astimezone(ZONE)
         moment = now.replace(hour=hour, minute=0, second=0, microsecond=0)
         self.clock.move_to(moment if moment > now else moment + timedelta(days=1))
 
-    def pass_by(self, **delta: float) -> None:
+    def advance_clock(self, **delta: float) -> None:
         """Put the clock forward."""
         self.clock.move_to(self.clock.now() + timedelta(**delta))
 
-    def _known(self, phone: str, password: str) -> Person:
+    def _sign_in(self, phone: str, password: str) -> Person:
         body = {"phone": phone, "password": password}
-        found = self.client.send_ok("POST", "/api/v1/sessions", body)
-        me = self.client.get("/api/v1/volunteers/me", found["access_token"])
+        session = self.client.send_ok("POST", "/api/v1/sessions", body)
+        me = self.client.get("/api/v1/volunteers/me", session["access_token"])
         return Person(
             me["name"],
             phone,
             password,
-            found["volunteer_id"],
-            found["access_token"],
+            session["volunteer_id"],
+            session["access_token"],
             me["number"],
             me["organisation_id"],
         )

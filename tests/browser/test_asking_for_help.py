@@ -5,15 +5,15 @@ from playwright.sync_api import expect
 from deploy.county.waiting import wait_for
 from tests.browser import page_checks
 from tests.browser.effort import Effort
-from tests.chromium import how
+from tests.chromium import launch_options
 
 STORY = "He locks me in at night"
 
 
-def test_woman_exits_then_asks_and_reads_the_reply(visits, scene, way):
-    with visits.context(*way) as browser:
+def test_woman_exits_then_asks_and_reads_the_reply(browsers, office, profile):
+    with browsers.context(*profile) as browser:
         browser.route(
-            lambda url: not url.startswith(scene.url),
+            lambda url: not url.startswith(office.url),
             lambda route: route.fulfill(content_type="text/html", body="<h1>Weather</h1>"),
         )
         page = browser.new_page()
@@ -24,8 +24,8 @@ def test_woman_exits_then_asks_and_reads_the_reply(visits, scene, way):
         page.locator("#quick-exit").click()
         expect(page.locator("h1")).to_have_text("Weather")
         page.go_back()
-        if way.script:
-            expect(page).to_have_url(f"{scene.url}/")
+        if profile.script:
+            expect(page).to_have_url(f"{office.url}/")
             page.goto("/help")
         expect(page.locator("[name=story]")).to_have_value("")
 
@@ -39,8 +39,8 @@ def test_woman_exits_then_asks_and_reads_the_reply(visits, scene, way):
         receipt = page.locator("#receipt").inner_text()
         assert page_checks.layout(page) == []
 
-        key = scene.get("help-requests", scene.coordinator)["items"][0]["help_request_id"]
-        scene.post(f"help-requests/{key}/reply", {"text": "Come on Monday"}, scene.coordinator)
+        key = office.get("help-requests", office.coordinator)["items"][0]["help_request_id"]
+        office.post(f"help-requests/{key}/reply", {"text": "Come on Monday"}, office.coordinator)
         page.goto("/help")
         page.locator("[name=receipt]").fill(receipt)
         page.locator("#lookup button").click()
@@ -49,20 +49,20 @@ def test_woman_exits_then_asks_and_reads_the_reply(visits, scene, way):
         page.locator("#addition button").click()
         expect(page.locator(".alert-success")).to_be_visible()
         assert STORY not in page.content()
-        assert page.url == f"{scene.url}/help"
+        assert page.url == f"{office.url}/help"
         assert page_checks.layout(page) == []
 
 
-def test_back_forward_cache_does_not_restore_the_text_without_javascript(visits, scene):
+def test_back_forward_cache_does_not_restore_the_text_without_javascript(browsers, office):
     """Real browsers have this cache. Playwright turns it off, and cannot follow a restored page."""
-    options = how() | {"ignore_default_args": ["--disable-back-forward-cache"]}
+    options = launch_options() | {"ignore_default_args": ["--disable-back-forward-cache"]}
     options["args"].append("--enable-bfcache")
-    with visits.browser.browser_type.launch(**options) as browser:
+    with browsers.browser.browser_type.launch(**options) as browser:
         page = browser.new_page(java_script_enabled=False)
-        page.goto(f"{scene.url}/help")
+        page.goto(f"{office.url}/help")
         page.locator("[name=story]").fill(STORY)
         assert page.context.cookies() == []
-        page.goto(f"{scene.url}/assets/now/icon.svg")  # which changes no cookie
+        page.goto(f"{office.url}/assets/now/icon.svg")  # which changes no cookie
         devtools = page.context.new_cdp_session(page)
         previous = devtools.send("Page.getNavigationHistory")["entries"][-2]
         devtools.send("Page.navigateToHistoryEntry", {"entryId": previous["id"]})
@@ -75,10 +75,10 @@ def test_back_forward_cache_does_not_restore_the_text_without_javascript(visits,
         assert story() == ""
 
 
-def test_resending_does_not_show_the_receipt_again_without_javascript(visits, scene):
-    with visits.browser.new_context(java_script_enabled=False) as browser:
+def test_resending_does_not_show_the_receipt_again_without_javascript(browsers, office):
+    with browsers.browser.new_context(java_script_enabled=False) as browser:
         page = browser.new_page()
-        page.goto(f"{scene.url}/help")
+        page.goto(f"{office.url}/help")
         page.locator("[name=story]").fill(STORY)
         page.locator("#request button").click()
         expect(page.locator("#receipt")).to_be_visible()
@@ -89,17 +89,21 @@ def test_resending_does_not_show_the_receipt_again_without_javascript(visits, sc
         expect(page.locator("#receipt")).to_have_count(0)
 
 
-def test_director_reports_in_four_taps_and_sees_the_acknowledgement(visits, way):
-    with visits.by(way, "organiser") as page, visits.by(way, "coordinator") as desk:
+def test_director_reports_in_four_taps_and_sees_the_acknowledgement(browsers, profile):
+    with browsers.by(profile, "organiser") as page, browsers.by(profile, "coordinator") as desk:
         page.goto("/")
         effort = Effort(page)
         effort.press("main a[href='/desk/incidents/new']")
         effort.press("[name=dangers][value=minor]")
         effort.type("[name=what]", "A child was beaten")
-        effort.press(page.get_by_role("button", name=way.say("报告", "Send report"), exact=True))
-        expect(page.locator("main")).to_contain_text(way.say("尚未开通短信", "SMS is not set up"))
-        expect(page.locator("main")).not_to_contain_text(way.say("企业微信", "WeCom"))
-        expect(page.locator("main dd").first).to_contain_text(way.say("尚未确认", "Not yet"))
+        effort.press(
+            page.get_by_role("button", name=profile.say("报告", "Send report"), exact=True)
+        )
+        expect(page.locator("main")).to_contain_text(
+            profile.say("尚未开通短信", "SMS is not set up")
+        )
+        expect(page.locator("main")).not_to_contain_text(profile.say("企业微信", "WeCom"))
+        expect(page.locator("main dd").first).to_contain_text(profile.say("尚未确认", "Not yet"))
         assert "beaten" not in page.content()
         assert sum(effort.sum) == 4
         assert page_checks.layout(page) == []
@@ -109,7 +113,7 @@ def test_director_reports_in_four_taps_and_sees_the_acknowledgement(visits, way)
         desk.locator(".alert-danger a").first.click()
         expect(desk.locator("main")).to_contain_text("A child was beaten")
         assert page_checks.layout(desk) == []
-        desk.get_by_role("button", name=way.say("已知悉", "Acknowledge"), exact=True).click()
+        desk.get_by_role("button", name=profile.say("已知悉", "Acknowledge"), exact=True).click()
         desk.locator("main a[href$='/report']").click()
         desk.locator("[name=reason]").fill("For the city")
         with desk.expect_download() as download:
@@ -117,4 +121,4 @@ def test_director_reports_in_four_taps_and_sees_the_acknowledgement(visits, way)
         assert download.value.suggested_filename == "report.docx"
 
         page.reload()
-        expect(page.locator("main dd").first).to_contain_text(way.say("已知悉", "Acknowledged"))
+        expect(page.locator("main dd").first).to_contain_text(profile.say("已知悉", "Acknowledged"))

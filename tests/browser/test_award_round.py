@@ -3,8 +3,8 @@
 from playwright.sync_api import expect
 
 from deploy.county.waiting import wait_for
-from tests.browser.office_steps import downloaded, enter, sheet
-from tests.browser.profiles import EVERY
+from tests.browser.office_steps import downloaded, open_office_page, sheet_text
+from tests.browser.profiles import ALL_PROFILES
 from tests.browser.sample_awards import end_notice
 
 
@@ -29,19 +29,19 @@ def take(page, step, **values):
     submit(page, **values)
 
 
-def test_an_award_round(visits, scene, way):
-    title, nominee = f"巾帼标兵{EVERY.index(way)}", scene.newcomer()
+def test_an_award_round(browsers, office, profile):
+    title, nominee = f"巾帼标兵{ALL_PROFILES.index(profile)}", office.newcomer()
     with (
-        visits.by(way, "coordinator") as office,
-        visits.by(way, nominee) as own,
-        visits.by(way) as public,
+        browsers.by(profile, "coordinator") as office_page,
+        browsers.by(profile, nominee) as own,
+        browsers.by(profile) as public,
     ):
-        enter(office, "/desk/awards")
+        open_office_page(office_page, "/desk/awards")
         take(
-            office,
+            office_page,
             "new",
             title=title,
-            organisation_id=[scene.coordinator.organisation_id],
+            organisation_id=[office.coordinator.organisation_id],
             level=["county"],
             nominee_type=["person"],
             places="1个",
@@ -56,37 +56,45 @@ def test_an_award_round(visits, scene, way):
         submit(own, deeds="照顾独居老人十二年。")
         key = own.url.rpartition("/")[2]
         wait_for(
-            lambda: scene.get(f"nominations/{key}", scene.coordinator)["service_as_of"], "hours"
+            lambda: office.get(f"nominations/{key}", office.coordinator)["service_as_of"], "hours"
         )
         take(own, "consent", confirmed=True)
 
-        office.reload()
-        follow(office, key)
-        expect(office.locator("main")).to_contain_text(way.say("培训时长", "Training hours"))
-        take(office, "review", opinion="同意推荐")
-        take(office, "vet", confirmed=True, evidence="征求意见表")
-        office.get_by_role("button", name=way.say("发布公示", "Publish notice")).click()
+        office_page.reload()
+        follow(office_page, key)
+        expect(office_page.locator("main")).to_contain_text(
+            profile.say("培训时长", "Training hours")
+        )
+        take(office_page, "review", opinion="同意推荐")
+        take(office_page, "vet", confirmed=True, evidence="征求意见表")
+        office_page.get_by_role("button", name=profile.say("发布公示", "Publish notice")).click()
 
         public.goto("/awards")
         follow(public, key)
         submit(public, text="年限有误", phone="138 0000 0421")
-        expect(public.get_by_role("status")).to_contain_text(way.say("异议已提交", "received"))
+        expect(public.get_by_role("status")).to_contain_text(profile.say("异议已提交", "received"))
 
-        end_notice(scene, key)
-        take(office, "award")
-        expect(office.locator("#trouble")).to_contain_text(way.say("尚有异议", "still open"))
-        follow(office, key)
-        follow(office, "objections?state=open")
-        office.locator("main .rows a").first.click()
-        take(office, "dismiss", finding="经核实无误")
-        follow(office, key)
-        take(office, "award", decision="县妇字8号")
-        follow(office, "/form")
-        assert nominee.name in sheet(downloaded(office, office.get_by_role("link", name="Excel")))
+        end_notice(office, key)
+        take(office_page, "award")
+        expect(office_page.locator("#trouble")).to_contain_text(
+            profile.say("尚有异议", "still open")
+        )
+        follow(office_page, key)
+        follow(office_page, "objections?state=open")
+        office_page.locator("main .rows a").first.click()
+        take(office_page, "dismiss", finding="经核实无误")
+        follow(office_page, key)
+        take(office_page, "award", decision="县妇字8号")
+        follow(office_page, "/form")
+        assert nominee.name in sheet_text(
+            downloaded(office_page, office_page.get_by_role("link", name="Excel"))
+        )
 
-        wait_for(lambda: scene.get("honours/me", nominee)["items"], "the honour")
+        wait_for(lambda: office.get("honours/me", nominee)["items"], "the honour")
         own.goto("/honours")
         follow(own, "/certificate")
         expect(own.locator(".award-certificate")).to_contain_text(nominee.name)
         own.locator(".award-certificate a").click()
-        expect(own.locator("main")).to_contain_text(way.say("该荣誉属实", "This award is genuine"))
+        expect(own.locator("main")).to_contain_text(
+            profile.say("该荣誉属实", "This award is genuine")
+        )

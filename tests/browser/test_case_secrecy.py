@@ -42,33 +42,33 @@ def spellings(text):
 
 
 class Typist:
-    """The scene's coordinator, who remembers the headers of every response."""
+    """The office's coordinator, who records the headers of every response."""
 
-    def __init__(self, scene):
-        self.scene, self.headers, self.session = scene, [], requests.Session()
+    def __init__(self, office):
+        self.office, self.headers, self.session = office, [], requests.Session()
         self.values = {
-            "person": scene.newcomer().volunteer_id,
-            "organisation": scene.coordinator.organisation_id,
+            "person": office.newcomer().volunteer_id,
+            "organisation": office.coordinator.organisation_id,
             "identity_number": None,
         }
         self.values["person_id"] = self.values["person"]
 
     def body(self, fields, **values):
-        return api_body(fields, self.scene.clock.now(), self.values | values)
+        return api_body(fields, self.office.clock.now(), self.values | values)
 
     def api(self, url, body=None, method="POST"):
-        headers = {"Authorization": f"Bearer {self.scene.coordinator.token}"}
+        headers = {"Authorization": f"Bearer {self.office.coordinator.token}"}
         return self._send(method, url, json=body, headers=headers | {"Idempotency-Key": new_id()})
 
     def form(self, url, body):
-        jar = {cookies.SESSION: self.scene.coordinator.token, cookies.CSRF: "csrf-token"}
+        jar = {cookies.SESSION: self.office.coordinator.token, cookies.CSRF: "csrf-token"}
         data = {**form_values(body), "csrf": "csrf-token", "command": new_id()}
         return self._send("POST", url, data=data, cookies=jar)
 
     def _send(self, method, url, **options):
         self.session.cookies.clear()
         response = self.session.request(
-            method, self.scene.url + url, allow_redirects=False, timeout=30, **options
+            method, self.office.url + url, allow_redirects=False, timeout=30, **options
         )
         assert response.status_code < 500, url
         self.headers.append(str(response.headers).encode())
@@ -76,7 +76,7 @@ class Typist:
 
 
 def create_case(typist, entry):
-    case_type, known = entry.case_type, typist.scene.known
+    case_type, known = entry.case_type, typist.office.known
     values = {
         "help_request": {"category": "divorce", "dangers": ["violence"], "petition": True},
         "incident": {"dangers": ["violence"]},
@@ -189,9 +189,9 @@ def files(folder):
                 yield str(path.relative_to(folder)), path.read_bytes()
 
 
-def test_confidential_text_is_found_nowhere(scene):
-    stack, typist = scene.live_system.stack, Typist(scene)
-    registers = scene.live_system.county.databases.registers
+def test_confidential_text_is_found_nowhere(office):
+    stack, typist = office.live_system.stack, Typist(office)
+    registers = office.live_system.county.databases.registers
     with event_tap(stack.run.amqp_uri) as (broker, tap):
         earlier, receipt = open_desk_cases(typist), ask_online(typist)
         bodies = {name: create_case(typist, entry) for name, entry in REGISTERED.items()}

@@ -5,35 +5,35 @@ import re
 from playwright.sync_api import expect
 
 from tests.browser import page_checks
-from tests.browser.browser_sessions import until
-from tests.browser.office_steps import downloaded, enter, sheet
+from tests.browser.browser_sessions import reload_until
+from tests.browser.office_steps import downloaded, open_office_page, sheet_text
 
 
-def test_the_directors_week(visits, way):
-    first, second = f"Gao {way}", f"Tang {way}"
+def test_the_directors_week(browsers, profile):
+    first, second = f"Gao {profile}", f"Tang {profile}"
     rows = "".join(f"{name},单亲,本人同意,Bridge Road,2020-01-01\n" for name in (first, second))
     table = f"姓名,困难类型,建档依据,住址,最近走访\n{rows}".encode()
-    with visits.by(way, "coordinator") as page:
+    with browsers.by(profile, "coordinator") as page:
         main = page.locator("main")
 
         def tap(zh, en, role="link"):
             assert page_checks.layout(page) == []
-            main.get_by_role(role, name=way.say(zh, en), exact=True).click()
+            main.get_by_role(role, name=profile.say(zh, en), exact=True).click()
 
-        enter(page, "/desk/families")
+        open_office_page(page, "/desk/families")
         tap("导入家庭", "Import families")
         page.set_input_files("#f-file", {"name": "a.csv", "mimeType": "text/csv", "buffer": table})
         main.locator("form [type=submit]").click()
         page.wait_for_url(re.compile("/import/"))
-        until(page, page.url, way.say("导入这 2 行", "Import 2 rows"))
+        reload_until(page, page.url, profile.say("导入这 2 行", "Import 2 rows"))
         tap("导入这 2 行", "Import 2 rows", "button")
-        until(page, "/desk/visits/due", second)
+        reload_until(page, "/desk/visits/due", second)
 
         page.goto("/desk")
         tap("走访", "Visit")
         tap(f"记走访 {first}", f"Record visit {first}")
         tap("见到了", "Seen", "button")
-        expect(page.get_by_role("status")).to_contain_text(way.say("已记录", "Visit recorded"))
+        expect(page.get_by_role("status")).to_contain_text(profile.say("已记录", "Visit recorded"))
         assert main.inner_text().index(second) < main.inner_text().index(first)
 
         tap(f"记走访 {second}", f"Record visit {second}")
@@ -41,7 +41,7 @@ def test_the_directors_week(visits, way):
         page.fill("#f-note", "Her wages are unpaid.")
         page.select_option("#f-concern", "help")
         tap("见到了", "Seen", "button")
-        expect(page.get_by_role("status")).to_contain_text(way.say("权益岗", "passed on"))
+        expect(page.get_by_role("status")).to_contain_text(profile.say("权益岗", "passed on"))
         page.goto("/desk/requests?state=all")
         main.locator(".rows a").first.click()
         expect(main).to_contain_text("Her wages are unpaid.")
@@ -59,7 +59,7 @@ def test_the_directors_week(visits, way):
         expect(main).not_to_contain_text(second)
         page.fill("#f-reason", "Signatures")
         tap("显示完整台账", "Show in full", "button")
-        cells = sheet(downloaded(page, main.get_by_role("button", name="Excel")))
+        cells = sheet_text(downloaded(page, main.get_by_role("button", name="Excel")))
         assert f"{second}\tBridge Road" in cells
 
         for label in (

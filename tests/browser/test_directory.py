@@ -5,15 +5,15 @@ from datetime import timedelta
 from playwright.sync_api import expect
 
 from tests.browser import page_checks
-from tests.browser.browser_sessions import until
+from tests.browser.browser_sessions import reload_until
 
 
-def test_a_directory_result_is_messaged_and_invited(visits, scene):
-    volunteer = scene.newcomer()
-    number = scene.get("volunteers/me", volunteer)["number"]
-    scene.publish("河道巡护", begins=timedelta(days=3), lasts=timedelta(hours=2))
-    scene.settle()
-    with visits.opened("coordinator") as page:
+def test_a_directory_result_is_messaged_and_invited(browsers, office):
+    volunteer = office.newcomer()
+    number = office.get("volunteers/me", volunteer)["number"]
+    office.publish("河道巡护", begins=timedelta(days=3), lasts=timedelta(hours=2))
+    office.settle()
+    with browsers.opened("coordinator") as page:
         page.goto(f"/office/people?q={number}&period=this_year")
         assert page_checks.layout(page) == []
         page.get_by_role("button", name="发消息").click()
@@ -27,9 +27,9 @@ def test_a_directory_result_is_messaged_and_invited(visits, scene):
         assert page_checks.layout(page) == []
         page.get_by_role("button", name="发出邀请").click()
         expect(page.get_by_role("status").first).to_contain_text("已邀请1人")
-    with visits.opened(volunteer) as page:
-        until(page, "/messages", "通知：Welcome")
-        until(page, "/messages", "活动邀请：河道巡护")
+    with browsers.opened(volunteer) as page:
+        reload_until(page, "/messages", "通知：Welcome")
+        reload_until(page, "/messages", "活动邀请：河道巡护")
         page.get_by_role("link", name="活动邀请：河道巡护").click()
         assert page_checks.layout(page) == []
         page.get_by_role("button", name="接受邀请").click()

@@ -55,11 +55,11 @@ def problems_of(form, address, client):
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_every_form_that_shows_stored_values_detects_conflicts(service, scene, visits):
+def test_every_form_that_shows_stored_values_detects_conflicts(service, office, browsers):
     contexts, problems, edit_forms = {}, [], 0
-    for address in pages_of(scene, service):
+    for address in pages_of(office, service):
         if address.who not in contexts:
-            contexts[address.who] = visits.context_of(address.who)
+            contexts[address.who] = browsers.signed_in_context(address.who)
         client = contexts[address.who].request
         page = BeautifulSoup(client.get(address.path).text(), "html.parser")
         edit_forms += len(page.select("[name=revision]"))
@@ -72,10 +72,10 @@ def test_every_form_that_shows_stored_values_detects_conflicts(service, scene, v
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_every_api_edit_takes_if_match(service, scene):
+def test_every_api_edit_takes_if_match(service, office):
     edits = {
         path: [parameter.get("name") for parameter in operation.get("parameters", ())]
-        for path, item in scene.client.get(f"/api/{service}/openapi.json")["paths"].items()
+        for path, item in office.client.get(f"/api/{service}/openapi.json")["paths"].items()
         for method, operation in item.items()
         if method in ("put", "patch") and not UNCONDITIONAL.search(path)
     }
@@ -96,10 +96,10 @@ def test_every_api_edit_takes_if_match(service, scene):
         ("PUT", "preferences", ["language", "email"]),
     ],
 )
-def test_an_edit_accepts_only_the_etag_that_was_read(method, path, fields, scene):
-    url = f"{scene.url}/api/v1/{path.format(**scene.known)}"
+def test_an_edit_accepts_only_the_etag_that_was_read(method, path, fields, office):
+    url = f"{office.url}/api/v1/{path.format(**office.known)}"
     with requests.Session() as client:
-        client.headers["Authorization"] = f"Bearer {scene.people['administrator'].token}"
+        client.headers["Authorization"] = f"Bearer {office.people['administrator'].token}"
         read = client.get(url)
         body = {name: read.json()[name] for name in fields}
         stale = client.request(method, url, json=body, headers={"If-Match": '"0"'})

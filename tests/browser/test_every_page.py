@@ -1,4 +1,4 @@
-"""Every page of every service, looked at on a phone and on a desk, in both languages and types."""
+"""Check every page of every service on phone and desktop, in both languages and text sizes."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -8,29 +8,29 @@ from playwright.sync_api import Page, Response
 
 from shared.contracts.catalogue import SERVICES
 from tests.browser import focus, page_checks
-from tests.browser.browser_sessions import Heard, Visits, listen, speak
-from tests.browser.page_urls import Address, pages_of
-from tests.browser.profiles import DESK, PHONE
+from tests.browser.browser_sessions import Browsers, PageErrors, collect_errors, set_preferences
+from tests.browser.page_urls import PageUrl, pages_of
+from tests.browser.profiles import DESKTOP, PHONE
 from tests.browser.sample_history import TABLES
-from tests.browser.sample_office import Scene
+from tests.browser.sample_office import SampleOffice
 
 _TALL = 900
 _LARGE = "document.documentElement.classList.toggle('large', {})"
 
 
-class Round:
-    """One browser of each role, going from page to page."""
+class Crawler:
+    """Keeps one browser open for each role."""
 
-    def __init__(self, visits: Visits) -> None:
-        self._visits = visits
-        self._open: dict[str, tuple[Page, Heard]] = {}
+    def __init__(self, browsers: Browsers) -> None:
+        self._browsers = browsers
+        self._open: dict[str, tuple[Page, PageErrors]] = {}
 
-    def browser_of(self, who: str) -> tuple[Page, Heard]:
+    def browser_of(self, who: str) -> tuple[Page, PageErrors]:
         if who not in self._open:
-            context = self._visits.context_of(who)
-            focus.hear_clicks(context)
+            context = self._browsers.signed_in_context(who)
+            focus.track_click_handlers(context)
             page = context.new_page()
-            self._open[who] = (page, listen(page, self._visits.scene.url))
+            self._open[who] = (page, collect_errors(page, self._browsers.office.url))
         return self._open[who]
 
     def close(self) -> None:
@@ -39,26 +39,26 @@ class Round:
 
 
 @pytest.fixture(scope="module")
-def walk(visits: Visits) -> Any:
-    found = Round(visits)
-    yield found
-    found.close()
+def crawler(browsers: Browsers) -> Any:
+    page_crawler = Crawler(browsers)
+    yield page_crawler
+    page_crawler.close()
 
 
 @pytest.fixture(scope="module")
-def data(scene: Scene) -> list[str]:
-    """What people have written and is shown as it is in both languages, the longest first."""
-    found: set[str] = set()
-    databases = scene.live_system.county.databases
+def user_content(office: SampleOffice) -> list[str]:
+    """Return the text that users entered, which is never translated, longest first."""
+    texts: set[str] = set()
+    databases = office.live_system.county.databases
     for service in ("volunteers", "activities", "hours", "registers"):
         database = databases.of(service)
         for name in database.list_collection_names():
             for record in database[name].find(limit=200):
-                found.update(_texts(record))
-    found.add("中文")  # what the language calls itself
+                texts.update(_texts(record))
+    texts.add("中文")  # what the language calls itself
     for table in TABLES.values():
-        found.update(cell for cell in table.replace("\n", ",").split(",") if cell)
-    return sorted(found, key=len, reverse=True)
+        texts.update(cell for cell in table.replace("\n", ",").split(",") if cell)
+    return sorted(texts, key=len, reverse=True)
 
 
 def _texts(value: Any) -> Iterable[str]:
@@ -77,20 +77,31 @@ def _texts(value: Any) -> Iterable[str]:
 
 @pytest.mark.timeout(900)
 @pytest.mark.parametrize("service", SERVICES)
-def test_every_page(service: str, scene: Scene, walk: Round, data: list[str]) -> None:
-    """Chinese: both widths and both types, axe in large type on the phone. English: both widths,
-    axe in normal type on the desk; there all of it by keyboard, menus and all, which then stay
-    open for the look at the phone."""
-    found: list[str] = []
-    for address in pages_of(scene, service):
-        page, heard = walk.browser_of(address.who)
-        seen = [*_in_chinese(page, address, scene), *_in_english(page, address, scene, data)]
-        found += [f"{address.path} [{address.rule}] {line}" for line in [*seen, *heard.take()]]
-    assert not found, "\n" + "\n".join(found)
+def test_every_page_passes_the_layout_language_and_accessibility_checks(
+    service: str, office: SampleOffice, crawler: Crawler, user_content: list[str]
+) -> None:
+    """Chinese: both widths and text sizes, with axe on the phone in large text.
+
+    English: both widths, with axe and the keyboard check on the desktop. The menus that the
+    keyboard check opens stay open for the phone check.
+    """
+    problems: list[str] = []
+    for address in pages_of(office, service):
+        page, errors = crawler.browser_of(address.who)
+        page_problems = [
+            *_in_chinese(page, address, office),
+            *_in_english(page, address, office, user_content),
+        ]
+        problems += [
+            f"{address.path} [{address.rule}] {line}" for line in [*page_problems, *errors.take()]
+        ]
+    assert not problems, "\n" + "\n".join(problems)
 
 
-def _open(page: Page, address: Address, language: str, width: int, scene: Scene) -> list[str]:
-    speak(page.context, scene.url, language)
+def _open(
+    page: Page, address: PageUrl, language: str, width: int, office: SampleOffice
+) -> list[str]:
+    set_preferences(page.context, office.url, language)
     page.set_viewport_size({"width": width, "height": _TALL})
     answer: Response | None = page.goto(address.path, wait_until="load")
     assert answer is not None
@@ -99,33 +110,35 @@ def _open(page: Page, address: Address, language: str, width: int, scene: Scene)
     return [*page_checks.headers(answer.headers), *page_checks.frame(page, language)]
 
 
-def _in_chinese(page: Page, address: Address, scene: Scene) -> list[str]:
-    found = _open(page, address, "zh", PHONE, scene)
-    found += [f"(phone) {line}" for line in page_checks.layout(page)]
+def _in_chinese(page: Page, address: PageUrl, office: SampleOffice) -> list[str]:
+    problems = _open(page, address, "zh", PHONE, office)
+    problems += [f"(phone) {line}" for line in page_checks.layout(page)]
     page.evaluate(_LARGE.format("true"))
     page_checks.mark_checked_links(page)
-    found += [
+    problems += [
         f"(phone, large) {line}" for line in [*page_checks.layout(page), *page_checks.axe(page)]
     ]
-    page.set_viewport_size({"width": DESK, "height": _TALL})
-    found += [f"(desk, large) {line}" for line in page_checks.layout(page)]
+    page.set_viewport_size({"width": DESKTOP, "height": _TALL})
+    problems += [f"(desk, large) {line}" for line in page_checks.layout(page)]
     page.evaluate(_LARGE.format("false"))
-    return found + [f"(desk) {line}" for line in page_checks.layout(page)]
+    return problems + [f"(desk) {line}" for line in page_checks.layout(page)]
 
 
-def _in_english(page: Page, address: Address, scene: Scene, data: list[str]) -> list[str]:
-    found = _open(page, address, "en", DESK, scene)
-    found += page_checks.chinese(page, data)
+def _in_english(
+    page: Page, address: PageUrl, office: SampleOffice, user_content: list[str]
+) -> list[str]:
+    problems = _open(page, address, "en", DESKTOP, office)
+    problems += page_checks.chinese(page, user_content)
     page_checks.mark_checked_links(page)
-    found += [f"(desk) {line}" for line in [*page_checks.layout(page), *page_checks.axe(page)]]
-    found += [f"(by keyboard) {line}" for line in focus.by_keyboard(page)]
+    problems += [f"(desk) {line}" for line in [*page_checks.layout(page), *page_checks.axe(page)]]
+    problems += [f"(by keyboard) {line}" for line in focus.keyboard_problems(page)]
     page.set_viewport_size({"width": PHONE, "height": _TALL})
-    return [f"(en) {line}" for line in [*found, *page_checks.layout(page)]]
+    return [f"(en) {line}" for line in [*problems, *page_checks.layout(page)]]
 
 
-def test_each_choice_is_kept_from_page_to_page(visits: Visits) -> None:
-    """Large type and language by the links on top, as everybody finds them."""
-    with visits.opened("volunteer", language="zh") as page:
+def test_language_and_text_size_persist_between_pages(browsers: Browsers) -> None:
+    """Both are chosen with the links in the top bar."""
+    with browsers.opened("volunteer", language="zh") as page:
         page.context.clear_cookies(name="language")
         page.context.clear_cookies(name="size")
         page.goto("/")
@@ -138,8 +151,8 @@ def test_each_choice_is_kept_from_page_to_page(visits: Visits) -> None:
         assert page.evaluate("parseFloat(getComputedStyle(document.body).fontSize)") >= 20
 
 
-def test_a_page_that_is_not_there_and_one_that_is_not_ours_say_so(visits: Visits) -> None:
-    with visits.opened("volunteer") as page:
+def test_missing_and_forbidden_pages_explain_the_error(browsers: Browsers) -> None:
+    with browsers.opened("volunteer") as page:
         for path, status in (("/activities/000000000000000000000000", 404), ("/office", 403)):
             answer = page.goto(path)
             assert answer is not None
@@ -148,14 +161,14 @@ def test_a_page_that_is_not_there_and_one_that_is_not_ours_say_so(visits: Visits
             assert page_checks.axe(page) == []
 
 
-def test_what_nginx_says_itself_is_a_page_as_the_others(visits: Visits) -> None:
-    """Both languages on one page: nobody is there who knows which."""
-    for width in (PHONE, DESK):
-        with visits.opened(width=width) as page:
+def test_nginx_error_pages_pass_the_same_checks(browsers: Browsers) -> None:
+    """They have both languages, because nginx does not know the reader's."""
+    for width in (PHONE, DESKTOP):
+        with browsers.opened(width=width) as page:
             page.goto("/?size=large")
             answer = page.goto("/there/is/no/such/page")
             assert answer is not None
             assert answer.status == 404
-            seen = [*page_checks.headers(answer.headers), *page_checks.frame(page, "zh")]
-            assert [*seen, *page_checks.axe(page), *page_checks.layout(page)] == []
+            page_problems = [*page_checks.headers(answer.headers), *page_checks.frame(page, "zh")]
+            assert [*page_problems, *page_checks.axe(page), *page_checks.layout(page)] == []
             assert page.evaluate("parseFloat(getComputedStyle(document.body).fontSize)") >= 20

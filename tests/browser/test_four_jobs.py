@@ -1,6 +1,6 @@
-"""Four jobs from the first page to the last, and what each costs: presses and typed fields.
+"""Four users' tasks from start to finish, with a limit on the clicks and typed fields of each.
 
-Who makes a page longer sees it here.
+A change that makes a task longer fails here.
 """
 
 import os
@@ -16,19 +16,21 @@ from playwright.sync_api import Browser, Page, expect
 
 from deploy.county.people import identity_number
 from deploy.county.waiting import wait_for
-from tests.browser.browser_sessions import Visits, until
+from tests.browser.browser_sessions import Browsers, reload_until
 from tests.browser.effort import Effort
 from tests.browser.migration_steps import move_in, move_out
-from tests.browser.organiser_steps import held
-from tests.browser.profiles import DESK
-from tests.browser.sample_office import PASSWORD, Scene
-from tests.browser.test_scenario_check_in_and_out import soon
+from tests.browser.organiser_steps import publish_starting_soon
+from tests.browser.profiles import DESKTOP
+from tests.browser.sample_office import PASSWORD, SampleOffice
+from tests.browser.test_scenario_check_in_and_out import publish_open_activity
 from tests.moments import AT_START
 
 
-def test_a_volunteer_registers_serves_and_has_her_certificate(visits: Visits, scene: Scene) -> None:
-    activity = soon(scene, 99)
-    with visits.opened() as page:
+def test_a_volunteer_registers_serves_and_gets_a_certificate(
+    browsers: Browsers, office: SampleOffice
+) -> None:
+    activity = publish_open_activity(office, 99)
+    with browsers.opened() as page:
         her = Effort(page)
         page.goto("/")
         her.type("#q", activity["title"])
@@ -36,30 +38,30 @@ def test_a_volunteer_registers_serves_and_has_her_certificate(visits: Visits, sc
         her.press(page.get_by_role("link", name=activity["title"]))
         her.press("main a[href^='/sign-in']")
         her.press("main a[href^='/register']")
-        _register(her, scene)
+        _register(her, office)
         her.press(page.locator("main").get_by_role("button", name="报名"))
         expect(page.locator("main .badge").first).to_have_text("已录取")
         for step in ("签到", "签退"):
             her.press(page.get_by_role("navigation").get_by_role("link", name="签到", exact=True))
-            digits = scene.code(activity["shifts"][0]["shift_id"])["digits"]
+            digits = office.code(activity["shifts"][0]["shift_id"])["digits"]
             her.type("main input[name=digits]", digits)
             her.press(page.locator("main").get_by_role("button", name=step))
             expect(page.locator("h1")).to_have_text(f"您已{step}")
-            scene.pass_by(minutes=30)
-        until(page, "/hours", activity["title"])
+            office.advance_clock(minutes=30)
+        reload_until(page, "/hours", activity["title"])
         her.press(page.get_by_role("link", name="开具证明"))
         her.press(page.get_by_role("button", name="开具证明"))
         expect(page.get_by_role("link", name="下载 PDF")).to_be_visible()
     assert her.sum == (13, 9)
 
 
-def _register(her: Effort, scene: Scene) -> None:
+def _register(her: Effort, office: SampleOffice) -> None:
     her.type("#f-name", "沈秀英")
     her.type(
         "[name='identity.number']", identity_number("330603", date(1962, 5, 4), "female", Random(7))
     )
     her.type("[name=phone]", "13915759999")
-    her.choose("#f-organisation_id", value=scene.organiser.organisation_id)
+    her.choose("#f-organisation_id", value=office.organiser.organisation_id)
     her.type("[name=password]", PASSWORD)
     her.type("[name=password_again]", PASSWORD)
     her.press("[name=consent_version]")
@@ -67,8 +69,8 @@ def _register(her: Effort, scene: Scene) -> None:
     expect(her.page.get_by_role("status")).to_contain_text("注册成功")
 
 
-def test_an_organiser_plans_eight_weeks_with_two_roles(visits: Visits) -> None:
-    with visits.opened("organiser") as page:
+def test_an_organiser_plans_eight_weeks_with_two_roles(browsers: Browsers) -> None:
+    with browsers.opened("organiser") as page:
         she = Effort(page)
         page.goto("/office")
         she.press(page.locator(".ways a.part", has_text="活动"))
@@ -93,8 +95,8 @@ def test_an_organiser_plans_eight_weeks_with_two_roles(visits: Visits) -> None:
     assert she.sum == (5, 9)
 
 
-def test_a_coordinator_sees_who_served_last_month_in_two_presses(visits: Visits) -> None:
-    with visits.opened("coordinator", width=DESK) as page:
+def test_a_coordinator_sees_last_months_volunteers_in_two_clicks(browsers: Browsers) -> None:
+    with browsers.opened("coordinator", width=DESKTOP) as page:
         she = Effort(page)
         page.goto("/office")
         she.press(page.locator(".ways a.part", has_text="人员"))
@@ -104,13 +106,13 @@ def test_a_coordinator_sees_who_served_last_month_in_two_presses(visits: Visits)
     assert she.sum == (2, 0)
 
 
-def test_a_coordinator_corrects_an_hour(visits: Visits, scene: Scene) -> None:
-    activity, rows, [her, _] = held(scene, "整理旧衣")
-    scene.call(activity, "in", rows)
-    scene.pass_by(hours=2)
-    scene.call(activity, "out", rows)
-    with visits.opened("coordinator", width=DESK) as page:
-        until(page, f"/hours/people/{her.volunteer_id}", activity["title"])
+def test_a_coordinator_corrects_an_hour(browsers: Browsers, office: SampleOffice) -> None:
+    activity, rows, [her, _] = publish_starting_soon(office, "整理旧衣")
+    office.call(activity, "in", rows)
+    office.advance_clock(hours=2)
+    office.call(activity, "out", rows)
+    with browsers.opened("coordinator", width=DESKTOP) as page:
+        reload_until(page, f"/hours/people/{her.volunteer_id}", activity["title"])
         she = Effort(page)
         page.goto("/office")
         she.find(her.number)
@@ -124,13 +126,15 @@ def test_a_coordinator_corrects_an_hour(visits: Visits, scene: Scene) -> None:
     assert she.sum == (4, 3)
 
 
-def test_a_coordinator_changes_the_leader_of_a_team(visits: Visits, scene: Scene) -> None:
-    body = {"name": "换队长的服务队", "organisation_id": scene.organiser.organisation_id}
-    old, new = scene.newcomer(), scene.newcomer()
-    made = scene.post("teams", {**body, "leader_ids": [old.volunteer_id]}, scene.coordinator)
-    path = f"/api/v1/teams/{made['team_id']}/members/{new.volunteer_id}"
-    scene.client.send_ok("PUT", path, token=scene.coordinator.token)
-    with visits.opened("coordinator", width=DESK) as page:
+def test_a_coordinator_changes_the_leader_of_a_team(
+    browsers: Browsers, office: SampleOffice
+) -> None:
+    body = {"name": "换队长的服务队", "organisation_id": office.organiser.organisation_id}
+    old, new = office.newcomer(), office.newcomer()
+    team = office.post("teams", {**body, "leader_ids": [old.volunteer_id]}, office.coordinator)
+    path = f"/api/v1/teams/{team['team_id']}/members/{new.volunteer_id}"
+    office.client.send_ok("PUT", path, token=office.coordinator.token)
+    with browsers.opened("coordinator", width=DESKTOP) as page:
         she = Effort(page)
         page.goto("/office")
         she.find("换队长")
@@ -165,23 +169,23 @@ def _set_up(page: Page, link: str) -> None:
     page.check("#f-consent_version")
     page.get_by_role("button", name="创建并登录").click()
     page.get_by_role("link", name="进入办公页面").click()
-    until(page, "/office", "发布第一个活动")
+    reload_until(page, "/office", "发布第一个活动")
 
 
-def test_an_administrator_has_her_first_day(
+def test_an_administrator_sets_up_a_new_installation(
     setup_link: str, chromium: Browser, tmp_path: Path
 ) -> None:
-    """From an empty installation to the first activity; then the old records move in and out."""
+    """From an empty installation to the first activity, then an import and an export."""
     url = setup_link.partition("/setup")[0]
-    context = chromium.new_context(base_url=url, viewport={"width": DESK, "height": 900})
+    context = chromium.new_context(base_url=url, viewport={"width": DESKTOP, "height": 900})
     context.add_cookies([{"name": "language", "value": "zh", "url": url}])
     page = context.new_page()
     _set_up(page, setup_link)
     she = Effort(page)
-    _say_whose_it_is(she)
-    _name_a_colleague(she)
-    _say_who_signs(she)
-    _next(she)
+    _enter_office_details(she)
+    _appoint_colleague(she)
+    _set_certificate_signer(she)
+    _open_next_step(she)
     for name, text in {
         "title": "敬老院包粽子",
         "kind": "助老",
@@ -203,47 +207,47 @@ def test_an_administrator_has_her_first_day(
     assert she.sum == (13, 17)
 
 
-def _next(she: Effort) -> None:
-    """The first step of the list that is still to do."""
+def _open_next_step(she: Effort) -> None:
+    """Open the first unfinished step of the set-up checklist."""
     expect(she.page.locator("#first")).to_be_visible()
     she.press("main ol.rows a.btn")
 
 
-def _send(she: Effort, page: Page) -> None:
-    """The form's button; whoever has done a step is back at the list."""
+def _submit_step(she: Effort, page: Page) -> None:
+    """Submit a step's form, which returns to the checklist."""
     she.press(page.locator("main form button[type=submit]:not([tabindex])").last)
     expect(page.get_by_role("status")).to_be_visible()
 
 
-def _say_whose_it_is(she: Effort) -> None:
-    _next(she)
+def _enter_office_details(she: Effort) -> None:
+    _open_next_step(she)
     she.type("#f-contact", "水月亭西路336号")
-    _send(she, she.page)
-    _next(she)
+    _submit_step(she, she.page)
+    _open_next_step(she)
     she.type("#f-rows", "许村镇妇联\n  永福村妇联\n长安镇妇联\n市人民医院妇委会，单位")
-    _send(she, she.page)
+    _submit_step(she, she.page)
 
 
-def _name_a_colleague(she: Effort) -> None:
+def _appoint_colleague(she: Effort) -> None:
     page = she.page
     town = "许村镇妇联"
-    _next(she)
+    _open_next_step(she)
     she.type("#f-name", "沈芳")
     number = identity_number("330481", date(1985, 9, 9), "female", Random(8))
     she.type("[name='identity.number']", number)
     she.type("[name=phone]", "13857300002")
     she.choose("#f-organisation_id", label=f"　{town}")
     she.press("[name=consent_version]")
-    _send(she, page)
-    _next(she)
+    _submit_step(she, page)
+    _open_next_step(she)
     she.type("#f-number", "沈芳")
     she.choose("#f-role", value="coordinator")
     she.choose("#f-organisation_id", label=f"　{town}")
-    _send(she, page)
+    _submit_step(she, page)
 
 
-def _say_who_signs(she: Effort) -> None:
-    _next(she)
+def _set_certificate_signer(she: Effort) -> None:
+    _open_next_step(she)
     for name, text in {"responsible": "王丽", "handler": "沈芳", "contact": "87291234"}.items():
         she.type(f"#f-{name}", text)
     she.press(she.page.get_by_role("button", name="保存"))

@@ -10,13 +10,13 @@ import requests
 from playwright.sync_api import expect
 
 from deploy.county.waiting import wait_for
-from tests.browser.organiser_steps import held, seen_well
+from tests.browser.organiser_steps import assert_layout, publish_starting_soon
 
 
 @contextmanager
-def overloaded(scene):
+def overloaded(office):
     """Pause the activities service and fill its allowance at nginx."""
-    stack = scene.live_system.stack
+    stack = office.live_system.stack
     group = stack.process("activities.web").pid
     os.killpg(group, signal.SIGSTOP)
     try:
@@ -26,54 +26,54 @@ def overloaded(scene):
         yield
     finally:
         os.killpg(group, signal.SIGCONT)
-        wait_for(lambda: requests.get(f"{scene.url}/activities/healthz", timeout=30).ok, "room")
+        wait_for(lambda: requests.get(f"{office.url}/activities/healthz", timeout=30).ok, "room")
 
 
-def submit_during_overload(page, scene, message):
-    with overloaded(scene):
+def submit_during_overload(page, office, message):
+    with overloaded(office):
         with page.expect_response(lambda response: response.request.method == "POST") as refused:
             page.locator("main form button").first.click()
         assert (refused.value.status, refused.value.headers["retry-after"]) == (503, "2")
         expect(page.locator("#resend")).to_contain_text(message)
 
 
-def test_a_sign_up_and_a_check_in_are_resent_automatically(visits, scene):
-    activity = scene.publish("高峰报名", begins=timedelta(minutes=10), lasts=timedelta(hours=2))
-    shift_id, person = activity["shifts"][0]["shift_id"], scene.newcomer()
+def test_a_sign_up_and_a_check_in_are_resent_automatically(browsers, office):
+    activity = office.publish("高峰报名", begins=timedelta(minutes=10), lasts=timedelta(hours=2))
+    shift_id, person = activity["shifts"][0]["shift_id"], office.newcomer()
     form = {"emergency_contact": "off", "questions": [{"text": "特长", "required": True}]}
     path = f"/api/v1/activities/{activity['activity_id']}/sign-up-form"
-    scene.client.send_ok("PUT", path, form, token=scene.organiser.token)
-    with visits.opened(person) as page:
+    office.client.send_ok("PUT", path, form, token=office.organiser.token)
+    with browsers.opened(person) as page:
         bodies = []
         page.on("request", lambda sent: sent.post_data and bodies.append(sent.post_data))
         page.goto(f"/activities/shifts/{shift_id}/form")
         page.get_by_label("特长").fill('急救 & "<b>摄影"')
-        submit_during_overload(page, scene, "正在自动重试")
+        submit_during_overload(page, office, "正在自动重试")
         page.wait_for_url("**/my/shifts/*")
         assert len(bodies) > 1
         assert len(set(bodies)) == 1
         assert page.evaluate("sessionStorage.getItem('pending-form')") is None
-        answers = scene.get(f"sign-ups/{page.url.rpartition('/')[2]}/answers", person)
+        answers = office.get(f"sign-ups/{page.url.rpartition('/')[2]}/answers", person)
         assert '急救 & "<b>摄影"' in str(answers)
 
-        page.goto(scene.code(shift_id)["url"])
-        scene.pass_by(minutes=2)
-        submit_during_overload(page, scene, "请留在现场")
+        page.goto(office.code(shift_id)["url"])
+        office.advance_clock(minutes=2)
+        submit_during_overload(page, office, "请留在现场")
         expect(page.get_by_role("alert")).to_contain_text("签到码已过期", timeout=20_000)
         expect(page.locator("#resend")).to_have_count(0)
 
 
-def test_without_javascript_reloading_resends_a_check_out(visits, scene):
-    activity, _, [person] = held(scene, "高峰签退", scene.newcomer())
+def test_without_javascript_reloading_resends_a_check_out(browsers, office):
+    activity, _, [person] = publish_starting_soon(office, "高峰签退", office.newcomer())
     shift_id = activity["shifts"][0]["shift_id"]
-    scene.post(
-        "check-ins", {"shift_id": shift_id, "digits": scene.code(shift_id)["digits"]}, person
+    office.post(
+        "check-ins", {"shift_id": shift_id, "digits": office.code(shift_id)["digits"]}, person
     )
-    scene.pass_by(minutes=30)
-    with visits.opened(person, language="en", script=False) as page:
+    office.advance_clock(minutes=30)
+    with browsers.opened(person, language="en", script=False) as page:
         page.goto("/c")
-        page.locator("#f-digits").fill(scene.code(shift_id)["digits"])
-        submit_during_overload(page, scene, "Reload this page")
-        seen_well(page)
+        page.locator("#f-digits").fill(office.code(shift_id)["digits"])
+        submit_during_overload(page, office, "Reload this page")
+        assert_layout(page)
         page.reload()
         expect(page.locator("h1")).to_have_text("You've checked out")

@@ -1,4 +1,4 @@
-"""The look at each page sees what is wrong: here is a page with all of it."""
+"""The generic page checks detect the faults of a deliberately broken page."""
 
 from collections.abc import Iterator
 
@@ -7,7 +7,7 @@ from playwright.sync_api import Browser, Page
 
 from tests.browser import focus, page_checks
 
-_WRONG = """<!doctype html><html lang="fr"><head><title>?</title>
+_BROKEN_PAGE = """<!doctype html><html lang="fr"><head><title>?</title>
 <style>.wide { width: 900px } button { padding: 0; font-size: 12px } p { color: #ccc }</style>
 </head><body><main><h1>One</h1><h1>Two</h1><div class="wide">wide</div>
 <button>x</button><p>hard to read</p><p>报名</p><p>王小梅</p>
@@ -15,12 +15,12 @@ _WRONG = """<!doctype html><html lang="fr"><head><title>?</title>
 </main></body></html>"""
 
 
-def test_everything_that_is_wrong_is_found(chromium: Browser) -> None:
+def test_every_fault_of_a_broken_page_is_reported(chromium: Browser) -> None:
     page = chromium.new_page(viewport={"width": 390, "height": 800})
-    page.set_content(_WRONG)
-    seen = [*page_checks.layout(page), *page_checks.frame(page, "en"), *page_checks.axe(page)]
-    seen += [*page_checks.chinese(page, ["王小梅"]), *page_checks.headers({})]
-    text = "\n".join(seen)
+    page.set_content(_BROKEN_PAGE)
+    problems = [*page_checks.layout(page), *page_checks.frame(page, "en"), *page_checks.axe(page)]
+    problems += [*page_checks.chinese(page, ["王小梅"]), *page_checks.headers({})]
+    text = "\n".join(problems)
     for fault in (
         "scrolls sideways: 90",
         "target ",
@@ -40,7 +40,7 @@ def test_everything_that_is_wrong_is_found(chromium: Browser) -> None:
     page.close()
 
 
-_SEEN = """<!doctype html><html lang="en"><head><title>t</title>
+_HEAD = """<!doctype html><html lang="en"><head><title>t</title>
 <style>:focus-visible, input:focus-within { outline: 3px solid #1a57b0; outline-offset: 2px }
 .none:focus-visible { outline: none } .faint:focus-visible { outline-color: #ccd }
 .shadow:focus-visible { outline: none; box-shadow: 0 0 0 3px #1a57b0 }
@@ -48,7 +48,7 @@ _SEEN = """<!doctype html><html lang="en"><head><title>t</title>
 .bar, .low { position: fixed; bottom: 0; left: 0; right: 0; height: 60px; background: #fff }
 .hand { cursor: pointer } .visually-hidden { position: absolute; width: 1px; height: 1px }
 </style></head><body>"""
-_WELL = f"""{_SEEN}<form><button class="visually-hidden" tabindex="-1" aria-hidden="true"></button>
+_GOOD = f"""{_HEAD}<form><button class="visually-hidden" tabindex="-1" aria-hidden="true"></button>
 <a href="#x">x</a><a class="shadow" href="#y">y</a><input type="date"><input type="datetime-local">
 <label class="hand">a <input type="radio" name="one"></label><input type="radio" name="one">
 <input type="radio" name="two"><input type="radio" name="two" checked><button disabled>no</button>
@@ -82,7 +82,7 @@ _FAULTS = {
 @pytest.fixture(scope="module")
 def page(chromium: Browser) -> Iterator[Page]:
     context = chromium.new_context(viewport={"width": 1280, "height": 800})
-    focus.hear_clicks(context)
+    focus.track_click_handlers(context)
     page = context.new_page()
     yield page
     context.close()
@@ -91,15 +91,15 @@ def page(chromium: Browser) -> Iterator[Page]:
 def _by_keyboard(page: Page, content: str) -> list[str]:
     page.goto("about:blank")
     page.set_content(content)
-    return focus.by_keyboard(page)
+    return focus.keyboard_problems(page)
 
 
-def test_a_page_that_needs_no_mouse_is_left_in_peace(page: Page) -> None:
-    assert _by_keyboard(page, _WELL) == []
+def test_a_keyboard_accessible_page_has_no_problems(page: Page) -> None:
+    assert _by_keyboard(page, _GOOD) == []
 
 
 @pytest.mark.parametrize("fault", _FAULTS)
-def test_what_needs_a_mouse_is_found(page: Page, fault: str) -> None:
-    found = _by_keyboard(page, f'{_SEEN}<a href="#first">first</a>{_FAULTS[fault]}')
-    assert [line for line in found if line.startswith(fault)], found
-    assert len(found) == 1, found
+def test_a_control_that_needs_a_mouse_is_reported(page: Page, fault: str) -> None:
+    problems = _by_keyboard(page, f'{_HEAD}<a href="#first">first</a>{_FAULTS[fault]}')
+    assert [line for line in problems if line.startswith(fault)], problems
+    assert len(problems) == 1, problems

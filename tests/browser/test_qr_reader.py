@@ -1,4 +1,4 @@
-"""Our reader of QR codes against those an independent library draws, flat and before a camera."""
+"""The product's QR reader decodes codes from an independent library, flat and photographed."""
 
 import io
 from collections.abc import Iterator
@@ -8,7 +8,7 @@ import segno
 from PIL import Image
 from playwright.sync_api import Browser, Page
 
-from tests.browser.camera_frames import View, read, seen, teach
+from tests.browser.camera_frames import View, load_reader, photograph_code, read
 
 _PERSONAL = "KH1-x6JdQ0a9-_3Vh2Lw8TzYkR1mNf5cBpSuE7oG"
 _SCREEN = "https://kindhours.example.cn/c/AQIDBAUGBwgJCgsMDQ4PEBESExQVFhcYGRobHB0eHyA"
@@ -27,7 +27,7 @@ def page(chromium: Browser) -> Iterator[Page]:
     """An empty page that can read."""
     context = chromium.new_context()
     found = context.new_page()
-    teach(found)
+    load_reader(found)
     yield found
     context.close()
 
@@ -42,7 +42,7 @@ def drawn(text: str) -> Image.Image:
 @pytest.mark.parametrize("view", _VIEWS, ids=str)
 def test_a_code_before_a_camera(page: Page, text: str, view: View) -> None:
     """Turned, tilted, out of focus, in uneven light."""
-    assert read(page, seen(drawn(text), view)) == text
+    assert read(page, photograph_code(drawn(text), view)) == text
 
 
 def test_each_size_level_and_kind_of_text(page: Page) -> None:
@@ -67,5 +67,5 @@ def test_what_is_no_code_is_not_read(page: Page) -> None:
     blank = Image.effect_noise((300, 300), 90)
     torn = drawn(_PERSONAL)
     torn.paste(255, (0, 0, torn.width // 2, torn.height // 2))
-    assert read(page, seen(blank, View())) is None
-    assert read(page, seen(torn, View())) is None
+    assert read(page, photograph_code(blank, View())) is None
+    assert read(page, photograph_code(torn, View())) is None

@@ -10,11 +10,11 @@ from deploy.county.waiting import wait_for
 from tests.browser import page_checks
 
 
-def test_a_member_records_a_call_in_four_taps_and_closes_a_case(visits, way):
-    with visits.by(way, "coordinator") as page:
+def test_a_member_records_a_call_in_four_taps_and_closes_a_case(browsers, profile):
+    with browsers.by(profile, "coordinator") as page:
 
         def tap(role, zh, en):
-            page.get_by_role(role, name=way.say(zh, en), exact=True).click()
+            page.get_by_role(role, name=profile.say(zh, en), exact=True).click()
 
         def take_step(zh, en, fill=lambda: None):
             tap("link", zh, en)
@@ -36,7 +36,9 @@ def test_a_member_records_a_call_in_four_taps_and_closes_a_case(visits, way):
         tap("link", "有人求助", "Record a request")
         tap("radio", "财产权益", "Property")
         tap("button", "已当场解答", "Answered on the spot")
-        expect(page.locator("main")).to_contain_text(way.say("已登记并办结", "recorded and closed"))
+        expect(page.locator("main")).to_contain_text(
+            profile.say("已登记并办结", "recorded and closed")
+        )
 
         tap("link", "有人求助", "Record a request")
         tap("radio", "家庭暴力", "Domestic violence")
@@ -56,58 +58,60 @@ def test_a_member_records_a_call_in_four_taps_and_closes_a_case(visits, way):
         assert page_checks.layout(page) == []
 
 
-def turn_on_second_factor(scene, person):
+def turn_on_second_factor(office, person):
     path = "volunteers/me/second-factor"
-    secret = scene.post(path, {"password": person.password}, person)["secret"]
+    secret = office.post(path, {"password": person.password}, person)["secret"]
     authenticator = TOTP(b32decode(secret), 6, SHA1(), 30)  # noqa: S303
-    code = authenticator.generate(int(scene.clock.now().timestamp())).decode()
-    scene.client.send_ok("PUT", f"/api/v1/{path}", {"one_time_code": code}, token=person.token)
+    code = authenticator.generate(int(office.clock.now().timestamp())).decode()
+    office.client.send_ok("PUT", f"/api/v1/{path}", {"one_time_code": code}, token=person.token)
 
 
-def test_a_reset_opens_nothing_and_an_exclusion_leaves_no_trace(scene):
+def test_a_reset_opens_nothing_and_an_exclusion_leaves_no_trace(office):
     member, administrator, accused = (
-        scene.coordinator,
-        scene.people["administrator"],
-        scene.people["colleague"],
+        office.coordinator,
+        office.people["administrator"],
+        office.people["colleague"],
     )
-    lawyer, accesses = scene.newcomer(), scene.get("volunteers/me/accesses", accused)
-    turn_on_second_factor(scene, lawyer)
+    lawyer, accesses = office.newcomer(), office.get("volunteers/me/accesses", accused)
+    turn_on_second_factor(office, lawyer)
     values = {
         "channel": "phone",
         "category": "property",
         "excluded_people": [{"person_id": accused.volunteer_id}],
     }
-    case = scene.post("help-requests", values, member)
+    case = office.post("help-requests", values, member)
     path = f"help-requests/{case['help_request_id']}"
-    scene.post(
+    office.post(
         f"{path}/invite",
         {"adviser_id": lawyer.volunteer_id, "until": case["next_due"][:10], "basis": "consent"},
         member,
     )
-    assert scene.get(path, lawyer)["access"] == "content"
-    assert scene.get("volunteers/me/accesses", accused) == accesses
+    assert office.get(path, lawyer)["access"] == "content"
+    assert office.get("volunteers/me/accesses", accused) == accesses
 
     def count_notices():
-        messages = scene.get("messages", member)["items"]
+        messages = office.get("messages", member)["items"]
         return sum(lawyer.number in str(message) for message in messages)
 
     factor = f"/api/v1/volunteers/{lawyer.volunteer_id}/second-factor"
-    scene.client.send_ok("DELETE", factor, None, token=administrator.token)
+    office.client.send_ok("DELETE", factor, None, token=administrator.token)
     wait_for(count_notices, "the notice of the removed second factor")
     notices = count_notices()
-    code = scene.post(f"volunteers/{lawyer.volunteer_id}/sign-in-code", None, administrator)["code"]
+    code = office.post(f"volunteers/{lawyer.volunteer_id}/sign-in-code", None, administrator)[
+        "code"
+    ]
     password = "another-long-phrase-7"
-    scene.client.send_ok(
+    office.client.send_ok(
         "PUT",
         "/api/v1/volunteers/password",
         {"number": lawyer.number, "code": code, "new_password": password},
     )
-    session = scene.client.send_ok(
+    session = office.client.send_ok(
         "POST", "/api/v1/sessions", {"phone": lawyer.phone, "password": password}
     )
     assert (
-        scene.client.send("GET", f"/api/v1/{path}", None, token=session["access_token"]).status
+        office.client.send("GET", f"/api/v1/{path}", None, token=session["access_token"]).status
         == 404
     )
-    assert scene.client.send("GET", f"/api/v1/{path}", token=administrator.token).status == 404
+    assert office.client.send("GET", f"/api/v1/{path}", token=administrator.token).status == 404
     wait_for(lambda: count_notices() > notices, "the notice of the reset")

@@ -1,4 +1,4 @@
-"""What a volunteer does from the front page to her hours, on every kind of browser."""
+"""A volunteer signs up, checks in and out, and sees the hours."""
 
 import re
 from datetime import timedelta
@@ -6,9 +6,9 @@ from datetime import timedelta
 from playwright.sync_api import Page, expect
 
 from tests.browser import page_checks
-from tests.browser.browser_sessions import Visits, until
-from tests.browser.profiles import EVERY, Way
-from tests.browser.sample_office import Plain, Scene
+from tests.browser.browser_sessions import Browsers, reload_until
+from tests.browser.profiles import ALL_PROFILES, BrowserProfile
+from tests.browser.sample_office import Plain, SampleOffice
 
 WORDS = {
     "zh": {
@@ -38,38 +38,40 @@ WORDS = {
 }
 
 
-def soon(scene: Scene, number: int) -> Plain:
-    """An activity of its own that begins in ten minutes: check-in is open, sign-up too."""
+def publish_open_activity(office: SampleOffice, number: int) -> Plain:
+    """Publish an activity that starts in ten minutes, with sign-up and check-in open."""
     title = f"社区清洁第{number}场"
-    return scene.publish(title, begins=timedelta(minutes=10), lasts=timedelta(hours=1))
+    return office.publish(title, begins=timedelta(minutes=10), lasts=timedelta(hours=1))
 
 
-def test_from_the_front_page_to_the_hours(visits: Visits, scene: Scene, way: Way) -> None:
-    """Three taps to a place; in by the QR, out by the digits; the hours stand there at once."""
-    words, person = WORDS[way.language], scene.newcomer()
-    activity = soon(scene, EVERY.index(way))
+def test_the_volunteer_signs_up_checks_in_and_out_and_sees_hours(
+    browsers: Browsers, office: SampleOffice, profile: BrowserProfile
+) -> None:
+    """Three taps get a place. Check-in is by QR code and check-out by digits."""
+    words, person = WORDS[profile.language], office.newcomer()
+    activity = publish_open_activity(office, ALL_PROFILES.index(profile))
     shift_id = activity["shifts"][0]["shift_id"]
-    with visits.by(way, person) as page:
+    with browsers.by(profile, person) as page:
         page.goto("/")
         sign_up(page, activity["title"], words)
         expect(page.locator("main dl.facts")).to_contain_text("手套、饮用水")
         assert page_checks.layout(page) == []
         page.get_by_role("link", name=words["shifts"]).first.click()
         expect(page.get_by_role("link", name=activity["title"])).to_be_visible()
-        page.goto(scene.code(shift_id)["url"])  # the camera opens it
+        page.goto(office.code(shift_id)["url"])  # the camera opens it
         page.locator("main").get_by_role("button", name=words["in"]).click()
         expect(page.locator("h1")).to_have_text(words["in now"])
-        scene.pass_by(minutes=50)
-        check_out_by_digits(page, scene.code(shift_id)["digits"], words)
+        office.advance_clock(minutes=50)
+        check_out_by_digits(page, office.code(shift_id)["digits"], words)
         given = re.compile(words["minutes"])  # the walk itself takes time on a busy machine
-        until(page, "/hours", activity["title"])
+        reload_until(page, "/hours", activity["title"])
         expect(page.locator("main .big")).to_have_text(given)
         page.get_by_role("link", name=activity["title"]).click()
         expect(page.locator("main .big")).to_have_text(given)
 
 
 def sign_up(page: Page, title: str, words: dict[str, str]) -> None:
-    """Tap the activity, tap the button: two of the three taps that are promised."""
+    """Tap the activity and the button: two of the three promised taps."""
     page.get_by_role("link", name=title).click()
     expect(page.locator("main dl.facts").first).to_contain_text("湖边路滑，请穿防滑鞋。")
     assert page_checks.layout(page) == []

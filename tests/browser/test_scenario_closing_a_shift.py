@@ -1,4 +1,4 @@
-"""The evening: who has not checked out, who did not come, photos and a summary for the file."""
+"""An organiser closes a shift: missing check-outs, absences, photos and the summary."""
 
 from io import BytesIO
 from typing import Any
@@ -6,68 +6,77 @@ from typing import Any
 from PIL import Image
 from playwright.sync_api import Page, expect
 
-from tests.browser.browser_sessions import Visits
-from tests.browser.organiser_steps import entry, held, open_desk, seen_well
-from tests.browser.profiles import Way
-from tests.browser.sample_office import Scene
+from tests.browser.browser_sessions import Browsers
+from tests.browser.organiser_steps import (
+    activity_row,
+    assert_layout,
+    open_own_activities,
+    publish_starting_soon,
+)
+from tests.browser.profiles import BrowserProfile
+from tests.browser.sample_office import SampleOffice
 
 
-def test_the_evening_closes_the_activity(visits: Visits, scene: Scene, way: Way) -> None:
-    """One is still in, one never came; three photos and the summary stand in the file."""
-    title = f"晚间收尾 {way}"
-    activity, rows, (_, absent) = held(scene, title)
-    scene.call(activity, "in", rows[:1])
-    scene.pass_by(hours=2, minutes=20)
-    with visits.by(way, "organiser") as page:
-        open_desk(page)
-        entry(page, title).locator("a[href$='/close']").click()
+def test_the_organiser_closes_activity_with_photos_and_the_summary(
+    browsers: Browsers, office: SampleOffice, profile: BrowserProfile
+) -> None:
+    """One volunteer is still checked in and one never came. The file gets three photos."""
+    title = f"晚间收尾 {profile}"
+    activity, rows, (_, absent) = publish_starting_soon(office, title)
+    office.call(activity, "in", rows[:1])
+    office.advance_clock(hours=2, minutes=20)
+    with browsers.by(profile, "organiser") as page:
+        open_own_activities(page)
+        activity_row(page, title).locator("a[href$='/close']").click()
         expect(page.locator("#absent")).to_contain_text(absent.name)
-        seen_well(page)
-        _let_go(page, way)
-        _add_photos(page, way)
+        assert_layout(page)
+        _check_out_remaining(page, profile)
+        _add_photos(page, profile)
         page.locator("#f-summary").fill("清理垃圾三十袋。")
-        if not way.script:  # with one it goes along with closing
-            page.get_by_role("button", name=way.say("保存总结", "Save summary")).click()
+        if not profile.script:  # with one it goes along with closing
+            page.get_by_role("button", name=profile.say("保存总结", "Save summary")).click()
             expect(page.get_by_role("status").first).to_be_visible()
-        page.get_by_role("button", name=way.say("结项", "Close activity"), exact=True).click()
+        page.get_by_role("button", name=profile.say("结项", "Close activity"), exact=True).click()
         expect(page.locator("main")).to_contain_text("清理垃圾三十袋。")
         expect(page.locator("main img")).to_have_count(3)
-        seen_well(page)
-        open_desk(page)
-        expect(entry(page, title).locator("a[href$='/archive']")).to_be_visible()
-    now = scene.get(f"activities/{activity['activity_id']}", scene.organiser)
+        assert_layout(page)
+        open_own_activities(page)
+        expect(activity_row(page, title).locator("a[href$='/archive']")).to_be_visible()
+    now = office.get(f"activities/{activity['activity_id']}", office.organiser)
     assert now["status"] == "closed"
 
 
-def _let_go(page: Page, way: Way) -> None:
+def _check_out_remaining(page: Page, profile: BrowserProfile) -> None:
     waiting = page.locator("#still-in label.pick")
     expect(waiting).to_have_count(1)
-    page.get_by_role("button", name=way.say("为所选人员签退", "Check out selected")).click()
+    page.get_by_role("button", name=profile.say("为所选人员签退", "Check out selected")).click()
     expect(waiting).to_have_count(0)
 
 
-def _add_photos(page: Page, way: Way) -> None:
-    """One, then two and something that is none: the others stay, and it is told which was refused.
-    With a script one goes after the other, without all go at once."""
+def _add_photos(page: Page, profile: BrowserProfile) -> None:
+    """Upload one photo, then two more and an invalid file, which alone is refused by name.
+
+    With JavaScript the files go one by one; without it they go together.
+    """
     one, *others = (_photo(colour) for colour in ("olive", "red", "blue"))
-    _upload(page, way, one)
+    _upload(page, profile, one)
     expect(page.locator(".photos img")).to_have_count(1)
-    _upload(page, way, *others, {**one, "name": "letter.png", "buffer": b"%PDF"})
-    told = page.locator("#photo-progress" if way.script else "#e-photo")
-    expect(told).to_contain_text("letter.png")
-    seen_well(page)
-    if way.script:
-        expect(told).to_contain_text(way.say("其余已添加：2 张", "Other photos added: 2"))
+    _upload(page, profile, *others, {**one, "name": "letter.png", "buffer": b"%PDF"})
+    message = page.locator("#photo-progress" if profile.script else "#e-photo")
+    expect(message).to_contain_text("letter.png")
+    assert_layout(page)
+    if profile.script:
+        expect(message).to_contain_text(profile.say("其余已添加：2 张", "Other photos added: 2"))
         page.reload()
     expect(page.locator(".photos img")).to_have_count(3)
 
 
-def _upload(page: Page, way: Way, *photos: Any) -> None:
+def _upload(page: Page, profile: BrowserProfile, *photos: Any) -> None:
     page.locator("#f-photo").set_input_files(files=list(photos))
-    page.locator("#photos").get_by_role("button", name=way.say("上传", "Upload")).click()
+    page.locator("#photos").get_by_role("button", name=profile.say("上传", "Upload")).click()
 
 
 def _photo(colour: str) -> dict[str, Any]:
-    made = BytesIO()
-    Image.new("RGB", (640, 480), colour).save(made, "PNG")
-    return {"name": f"{colour}.png", "mimeType": "image/png", "buffer": made.getvalue()}
+    buffer = BytesIO()
+    Image.new("RGB", (640, 480), colour).save(buffer, "PNG")
+    return {"name": f"{colour}.png", "mimeType": "image/png", "buffer": buffer.getvalue()}

@@ -1,4 +1,4 @@
-"""A coordinator before her deadline: the start page, what waits there, and deciding it."""
+"""A coordinator finds pending approvals on the office's start page and decides them."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -8,22 +8,21 @@ from playwright.sync_api import Page, expect
 
 from deploy.county.waiting import wait_for
 from tests.browser import page_checks
-from tests.browser.browser_sessions import Visits
-from tests.browser.office_steps import said, send, start
-from tests.browser.profiles import Way, walks_with
+from tests.browser.browser_sessions import Browsers
+from tests.browser.office_steps import expect_confirmation, open_office, submit_form
+from tests.browser.profiles import BrowserProfile, profiles_using
 from tests.browser.sample_history import in_notice, picture
-from tests.browser.sample_office import Person, Plain, Scene
+from tests.browser.sample_office import Person, Plain, SampleOffice
 
 REASON = "已逐项核对，情况属实。"
 LONG = "approvals"
 
 
 @dataclass(frozen=True, slots=True)
-class Matters:
-    """What waits about ``her``: the four things of one walk. ``journal_id``: the hours objected
-    to, which the finding is about, too."""
+class PendingItems:
+    """One volunteer's pending items. The objection and the finding concern ``journal_id``."""
 
-    her: Person
+    volunteer: Person
     journal_id: str
     back_entry_id: str
     objection_id: str
@@ -31,67 +30,75 @@ class Matters:
 
 
 @pytest.fixture(scope="module")
-def matters(scene: Scene, request: pytest.FixtureRequest) -> dict[Way, Matters]:
-    """Made for all walks at once: the hour passes once, the detectors look once."""
-    held = {way: _attended(scene, way) for way in walks_with("matters", request)}
-    scene.pass_by(minutes=65)  # longer than the one hour of the day that is no night
+def pending_items(
+    office: SampleOffice, request: pytest.FixtureRequest
+) -> dict[BrowserProfile, PendingItems]:
+    """Create the items for all profiles at once, so that the clock and detectors run once."""
+    held = {
+        profile: _attended(office, profile) for profile in profiles_using("pending_items", request)
+    }
+    office.advance_clock(minutes=65)  # longer than the one hour of the day that is no night
     for activity, rows, _ in held.values():
-        scene.call(activity, "out", rows)
-    lines = {way: _line(scene, her) for way, (_, _, her) in held.items()}
-    entries = {way: _late_record(scene, her) for way, (_, _, her) in held.items()}
-    scene.live_system.stack.run_module("hours", "tests.browser.run_detectors")
-    found = scene.get("findings?limit=200", scene.coordinator)["items"]
+        office.call(activity, "out", rows)
+    lines = {
+        profile: _notice_entry(office, volunteer) for profile, (_, _, volunteer) in held.items()
+    }
+    entries = {
+        profile: _back_entry(office, volunteer) for profile, (_, _, volunteer) in held.items()
+    }
+    office.live_system.stack.run_module("hours", "tests.browser.run_detectors")
+    findings = office.get("findings?limit=200", office.coordinator)["items"]
     return {
-        way: Matters(
-            her,
-            lines[way],
-            entries[way],
-            _objection(scene, lines[way]),
-            next(one["finding_id"] for one in found if _about(one, activity)),
+        profile: PendingItems(
+            volunteer,
+            lines[profile],
+            entries[profile],
+            _objection(office, lines[profile]),
+            next(one["finding_id"] for one in findings if _about(one, activity)),
         )
-        for way, (activity, _, her) in held.items()
+        for profile, (activity, _, volunteer) in held.items()
     }
 
 
-def _attended(scene: Scene, way: Way) -> tuple[Plain, list[Plain], Person]:
-    """She has come; nobody has called her out."""
-    her = scene.newcomer()
-    activity = scene.publish(
-        f"河道巡查 {way}", begins=timedelta(minutes=10), lasts=timedelta(hours=2)
+def _attended(office: SampleOffice, profile: BrowserProfile) -> tuple[Plain, list[Plain], Person]:
+    """Check a volunteer in without checking them out."""
+    volunteer = office.newcomer()
+    activity = office.publish(
+        f"河道巡查 {profile}", begins=timedelta(minutes=10), lasts=timedelta(hours=2)
     )
-    rows = scene.sign_up(activity, her)
-    scene.call(activity, "in", rows)
-    return activity, rows, her
+    rows = office.sign_up(activity, volunteer)
+    office.call(activity, "in", rows)
+    return activity, rows, volunteer
 
 
-def _line(scene: Scene, her: Person) -> str:
-    """Her hours, once they stand in public notice."""
+def _notice_entry(office: SampleOffice, volunteer: Person) -> str:
+    """Return the volunteer's hours once they are on public notice."""
     statement = "hours/me/statement"
-    wait_for(lambda: bool(scene.get(statement, her)["items"]), "her hours")
-    line = str(scene.get(statement, her)["items"][0]["journal_id"])
-    wait_for(lambda: in_notice(scene, line), "the public notice")
+    wait_for(lambda: bool(office.get(statement, volunteer)["items"]), "her hours")
+    line = str(office.get(statement, volunteer)["items"][0]["journal_id"])
+    wait_for(lambda: in_notice(office, line), "the public notice")
     return line
 
 
-def _objection(scene: Scene, journal_id: str) -> str:
+def _objection(office: SampleOffice, journal_id: str) -> str:
     body = {"journal_id": journal_id, "reason": "那天巡查没有见到她"}
-    return str(scene.post("objections", body, scene.people["late"])["objection_id"])
+    return str(office.post("objections", body, office.people["late"])["objection_id"])
 
 
-def _late_record(scene: Scene, her: Person) -> str:
-    """Nine hours she forgot to check in for, with the proof; over the limit of a day."""
-    over = scene.get(f"activities/{scene.known['over_id']}", scene.organiser)["shifts"][0]
+def _back_entry(office: SampleOffice, volunteer: Person) -> str:
+    """Request a nine-hour back-entry with proof, which exceeds the daily limit."""
+    over = office.get(f"activities/{office.known['over_id']}", office.organiser)["shifts"][0]
     entry = {
         "shift_id": over["shift_id"],
-        "volunteer_id": her.volunteer_id,
+        "volunteer_id": volunteer.volunteer_id,
         "check_in_at": over["start"],
         "check_out_at": over["end"],
         "reason": "全天陪伴，忘记签到",
     }
-    key = str(scene.post("back-entries", entry, scene.organiser)["back_entry_id"])
+    key = str(office.post("back-entries", entry, office.organiser)["back_entry_id"])
     proof = ("proof.png", picture(), "image/png")
     path = f"/api/v1/back-entries/{key}/proof"
-    scene.client.upload(path, proof, token=scene.organiser.token, key=f"proof {key}")
+    office.client.upload(path, proof, token=office.organiser.token, key=f"proof {key}")
     return key
 
 
@@ -99,15 +106,15 @@ def _about(finding: Plain, activity: Plain) -> bool:
     return bool(activity["title"] in finding["explanation"]["zh"])
 
 
-def waiting(page: Page, kind: str) -> int:
-    """How many of a kind the start page says are waiting."""
+def pending_count(page: Page, kind: str) -> int:
+    """Return the start page's count of pending items of a kind."""
     link = page.locator(f"a[href^='/office/{kind}']")
     line = page.locator("ul[aria-labelledby=today] > li", has=link)
     return int(line.locator("strong").inner_text()) if line.count() else 0
 
 
-def to_one(page: Page, kind: str, key: str) -> None:
-    """From the start page to the list of a kind, and to one of them; a single one opens at once."""
+def open_item(page: Page, kind: str, key: str) -> None:
+    """Go from the start page to an item, through its list unless it is the only one."""
     page.locator(f"ul[aria-labelledby=today] a[href^='/office/{kind}']").click()
     page.wait_for_url(f"**/office/{kind}**")
     if f"/office/{kind}/" not in page.url:
@@ -115,97 +122,111 @@ def to_one(page: Page, kind: str, key: str) -> None:
     assert page_checks.layout(page) == []
 
 
-def is_decided(page: Page, kind: str, before: int) -> None:
-    """It is said so; on the start page one less waits."""
-    said(page)
-    start(page)
-    assert waiting(page, kind) == before - 1
+def assert_decided(page: Page, kind: str, before: int) -> None:
+    """Assert that the decision is confirmed and the pending count fell by one."""
+    expect_confirmation(page)
+    open_office(page)
+    assert pending_count(page, kind) == before - 1
 
 
 def attendances(page: Page) -> int:
-    """The number above the pictures."""
+    """Return the attendance count above the charts."""
     return int(page.locator("dl.figures dd").last.inner_text().replace(",", ""))
 
 
-def test_a_late_record_and_then_the_long_day_it_makes(
-    visits: Visits, scene: Scene, matters: dict[Way, Matters], way: Way
+def test_a_back_entry_and_resulting_long_day_need_separate_approvers(
+    browsers: Browsers,
+    office: SampleOffice,
+    pending_items: dict[BrowserProfile, PendingItems],
+    profile: BrowserProfile,
 ) -> None:
-    """Three people: one filed it, another decides it, and the long day is not hers to decide.
-    What counts shows in the pictures at once."""
-    mine = matters[way]
-    with visits.by(way, "organiser") as page:
+    """One person files it, a second approves it and a third approves the long day.
+
+    The charts show the counted hours at once.
+    """
+    mine = pending_items[profile]
+    with browsers.by(profile, "organiser") as page:
         page.goto(f"/office/back-entries/{mine.back_entry_id}")
         assert page.locator("main .btn-success").count() == 0
-    with visits.by(way, "coordinator") as page:
+    with browsers.by(profile, "coordinator") as page:
         page.goto("/")
-        start(page)
+        open_office(page)
         assert page_checks.layout(page) == []
-        late, counted, long = waiting(page, "back-entries"), attendances(page), waiting(page, LONG)
-        to_one(page, "back-entries", mine.back_entry_id)
+        late, counted, long = (
+            pending_count(page, "back-entries"),
+            attendances(page),
+            pending_count(page, LONG),
+        )
+        open_item(page, "back-entries", mine.back_entry_id)
         expect(page.locator("main")).to_contain_text("全天陪伴，忘记签到")
         expect(page.locator("main a[href$='/proof'], main img").first).to_be_visible()
         page.locator("main .btn-success").click()
-        is_decided(page, "back-entries", late)
-        wait_for(lambda: minutes_of(scene, mine.her) == 480, "the hours of eight")
-        start(page)
-        assert (attendances(page), waiting(page, LONG)) == (counted + 1, long)
-    with visits.by(way, "administrator") as page:
+        assert_decided(page, "back-entries", late)
+        wait_for(lambda: minutes_of(office, mine.volunteer) == 480, "the hours of eight")
+        open_office(page)
+        assert (attendances(page), pending_count(page, LONG)) == (counted + 1, long)
+    with browsers.by(profile, "administrator") as page:
         page.goto("/")
-        start(page)
-        long = waiting(page, LONG)
-        to_one(page, LONG, mine.her.volunteer_id)
+        open_office(page)
+        long = pending_count(page, LONG)
+        open_item(page, LONG, mine.volunteer.volunteer_id)
         page.locator("[name=reason]").fill(REASON)
-        send(page.locator("main form[method=post]"))
-        is_decided(page, LONG, long)
-    wait_for(lambda: minutes_of(scene, mine.her) == 540, "all nine hours")
+        submit_form(page.locator("main form[method=post]"))
+        assert_decided(page, LONG, long)
+    wait_for(lambda: minutes_of(office, mine.volunteer) == 540, "all nine hours")
 
 
-def minutes_of(scene: Scene, her: Person) -> int:
-    """What counts of the shift she was entered for afterwards."""
-    items = scene.get("hours/me/statement", her)["items"]
+def minutes_of(office: SampleOffice, volunteer: Person) -> int:
+    """Return the counted minutes of the back-entered shift."""
+    items = office.get("hours/me/statement", volunteer)["items"]
     return sum(one["minutes"] for one in items if one["activity_title"] == "敬老院陪伴")
 
 
-def test_an_objection_and_a_finding(
-    visits: Visits, scene: Scene, matters: dict[Way, Matters], way: Way
+def test_a_coordinator_decides_an_objection_and_a_finding(
+    browsers: Browsers,
+    office: SampleOffice,
+    pending_items: dict[BrowserProfile, PendingItems],
+    profile: BrowserProfile,
 ) -> None:
-    mine = matters[way]
-    with visits.by(way, "coordinator") as page:
+    mine = pending_items[profile]
+    with browsers.by(profile, "coordinator") as page:
         page.goto("/")
-        start(page)
-        objections = waiting(page, "objections")
-        to_one(page, "objections", mine.objection_id)
+        open_office(page)
+        objections = pending_count(page, "objections")
+        open_item(page, "objections", mine.objection_id)
         expect(page.locator("main")).to_contain_text("那天巡查没有见到她")
         page.locator("[name=verdict][value=dismissed]").check()
         page.locator("[name=reason]").fill(REASON)
-        send(page.locator("main form[method=post]"))
-        is_decided(page, "objections", objections)
-        findings = waiting(page, "findings")
-        to_one(page, "findings", mine.finding_id)
+        submit_form(page.locator("main form[method=post]"))
+        assert_decided(page, "objections", objections)
+        findings = pending_count(page, "findings")
+        open_item(page, "findings", mine.finding_id)
         evidence = page.locator(f"main a[href='/office/hours/lines/{mine.journal_id}']")
         expect(evidence).to_be_visible()
         dismiss = page.locator("main form", has=page.locator("[value=dismiss]"))
         dismiss.locator("[name=reason]").fill(REASON)
-        send(dismiss)
-        is_decided(page, "findings", findings)
-    settled = scene.get("findings?status=dismissed&limit=50", scene.coordinator)["items"]
+        submit_form(dismiss)
+        assert_decided(page, "findings", findings)
+    settled = office.get("findings?status=dismissed&limit=50", office.coordinator)["items"]
     assert mine.finding_id in [one["finding_id"] for one in settled]
 
 
-def test_the_pictures_of_the_year(visits: Visits, scene: Scene, way: Way) -> None:
-    """Hours and attendances by month, kind and organisation; of one organisation by choosing it."""
-    today = scene.clock.now() + timedelta(hours=8)
-    month = way.say(f"{today.month}月", f"{today:%b}")
-    with visits.by(way, "coordinator") as page:
+def test_coordinator_filters_the_annual_charts_by_organisation(
+    browsers: Browsers, office: SampleOffice, profile: BrowserProfile
+) -> None:
+    """The charts show hours and attendances by month, kind and organisation."""
+    today = office.clock.now() + timedelta(hours=8)
+    month = profile.say(f"{today.month}月", f"{today:%b}")
+    with browsers.by(profile, "coordinator") as page:
         page.goto("/")
-        start(page)
+        open_office(page)
         for about in (month, "助老", "青禾镇妇联"):
             drawn = page.locator("table.bars tr", has=page.get_by_role("rowheader", name=about))
             assert drawn.count() == 2, about
             assert float(drawn.first.locator("rect").get_attribute("width") or 0) > 0
         page.locator("#f-organisation_id").select_option(label="柯桥区妇联")
-        send(page.locator("form[role=search]"))
+        submit_form(page.locator("form[role=search]"))
         expect(page.locator("#figures")).to_be_visible()
         page.locator("#f-year").select_option(index=1)
-        send(page.locator("form[role=search]"))
+        submit_form(page.locator("form[role=search]"))
         assert page.locator("table.bars").count() == 0, "nothing was done in the year before"

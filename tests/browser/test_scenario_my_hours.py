@@ -1,4 +1,4 @@
-"""What the hours are good for: the pass book with its reasons, the months, stars, a certificate."""
+"""A volunteer views their hours, monthly chart and stars, and creates a certificate."""
 
 import re
 from io import BytesIO
@@ -7,24 +7,26 @@ from playwright.sync_api import Page, expect
 from pypdf import PdfReader
 
 from tests.browser import page_checks
-from tests.browser.browser_sessions import Visits
-from tests.browser.profiles import Way
-from tests.browser.sample_office import Scene
+from tests.browser.browser_sessions import Browsers
+from tests.browser.profiles import BrowserProfile
+from tests.browser.sample_office import SampleOffice
 
 
-def test_from_the_pass_book_to_a_checked_certificate(
-    visits: Visits, scene: Scene, way: Way
+def test_a_volunteer_views_hours_and_creates_a_verifiable_certificate(
+    browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
-    """Each line says why; months as a picture; how far to the next star; a certificate that
-    anybody can check, and nobody with a wrong code."""
-    her = scene.people["volunteer"]
-    with visits.by(way, her) as page:
+    """Each entry explains its minutes.
+
+    Anybody can verify the certificate, but only with its code.
+    """
+    her = office.people["volunteer"]
+    with browsers.by(profile, her) as page:
         page.goto("/")
         page.get_by_role("navigation").locator("a[href='/hours']").first.click()
-        look_at_the_book(page, scene, way)
-        look_at_a_line(page, scene, way)
-        check = make_certificate(page, way)
-    with visits.by(way) as page:
+        check_hours_page(page, office, profile)
+        check_entry_page(page, office, profile)
+        check = make_certificate(page, profile)
+    with browsers.by(profile) as page:
         page.goto(check)
         expect(page.locator("main")).to_contain_text(her.name)
         expect(page.get_by_role("status")).to_be_visible()
@@ -35,12 +37,12 @@ def test_from_the_pass_book_to_a_checked_certificate(
         assert her.name not in page.content()
 
 
-def look_at_the_book(page: Page, scene: Scene, way: Way) -> None:
-    balance = scene.get("hours/me", scene.people["volunteer"])
+def check_hours_page(page: Page, office: SampleOffice, profile: BrowserProfile) -> None:
+    balance = office.get("hours/me", office.people["volunteer"])
     hours, minutes = divmod(balance["minutes"], 60)
     big = page.locator("main .big").first
-    wanted = way.say(rf"{hours}\s*小时", rf"{hours}\s*h") + rf".*{minutes or ''}"
-    expect(big).to_have_text(re.compile(wanted))
+    pattern = profile.say(rf"{hours}\s*小时", rf"{hours}\s*h") + rf".*{minutes or ''}"
+    expect(big).to_have_text(re.compile(pattern))
     bars = page.locator("#months table.bars")
     expect(bars.locator("tr")).to_have_count(1)  # no empty months before the first
     widest = bars.locator("rect").evaluate_all(
@@ -49,7 +51,7 @@ def look_at_the_book(page: Page, scene: Scene, way: Way) -> None:
     assert widest > 20
     goal = page.locator("main progress").first
     expect(goal).to_be_visible()
-    expect(page.locator("main").get_by_text(way.say("再服务", "more for a"))).to_be_visible()
+    expect(page.locator("main").get_by_text(profile.say("再服务", "more for a"))).to_be_visible()
     assert page_checks.layout(page) == []
     page.locator("main a[href='/stars']").first.click()
     expect(page.locator("main table tbody tr")).to_have_count(5)
@@ -57,29 +59,29 @@ def look_at_the_book(page: Page, scene: Scene, way: Way) -> None:
     page.go_back()
 
 
-def look_at_a_line(page: Page, scene: Scene, way: Way) -> None:
-    """From check-in to minutes, in words."""
-    page.locator(f"main a[href='/hours/{scene.known['journal_id']}']").click()
+def check_entry_page(page: Page, office: SampleOffice, profile: BrowserProfile) -> None:
+    """Check the explanation of how check-in times became minutes."""
+    page.locator(f"main a[href='/hours/{office.known['journal_id']}']").click()
     expect(page.locator("h1")).to_have_text("敬老院陪伴")
     step = page.locator("main ol.stack > li").last
-    expect(step).to_contain_text(way.say("分钟", "min"))
-    expect(page.locator("main dl.facts")).to_contain_text(way.say("点名", "roll call"))
+    expect(step).to_contain_text(profile.say("分钟", "min"))
+    expect(page.locator("main dl.facts")).to_contain_text(profile.say("点名", "roll call"))
     assert page_checks.layout(page) == []
     page.locator(".way-back a").click()
 
 
-def make_certificate(page: Page, way: Way) -> str:
-    """The address that stands on it."""
+def make_certificate(page: Page, profile: BrowserProfile) -> str:
+    """Create a certificate and return its verification URL."""
     page.locator("main a[href='/my/certificates/new']").click()
     assert page_checks.layout(page) == []
-    page.locator(f"main input[name=language][value={way.language}]").check()
+    page.locator(f"main input[name=language][value={profile.language}]").check()
     page.locator("main form[method=post] button[type=submit]").last.click()
     expect(page.get_by_role("status")).to_be_visible()
     assert page_checks.layout(page) == []
-    made = page.locator("main ul.stack > li").first
-    paper = page.request.get(str(made.locator("a[href$='.pdf']").get_attribute("href")))
+    certificate = page.locator("main ul.stack > li").first
+    paper = page.request.get(str(certificate.locator("a[href$='.pdf']").get_attribute("href")))
     text = "".join(one.extract_text() for one in PdfReader(BytesIO(paper.body())).pages)
-    number = re.search(r"\d{8}-[0-9A-Z]{10}", made.inner_text())
+    number = re.search(r"\d{8}-[0-9A-Z]{10}", certificate.inner_text())
     assert number is not None
     assert number[0] in text
-    return str(made.locator("a[href*='/certificates/'][href*='c=']").get_attribute("href"))
+    return str(certificate.locator("a[href*='/certificates/'][href*='c=']").get_attribute("href"))

@@ -1,4 +1,4 @@
-"""A coordinator and a list on paper or in Excel: examined first, brought in when she says so."""
+"""A coordinator uploads a list, reads the preview and confirms the import."""
 
 import csv
 import io
@@ -11,102 +11,121 @@ from playwright.sync_api import Page, expect
 from deploy.county.people import identity_number
 from deploy.county.waiting import wait_for
 from tests.browser import page_checks
-from tests.browser.browser_sessions import Visits
-from tests.browser.office_steps import downloaded, enter, said, send, sheet
-from tests.browser.profiles import EVERY, Way
-from tests.browser.sample_office import Scene
+from tests.browser.browser_sessions import Browsers
+from tests.browser.office_steps import (
+    downloaded,
+    expect_confirmation,
+    open_office_page,
+    sheet_text,
+    submit_form,
+)
+from tests.browser.profiles import ALL_PROFILES, BrowserProfile
+from tests.browser.sample_office import SampleOffice
 
 PEOPLE, ACTIVITIES = "/office/people/import", "/office/activities/import"
 
 
-def test_a_list_of_volunteers_comes_in(visits: Visits, scene: Scene, way: Way) -> None:
-    """One row is wrong, and the error sheet says so; the right one is found among the people."""
-    born = date(1964, 1, 1) + timedelta(days=EVERY.index(way))
-    number = identity_number("330603", born, "female", Random(f"list {way}"))
-    phone = f"1391577000{EVERY.index(way)}"
+def test_the_coordinator_imports_a_list_of_volunteers(
+    browsers: Browsers, office: SampleOffice, profile: BrowserProfile
+) -> None:
+    """The error sheet names the invalid row, and the valid one appears in the directory."""
+    born = date(1964, 1, 1) + timedelta(days=ALL_PROFILES.index(profile))
+    number = identity_number("330603", born, "female", Random(f"list {profile}"))
+    phone = f"1391577000{ALL_PROFILES.index(profile)}"
     right = {
         ("姓名", "Name"): "俞杏娟",
-        ("性别", "Sex"): way.say("女", "Female"),
+        ("性别", "Sex"): profile.say("女", "Female"),
         ("出生日期", "Birth date"): born.isoformat(),
         ("证件号码", "Document number"): number,
         ("居住区域代码", "Area of residence"): "330603100",
         ("手机号", "Phone"): phone,
-        ("本人同意", "Consent"): way.say("是", "yes"),
+        ("本人同意", "Consent"): profile.say("是", "yes"),
     }
     wrong = right | {("出生日期", "Birth date"): "某天"}
-    with visits.by(way, "coordinator") as page:
-        enter(page, PEOPLE)
-        brought_in(page, PEOPLE, [right, wrong], way, scene)
-        enter(page, "/office/people")
+    with browsers.by(profile, "coordinator") as page:
+        open_office_page(page, PEOPLE)
+        import_rows(page, PEOPLE, [right, wrong], profile, office)
+        open_office_page(page, "/office/people")
         page.locator("#f-q").fill(phone)
-        send(page.locator("main .search-row:has(#f-q)"))
+        submit_form(page.locator("main .search-row:has(#f-q)"))
         page.locator("main tbody a").click()
         expect(page.locator("h1")).to_have_text("俞杏娟")
 
 
-def test_a_list_of_activities_comes_in(visits: Visits, scene: Scene, way: Way) -> None:
-    """It comes in as drafts; who is in charge of them finds them among hers."""
-    title = f"名单里的义诊 {way}"
+def test_the_coordinator_imports_activities_as_drafts(
+    browsers: Browsers, office: SampleOffice, profile: BrowserProfile
+) -> None:
+    """The organiser in charge finds them among their own activities."""
+    title = f"名单里的义诊 {profile}"
     right = {
         ("活动名称", "Title"): title,
         ("活动类别", "Kind"): "健康",
-        ("日期", "Date"): f"{scene.clock.now() + timedelta(days=40):%Y-%m-%d}",
+        ("日期", "Date"): f"{office.clock.now() + timedelta(days=40):%Y-%m-%d}",
         ("起止时间", "Times"): "09:00-11:00",
         ("人数", "Places"): "12",
     }
     wrong = right | {("日期", "Date"): "某天"}
-    with visits.by(way, "coordinator") as page:
-        enter(page, ACTIVITIES)
-        brought_in(page, ACTIVITIES, [right, wrong], way, scene)
-        enter(page, "/organise")
+    with browsers.by(profile, "coordinator") as page:
+        open_office_page(page, ACTIVITIES)
+        import_rows(page, ACTIVITIES, [right, wrong], profile, office)
+        open_office_page(page, "/organise")
         expect(page.get_by_role("link", name=title, exact=True)).to_be_visible()
 
 
-def brought_in(
-    page: Page, here: str, rows: list[dict[tuple[str, str], str]], way: Way, scene: Scene
+def import_rows(
+    page: Page,
+    here: str,
+    rows: list[dict[tuple[str, str], str]],
+    profile: BrowserProfile,
+    office: SampleOffice,
 ) -> None:
-    """The template filled in: ``rows`` by column in both languages, the second of them wrong."""
-    upload(page, table(template(page, here), rows, way))
-    examined(page)
+    """Fill in the template and import it.
+
+    ``rows`` has both languages' columns; the second is invalid.
+    """
+    upload(page, table(template(page, here), rows, profile))
+    wait_for_preview(page)
     expect(page.locator("main .alert-warning")).to_be_visible()
     assert page_checks.layout(page) == []
     mistakes = downloaded(page, page.locator("main a[href$='/problems.xlsx']"))
-    assert "某天" in sheet(mistakes)
+    assert "某天" in sheet_text(mistakes)
     page.locator("main details.ask-once summary").click()
-    send(page.locator("main details.ask-once form"))
-    said(page)
-    examined(page)
+    submit_form(page.locator("main details.ask-once form"))
+    expect_confirmation(page)
+    wait_for_preview(page)
     expect(page.locator("main .alert-success").last).to_be_visible()
-    expect(page.locator("main dl.facts dd").first).to_have_text(way.say("1 行", "1"))
-    scene.settle()
+    expect(page.locator("main dl.facts dd").first).to_have_text(profile.say("1 行", "1"))
+    office.settle()
 
 
 def template(page: Page, here: str) -> list[str]:
-    """The titles of its columns, in the language of the page."""
+    """Return the template's column headings, in the page's language."""
     text = downloaded(page, page.locator(f"main a[href='{here}/template.csv']"))
     return next(csv.reader(io.StringIO(text.decode("utf-8-sig"))))
 
 
-def table(titles: list[str], rows: list[dict[tuple[str, str], str]], way: Way) -> bytes:
-    """A CSV file under these titles."""
-    made = io.StringIO()
-    writer = csv.writer(made)
+def table(
+    titles: list[str], rows: list[dict[tuple[str, str], str]], profile: BrowserProfile
+) -> bytes:
+    """Return a CSV file with these headings."""
+    buffer = io.StringIO()
+    writer = csv.writer(buffer)
     writer.writerow(titles)
     for row in rows:
-        known = {way.say(*names): value for names, value in row.items()}
+        known = {profile.say(*names): value for names, value in row.items()}
         writer.writerow([known.get(one.rstrip("*"), "") for one in titles])
-    return made.getvalue().encode()
+    return buffer.getvalue().encode()
 
 
 def upload(page: Page, data: bytes) -> None:
     file: Any = {"name": "list.csv", "mimeType": "text/csv", "buffer": data}
     page.locator("#f-file").set_input_files(files=[file])
-    send(page.locator("main form[enctype]"))
-    said(page)
+    submit_form(page.locator("main form[enctype]"))
+    expect_confirmation(page)
 
 
-def examined(page: Page) -> None:
-    """Wait until the worker is through; the page loads itself again, and so do we."""
+def wait_for_preview(page: Page) -> None:
+    """Reload the page until the worker has processed the file."""
 
     def through() -> bool:
         if page.locator("main progress").count():

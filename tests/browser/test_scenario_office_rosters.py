@@ -1,63 +1,74 @@
-"""A coordinator and who signed up where: filters, saved views, the export to Excel."""
+"""A coordinator filters sign-ups, saves the view and exports it to Excel."""
 
 from datetime import timedelta
 
 from playwright.sync_api import Page, expect
 
 from tests.browser import page_checks
-from tests.browser.browser_sessions import Visits
-from tests.browser.office_steps import downloaded, enter, said, send, sheet
-from tests.browser.profiles import Way
-from tests.browser.sample_office import Person, Plain, Scene
+from tests.browser.browser_sessions import Browsers
+from tests.browser.office_steps import (
+    downloaded,
+    expect_confirmation,
+    open_office_page,
+    sheet_text,
+    submit_form,
+)
+from tests.browser.profiles import BrowserProfile
+from tests.browser.sample_office import Person, Plain, SampleOffice
 
-HERE = "/office/rosters"
+ROSTERS_URL = "/office/rosters"
 
 
-def test_a_roster_is_filtered_kept_and_exported(visits: Visits, scene: Scene, way: Way) -> None:
-    """Nobody is listed before somebody asks; a view that is deleted asks once."""
-    name, (activity, her, other) = f"在现场的人 {way}", one_of_two_is_in(scene, f"有名单 {way}")
-    with visits.by(way, "coordinator") as page:
-        enter(page, HERE)
+def test_a_coordinator_filters_saves_and_exports_a_roster(
+    browsers: Browsers, office: SampleOffice, profile: BrowserProfile
+) -> None:
+    """Nobody is listed before a search. Deleting a saved view asks for confirmation."""
+    name, (activity, her, other) = (
+        f"在现场的人 {profile}",
+        check_in_one_of_two(office, f"有名单 {profile}"),
+    )
+    with browsers.by(profile, "coordinator") as page:
+        open_office_page(page, ROSTERS_URL)
         assert page.locator("main table").count() == 0
-        ask_for_who_is_there(page, scene, activity, her)
+        filter_by_presence(page, office, activity, her)
         assert page_checks.layout(page) == []
         [row] = page.locator("main tbody tr").all()
         expect(row).to_contain_text(her.number)
         expect(row).to_contain_text(activity["title"])
-        table = sheet(downloaded(page, page.locator(f"a[href^='{HERE}/export.xlsx']")))
+        table = sheet_text(downloaded(page, page.locator(f"a[href^='{ROSTERS_URL}/export.xlsx']")))
         assert her.number in table
         assert other.number not in table
-        keeping = page.locator(f"form[action='{HERE}/views']")
+        keeping = page.locator(f"form[action='{ROSTERS_URL}/views']")
         keeping.locator("[name=name]").fill(name)
-        send(keeping)
-        said(page)
-        enter(page, HERE)
+        submit_form(keeping)
+        expect_confirmation(page)
+        open_office_page(page, ROSTERS_URL)
         page.get_by_role("link", name=name).click()
         expect(page.locator("main tbody tr")).to_have_count(1)
         expect(page.locator("#f-presence")).to_have_value("in")
-        enter(page, HERE)
-        kept = page.locator("main li", has=page.get_by_role("link", name=name))
-        kept.locator("summary").click()
-        send(kept)
-        said(page)
+        open_office_page(page, ROSTERS_URL)
+        saved_view = page.locator("main li", has=page.get_by_role("link", name=name))
+        saved_view.locator("summary").click()
+        submit_form(saved_view)
+        expect_confirmation(page)
         assert page.get_by_role("link", name=name).count() == 0
 
 
-def one_of_two_is_in(scene: Scene, title: str) -> tuple[Plain, Person, Person]:
-    activity = scene.publish(title, begins=timedelta(minutes=10), lasts=timedelta(hours=2))
-    her, other = scene.newcomer(), scene.newcomer()
-    scene.call(activity, "in", scene.sign_up(activity, her, other)[:1])
+def check_in_one_of_two(office: SampleOffice, title: str) -> tuple[Plain, Person, Person]:
+    activity = office.publish(title, begins=timedelta(minutes=10), lasts=timedelta(hours=2))
+    her, other = office.newcomer(), office.newcomer()
+    office.call(activity, "in", office.sign_up(activity, her, other)[:1])
     return activity, her, other
 
 
-def ask_for_who_is_there(page: Page, scene: Scene, activity: Plain, her: Person) -> None:
-    """By organisation, activity, name and presence; shifts are offered once it is shown."""
-    search = page.locator(f"form[action='{HERE}']")
-    search.locator("[name=organisation_id]").select_option(scene.organiser.organisation_id)
+def filter_by_presence(page: Page, office: SampleOffice, activity: Plain, her: Person) -> None:
+    """Filter by organisation, activity, name and presence. Shifts are offered after that."""
+    search = page.locator(f"form[action='{ROSTERS_URL}']")
+    search.locator("[name=organisation_id]").select_option(office.organiser.organisation_id)
     search.locator("[name=activity_id]").select_option(activity["activity_id"])
     search.locator("[name=q]").fill(her.name)
     search.locator("summary").click()
     search.locator("[name=presence]").select_option("in")
-    send(search)
+    submit_form(search)
     page.locator("#filters > summary").click()
     expect(page.locator("#f-shift_id")).to_be_visible()

@@ -1,4 +1,4 @@
-"""The office's year: a register is printed in four taps, the plan becomes a Word file."""
+"""The office prints a register in four taps and downloads the annual plan as a Word file."""
 
 from io import BytesIO
 
@@ -7,17 +7,17 @@ from docx import Document
 from playwright.sync_api import expect
 
 from tests.browser import page_checks
-from tests.browser.browser_sessions import Visits
-from tests.browser.office_steps import downloaded, enter, start
-from tests.browser.profiles import Way
+from tests.browser.browser_sessions import Browsers
+from tests.browser.office_steps import downloaded, open_office, open_office_page
+from tests.browser.profiles import BrowserProfile
 
 
 @pytest.mark.needs_script
-def test_a_village_director_prints_a_register(visits: Visits, way: Way) -> None:
-    """From the front page: office, registers, the register, print. She types nothing."""
-    with visits.by(way, "organiser") as page:
+def test_a_village_director_prints_a_register(browsers: Browsers, profile: BrowserProfile) -> None:
+    """Front page, office, registers, the register, print. Nothing is typed."""
+    with browsers.by(profile, "organiser") as page:
         page.goto("/")
-        start(page)
+        open_office(page)
         page.locator(".ways .part[href='/desk/registers']").click()
         page.locator("main a[href='/desk/registers/activities']").click()
         expect(page.locator("main tbody")).to_contain_text("敬老院陪伴")
@@ -30,35 +30,38 @@ def test_a_village_director_prints_a_register(visits: Visits, way: Way) -> None:
         expect(page.locator("main tbody")).to_be_visible()
 
 
-def test_a_coordinator_takes_the_plan_as_word(visits: Visits, way: Way) -> None:
-    """With the progress that the plan shows."""
-    with visits.by(way, "organiser") as page:
-        enter(page, "/desk/plan")
+def test_a_coordinator_downloads_the_plan_as_the_word_file(
+    browsers: Browsers, profile: BrowserProfile
+) -> None:
+    """The file has the progress that the plan shows."""
+    with browsers.by(profile, "organiser") as page:
+        open_office_page(page, "/desk/plan")
         item = page.locator("main li", has_text="家教巡回报告")
         expect(item.locator("progress").first).to_be_visible()
         assert page_checks.layout(page) == []
-        page.get_by_role("link", name=way.say("工作计划表", "View as table")).click()
+        page.get_by_role("link", name=profile.say("工作计划表", "View as table")).click()
         paper = Document(BytesIO(downloaded(page, page.get_by_role("link", name="Word"))))
         cells = [cell.text for cell in paper.tables[0].rows[1].cells]
         assert "家教巡回报告" in cells
 
 
 @pytest.mark.needs_script
-def test_no_reworded_sentence_is_lost(visits: Visits, way: Way) -> None:
-    """Two are typed, and one button is pressed."""
-    with visits.by(way, "coordinator") as page:
+def test_the_single_save_keeps_the_edits_of_two_sentences(
+    browsers: Browsers, profile: BrowserProfile
+) -> None:
+    with browsers.by(profile, "coordinator") as page:
         page.goto("/desk/report")
         sentences = page.locator("main ol > li")
         for number, text in enumerate(("今年第一句。", "今年第二句。")):
             sentences.nth(number).locator("summary").click()
             sentences.nth(number).locator("textarea").focus()
             sentences.nth(number).locator("textarea").fill(text)
-        sentences.nth(1).get_by_role("button", name=way.say("保存", "Save")).click()
+        sentences.nth(1).get_by_role("button", name=profile.say("保存", "Save")).click()
         expect(page.locator("main")).to_contain_text("今年第二句。")
         expect(sentences.nth(0)).to_contain_text("今年第一句。")
 
 
-def test_an_unsaved_sentence_survives_a_conflict(visits):
+def test_an_unsaved_sentence_survives_a_conflict(browsers):
     def reword(page, number, text):
         sentence = page.locator("main ol > li").nth(number)
         sentence.locator("summary").click()
@@ -66,7 +69,7 @@ def test_an_unsaved_sentence_survives_a_conflict(visits):
         sentence.locator("textarea").fill(text)
         return sentence.get_by_role("button", name="保存")
 
-    with visits.opened("coordinator", language="zh") as page:
+    with browsers.opened("coordinator", language="zh") as page:
         other = page.context.new_page()
         page.goto("/desk/report")
         other.goto("/desk/report")
@@ -86,14 +89,16 @@ def test_an_unsaved_sentence_survives_a_conflict(visits):
 
 
 @pytest.mark.needs_script
-def test_what_was_unticked_stays_so_when_a_field_is_added(visits: Visits, way: Way) -> None:
-    """They are two forms on one page."""
-    with visits.by(way, "coordinator") as page:
+def test_an_unticked_boxes_stay_unticked_when_field_is_added(
+    browsers: Browsers, profile: BrowserProfile
+) -> None:
+    """The page has two separate forms."""
+    with browsers.by(profile, "coordinator") as page:
         page.goto("/desk/calls/asked")
         page.locator("#fields [value=purpose]").uncheck()
         page.locator("#own [name=name]").fill("联系人")
         page.locator("#own button[type=submit]").click()
         expect(page.locator("main")).to_contain_text("联系人")
         expect(page.locator("#fields [value=purpose]")).not_to_be_checked()
-        page.get_by_role("button", name=way.say("移除", "Remove")).click()
+        page.get_by_role("button", name=profile.say("移除", "Remove")).click()
         expect(page.locator("main")).not_to_contain_text("联系人")

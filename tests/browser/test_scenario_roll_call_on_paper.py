@@ -1,4 +1,4 @@
-"""Five people entered, the sheet printed, signed and typed back in."""
+"""An organiser adds five people, prints the sign-in sheet and enters the attendance from it."""
 
 from datetime import timedelta
 from io import BytesIO
@@ -6,26 +6,31 @@ from io import BytesIO
 from playwright.sync_api import Page, expect
 from pypdf import PdfReader
 
-from tests.browser.browser_sessions import Visits
-from tests.browser.organiser_steps import go_on_site, held, seen_well
-from tests.browser.profiles import PHONE, Way
-from tests.browser.sample_office import Scene
+from tests.browser.browser_sessions import Browsers
+from tests.browser.organiser_steps import assert_layout, go_on_site, publish_starting_soon
+from tests.browser.profiles import PHONE, BrowserProfile
+from tests.browser.sample_office import SampleOffice
 
 
-def test_five_people_on_paper(visits: Visits, scene: Scene, way: Way) -> None:
-    """By phone and number, and two without phone or papers, by name; all five were there."""
-    title = f"纸上 {way}"
-    known = [scene.newcomer() for _ in range(3)]
-    start = scene.clock.now() + timedelta(minutes=10)
+def test_an_organiser_records_five_people_from_a_paper_sheet(
+    browsers: Browsers, office: SampleOffice, profile: BrowserProfile
+) -> None:
+    """They are added by phone, by number, and two by name only. All five attended."""
+    title = f"纸上 {profile}"
+    known = [office.newcomer() for _ in range(3)]
+    start = office.clock.now() + timedelta(minutes=10)
     roles = [{"name": "队员", "places": 9}]
     shift = {"start": start.isoformat(), "end": (start + timedelta(hours=2)).isoformat()}
-    activity, _, _ = held(scene, title, scene.newcomer(), shifts=[shift | {"roles": roles}])
+    activity, _, _ = publish_starting_soon(
+        office, title, office.newcomer(), shifts=[shift | {"roles": roles}]
+    )
     shift_id = activity["shifts"][0]["shift_id"]
-    sure = f"王{'甲乙'[way.width > PHONE]}{'子丑'[way.language == 'en']}{'桂兰'[way.script]}"
-    with visits.by(way, "organiser") as page:
+    width, language, script = profile
+    sure = f"王{'甲乙'[width > PHONE]}{'子丑'[language == 'en']}{'桂兰'[script]}"
+    with browsers.by(profile, "organiser") as page:
         go_on_site(page, title)
         page.locator(f"main a[href='/onsite/{shift_id}/enter']").click()
-        seen_well(page)
+        assert_layout(page)
         lines = [f"{known[0].name} {known[0].phone}", known[1].phone, known[2].number]
         lines += [f"{sure} 女 62岁", f"陈{sure}"]
         page.locator("#f-people").fill("\n".join(lines))
@@ -34,13 +39,13 @@ def test_five_people_on_paper(visits: Visits, scene: Scene, way: Way) -> None:
             here.uncheck()
         page.locator("#people button[type=submit]").click()
         expect(page.locator("#rows fieldset")).to_have_count(5)
-        seen_well(page)
+        assert_layout(page)
         page.locator("#rows button[type=submit]").click()
-        _say_more(page, f"陈{sure} 女 70岁")
+        _complete_details(page, f"陈{sure} 女 70岁")
         _print(page, shift_id, [*(one.name for one in known), sure, f"陈{sure}"])
-        scene.pass_by(hours=3)
+        office.advance_clock(hours=3)
         page.goto(f"/onsite/{shift_id}/paper")
-        seen_well(page)
+        assert_layout(page)
         boxes = page.locator("input[name=signed]")
         expect(boxes).to_have_count(6)
         for at in range(6):
@@ -50,21 +55,21 @@ def test_five_people_on_paper(visits: Visits, scene: Scene, way: Way) -> None:
         expect(page.locator("input[name=signed]")).to_have_count(0)
 
 
-def _say_more(page: Page, line: str) -> None:
-    """Of one too little was said: the page asks for the rest."""
+def _complete_details(page: Page, line: str) -> None:
+    """Fill in the details that the page requests for an incomplete line."""
     rows = page.locator("#rows fieldset")
     expect(rows).to_have_count(1)
     expect(page.locator(".alert-success li")).to_have_count(4)
-    seen_well(page)
+    assert_layout(page)
     rows.locator("input.form-control").fill(line)
     page.locator("#rows button[type=submit]").click()
     expect(page.locator(".alert-success li")).to_have_count(1)
 
 
 def _print(page: Page, shift_id: str, names: list[str]) -> None:
-    """From the browser, and as a PDF."""
+    """Print from the browser, and download the PDF."""
     page.goto(f"/onsite/{shift_id}/sheet")
-    seen_well(page)
+    assert_layout(page)
     for name in names:
         expect(page.locator("table.signing").first).to_contain_text(name)
     paper = page.request.get(str(page.locator("main a[href$='.pdf']").get_attribute("href")))

@@ -1,4 +1,4 @@
-"""Cookies, forged forms and guessed passwords, from outside as an attacker has it."""
+"""Cookie flags, forged forms and password guessing, tested through nginx."""
 
 from typing import Any
 from urllib.parse import urlsplit
@@ -7,14 +7,14 @@ import requests
 from requests.adapters import HTTPAdapter
 
 from tests.browser import page_checks
-from tests.browser.browser_sessions import Visits
-from tests.browser.sample_office import Person, Scene
+from tests.browser.browser_sessions import Browsers
+from tests.browser.sample_office import Person, SampleOffice
 
 _GUESSES = 8
 
 
-class From(HTTPAdapter):
-    """Connections from another of this machine's own addresses."""
+class SourceAddressAdapter(HTTPAdapter):
+    """Connects from another of this machine's loopback addresses."""
 
     def __init__(self, address: str) -> None:
         self._address = address
@@ -25,7 +25,7 @@ class From(HTTPAdapter):
 
 
 def guess(session: requests.Session, url: str, person: Person, password: str) -> int:
-    """One try on the page; the status it is answered with."""
+    """Try one password on the sign-in page and return the status."""
     page = session.get(f"{url}/sign-in", headers={"Accept": "text/html"}, timeout=20)
     assert page.status_code == 200
     form = {"csrf": session.cookies["csrf"], "phone": person.phone, "password": password}
@@ -33,8 +33,8 @@ def guess(session: requests.Session, url: str, person: Person, password: str) ->
     return answer.status_code
 
 
-def test_cookies_are_for_this_site_and_for_no_script(visits: Visits) -> None:
-    with visits.opened("volunteer") as page:
+def test_cookies_are_same_site_and_http_only(browsers: Browsers) -> None:
+    with browsers.opened("volunteer") as page:
         page.goto("/?lang=zh&size=large")
         cookies = page.context.cookies()
         assert {"session", "renewal", "csrf", "language", "size"} <= {
@@ -47,13 +47,13 @@ def test_cookies_are_for_this_site_and_for_no_script(visits: Visits) -> None:
         assert page.evaluate("document.cookie") == ""
 
 
-def test_a_form_from_elsewhere_changes_nothing(visits: Visits, scene: Scene) -> None:
-    person = scene.newcomer()
-    path = f"/activities/{scene.known['activity_id']}/shifts/x/sign-up"
-    with visits.opened(person) as page:
+def test_a_cross_site_form_changes_nothing(browsers: Browsers, office: SampleOffice) -> None:
+    person = office.newcomer()
+    path = f"/activities/{office.known['activity_id']}/shifts/x/sign-up"
+    with browsers.opened(person) as page:
         page.goto("/")
         ask = page.context.request
-        host = urlsplit(scene.url).netloc
+        host = urlsplit(office.url).netloc
         cookie = next(one["value"] for one in page.context.cookies() if one["name"] == "csrf")
         forged: list[tuple[dict[str, Any], str]] = [
             ({}, f"http://{host}"),
@@ -61,19 +61,21 @@ def test_a_form_from_elsewhere_changes_nothing(visits: Visits, scene: Scene) -> 
             ({"csrf": cookie}, "https://elsewhere.example"),
         ]
         for form, origin in forged:
-            answer = ask.post(scene.url + path, form=form, headers={"Origin": origin})
+            answer = ask.post(office.url + path, form=form, headers={"Origin": origin})
             assert answer.status == 403, (form, origin)
             assert page_checks.headers(answer.headers) == []
 
 
-def test_who_guesses_has_to_wait_and_the_owner_does_not(visits: Visits, scene: Scene) -> None:
-    victim = scene.newcomer()
+def test_password_guesser_is_throttled_and_the_owner_is_not(
+    browsers: Browsers, office: SampleOffice
+) -> None:
+    victim = office.newcomer()
     thief = requests.Session()
-    thief.mount("http://", From("127.0.0.2"))
-    statuses = [guess(thief, scene.url, victim, f"guess {n}") for n in range(_GUESSES)]
+    thief.mount("http://", SourceAddressAdapter("127.0.0.2"))
+    statuses = [guess(thief, office.url, victim, f"guess {n}") for n in range(_GUESSES)]
     assert statuses[-1] == 429
     assert set(statuses) <= {422, 429}
-    assert guess(thief, scene.url, victim, victim.password) == 429
-    with visits.opened(victim) as page:  # signs in on the page, from her own address
+    assert guess(thief, office.url, victim, victim.password) == 429
+    with browsers.opened(victim) as page:  # signs in on the page, from her own address
         page.goto("/me")
         assert victim.number in page.locator("main").inner_text()

@@ -1,7 +1,7 @@
-"""What stands above every page, before anybody has signed in."""
+"""The top bar of every page."""
 
-from tests.browser.browser_sessions import Visits
-from tests.browser.profiles import Way
+from tests.browser.browser_sessions import Browsers
+from tests.browser.profiles import BrowserProfile
 
 _LINES = """() => {
   const tops = (list) => new Set(
@@ -17,18 +17,24 @@ _LINES = """() => {
 }"""
 
 
-def test_it_takes_two_lines_on_a_phone_too(visits: Visits, way: Way) -> None:
-    """The name beside the choices, then where one may go."""
-    with visits.by(way) as page:
+def test_the_top_bar_takes_two_lines_on_the_phone(
+    browsers: Browsers, profile: BrowserProfile
+) -> None:
+    """The site name and preferences come first, then the navigation."""
+    with browsers.by(profile) as page:
         page.goto("/calendar")
-        seen = page.evaluate(_LINES)
-        assert seen["apart"] < 5, "the choices stand below the name"
-        assert seen["lines"] == [1, 1]
+        lines = page.evaluate(_LINES)
+        assert lines["apart"] < 5, "the choices stand below the name"
+        assert lines["lines"] == [1, 1]
 
 
-def test_staff_see_their_name_and_what_is_on_now(visits: Visits, way: Way) -> None:
-    with visits.by(way, "organiser") as page:
+def test_staff_see_their_name_and_the_running_activity(
+    browsers: Browsers, profile: BrowserProfile
+) -> None:
+    with browsers.by(profile, "organiser") as page:
         page.goto("/sign-in")
         assert page.locator("main h2").first.get_attribute("id") == "running"
-        assert page.locator(".top .user-name").inner_text() == visits.scene.people["organiser"].name
+        assert (
+            page.locator(".top .user-name").inner_text() == browsers.office.people["organiser"].name
+        )
         assert page.evaluate(_LINES)["apart"] < 5

@@ -8,22 +8,25 @@ from playwright.sync_api import expect
 from pypdf import PdfReader
 
 from tests.browser import page_checks
-from tests.browser.browser_sessions import until
+from tests.browser.browser_sessions import reload_until
 
 
-def test_a_visit_earns_hours_and_reveals_no_family(visits, scene, way):
-    volunteer, coordinator = scene.newcomer(), scene.coordinator
-    family, title = f"Shen {way}", way.say("关爱服务", "Care service")
+def test_a_visit_earns_hours_and_reveals_no_family(browsers, office, profile):
+    volunteer, coordinator = office.newcomer(), office.coordinator
+    family, title = f"Shen {profile}", profile.say("关爱服务", "Care service")
     record = {"name": family, "types": ["elderly"], "consent": "self"}
     record["organisation_id"] = coordinator.organisation_id
-    link = {"family_id": scene.post("families", record, coordinator)["family_id"]}
-    scene.post("pairings", link | {"volunteer_id": volunteer.volunteer_id}, coordinator)
+    link = {"family_id": office.post("families", record, coordinator)["family_id"]}
+    office.post("pairings", link | {"volunteer_id": volunteer.volunteer_id}, coordinator)
 
     def tap(page, zh, en, role="button"):
         assert page_checks.layout(page) == []
-        page.locator("main").get_by_role(role, name=way.say(zh, en)).first.click()
+        page.locator("main").get_by_role(role, name=profile.say(zh, en)).first.click()
 
-    with visits.by(way, volunteer) as phone, visits.by(way, "coordinator") as office:
+    with (
+        browsers.by(profile, volunteer) as phone,
+        browsers.by(profile, "coordinator") as office_page,
+    ):
         phone.goto("/my/shifts")
         tap(phone, "我的结对", "My pairings", "link")
         expect(phone.locator("main")).to_contain_text(family)
@@ -38,32 +41,36 @@ def test_a_visit_earns_hours_and_reveals_no_family(visits, scene, way):
         phone.fill("#f-started_at", f"{start:%Y-%m-%dT%H:%M}")
         phone.fill("#f-reason", "No signal on arrival")
         tap(phone, "更正时间", "Correct times")
-        expect(phone.locator("main")).to_contain_text(way.say("待确认", "Awaiting confirmation"))
+        expect(phone.locator("main")).to_contain_text(
+            profile.say("待确认", "Awaiting confirmation")
+        )
 
-        office.goto("/desk/visits/pending")
-        tap(office, "确认所选走访", "Confirm selected visits")
-        expect(office.get_by_role("status")).to_contain_text(way.say("已确认", "confirmed"))
-        until(phone, "/hours", way.say("走访，计 50 分钟", "50 minutes credited"))
+        office_page.goto("/desk/visits/pending")
+        tap(office_page, "确认所选走访", "Confirm selected visits")
+        expect(office_page.get_by_role("status")).to_contain_text(
+            profile.say("已确认", "confirmed")
+        )
+        reload_until(phone, "/hours", profile.say("走访，计 50 分钟", "50 minutes credited"))
         tap(phone, title, title, "link")
         expect(phone.locator("main a[href='/pairings']")).to_be_visible()
-        until(phone, "/messages", title)
+        reload_until(phone, "/messages", title)
         for path in ("/", "/activities", "/calendar", "/notice", "/public"):
             assert phone.goto(path).ok
             assert not re.search(f"{family}|{title}", phone.content())
 
     signatories = {"responsible": "周敏", "handler": "何静", "contact": "0575-82012338"}
     issuer = f"/api/v1/certificates/issuers/{coordinator.organisation_id}"
-    scene.client.send_ok("PUT", issuer, signatories, token=coordinator.token)
-    period = {"from": str(start.date()), "to": str(start.date()), "language": way.language}
-    [certificate] = scene.post("certificates", period, volunteer)["items"]
+    office.client.send_ok("PUT", issuer, signatories, token=coordinator.token)
+    period = {"from": str(start.date()), "to": str(start.date()), "language": profile.language}
+    [certificate] = office.post("certificates", period, volunteer)["items"]
     assert certificate["minutes"] == 50
-    with visits.by(way) as page:
+    with browsers.by(profile) as page:
         page.goto(f"/certificates/{certificate['number']}?c={certificate['code']}")
         line = page.locator("main ol.stack li")
         expect(line).to_contain_text(title)
         assert not re.search(r"\d:\d\d", line.inner_text())
         assert family not in page.content()
-    with visits.by(way, volunteer) as page:
+    with browsers.by(profile, volunteer) as page:
         pdf = page.request.get(f"/my/certificates/{certificate['number']}.pdf")
         text = "".join(sheet.extract_text() for sheet in PdfReader(BytesIO(pdf.body())).pages)
         assert title in text

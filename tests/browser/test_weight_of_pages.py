@@ -1,19 +1,19 @@
-"""What a page costs a volunteer's data plan: bytes over the wire, headers and all."""
+"""The bytes that a page costs a volunteer's data plan, headers included."""
 
 from typing import Any
 
 import pytest
 from playwright.sync_api import Page
 
-from tests.browser.browser_sessions import Visits
-from tests.browser.sample_office import Scene
+from tests.browser.browser_sessions import Browsers
+from tests.browser.sample_office import SampleOffice
 
 FIRST, AGAIN = 80 * 1024, 20 * 1024
 PAGES = ("/", "/activities", "/my/shifts", "/c", "/hours", "/messages", "/me", "{activity}")
 
 
-class Scales:
-    """Counts what chromium says it received (CDP, Network.loadingFinished)."""
+class ByteCounter:
+    """Counts the bytes that Chromium receives (CDP, Network.loadingFinished)."""
 
     def __init__(self, page: Page) -> None:
         self.bytes = 0
@@ -32,10 +32,12 @@ class Scales:
 
 
 @pytest.mark.parametrize("path", PAGES)
-def test_a_first_and_a_second_look(visits: Visits, scene: Scene, path: str) -> None:
-    address = path.format(activity=f"/activities/{scene.known['activity_id']}")
-    with visits.opened("volunteer") as page:
-        scales = Scales(page)
+def test_first_and_repeat_visits_stay_within_their_byte_budgets(
+    browsers: Browsers, office: SampleOffice, path: str
+) -> None:
+    address = path.format(activity=f"/activities/{office.known['activity_id']}")
+    with browsers.opened("volunteer") as page:
+        scales = ByteCounter(page)
         first = scales.weigh(page, address)
         again = scales.weigh(page, address)
     print(f"{path}: {first:,} bytes first, {again:,} again")  # noqa: T201

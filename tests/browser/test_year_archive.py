@@ -8,24 +8,24 @@ from playwright.sync_api import expect
 
 from deploy.commands.archive import command
 from tests.archives import catalogue, item_text, pdf_text, unpack
-from tests.browser.office_steps import downloaded, enter
-from tests.browser.profiles import DESK, Way
+from tests.browser.office_steps import downloaded, open_office_page
+from tests.browser.profiles import DESKTOP, BrowserProfile
 
 
-def test_filing_a_year(visits, scene, tmp_path):
-    volunteer, user = scene.newcomer(), scene.coordinator
-    activity = scene.publish("整理村史", begins=timedelta(minutes=5), lasts=timedelta(minutes=15))
-    sign_ups = scene.sign_up(activity, volunteer)
+def test_filing_a_year(browsers, office, tmp_path):
+    volunteer, user = office.newcomer(), office.coordinator
+    activity = office.publish("整理村史", begins=timedelta(minutes=5), lasts=timedelta(minutes=15))
+    sign_ups = office.sign_up(activity, volunteer)
     for action, minutes in (("in", 5), ("out", 16)):
-        scene.pass_by(minutes=minutes)
-        scene.call(activity, action, sign_ups)
-    scene.post(f"activities/{activity['activity_id']}/close", {}, scene.organiser)
+        office.advance_clock(minutes=minutes)
+        office.call(activity, action, sign_ups)
+    office.post(f"activities/{activity['activity_id']}/close", {}, office.organiser)
     year = str(
         datetime.fromisoformat(activity["ends_at"]).astimezone(ZoneInfo("Asia/Shanghai")).year
     )
 
-    with visits.by(Way(DESK, script=False), "coordinator") as page:
-        enter(page, "/desk/archives")
+    with browsers.by(BrowserProfile(DESKTOP, script=False), "coordinator") as page:
+        open_office_page(page, "/desk/archives")
         page.fill("#f-year", year)
         page.fill("#f-fonds", "妇联")
         page.select_option("[name='retention.activities']", "D10")
@@ -35,16 +35,16 @@ def test_filing_a_year(visits, scene, tmp_path):
         page.get_by_role("button", name="生成档案包").click()
         links = page.get_by_role("link", name="下载档案包")
         expect(links).to_have_count(2, timeout=120_000)
-        activities, office = (unpack(downloaded(page, link), tmp_path) for link in links.all())
+        activities, office_bag = (unpack(downloaded(page, link), tmp_path) for link in links.all())
         form = downloaded(page, page.get_by_role("link", name="下载移交登记表").first)
     [item] = [item for item in catalogue(activities) if item["title"] == "整理村史"]
     assert item["number"].startswith(f"J001-WS·{year}-D10-ZYF-")
     assert volunteer.number in item_text(activities, item)
     assert volunteer.phone[-11:] not in item_text(activities, item)
-    assert all(item["pages"] != 0 for item in catalogue(office))
+    assert all(item["pages"] != 0 for item in catalogue(office_bag))
     assert f"J001-{year}-activities.zip" in pdf_text(form)
 
-    sign_in = ["--url", scene.url, "--phone", user.phone, "--password", user.password]
+    sign_in = ["--url", office.url, "--phone", user.phone, "--password", user.password]
     result = CliRunner().invoke(command, [year, str(tmp_path / "out"), "--fonds", "J001", *sign_in])
     assert result.exit_code == 0, result.output
     again = unpack((tmp_path / f"out/J001-{year}-activities.zip").read_bytes(), tmp_path)

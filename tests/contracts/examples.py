@@ -1,9 +1,9 @@
-"""One real set of data for each event type."""
+"""One realistic payload for each event type."""
 
 from datetime import UTC, datetime
 from typing import Any
 
-from tests.contracts.examples_activities import END, OF_ACTIVITIES, START
+from tests.contracts.examples_activities import ACTIVITY_EXAMPLES, END, START
 
 AT = datetime(2026, 11, 21, 1, 0, tzinfo=UTC)
 
@@ -101,7 +101,7 @@ _TRAINING = {"training_id": "7a" * 12, "volunteer_id": _HONOUR["volunteer_id"], 
 _DATA_REQUEST = {"request_id": "r1", "volunteer_id": "v1", "record_ids": ["v1"]}
 
 EXAMPLES: dict[str, dict[str, Any]] = {
-    **OF_ACTIVITIES,
+    **ACTIVITY_EXAMPLES,
     "volunteers.volunteer_registered": _VOLUNTEER,
     "volunteers.volunteer_changed": {**_VOLUNTEER, "change": "details"},
     "volunteers.organisation_changed": {

@@ -1,4 +1,4 @@
-"""One real set of data for each event type of the activities."""
+"""One realistic payload for each event type of the activities service."""
 
 from typing import Any
 
@@ -35,7 +35,7 @@ _SIGN_UP: dict[str, Any] = {
     "end": END,
     "revision": 1,
 }
-OF_ACTIVITIES: dict[str, dict[str, Any]] = {
+ACTIVITY_EXAMPLES: dict[str, dict[str, Any]] = {
     "activities.activity_published": _ACTIVITY,
     "activities.activity_changed": {**_ACTIVITY, "changes": ["address"]},
     "activities.activity_cancelled": {**_ACTIVITY, "reason": "台风"},

@@ -1,4 +1,4 @@
-"""The catalogue is whole: every contract is in it once, every name is built alike."""
+"""The event catalogue lists every contract once, with consistently formed names."""
 
 import re
 from types import ModuleType
@@ -56,15 +56,15 @@ FILES = (
 
 
 def contracts_in(module: ModuleType) -> list[type[Contract]]:
-    """The contracts of a file that are event types of their own."""
+    """Return the contracts of a module that are event types."""
     return [
-        found
-        for found in vars(module).values()
-        if isinstance(found, type) and issubclass(found, Contract) and "type" in vars(found)
+        value
+        for value in vars(module).values()
+        if isinstance(value, type) and issubclass(value, Contract) and "type" in vars(value)
     ]
 
 
-def test_every_contract_is_heard_or_known_to_be_unheard() -> None:
+def test_every_event_has_a_consumer_or_is_listed_as_unconsumed() -> None:
     written = {one.type for m in FILES for one in contracts_in(m)}
     assert written == set(CONTRACTS)
     for kind in UNSUBSCRIBED:
@@ -74,7 +74,7 @@ def test_every_contract_is_heard_or_known_to_be_unheard() -> None:
 
 
 @pytest.mark.parametrize("module", FILES)
-def test_a_file_holds_what_its_service_publishes(module: ModuleType) -> None:
+def test_each_contract_module_holds_its_own_services_events(module: ModuleType) -> None:
     service = module.__name__.rsplit(".", 1)[1].split("_")[0]
     for contract in contracts_in(module):
         assert contract.type.startswith(service + ".")
@@ -83,7 +83,7 @@ def test_a_file_holds_what_its_service_publishes(module: ModuleType) -> None:
 
 
 @pytest.mark.parametrize("name", [*SUBSCRIPTIONS, *CONTRACTS])
-def test_names_are_a_service_and_words(name: str) -> None:
+def test_event_names_start_with_the_service_name(name: str) -> None:
     assert NAME.fullmatch(name)
     assert name.split(".")[0] in SERVICES
 
@@ -93,12 +93,12 @@ def test_events_are_facts_in_the_past_tense(name: str) -> None:
     assert name.endswith(PAST)
 
 
-def test_nobody_hears_the_same_type_twice_in_one_handler() -> None:
+def test_no_handler_subscribes_to_a_type_twice() -> None:
     for handler, kinds in SUBSCRIPTIONS.items():
         assert len(set(kinds)) == len(kinds), handler
 
 
-def test_no_identity_number_and_no_password_has_a_field() -> None:
+def test_no_event_has_an_identity_number_or_password_field() -> None:
     forbidden = re.compile(r"identity|id_card|document|cipher|blind|password|guardian")
     for name, contract in CONTRACTS.items():
         for field in contract.fields:

@@ -19,7 +19,7 @@ def test_the_documents_are_up_to_date() -> None:
     assert documents.out_of_date() == [], "run: python -m deploy.documents"
 
 
-def test_the_check_fails_when_one_is_not(
+def test_the_check_fails_for_an_outdated_document(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(documents, "DOCS", tmp_path)
@@ -34,14 +34,16 @@ def test_the_check_fails_when_one_is_not(
 
 
 def payload(event_type: str) -> jsonschema.Draft7Validator:
-    """The schema of a message as the document has it, with what it refers to."""
-    whole = asyncapi()
-    found: dict[str, Any] = whole["components"]["messages"][event_type]["payload"]
-    return jsonschema.Draft7Validator({**found, "components": whole["components"]})
+    """Return a message's schema from the document, with its references."""
+    asyncapi_document = asyncapi()
+    schema: dict[str, Any] = asyncapi_document["components"]["messages"][event_type]["payload"]
+    return jsonschema.Draft7Validator({**schema, "components": asyncapi_document["components"]})
 
 
 @pytest.mark.parametrize("event_type", sorted(CONTRACTS))
-def test_a_real_event_keeps_the_published_schema_and_a_broken_one_does_not(event_type: str) -> None:
+def test_the_published_schema_accepts_a_real_event_and_rejects_a_broken_one(
+    event_type: str,
+) -> None:
     contract, data = CONTRACTS[event_type], EXAMPLES[event_type]
     event = new_event(contract, "s", data, event_id="e", at=AT, request_id="r")
     schema = payload(event_type)
@@ -63,18 +65,18 @@ def references(part: Any) -> list[str]:
     return [name for value in part for name in references(value)] if isinstance(part, list) else []
 
 
-def test_every_reference_leads_somewhere() -> None:
-    whole = asyncapi()
-    found = references(whole)
-    assert found
-    for reference in found:
-        place: Any = whole
+def test_every_reference_resolves() -> None:
+    asyncapi_document = asyncapi()
+    targets = references(asyncapi_document)
+    assert targets
+    for reference in targets:
+        place: Any = asyncapi_document
         for step in reference.removeprefix("#/").split("/"):
             place = place[step]
         assert place
 
 
-def test_every_handler_and_every_type_stands_in_the_document() -> None:
+def test_the_document_lists_every_handler_and_event_type() -> None:
     operations = asyncapi()["operations"]
     assert {name for name in operations if operations[name]["action"] == "receive"} == {
         f"{handler}.receive" for handler in SUBSCRIPTIONS
@@ -87,7 +89,7 @@ def test_every_handler_and_every_type_stands_in_the_document() -> None:
         assert f"`{name}`" in text
 
 
-def test_a_kind_of_field_nobody_thought_of_stops_the_documents() -> None:
+def test_an_unknown_field_type_stops_the_generation() -> None:
     from marshmallow import Schema, fields, validate
 
     with pytest.raises(TypeError, match="Decimal"):
@@ -102,7 +104,7 @@ def test_asyncapi_is_json_and_names_its_version() -> None:
     assert set(stored["components"]["messages"]) == set(CONTRACTS)
 
 
-def test_every_contract_says_what_it_is(request: pytest.FixtureRequest) -> None:
+def test_every_contract_has_a_description(request: pytest.FixtureRequest) -> None:
     silent = [
         name
         for name, contract in CONTRACTS.items()

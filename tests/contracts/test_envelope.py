@@ -1,4 +1,4 @@
-"""What an envelope takes and what it refuses."""
+"""Validation of event envelopes and their payloads."""
 
 from datetime import datetime, timedelta, timezone
 from typing import Any
@@ -11,7 +11,7 @@ from tests.contracts.examples import AT, EXAMPLES
 
 
 @pytest.mark.parametrize("event_type", sorted(CONTRACTS))
-def test_the_example_is_taken_and_nothing_less(event_type: str) -> None:
+def test_the_example_is_accepted_and_required_fields_are_enforced(event_type: str) -> None:
     contract, data = CONTRACTS[event_type], EXAMPLES[event_type]
     event = new_event(contract, "s", data, event_id="e", at=AT, request_id="r")
     assert event["source"] == "/" + event_type.split(".")[0]
@@ -46,7 +46,7 @@ def test_the_example_is_taken_and_nothing_less(event_type: str) -> None:
         ("distance", "12"),
     ],
 )
-def test_what_breaks_a_contract(field: str, value: Any) -> None:
+def test_data_that_breaks_the_contract_is_refused(field: str, value: Any) -> None:
     name = "activities.attendance_recorded"
     data = {**EXAMPLES[name], field: value}
     with pytest.raises(ContractError, match=field):
@@ -60,7 +60,7 @@ def test_a_field_added_by_a_newer_publisher_passes_untouched() -> None:
     assert event["data"]["added_later"] == {"deep": [1]}
 
 
-def test_times_are_utc_whatever_zone_they_were_taken_in() -> None:
+def test_times_are_converted_to_utc() -> None:
     shanghai = datetime(2026, 11, 21, 9, 0, tzinfo=timezone(timedelta(hours=8)))
     name = "hours.star_reached"
     event = new_event(

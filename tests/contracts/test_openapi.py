@@ -1,4 +1,4 @@
-"""The OpenAPI documents are valid, and say what the framework cannot know."""
+"""The OpenAPI documents are valid, and describe security, bodies and errors."""
 
 from typing import Any
 
@@ -17,12 +17,12 @@ def documents() -> dict[str, Plain]:
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_it_is_valid(documents: dict[str, Plain], service: str) -> None:
-    found = [error.message for error in OpenAPIV31SpecValidator(documents[service]).iter_errors()]
-    assert found == []
+def test_the_document_is_valid(documents: dict[str, Plain], service: str) -> None:
+    errors = [error.message for error in OpenAPIV31SpecValidator(documents[service]).iter_errors()]
+    assert errors == []
 
 
-def test_who_needs_no_sign_in_and_no_body_is_told(documents: dict[str, Plain]) -> None:
+def test_public_routes_and_optional_bodies_are_marked(documents: dict[str, Plain]) -> None:
     paths = documents["volunteers"]["paths"]
     assert paths["/api/v1/volunteers/terms"]["get"]["security"] == []
     assert "security" not in paths["/api/v1/volunteers/me"]["get"]
@@ -34,7 +34,7 @@ def test_who_needs_no_sign_in_and_no_body_is_told(documents: dict[str, Plain]) -
     assert not check_in["requestBody"]["required"]
 
 
-def test_a_refusal_is_a_problem(documents: dict[str, Plain]) -> None:
+def test_errors_are_documented_as_problem_details(documents: dict[str, Plain]) -> None:
     for document in documents.values():
         for response in document["components"]["responses"].values():
             assert [*response["content"]] == ["application/problem+json"]

@@ -1,4 +1,4 @@
-"""Blows against the running system, each struck while the load has come so far."""
+"""Inject faults into the running system at set points of a load."""
 
 import os
 import signal
@@ -16,78 +16,77 @@ from deploy.local.stack import Stack
 
 
 @dataclass(frozen=True, slots=True)
-class Strike:
-    """``name`` says what happens to whom."""
+class Fault:
+    """A fault to inject. ``name`` describes it and its target."""
 
     name: str
     strike: Callable[[Stack], None]
 
 
-def kill(process: str) -> Strike:
-    """kill -9: no farewell, whatever it was doing."""
-    return Strike(f"kill -9 {process}", lambda stack: _signal(stack, process, signal.SIGKILL))
+def kill(process: str) -> Fault:
+    """Send SIGKILL, whatever the process is doing."""
+    return Fault(f"kill -9 {process}", lambda stack: _signal(stack, process, signal.SIGKILL))
 
 
-def end(process: str) -> Strike:
-    """SIGTERM, as at every deployment, in the middle of work."""
-    return Strike(f"SIGTERM {process}", lambda stack: _signal(stack, process, signal.SIGTERM))
+def terminate(process: str) -> Fault:
+    """Send SIGTERM in the middle of work, as a deployment does."""
+    return Fault(f"SIGTERM {process}", lambda stack: _signal(stack, process, signal.SIGTERM))
 
 
-def kill_child(process: str) -> Strike:
-    """kill -9 of a gunicorn worker: its requests are gone, its master starts another."""
+def kill_child(process: str) -> Fault:
+    """Kill a gunicorn worker. Its requests are lost, and its master starts another."""
 
-    def strike(stack: Stack) -> None:
+    def fault(stack: Stack) -> None:
         children = psutil.Process(stack.process(process).pid).children()
         if children:
             children[0].kill()
 
-    return Strike(f"kill -9 a child of {process}", strike)
+    return Fault(f"kill -9 a child of {process}", fault)
 
 
-def freeze(process: str, seconds: float) -> Strike:
-    """SIGSTOP, and SIGCONT so many seconds later: it wakes up in another time."""
+def freeze(process: str, seconds: float) -> Fault:
+    """Send SIGSTOP, and SIGCONT after the given seconds."""
 
-    def strike(stack: Stack) -> None:
+    def fault(stack: Stack) -> None:
         with _frozen(stack, process):
             _linger(seconds)
 
-    return Strike(f"freeze {process}", strike)
+    return Fault(f"freeze {process}", fault)
 
 
-def kill_frozen(process: str, seconds: float = 1.5) -> Strike:
-    """kill -9 of a server that stood still: what others had sent it is gone, unanswered.
+def kill_frozen(process: str, seconds: float = 1.5) -> Fault:
+    """Freeze a server and kill it, so that requests sent to it get no reply.
 
-    Of the broker: between publish and confirm.
+    For the broker, this falls between publish and confirm.
     """
 
-    def strike(stack: Stack) -> None:
+    def fault(stack: Stack) -> None:
         with _frozen(stack, process):
             _linger(seconds)
             _signal(stack, process, signal.SIGKILL)
 
-    return Strike(f"kill -9 {process}, frozen", strike)
+    return Fault(f"kill -9 {process}, frozen", fault)
 
 
-def kill_unanswered(process: str, server: str, seconds: float = 1.0) -> Strike:
-    """kill -9 of ``process`` and its children while ``server`` stands still, which then goes on:
-    it does what it was asked to, and nobody is there to hear of it.
+def kill_before_reply(process: str, server: str, seconds: float = 1.0) -> Fault:
+    """Kill ``process`` and its children while ``server`` is frozen, then resume the server.
 
-    Of a web and mongod: between commit and reply. Of a worker and the broker: between commit
-    and acknowledgement.
+    The server completes the requests, but their sender is gone. For a web process and mongod this
+    falls between commit and reply; for a worker and the broker, between commit and acknowledgement.
     """
 
-    def strike(stack: Stack) -> None:
+    def fault(stack: Stack) -> None:
         with _frozen(stack, server):
             _linger(seconds)
-            for one in _family(stack, process):
+            for one in _process_tree(stack, process):
                 one.kill()
 
-    return Strike(f"kill -9 {process} while {server} is frozen", strike)
+    return Fault(f"kill -9 {process} while {server} is frozen", fault)
 
 
 @contextmanager
 def _frozen(stack: Stack, process: str) -> Iterator[None]:
-    frozen = _family(stack, process)
+    frozen = _process_tree(stack, process)
     for one in frozen:
         one.suspend()
     try:
@@ -98,7 +97,7 @@ def _frozen(stack: Stack, process: str) -> Iterator[None]:
                 one.resume()
 
 
-def _family(stack: Stack, process: str) -> list[psutil.Process]:
+def _process_tree(stack: Stack, process: str) -> list[psutil.Process]:
     victim = stack.process(process)
     wait_for(lambda: victim.alive, f"{process} lives")
     parent = psutil.Process(victim.pid)
@@ -106,24 +105,21 @@ def _family(stack: Stack, process: str) -> list[psutil.Process]:
 
 
 def _linger(seconds: float) -> None:
-    """A fault lasts; nothing is waited for."""
+    """Let a fault last for a while. This does not wait for any condition."""
     threading.Event().wait(seconds)
 
 
 def _signal(stack: Stack, process: str, number: signal.Signals) -> None:
-    """A process that is just being started again is waited for, so that every blow hits."""
+    """Signal a process, waiting for it if it is restarting, so that every fault takes effect."""
     victim = stack.process(process)
     wait_for(lambda: victim.alive, f"{process} lives")
     os.kill(victim.pid, number)
 
 
-def strike_all(
-    strikes: Sequence[Strike], stack: Stack, client: Client, load: "Future[None]", every: int
+def inject_all(
+    strikes: Sequence[Fault], stack: Stack, client: Client, load: "Future[None]", every: int
 ) -> list[str]:
-    """Strike once after each ``every`` answered requests of the load, until the load ends.
-
-    Returns the names of the strikes that came to be.
-    """
+    """Inject a fault after each ``every`` responses until the load ends. Return their names."""
     struck: list[str] = []
     for number, one in enumerate(strikes, 1):
         wait_for(

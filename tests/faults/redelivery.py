@@ -1,4 +1,4 @@
-"""The whole past delivered again: each event twice, shuffled, with poison in between."""
+"""Redeliver all past events twice, shuffled and mixed with poison messages."""
 
 import hashlib
 import json
@@ -25,23 +25,22 @@ _STATE = {
     "hours": ("journals", "accounts", "people", "organisations"),
     "notifications": ("messages", "people"),
 }
-_WITHOUT = {"outbox": 0, "remind_at": 0, "changed_at": 0, "activity_revision": 0}
+_IGNORED_FIELDS = {"outbox": 0, "remind_at": 0, "changed_at": 0, "activity_revision": 0}
 
 
 def redeliver(databases: Databases, amqp_uri: str, random: Random) -> Poison:
-    """Fill every queue; returns the poison by handler, as ``Evidence`` wants it.
+    """Fill every queue, and return the poison messages by handler for ``Evidence``.
 
-    The last message of each queue is poison: when it lies among the dead letters, everything
-    before it has been settled.
+    Each queue ends with a poison message: once that is a dead letter, all before it are processed.
     """
     poison: Poison = {}
     with Connection(amqp_uri) as connection:
         publisher = Publisher(connection)
         for handler in SUBSCRIPTIONS:
-            events = list(_past(databases, handler))
+            events = list(_past_events(databases, handler))
             twice = [*events, *events]
             random.shuffle(twice)
-            bodies = [encode(lot) for lot in _lots(twice, random)]
+            bodies = [encode(lot) for lot in _batches(twice, random)]
             poison[handler] = []
             for body, key in _poisons(handler, events):
                 bodies.insert(random.randrange(len(bodies) + 1), body)
@@ -55,14 +54,14 @@ def redeliver(databases: Databases, amqp_uri: str, random: Random) -> Poison:
     return poison
 
 
-def _past(databases: Databases, handler: str) -> Iterator[Event]:
+def _past_events(databases: Databases, handler: str) -> Iterator[Event]:
     types = [kind.type for kind in SUBSCRIPTIONS[handler]]
     for service in ("volunteers", "activities", "hours"):
         mine = [kind for kind in types if kind.startswith(service + ".")]
         yield from outbox.history(databases.of(service), mine)
 
 
-def _lots(events: list[Event], random: Random) -> Iterator[list[Event]]:
+def _batches(events: list[Event], random: Random) -> Iterator[list[Event]]:
     start = 0
     while start < len(events):
         size = random.choice((1, 2, 7, 40, 100))
@@ -71,7 +70,7 @@ def _lots(events: list[Event], random: Random) -> Iterator[list[Event]]:
 
 
 def _poisons(handler: str, events: list[Event]) -> Iterator[tuple[bytes, str]]:
-    """Bodies that can never be taken, each alone or among good events."""
+    """Return unprocessable bodies, each alone or among valid events."""
     yield b"{not JSON", "{not JSON"
     example: Event = events[0] if events else {"type": SUBSCRIPTIONS[handler][0].type, "data": {}}
     newer = {**example, "id": id_from(handler, "newer"), "dataversion": 999}
@@ -89,15 +88,17 @@ def _poisons(handler: str, events: list[Event]) -> Iterator[tuple[bytes, str]]:
 
 
 def state_of(databases: Databases) -> dict[str, str]:
-    """A digest of each collection that handlers write; what is on its way (outbox) is left out,
-    what a job does when its hour comes, and how far a row has followed its activity: that it was
-    closed changes no row."""
-    found = {}
+    """Return a digest of each collection that handlers write.
+
+    It leaves out the outbox, changes made by scheduled jobs, and how far a row has followed its
+    activity, because closing an activity changes no row.
+    """
+    digests = {}
     for service, collections in _STATE.items():
         for collection in collections:
             digest = hashlib.sha256()
-            rows = databases.of(service)[collection].find({}, _WITHOUT).sort("_id", 1)
+            rows = databases.of(service)[collection].find({}, _IGNORED_FIELDS).sort("_id", 1)
             for row in rows:
                 digest.update(json.dumps(row, default=json_util.default, sort_keys=True).encode())
-            found[f"{service}.{collection}"] = digest.hexdigest()
-    return found
+            digests[f"{service}.{collection}"] = digest.hexdigest()
+    return digests

@@ -1,4 +1,4 @@
-"""While a season goes on, its parts are killed one after the other: it heals without a hand."""
+"""Processes are killed one by one during a simulated season, and the system recovers unaided."""
 
 import os
 from concurrent.futures import ThreadPoolExecutor
@@ -12,14 +12,14 @@ from deploy.demo.temporary_stack import DemoStack, open_demo_stack
 from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
 from tests.faults.injection import (
-    Strike,
-    end,
+    Fault,
     freeze,
+    inject_all,
     kill,
+    kill_before_reply,
     kill_child,
     kill_frozen,
-    kill_unanswered,
-    strike_all,
+    terminate,
 )
 from tests.faults.redelivery import redeliver, state_of
 from tests.moments import START
@@ -30,33 +30,35 @@ VOLUNTEERS, EVERY, ROUNDS = (300, 60, 4) if LONG else (60, 70, 1)
 PATIENCE = 180
 
 # In this order each hits its load: registrations, teams, publication, sign-ups, then check-ins.
-STRIKES = [
+FAULTS = [
     kill("volunteers.worker"),
     kill_child("volunteers.web"),
     kill_frozen("rabbitmq"),
     kill("activities.worker"),
     kill("mongod"),
-    end("activities.worker"),
+    terminate("activities.worker"),
     kill("notifications.worker"),
     kill_child("activities.web"),
-    kill_unanswered("hours.worker", "rabbitmq"),
-    kill_unanswered("activities.web", "mongod"),
+    kill_before_reply("hours.worker", "rabbitmq"),
+    kill_before_reply("activities.web", "mongod"),
     freeze("hours.worker", 2),
-    end("hours.worker"),
+    terminate("hours.worker"),
     kill("nginx"),
 ]
 
 
-def rounds() -> list[Strike]:
-    """The first round in the order above, so that each has its load; the others shuffled."""
-    found = list(STRIKES)
+def rounds() -> list[Fault]:
+    """Return the faults: the first round in the listed order, so that each meets its load, and the
+    rest shuffled.
+    """
+    faults = list(FAULTS)
     for number in range(1, ROUNDS):
-        found += Random(number).sample(STRIKES, len(STRIKES))
-    return found
+        faults += Random(number).sample(FAULTS, len(FAULTS))
+    return faults
 
 
 @pytest.mark.timeout(3_000 if LONG else 900)
-def test_a_season_heals_from_every_blow_and_from_its_whole_past_again() -> None:
+def test_a_season_survives_every_fault_and_a_full_redelivery() -> None:
     with open_demo_stack(
         VOLUNTEERS, Console(quiet=True), begins=START, patience=PATIENCE
     ) as live_system:
@@ -64,16 +66,20 @@ def test_a_season_heals_from_every_blow_and_from_its_whole_past_again() -> None:
         amqp_uri = stack.run.amqp_uri
         with ThreadPoolExecutor(1) as load:
             season = load.submit(simulate_season, county)
-            struck = strike_all(rounds(), stack, county.client, season, EVERY)
+            struck = inject_all(rounds(), stack, county.client, season, EVERY)
             season.result()
-        assert {one.name for one in STRIKES} <= set(struck)
+        assert {one.name for one in FAULTS} <= set(struck)
 
         assert _findings(live_system, {}) == []
         assert county.log.contradictions == []
 
         before = state_of(county.databases)
         poison = redeliver(county.databases, amqp_uri, Random(7))
-        for blow in (end("hours.worker"), kill("notifications.worker"), kill("activities.worker")):
+        for blow in (
+            terminate("hours.worker"),
+            kill("notifications.worker"),
+            kill("activities.worker"),
+        ):
             blow.strike(stack)
         assert _findings(live_system, poison) == []
         assert state_of(county.databases) == before

@@ -17,7 +17,7 @@ from playwright.sync_api import sync_playwright
 
 from deploy.county.waiting import wait_for
 from deploy.local.service_environment import ROOT
-from tests.chromium import how
+from tests.chromium import launch_options
 from tests.installation.hosts import PATH, Host, Server, new_switch, run
 from tests.integration.deploy.certificates import Authority
 
@@ -112,7 +112,7 @@ def phone(lab):
 @pytest.fixture(scope="module")
 def browser(lab, phone):
     """Chromium on the phone's host. It trusts Pebble's root, and checks certificates as usual."""
-    home, options = lab.folder / "phone", how()
+    home, options = lab.folder / "phone", launch_options()
     store = home / ".pki/nssdb"
     store.mkdir(parents=True)
     run("certutil", "-d", f"sql:{store}", "-N", "--empty-password")

@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 from deploy.county.people import identity_number
 from deploy.county.waiting import wait_for
 from tests.browser import camera_frames
-from tests.browser.browser_sessions import until
+from tests.browser.browser_sessions import reload_until
 from tests.browser.sample_office import PASSWORD
 
 TITLE = "敬老院包粽子"
@@ -51,7 +51,7 @@ def set_up_office(page, link):
     page.check("#f-consent_version")
     page.get_by_role("button", name="创建并登录").click()
     page.get_by_role("link", name="进入办公页面").click()
-    until(page, "/office", "发布第一个活动", seconds=60)
+    reload_until(page, "/office", "发布第一个活动", seconds=60)
 
 
 def publish(page, start):
@@ -112,8 +112,10 @@ def scan(page, screen, shift_id, action):
     """Photograph the QR code on the organiser's screen, open it and press ``action``."""
     screen.goto(f"/onsite/{shift_id}/screen")
     camera = new_page(page.context.browser, None)
-    camera_frames.teach(camera)
-    address = camera_frames.read(camera, camera_frames.pictured(screen.locator("[data-picture]")))
+    camera_frames.load_reader(camera)
+    address = camera_frames.read(
+        camera, camera_frames.photograph_element(screen.locator("[data-picture]"))
+    )
     camera.context.close()
     page.goto(address)
     page.locator("main").get_by_role("button", name=action).click()

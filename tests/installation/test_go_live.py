@@ -14,7 +14,7 @@ from deploy.county.waiting import wait_for
 from deploy.demo.rehearsal_clock import RehearsalClock
 from shared.contracts.catalogue import SERVICES
 from shared.version import VERSION
-from tests.browser.browser_sessions import until
+from tests.browser.browser_sessions import reload_until
 from tests.installation import first_day, releases
 from tests.installation.conftest import DOMAIN, SERVER, SPARE
 from tests.installation.hosts import PATH, run
@@ -94,7 +94,7 @@ def publish(state, clock):
 
 def assert_whole(server, state):
     """The volunteer sees her hours and every published activity, and the data is consistent."""
-    until(state["volunteer"], "/hours", first_day.TITLE, seconds=60)
+    reload_until(state["volunteer"], "/hours", first_day.TITLE, seconds=60)
     assert {*state["shifts"]} <= first_day.listed_shifts(state["volunteer"])
     verify(server)
 
@@ -170,7 +170,7 @@ def test_a_volunteer_registers_checks_in_and_sees_her_hours(server, browser, clo
     assert first_day.scan(volunteer, office, shift_id, "签到").startswith(f"{URL}/")
     clock.move_to(clock.now() + timedelta(minutes=50))
     first_day.scan(volunteer, office, shift_id, "签退")
-    until(volunteer, "/hours", first_day.TITLE, seconds=60)
+    reload_until(volunteer, "/hours", first_day.TITLE, seconds=60)
     assert re.search(r"5\d\s*分钟", volunteer.locator("main .big").inner_text())
     assert volunteer.evaluate("isSecureContext")
     office.context.close()
@@ -193,7 +193,7 @@ def test_it_serves_again_after_a_power_cut(lab, server, phone, state, report):
     server.boot()
     wait_until_serving(lab, phone)
     report("power cut to serving", started)
-    until(state["volunteer"], "/hours", first_day.TITLE)
+    reload_until(state["volunteer"], "/hours", first_day.TITLE)
     verify(server)
 
 

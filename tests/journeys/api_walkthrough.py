@@ -1,4 +1,4 @@
-"""The road of docs/api/http.md, step by step, as the people on it take it."""
+"""The steps of the walkthrough in docs/api/http.md, as API calls."""
 
 from datetime import date, timedelta
 from random import Random
@@ -12,8 +12,8 @@ Plain = dict[str, Any]
 MINUTES = 120
 
 
-class Road:
-    """One volunteer and one organiser of the first people; each step is one request."""
+class Walkthrough:
+    """The initial volunteer and organiser. Each step is one request."""
 
     def __init__(self, live_system: DemoStack, number: int) -> None:
         self.client: Client = live_system.county.client
@@ -89,5 +89,5 @@ class Road:
 
     def _sign_in(self, phone: str, password: str) -> tuple[str, str]:
         body = {"phone": phone, "password": password}
-        found = self.client.send_ok("POST", "/api/v1/sessions", body)
-        return str(found["volunteer_id"]), str(found["access_token"])
+        session = self.client.send_ok("POST", "/api/v1/sessions", body)
+        return str(session["volunteer_id"]), str(session["access_token"])

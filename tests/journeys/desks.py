@@ -6,14 +6,14 @@ from typing import Any
 from deploy.county.client import Response
 from deploy.demo.temporary_stack import DemoStack
 from shared.json_types import JsonDict
-from tests.browser.sample_office import ZONE, Person, Scene
+from tests.browser.sample_office import ZONE, Person, SampleOffice
 from tests.browser.sample_rights_desk import set_up_desk
 
 STORY = "he-broke-the-door"
 REQUEST = {"channel": "visit", "category": "property", "story": STORY}
 
 
-class Desks(Scene):
+class Desks(SampleOffice):
     """The county's and the city's desk, each with one member. ``units`` has the ids by level."""
 
     def __init__(self, live_system: DemoStack) -> None:

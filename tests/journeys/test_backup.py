@@ -1,4 +1,4 @@
-"""A backup while people go home, the machine lost, and all of it on another one: exact."""
+"""Back up during check-outs, lose the machine, and restore exactly on another one."""
 
 import os
 import signal
@@ -26,30 +26,30 @@ from services.notifications.channels.store.configuration import ChangeStamp, Cha
 from services.notifications.settings import NotificationSettings
 from shared.time.clock import system_clock
 from tests.integration.notifications.vendors import ROBOT_KEY, vendors
-from tests.journeys.api_walkthrough import MINUTES, Road
+from tests.journeys.api_walkthrough import MINUTES, Walkthrough
 
 PEOPLE = 20
 FIRST = 9_000
 """Numbers that no other test gives its people."""
 
 
-def move_to(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The commands are typed on the machine that has its data here."""
+def use_data_folder(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Point the following commands at this data folder, as if on another machine."""
     monkeypatch.setattr(secret_store, "_FILE", folder / "secrets.json")
     for module in (secret_store, restore):
         monkeypatch.setattr(module, "STATE", folder)
 
 
-def typed(*words: str, **env: str) -> str:
-    """What a command says when it goes well."""
+def run_command(*words: str, **env: str) -> str:
+    """Run a command that must succeed, and return its output."""
     ended = CliRunner().invoke(main, words, env=env)
     assert ended.exit_code == 0, ended.output
     return ended.output
 
 
-def all_there(live_system: DemoStack) -> tuple[list[Road], str]:
-    """People who checked in to a shift that is over by now, and its id."""
-    roads = [Road(live_system, FIRST + number) for number in range(PEOPLE)]
+def check_in_crowd(live_system: DemoStack) -> tuple[list[Walkthrough], str]:
+    """Return people who checked in to a shift that has now ended, and the shift's id."""
+    roads = [Walkthrough(live_system, FIRST + number) for number in range(PEOPLE)]
     shift_id = roads[0].publish()["shifts"][0]["shift_id"]
     for road in roads:
         road.register()
@@ -62,8 +62,8 @@ def all_there(live_system: DemoStack) -> tuple[list[Road], str]:
 
 
 @contextmanager
-def standing_still(process: Process) -> Iterator[None]:
-    """It takes nothing meanwhile: what it hears is on its way."""
+def paused(process: Process) -> Iterator[None]:
+    """Pause a process, so that its events wait in the queues."""
     os.kill(process.pid, signal.SIGSTOP)
     try:
         yield
@@ -106,12 +106,12 @@ def test_a_nightly_backup_is_rehearsed_silently_and_restored_on_a_new_machine(
     backups, secrets, new = tmp_path / "backups", tmp_path / "secrets.env", tmp_path / "new"
     backups.mkdir()
     monkeypatch.setenv("BACKUP_FOLDER", str(backups))
-    roads, shift_id = all_there(live_system)
-    move_to(live_system.stack.folder, monkeypatch)
-    typed("secrets", "export", str(secrets))
+    roads, shift_id = check_in_crowd(live_system)
+    use_data_folder(live_system.stack.folder, monkeypatch)
+    run_command("secrets", "export", str(secrets))
     with (
-        standing_still(live_system.stack.process("hours.worker")),
-        standing_still(live_system.stack.process("notifications.worker")),
+        paused(live_system.stack.process("hours.worker")),
+        paused(live_system.stack.process("notifications.worker")),
         group_bot_configured(live_system),
         ThreadPoolExecutor(2) as hands,
     ):
@@ -124,14 +124,16 @@ def test_a_nightly_backup_is_rehearsed_silently_and_restored_on_a_new_machine(
     monkeypatch.setenv("KINDHOURS_CLOCK_FILE", str(live_system.county.clock.path))
     with vendors() as wecom:
         monkeypatch.setenv("GROUP_ADDRESS", f"{wecom.address}/cgi-bin/webhook/send")
-        output = typed("restore", "--rehearse", GROUP_KEY=ROBOT_KEY)
+        output = run_command("restore", "--rehearse", GROUP_KEY=ROBOT_KEY)
         assert output.count("✓") == 8, output
         assert not (live_system.stack.folder / "rehearsal").exists()
         assert wecom.asked == 0
 
         passwords = load_or_generate(new)  # as a new installation does
-        move_to(new, monkeypatch)
-        output = typed("restore", "--secrets", str(secrets), str(*backups.glob("*.kindhours")))
+        use_data_folder(new, monkeypatch)
+        output = run_command(
+            "restore", "--secrets", str(secrets), str(*backups.glob("*.kindhours"))
+        )
         assert output.count("✓") == 8, output
         assert wecom.asked > 0, "the real restore decrypts the bot's key and sends"
     assert load_or_generate(new)["MONGO_ROOT"] == passwords["MONGO_ROOT"]

@@ -22,7 +22,7 @@ from deploy.verify.idle import is_idle
 from deploy.verify.readers import open_databases
 from tests.integration.notifications.vendors import vendors
 from tests.journeys.desks import REQUEST, STORY, Desks
-from tests.journeys.test_backup import move_to, typed
+from tests.journeys.test_backup import run_command, use_data_folder
 from tests.moments import START
 
 pytestmark = pytest.mark.timeout(600)
@@ -354,8 +354,8 @@ def test_a_restored_backup_does_not_revive_a_destroyed_case(desks, deputy, tmp_p
 
     desks.pass_by(days=16)
     file, folder = tmp_path / "night.kindhours", tmp_path / "restored"
-    move_to(old.folder, monkeypatch)
-    typed("backup", str(file), MONGO_URI=old.run.mongo_uri, AMQP_URI=old.run.amqp_uri)
+    use_data_folder(old.folder, monkeypatch)
+    run_command("backup", str(file), MONGO_URI=old.run.mongo_uri, AMQP_URI=old.run.amqp_uri)
     assert has_key(old)
     desks.pass_by(days=19)
     desks.run_job("enforce_retention")
@@ -365,9 +365,9 @@ def test_a_restored_backup_does_not_revive_a_destroyed_case(desks, deputy, tmp_p
 
     folder.mkdir()
     shutil.copy(old.folder / "secrets.json", folder)
-    move_to(folder, monkeypatch)
+    use_data_folder(folder, monkeypatch)
     clock = {"KINDHOURS_CLOCK_FILE": str(desks.clock.path)}
-    typed("restore", str(file), **clock)
+    run_command("restore", str(file), **clock)
     with Stack(folder, environment=clock) as restored:
         desks.client = Client(restored.url, connections=1)
         desks.sign_in(head)

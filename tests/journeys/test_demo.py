@@ -1,4 +1,4 @@
-"""``make demo`` in small, across New Year: it ends exact, says so, and leaves nothing behind."""
+"""A small ``make demo`` across New Year reports exact hours and leaves nothing behind."""
 
 import json
 import os
@@ -28,19 +28,21 @@ def test_a_small_season_adds_up_and_leaves_nothing_behind(tmp_path: Path) -> Non
         check=False,
     )
     assert done.returncode == 0, done.stdout + done.stderr
-    found = json.loads(out.read_text())
-    assert found["exact"] is True
-    assert found["findings"] == []
-    assert found["volunteers"] == VOLUNTEERS
-    assert found["activities"] == 33
-    assert found["check_outs"] >= 100
+    report = json.loads(out.read_text())
+    assert report["exact"] is True
+    assert report["findings"] == []
+    assert report["volunteers"] == VOLUNTEERS
+    assert report["activities"] == 33
+    assert report["check_outs"] >= 100
     # Each check-out has its journal, and so have the forgotten ones the system closed.
-    assert found["journals"] >= found["check_outs"]
-    assert found["corrected"] >= 1
-    assert found["voided"] >= 1
-    assert found["reversed"] >= 1
-    assert found["repeated"] >= 10
-    assert {"withdrawn", "waitlisted", "declined", "cancelled", "no_show"} <= set(found["sign_ups"])
+    assert report["journals"] >= report["check_outs"]
+    assert report["corrected"] >= 1
+    assert report["voided"] >= 1
+    assert report["reversed"] >= 1
+    assert report["repeated"] >= 10
+    assert {"withdrawn", "waitlisted", "declined", "cancelled", "no_show"} <= set(
+        report["sign_ups"]
+    )
     assert list(room.iterdir()) == []
     assert _running_in(room) == []
 

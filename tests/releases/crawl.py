@@ -1,4 +1,4 @@
-"""Every address that is read, with ids from the data itself, by whoever may see it."""
+"""Request every readable route and page, with ids from the data and a user who may see it."""
 
 import json
 import re
@@ -11,7 +11,7 @@ import requests
 
 from tests.moving import IMPORTS
 from tests.releases.installation import ROLES, Installation
-from tests.response_checks import Documented
+from tests.response_checks import ResponseChecker
 
 Plain = dict[str, Any]
 Fault = Callable[[requests.Response], str | None]
@@ -102,8 +102,8 @@ _SECRET = {
 }
 
 
-class Walk:
-    """Through one service. Each line of what it yields says what is wrong."""
+class Crawler:
+    """Crawls one service, and yields a line for each fault."""
 
     def __init__(self, old: Installation, service: str) -> None:
         self._old = old
@@ -112,17 +112,17 @@ class Walk:
     def routes(self) -> Iterator[str]:
         """Answers are what the document says, and each route has something for somebody."""
         document = self._old.get(f"/api/{self._service}/openapi.json").json()
-        answers = Documented(document)
+        answers = ResponseChecker(document)
         for path, item in document["paths"].items():
             if operation := item.get("get"):
                 query = self._query(operation.get("parameters", ()))
                 yield from self._looked_at(path, query, partial(_fault, answers, operation))
 
     def pages(self) -> Iterator[str]:
-        told = self._old.stack.run_module(
+        output = self._old.stack.run_module(
             self._service, "tests.browser.routes", SERVICE=self._service
         )
-        for one in json.loads(told):
+        for one in json.loads(output):
             yield from self._looked_at(one["rule"], "", lambda _: None)
 
     def _looked_at(self, path: str, query: str, fault: Fault) -> Iterator[str]:
@@ -163,17 +163,17 @@ class Walk:
             return [{}]
         service, _, name = known[0].partition(".")
         rows = self._old.databases.of(service)[name]
-        wanted: Plain = {"kind": {"$ne": "page"}}
+        query: Plain = {"kind": {"$ne": "page"}}
         if "/successions/" in path:
-            wanted["kind"] = "succession"
+            query["kind"] = "succession"
         if names[0] == "job_id" and (
             kind := re.search("|".join(["hours", "families", *IMPORTS]), path)
         ):
-            wanted["name"] = kind[0]
+            query["name"] = kind[0]
         if path.endswith("/proof"):
-            wanted["proof"] = {"$ne": None}
-        hers = rows.find(wanted | {"volunteer_id": self._old.volunteer_id}).limit(1)
-        return [*hers, *rows.find(wanted, sort=[("_id", -1)]).limit(_TRIED)]
+            query["proof"] = {"$ne": None}
+        hers = rows.find(query | {"volunteer_id": self._old.volunteer_id}).limit(1)
+        return [*hers, *rows.find(query, sort=[("_id", -1)]).limit(_TRIED)]
 
     def _query(self, parameters: Iterable[Plain]) -> str:
         """What has to be asked."""
@@ -189,7 +189,7 @@ class Walk:
         return f"?{urlencode(asked)}" if asked else ""
 
 
-def _fault(answers: Documented, operation: Plain, answer: requests.Response) -> str | None:
+def _fault(answers: ResponseChecker, operation: Plain, answer: requests.Response) -> str | None:
     kind = answer.headers.get("Content-Type", "")
     return answers.fault(operation, answer.status_code, kind, answer.content)
 

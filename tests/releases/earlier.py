@@ -1,8 +1,8 @@
-"""What each earlier release has left: a folder of its name, written by ``tests.releases.make``.
+"""The fixtures of earlier releases: one folder each, written by ``tests.releases.make``.
 
-data.kindhours     a small installation's data: a backup
-set.json           {now: the moment it was at, secrets: those it needs, and its people's passwords}
-promises.json.gz   what outside programs stand on: see interfaces.py
+``data.kindhours`` is a backup of a small installation. ``set.json`` has its clock time (``now``),
+and its secrets and users' passwords (``secrets``). ``promises.json.gz`` has its public interfaces;
+see interfaces.py.
 """
 
 import gzip
@@ -13,6 +13,8 @@ from typing import Any
 EARLIER = sorted(one.parent for one in Path(__file__).parent.glob("*/set.json"))
 
 
-def promises(release: Path) -> dict[str, Any]:
-    found: dict[str, Any] = json.loads(gzip.decompress((release / "promises.json.gz").read_bytes()))
-    return found
+def released_interfaces(release: Path) -> dict[str, Any]:
+    interfaces: dict[str, Any] = json.loads(
+        gzip.decompress((release / "promises.json.gz").read_bytes())
+    )
+    return interfaces

@@ -1,4 +1,4 @@
-"""An earlier release's installation, started by today's code as its people would."""
+"""Start the current code on an earlier release's data, as an operator would."""
 
 import json
 from collections.abc import Iterator
@@ -29,7 +29,7 @@ ROLES = ("administrator", "coordinator", "organiser", "volunteer", "")
 
 @dataclass
 class Installation:
-    """It runs; ``people`` are the first ones, who sign in as they did."""
+    """The running installation. ``people`` are its initial accounts, with their old passwords."""
 
     stack: Stack
     databases: Databases
@@ -42,8 +42,8 @@ class Installation:
     @cached_property
     def volunteer_id(self) -> str:
         """The first volunteer's."""
-        found: str = self.get("/api/v1/volunteers/me", "volunteer").json()["volunteer_id"]
-        return found
+        volunteer_id: str = self.get("/api/v1/volunteers/me", "volunteer").json()["volunteer_id"]
+        return volunteer_id
 
     def token(self, role: str) -> str:
         """By a real sign-in, once."""
@@ -69,7 +69,7 @@ class Installation:
 
 @contextmanager
 def opened(release: Path, folder: Path) -> Iterator[Installation]:
-    """The data of ``release`` in ``folder``, brought to today's format by the start itself."""
+    """Start on the data of ``release`` in ``folder``. The start itself migrates it."""
     about: dict[str, Any] = json.loads((release / "set.json").read_text())
     (folder / "secrets.json").write_text(json.dumps(about["secrets"]))
     clock = RehearsalClock(folder / "clock.json", datetime.fromisoformat(about["now"]))

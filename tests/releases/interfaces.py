@@ -1,8 +1,4 @@
-"""What outside programs stand on: the HTTP API, the events, the command line, the settings.
-
-``today()`` is what this code promises; ``broken`` names what somebody would miss in it who knows
-an earlier release.
-"""
+"""Describe and compare the public interfaces: HTTP API, events, commands and settings."""
 
 import os
 from collections.abc import Iterator
@@ -20,13 +16,13 @@ from deploy.local import keys
 from deploy.local.service_environment import ENV_EXAMPLE, ServiceEnvironments
 from shared.contracts.catalogue import SERVICES
 from shared.settings import read
-from tests.releases.schemas import found_at, narrower
+from tests.releases.schemas import narrower, resolve
 
 Plain = dict[str, Any]
 _METHODS = ("get", "post", "put", "patch", "delete")
 
 
-def today() -> Plain:
+def current_interfaces() -> Plain:
     return {
         "http": openapi(),
         "events": asyncapi(),
@@ -36,30 +32,32 @@ def today() -> Plain:
 
 
 def openapi() -> dict[str, Plain]:
-    """The document each service answers with; needs no server."""
+    """Return each service's OpenAPI document, without starting a server."""
     with TemporaryDirectory() as folder:
         secrets = keys.load_or_generate(Path(folder))
     nowhere = dict.fromkeys(SERVICES, "mongodb://127.0.0.1:1")
     around = ServiceEnvironments(secrets, nowhere, nowhere, "http://kindhours.test", {})
-    found = {}
+    documents = {}
     for service in SERVICES:
         with patch.dict(os.environ, around.for_service(service)):
             app = import_module(f"services.{service}.wsgi").create(read(service))
-        found[service] = app.extensions["flask-smorest"]["apis"][""]["ext_obj"].document()
-    return found
+        documents[service] = app.extensions["flask-smorest"]["apis"][""]["ext_obj"].document()
+    return documents
 
 
 def commands(at: str, command: click.Command) -> Iterator[tuple[str, Plain]]:
-    """Of each command its arguments, and of each option its choices; whether they must be given."""
-    found: Plain = {"arguments": [], "options": {}}
+    """Describe each command's arguments and options, with their choices and whether they are
+    required.
+    """
+    description: Plain = {"arguments": [], "options": {}}
     for one in command.params:
         if isinstance(one, click.Argument):
-            found["arguments"].append({"required": one.required})
+            description["arguments"].append({"required": one.required})
             continue
         choices = [*one.type.choices] if isinstance(one.type, click.Choice) else None
         for name in (*one.opts, *one.secondary_opts):
-            found["options"][name] = {"required": one.required, "choices": choices}
-    yield at, found
+            description["options"][name] = {"required": one.required, "choices": choices}
+    yield at, description
     if isinstance(command, click.Group):
         context = click.Context(command)
         for name in command.list_commands(context):
@@ -74,16 +72,16 @@ def _settings() -> Iterator[str]:
             yield name
 
 
-def broken(old: Plain, new: Plain) -> list[str]:
-    """Each line names one promise of ``old`` that ``new`` does not keep."""
-    found = [
+def breaking_changes(old: Plain, new: Plain) -> list[str]:
+    """Return one line for each thing that ``old`` offers and ``new`` breaks."""
+    changes = [
         f"{service}: {line}"
         for service, document in old["http"].items()
         for line in _http(document, new["http"][service])
     ]
-    found += _events(old["events"], new["events"])
-    found += _commands(old["commands"], new["commands"])
-    return found + [f"{name}: gone" for name in old["settings"] if name not in new["settings"]]
+    changes += _events(old["events"], new["events"])
+    changes += _commands(old["commands"], new["commands"])
+    return changes + [f"{name}: gone" for name in old["settings"] if name not in new["settings"]]
 
 
 def _http(old: Plain, new: Plain) -> Iterator[str]:
@@ -95,28 +93,28 @@ def _http(old: Plain, new: Plain) -> Iterator[str]:
                 yield f"{at}: gone"
                 continue
             known = _parameters(old, item, method)
-            yield from _asked(at, old, new, known, _parameters(new, now, method))
+            yield from _request_changes(at, old, new, known, _parameters(new, now, method))
             bodies = (_body(old, item[method]), _body(new, now[method]))
             if bodies[0] is None and _is_required(new, now[method]):
                 yield f"{at}: a body is now required"
             for kind, schema in (bodies[0] or {}).items():
                 wanted = (bodies[1] or {}).get(kind)
                 yield from narrower(old, new, schema, wanted, f"{at} {kind}", asked=True)
-            yield from _answered(at, old, new, item[method], now[method])
+            yield from _response_changes(at, old, new, item[method], now[method])
 
 
 def _parameters(document: Plain, item: Plain, method: str) -> Plain:
-    """Nobody can send null there, though the first release's document has it."""
+    """Return the parameters without null, documented in the first release but unsendable."""
     rows = [*item.get("parameters", []), *item[method].get("parameters", [])]
-    found = [found_at(document, row) for row in rows]
-    for one in found:
+    resolved = [resolve(document, row) for row in rows]
+    for one in resolved:
         kinds = one["schema"].get("type", ())
         kinds = [kinds] if isinstance(kinds, str) else [kind for kind in kinds if kind != "null"]
         one["schema"] = {**one["schema"], "type": kinds}
-    return {f"{one['name']} in {one['in']}": one for one in found}
+    return {f"{one['name']} in {one['in']}": one for one in resolved}
 
 
-def _asked(at: str, old: Plain, new: Plain, known: Plain, now: Plain) -> Iterator[str]:
+def _request_changes(at: str, old: Plain, new: Plain, known: Plain, now: Plain) -> Iterator[str]:
     for name, one in known.items():
         schema = now[name]["schema"] if name in now else None
         yield from narrower(old, new, one["schema"], schema, f"{at} {name}", asked=True)
@@ -126,23 +124,23 @@ def _asked(at: str, old: Plain, new: Plain, known: Plain, now: Plain) -> Iterato
 
 
 def _body(document: Plain, operation: Plain) -> Plain | None:
-    """The schema of each type of body that is taken."""
-    body = found_at(document, operation.get("requestBody"))
+    """Return the request body's schema for each content type."""
+    body = resolve(document, operation.get("requestBody"))
     return {kind: one.get("schema", {}) for kind, one in body["content"].items()} if body else None
 
 
 def _is_required(document: Plain, operation: Plain) -> bool:
-    return bool(found_at(document, operation.get("requestBody")).get("required"))
+    return bool(resolve(document, operation.get("requestBody")).get("required"))
 
 
-def _answered(at: str, old: Plain, new: Plain, was: Plain, now: Plain) -> Iterator[str]:
-    """What succeeds. A refusal is a problem, whose form every release has."""
+def _response_changes(at: str, old: Plain, new: Plain, was: Plain, now: Plain) -> Iterator[str]:
+    """Compare the successful responses. Errors have the same problem format in every release."""
     for status in (one for one in was["responses"] if one.startswith("2")):
         if status not in now["responses"]:
             yield f"{at}: no longer answers {status}"
             continue
         contents = [
-            found_at(document, one["responses"][status]).get("content", {})
+            resolve(document, one["responses"][status]).get("content", {})
             for document, one in ((old, was), (new, now))
         ]
         for kind, one in contents[0].items():
@@ -152,7 +150,7 @@ def _answered(at: str, old: Plain, new: Plain, was: Plain, now: Plain) -> Iterat
 
 
 def _events(old: Plain, new: Plain) -> Iterator[str]:
-    """Each type of event still comes, to the same address, with all it had."""
+    """Check that each event type keeps its routing key and all its fields."""
     messages = new["components"]["messages"]
     for name, message in old["components"]["messages"].items():
         known, now = message["payload"], messages.get(name, {}).get("payload")
@@ -166,11 +164,11 @@ def _events(old: Plain, new: Plain) -> Iterator[str]:
 
 
 def _version(document: Plain, payload: Plain) -> Any:
-    return found_at(document, payload["items"])["properties"]["dataversion"]
+    return resolve(document, payload["items"])["properties"]["dataversion"]
 
 
 def _commands(old: Plain, new: Plain) -> Iterator[str]:
-    """Each command, argument and option is still taken, with the same values."""
+    """Check that each command, argument and option still accepts the same values."""
     for at, was in old.items():
         if at not in new:
             yield f"{at}: gone"

@@ -20,35 +20,35 @@ from deploy.local import keys
 from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
 from shared.settings import parse_keys
-from tests.browser.sample_history import play as play_scene
-from tests.browser.sample_office import Scene
+from tests.browser.sample_history import add_history
+from tests.browser.sample_office import SampleOffice
 from tests.releases.casework import add_casework
-from tests.releases.interfaces import today
+from tests.releases.interfaces import current_interfaces
 
 _VOLUNTEERS = 120
-_WATCHFUL = '{"night_from": 0, "night_until": 23, "night_minutes": 1}'
+_STRICT_DETECTORS = '{"night_from": 0, "night_until": 23, "night_minutes": 1}'
 
 
 def make(release: Path, console: Console) -> None:
-    """Raises FileExistsError: what a release has left is never changed."""
+    """Record a release. Raises FileExistsError, because a recorded release never changes."""
     release.mkdir()
-    promised = json.dumps(today(), ensure_ascii=False, sort_keys=True).encode()
+    promised = json.dumps(current_interfaces(), ensure_ascii=False, sort_keys=True).encode()
     (release / "promises.json.gz").write_bytes(gzip.compress(promised, mtime=0))
     with open_demo_stack(
-        _VOLUNTEERS, console, settings={"HOURS_FINDINGS": _WATCHFUL}
+        _VOLUNTEERS, console, settings={"HOURS_FINDINGS": _STRICT_DETECTORS}
     ) as live_system:
         amqp_uri = live_system.stack.run.amqp_uri
         play_season(live_system.county)
-        scene = Scene(live_system)
-        play_scene(scene)
-        add_casework(scene)
+        office = SampleOffice(live_system)
+        add_history(office)
+        add_casework(office)
         verdict, _ = verify_when_idle(live_system.county.databases, amqp_uri, Evidence())
         if not verdict.exact:
             raise SystemExit(f"not exact: {verdict.findings}")
-        _keep(release, live_system)
+        _save(release, live_system)
 
 
-def _keep(release: Path, live_system: DemoStack) -> None:
+def _save(release: Path, live_system: DemoStack) -> None:
     known = keys.load_or_generate(live_system.stack.folder)
     of_data = {mark.partition(" ")[0] for mark in secret_store.fingerprints(known)}
     needed = [*sorted(of_data), "BACKUP_KEYS", *(f"FIRST_{one}" for one in keys.FIRST_ROLES)]

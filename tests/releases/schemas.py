@@ -1,4 +1,4 @@
-"""Two JSON schemas, one of them later: what takes less than before, or gives less."""
+"""Compare two versions of a JSON schema, and find where the later accepts or returns less."""
 
 import json
 from collections.abc import Iterator
@@ -11,20 +11,20 @@ _LIMITS = {
 }  # fmt: skip
 
 
-def found_at(document: Plain, node: Any) -> Plain:
-    """``node``, or what it refers to and is made of; {} for None."""
+def resolve(document: Plain, node: Any) -> Plain:
+    """Return ``node`` with its references and compositions resolved, or {} for None."""
     while isinstance(node, dict) and "$ref" in node:
-        found: Any = document
+        target: Any = document
         for part in node["$ref"].removeprefix("#/").split("/"):
-            found = found[part]
-        node = found
+            target = target[part]
+        node = target
     if not node:
         return {}
     if node.get("anyOf", [None])[-1] == {"type": "null"}:
-        one = found_at(document, node["anyOf"][0])
+        one = resolve(document, node["anyOf"][0])
         return {**one, "type": [*_types(one), "null"]}
     if "allOf" in node:
-        parts = [found_at(document, one) for one in node["allOf"]]
+        parts = [resolve(document, one) for one in node["allOf"]]
         fields = {k: v for one in parts for k, v in one.get("properties", {}).items()}
         return {"properties": fields, "required": [n for p in parts for n in p.get("required", ())]}
     return dict(node)
@@ -33,9 +33,10 @@ def found_at(document: Plain, node: Any) -> Plain:
 def narrower(
     old: Plain, new: Plain, was: Any, now: Any, at: str, *, asked: bool, seen: Any = frozenset()
 ) -> Iterator[str]:
-    """Where a program that knows ``was`` (of the document ``old``) fails with ``now``.
+    """Report where a client of schema ``was``, from the document ``old``, fails with ``now``.
 
-    ``asked``: it sends this; otherwise it reads this. ``now`` is None where there is none.
+    ``asked`` means that the client sends the value; otherwise it reads it. ``now`` is None if the
+    schema is gone.
     """
     if now is None:
         yield f"{at}: gone"
@@ -44,7 +45,7 @@ def narrower(
     if key in seen:
         return
     seen |= {key}
-    was, now = found_at(old, was), found_at(new, now)
+    was, now = resolve(old, was), resolve(new, now)
     yield from _own(was, now, at, asked)
     for name, field in was.get("properties", {}).items():
         part = now.get("properties", {}).get(name)
@@ -55,7 +56,7 @@ def narrower(
 
 
 def _own(was: Plain, now: Plain, at: str, asked: bool) -> Iterator[str]:
-    """What is said of the value itself."""
+    """Compare the constraints on the value itself."""
     taken, given = (was, now) if asked else (now, was)
     if (more := _types(taken) - _types(given)) and _types(given):
         yield f"{at}: {', '.join(sorted(more))} {'no longer taken' if asked else 'is new'}"
@@ -72,5 +73,5 @@ def _own(was: Plain, now: Plain, at: str, asked: bool) -> Iterator[str]:
 
 
 def _types(schema: Plain) -> set[str]:
-    found = schema.get("type", ())
-    return {found} if isinstance(found, str) else {*found}
+    types = schema.get("type", ())
+    return {types} if isinstance(types, str) else {*types}

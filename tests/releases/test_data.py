@@ -1,4 +1,4 @@
-"""What an earlier release has stored opens whole."""
+"""Data stored by an earlier release opens completely."""
 
 from collections.abc import Iterator
 from operator import attrgetter
@@ -10,8 +10,8 @@ from deploy.county.waiting import wait_for
 from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES
-from tests.releases.crawl import Walk
-from tests.releases.earlier import EARLIER, promises
+from tests.releases.crawl import Crawler
+from tests.releases.earlier import EARLIER, released_interfaces
 from tests.releases.erasure import check_download_and_erasure
 from tests.releases.installation import ROLES, Installation, opened
 
@@ -20,18 +20,18 @@ pytestmark = pytest.mark.timeout(600)
 
 @pytest.fixture(scope="module", params=EARLIER, ids=attrgetter("name"))
 def old(request: Any, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Installation]:
-    with opened(request.param, tmp_path_factory.mktemp("old")) as found:
-        yield found
+    with opened(request.param, tmp_path_factory.mktemp("old")) as certificates:
+        yield certificates
 
 
-def test_every_hour_is_there(old: Installation) -> None:
+def test_all_hours_survive_the_upgrade(old: Installation) -> None:
     verdict, _ = verify_when_idle(old.databases, old.stack.run.amqp_uri, Evidence(), patience=20)
     assert verdict.findings == []
     assert old.databases.hours["journals"].count_documents({}) > 100
 
 
-def test_handlers_that_are_new_know_the_past(old: Installation) -> None:
-    """Rosters say what was credited before they heard of credits."""
+def test_new_handlers_receive_past_events(old: Installation) -> None:
+    """Rosters show credits from before their service consumed credit events."""
     rows = old.databases.activities["sign_ups"]
 
     def told() -> set[str]:
@@ -43,8 +43,8 @@ def test_handlers_that_are_new_know_the_past(old: Installation) -> None:
     wait_for(lambda: credited <= told(), "what was credited")
 
 
-def test_its_people_are_reached_by_sms(old: Installation) -> None:
-    """Their phones were told before notifications listened for them."""
+def test_existing_volunteers_can_be_reached_by_sms(old: Installation) -> None:
+    """Their phone events were published before notifications subscribed to them."""
     phones = old.databases.notifications["phones"]
     everybody = old.databases.volunteers["people"].count_documents({})
     wait_for(lambda: phones.count_documents({}) == everybody > 10, "everybody's phone")
@@ -65,16 +65,16 @@ def test_a_desk_can_be_set_up_with_the_earlier_roles_and_a_new_key(old):
     assert "CASE_KEYS" not in page.text
 
 
-def test_its_people_sign_in(old: Installation) -> None:
+def test_existing_users_can_sign_in(old: Installation) -> None:
     for role in ROLES[:-1]:
         me = old.get("/api/v1/volunteers/me", role).json()
         assert me["name"] == next(one.name for one in old.people if one.role == role)
 
 
-def test_its_certificates_check(old: Installation) -> None:
-    found = [*old.databases.hours["certificates"].find()]
-    assert found
-    for one in found:
+def test_existing_certificates_verify(old: Installation) -> None:
+    certificates = [*old.databases.hours["certificates"].find()]
+    assert certificates
+    for one in certificates:
         answer = old.get(f"/api/v1/certificates/{one['_id']}/check?c={one['code']}").json()
         ended = one["revoked"] or one["superseded_at"]
         assert (answer["state"] == "stands") is not bool(ended)
@@ -82,14 +82,14 @@ def test_its_certificates_check(old: Installation) -> None:
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_every_route_and_page_shows_it(old: Installation, service: str) -> None:
-    walk = Walk(old, service)
+def test_every_route_and_page_works_on_the_old_data(old: Installation, service: str) -> None:
+    walk = Crawler(old, service)
     assert [*walk.routes(), *walk.pages()] == []
 
 
 def test_registers_records_survive_the_upgrade(old, request):
     """The first release had no registers service; every later one has a record of each kind."""
-    has_registers = "registers" in promises(request.node.callspec.params["old"])["http"]
+    has_registers = "registers" in released_interfaces(request.node.callspec.params["old"])["http"]
     for kind in ("tasks", "projects", "places", "calls", "applications", "expenses", "reported"):
         records = old.get(f"/api/v1/{kind}", "coordinator").json()["items"]
         assert len(records) == old.databases.registers[kind].count_documents({}), kind

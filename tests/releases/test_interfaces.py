@@ -1,4 +1,4 @@
-"""A program written for an earlier release goes on working."""
+"""A program written for an earlier release keeps working."""
 
 from collections.abc import Callable
 from copy import deepcopy
@@ -7,31 +7,31 @@ from typing import Any
 
 import pytest
 
-from tests.releases.earlier import EARLIER, promises
-from tests.releases.interfaces import broken, today
+from tests.releases.earlier import EARLIER, released_interfaces
+from tests.releases.interfaces import breaking_changes, current_interfaces
 
 Plain = dict[str, Any]
 
 
 @pytest.fixture(scope="module")
 def now() -> Plain:
-    return today()
+    return current_interfaces()
 
 
 @pytest.mark.parametrize("release", EARLIER, ids=attrgetter("name"))
-def test_all_that_an_earlier_release_promised_is_still_there(release: Any, now: Plain) -> None:
-    assert broken(promises(release), now) == []
+def test_no_released_interface_is_broken(release: Any, now: Plain) -> None:
+    assert breaking_changes(released_interfaces(release), now) == []
 
 
 def _activities(now: Plain) -> Plain:
-    found: Plain = now["http"]["activities"]
-    return found
+    document: Plain = now["http"]["activities"]
+    return document
 
 
 def _event(now: Plain) -> Plain:
     message = now["events"]["components"]["messages"]["hours.hours_credited"]
-    found: Plain = message["payload"]["items"]["allOf"][1]["properties"]
-    return found
+    schema: Plain = message["payload"]["items"]["allOf"][1]["properties"]
+    return schema
 
 
 # What somebody may do by mistake, and what is said of it.
@@ -56,8 +56,8 @@ MISTAKES: dict[str, Callable[[Plain], object]] = {
 
 
 @pytest.mark.parametrize("said", MISTAKES)
-def test_a_promise_that_is_broken_is_named(said: str, now: Plain) -> None:
+def test_a_breaking_change_is_reported(said: str, now: Plain) -> None:
     later = deepcopy(now)
-    assert broken(now, later) == []
+    assert breaking_changes(now, later) == []
     MISTAKES[said](later)
-    assert said in "\n".join(broken(now, later))
+    assert said in "\n".join(breaking_changes(now, later))

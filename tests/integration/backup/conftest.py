@@ -1,4 +1,4 @@
-"""Four databases with a little in them, and an empty place to restore them to."""
+"""Fixtures of the backup tests: small databases to back up, and nightly backups."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -24,11 +24,11 @@ Client = MongoClient[Document]
 
 @pytest.fixture
 def client(mongo_uri: str) -> Iterator[Client]:
-    """The operator's, the four databases empty before and after."""
-    with MongoClient[Document](mongo_uri, tz_aware=True) as found:
-        clear(found)
-        yield found
-        clear(found)
+    """An operator's client. The service databases are empty before and after the test."""
+    with MongoClient[Document](mongo_uri, tz_aware=True) as connection:
+        clear(connection)
+        yield connection
+        clear(connection)
 
 
 def clear(client: Client) -> None:
@@ -38,7 +38,7 @@ def clear(client: Client) -> None:
 
 @pytest.fixture
 def office(client: Client) -> Client:
-    """Documents, a file, indexes of every kind we have, a collection with options."""
+    """Sample data: documents, a file, every kind of index and a collection with options."""
     people = client["kindhours_volunteers"]["people"]
     # What only looks alike stays as it was: 1 and 1.0, and the order of fields.
     people.insert_many([SON([("_id", "a"), ("z", 1), ("b", 1.0)]), {"_id": "b", "b": 2, "z": 1.0}])

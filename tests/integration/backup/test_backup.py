@@ -1,4 +1,4 @@
-"""A backup holds one moment, byte for byte, and comes back into an empty place only."""
+"""A backup is a byte-exact snapshot of one moment, and restores only into empty databases."""
 
 import io
 import threading
@@ -42,29 +42,31 @@ def restore(client: Client, data: bytes) -> None:
     load(client, *read(decrypt_blocks(io.BytesIO(data), KEYS)), ignore)
 
 
-def everything(client: Client) -> dict[str, Any]:
-    """Each collection: its options, indexes and raw documents."""
-    found = {}
+def dump_databases(client: Client) -> dict[str, Any]:
+    """Return each collection's options, indexes and raw documents."""
+    dump = {}
     for name in DATABASES:
         for one in client[name].list_collections():
             rows = client[name][one["name"]]
             raw = b"".join(rows.find_raw_batches({}, sort=[("_id", 1)]))  # type: ignore[arg-type]
-            found[rows.full_name] = (one["options"], rows.index_information(), raw)
-    return found
+            dump[rows.full_name] = (one["options"], rows.index_information(), raw)
+    return dump
 
 
-def test_all_comes_back_byte_for_byte(office: Client) -> None:
-    before, data = everything(office), backup(office)
+def test_a_restore_is_byte_for_byte_identical(office: Client) -> None:
+    before, data = dump_databases(office), backup(office)
     clear(office)
     restore(office, data)
-    after = everything(office)
+    after = dump_databases(office)
     assert after.pop("kindhours_volunteers.format")[2] == b""
-    assert {name: found for name, found in after.items() if found[2] or name in before} == before
+    assert {
+        name: contents for name, contents in after.items() if contents[2] or name in before
+    } == before
 
 
 @contextmanager
-def moving_minutes(client: Client) -> Iterator[None]:
-    """Somebody gives minutes from one database to another, again and again, all or none."""
+def concurrent_transfers(client: Client) -> Iterator[None]:
+    """Keep moving minutes between two databases in transactions."""
     ended = threading.Event()
 
     def give(session: Any) -> None:
@@ -88,8 +90,8 @@ def moving_minutes(client: Client) -> Iterator[None]:
         thread.join()
 
 
-def test_all_databases_are_of_one_moment(office: Client) -> None:
-    with moving_minutes(office):
+def test_all_databases_are_captured_at_the_same_moment(office: Client) -> None:
+    with concurrent_transfers(office):
         copies = [backup(office) for _ in range(5)]
     for data in copies:
         clear(office)
@@ -100,14 +102,14 @@ def test_all_databases_are_of_one_moment(office: Client) -> None:
         assert given > 0
 
 
-def test_a_copy_may_take_longer_than_the_server_keeps_the_past(office: Client) -> None:
-    with short_past(office), moving_minutes(office):
-        found = [part.of for part in slowly(office)]
+def test_a_backup_may_outlast_the_servers_snapshot_history(office: Client) -> None:
+    with short_snapshot_history(office), concurrent_transfers(office):
+        contents = [part.of for part in read_slowly(office)]
         assert window(office) == 4, "the setting is put back"
-    assert "kindhours_volunteers.people" in found
+    assert "kindhours_volunteers.people" in contents
 
 
-def test_a_moment_that_is_lost_is_told_with_what_to_do(
+def test_an_expired_snapshot_is_reported_with_advice(
     office: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def may_not(*_: object) -> None:
@@ -115,25 +117,25 @@ def test_a_moment_that_is_lost_is_told_with_what_to_do(
 
     monkeypatch.setattr(snapshot._HistoryWindow, "_set", may_not)
     with (
-        short_past(office),
-        moving_minutes(office),
+        short_snapshot_history(office),
+        concurrent_transfers(office),
         pytest.raises(
             SnapshotExpired, match="--setParameter minSnapshotHistoryWindowInSeconds=7200"
         ),
     ):
-        list(slowly(office))
+        list(read_slowly(office))
 
 
-def slowly(client: Client) -> Iterator[DocumentBatch]:
-    """The parts of a copy that takes some seconds."""
-    with open_snapshot(client, DATABASES) as found:
-        for part in found.parts():
+def read_slowly(client: Client) -> Iterator[DocumentBatch]:
+    """Yield the parts of a snapshot over several seconds."""
+    with open_snapshot(client, DATABASES) as snapshot:
+        for part in snapshot.parts():
             yield part
             time.sleep(1.2)
 
 
 @contextmanager
-def short_past(client: Client) -> Iterator[None]:
+def short_snapshot_history(client: Client) -> Iterator[None]:
     before = window(client)
     client.admin.command({"setParameter": 1, _WINDOW: 4})
     try:
@@ -146,13 +148,15 @@ def window(client: Client) -> int:
     return int(client.admin.command({"getParameter": 1, _WINDOW: 1})[_WINDOW])
 
 
-def test_nothing_that_stands_there_is_lost(office: Client) -> None:
+def test_a_restore_refuses_to_overwrite_existing_data(office: Client) -> None:
     data = backup(office)
     with pytest.raises(NotEmpty, match="not empty: it has 2 kindhours_volunteers"):
         restore(office, data)
 
 
-def test_services_at_work_are_in_the_way(client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_restore_is_refused_while_services_run(
+    client: Client, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(loader, "_TIMEOUT_SECONDS", 0)
     kernel.record_heartbeat(client["kindhours_hours"], "hours.worker", {})
     with pytest.raises(NotEmpty, match=r"still running \(hours.worker\)"):
@@ -162,8 +166,8 @@ def test_services_at_work_are_in_the_way(client: Client, monkeypatch: pytest.Mon
     require_empty(client)
 
 
-def test_a_restore_that_was_cut_off_is_begun_again(office: Client) -> None:
-    before, data = everything(office), backup(office)
+def test_an_interrupted_restore_can_be_repeated(office: Client) -> None:
+    before, data = dump_databases(office), backup(office)
     clear(office)
     with pytest.raises(Unreadable, match="truncated"):
         restore(office, data[:-10])
@@ -171,7 +175,7 @@ def test_a_restore_that_was_cut_off_is_begun_again(office: Client) -> None:
     assert office["kindhours_hours"]["words"].find_one()
     restore(office, data)
     assert not office["kindhours_hours"]["format"].find_one("restore")
-    assert before.items() <= everything(office).items()
+    assert before.items() <= dump_databases(office).items()
 
 
 def interrupted(out: BinaryIO) -> None:
@@ -179,15 +183,15 @@ def interrupted(out: BinaryIO) -> None:
     raise KeyboardInterrupt
 
 
-def test_a_file_appears_when_it_is_whole(tmp_path: Path) -> None:
-    wanted = tmp_path / "night.kindhours"
-    with pytest.raises(KeyboardInterrupt), open_atomic(wanted) as out:
+def test_the_backup_file_appears_only_when_complete(tmp_path: Path) -> None:
+    target = tmp_path / "night.kindhours"
+    with pytest.raises(KeyboardInterrupt), open_atomic(target) as out:
         interrupted(out)
     assert list(tmp_path.iterdir()) == []
-    with open_atomic(wanted) as out:
+    with open_atomic(target) as out:
         out.write(b"whole")
-        assert not wanted.exists()
+        assert not target.exists()
     assert [one.name for one in tmp_path.iterdir()] == ["night.kindhours"]
-    with pytest.raises(FileExistsError, match="already exists"), open_atomic(wanted):
+    with pytest.raises(FileExistsError, match="already exists"), open_atomic(target):
         pass
-    assert wanted.read_bytes() == b"whole"
+    assert target.read_bytes() == b"whole"

@@ -21,6 +21,7 @@ from deploy.local.ports import free_port
 from tests.integration.backup import seaweed
 from tests.integration.backup.conftest import Nights, names_in
 
+pytestmark = pytest.mark.system
 DAY = timedelta(days=1)
 Storage = tuple[int, Minio]
 
@@ -106,9 +107,9 @@ def test_a_wrong_setting_is_named_and_the_copy_is_made_once_it_is_corrected(
     with pytest.raises(BackupFailed) as failure:
         nights.run()
     nights.expect("failing", f"BACKUP_S3_{setting}")
-    shown = f"{failure.value} {nights.check()} {broken}"
-    assert broken.access_key not in shown
-    assert broken.secret_key not in shown
+    output = f"{failure.value} {nights.check()} {broken}"
+    assert broken.access_key not in output
+    assert broken.secret_key not in output
     nights.settings = replace(nights.settings, s3=s3_settings(port, setting))
     assert [nights.run().name] == names_under(client, setting) == names_in(nights.folder)
     nights.expect("ok", "Copied to")

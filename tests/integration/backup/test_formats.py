@@ -1,4 +1,4 @@
-"""Data of an earlier format comes back and is migrated; that of a newer release is refused."""
+"""A backup of an earlier format is restored and migrated; one from a newer release is refused."""
 
 from pathlib import Path
 from typing import Any
@@ -30,8 +30,8 @@ def lengthen(database: Any) -> None:
     database["words"].update_many({}, {"$set": {"length": 7}})
 
 
-def typed(mongo_uri: str, *words: str) -> Result:
-    """At servers of one's own."""
+def run_command(mongo_uri: str, *words: str) -> Result:
+    """Run a command against external servers."""
     env = {"MONGO_URI": mongo_uri, "AMQP_URI": "amqp://127.0.0.1:1"}
     return CliRunner().invoke(main, words, env=env)
 
@@ -64,20 +64,20 @@ def test_data_of_a_newer_release_is_refused_before_anything_is_written(
 ) -> None:
     file = str(tmp_path / "newer.kindhours")
     migrate(office["kindhours_hours"], LATER)
-    assert typed(mongo_uri, "backup", file).exit_code == 0
+    assert run_command(mongo_uri, "backup", file).exit_code == 0
     clear(office)
     for more in ((), ("--check",)):
-        ended = typed(mongo_uri, "restore", file, *more)
+        ended = run_command(mongo_uri, "restore", file, *more)
         assert (ended.exit_code, ended.output.count("\n")) == (1, 1)
         assert "a newer release of Kindhours wrote this backup" in ended.output
     assert not set(DATABASES) & set(office.list_database_names())
 
 
 @pytest.mark.usefixtures("secrets")
-def test_what_is_half_restored_is_not_backed_up(
+def test_a_partly_restored_database_is_not_backed_up(
     office: Client, mongo_uri: str, tmp_path: Path
 ) -> None:
     office["kindhours_hours"][COLLECTION].insert_one({"_id": "restore"})
-    ended = typed(mongo_uri, "backup", str(tmp_path / "night.kindhours"))
+    ended = run_command(mongo_uri, "backup", str(tmp_path / "night.kindhours"))
     assert (ended.exit_code, "kindhours_hours is only partly restored" in ended.output) == (1, True)
     assert not list(tmp_path.glob("*night*"))

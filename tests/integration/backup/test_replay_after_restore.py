@@ -1,4 +1,4 @@
-"""Who gets the whole past again when the queues are lost: whoever was behind."""
+"""After a restore, past events are replayed to the handlers that were behind at backup time."""
 
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -15,33 +15,35 @@ Client = MongoClient[dict[str, Any]]
 AT = datetime(2026, 11, 21, 3, tzinfo=UTC)
 
 
-def look(client: Client, service: str, seconds_ago: int = 5, **seen: Any) -> None:
-    """What the worker of a service wrote down; its queues are empty unless ``queues`` says more."""
+def save_snapshot(client: Client, service: str, seconds_ago: int = 5, **seen: Any) -> None:
+    """Store a worker's bus snapshot. Its queues are empty unless ``queues`` is given."""
     empty = {"waiting": 0, "dead": 0}
     queues = {one: empty for one in SUBSCRIPTIONS if one.startswith(f"{service}.")} | seen.get(
         "queues", {}
     )
     rows = [{"handler": handler, **counts} for handler, counts in queues.items()]
-    found = {"trouble": seen.get("trouble"), "queues": rows}
+    snapshot = {"trouble": seen.get("trouble"), "queues": rows}
     bus_store.save_snapshot(
-        client[f"kindhours_{service}"], found, AT - timedelta(seconds=seconds_ago)
+        client[f"kindhours_{service}"], snapshot, AT - timedelta(seconds=seconds_ago)
     )
 
 
-def late(client: Client, mongo_uri: str) -> set[str]:
+def handlers_behind(client: Client, mongo_uri: str) -> set[str]:
     return lagging_handlers(open_databases(mongo_uri).of, AT)
 
 
-def test_nobody_where_all_went_well(client: Client, mongo_uri: str) -> None:
-    assert late(client, mongo_uri) == SUBSCRIPTIONS.keys(), "nobody has looked yet"
+def test_no_handler_is_behind_on_a_healthy_system(client: Client, mongo_uri: str) -> None:
+    assert handlers_behind(client, mongo_uri) == SUBSCRIPTIONS.keys(), "nobody has looked yet"
     for service in SERVICES:
-        look(client, service)
-    assert late(client, mongo_uri) == set()
+        save_snapshot(client, service)
+    assert handlers_behind(client, mongo_uri) == set()
 
 
-def test_who_had_dead_letters_a_long_queue_or_stood_still(client: Client, mongo_uri: str) -> None:
-    look(client, "activities", queues={"activities.keep_team": {"waiting": 3, "dead": 0}})
-    look(
+def test_dead_letters_a_long_queue_or_a_stall_mark_a_handler_as_behind(
+    client: Client, mongo_uri: str
+) -> None:
+    save_snapshot(client, "activities", queues={"activities.keep_team": {"waiting": 3, "dead": 0}})
+    save_snapshot(
         client,
         "hours",
         queues={
@@ -49,20 +51,22 @@ def test_who_had_dead_letters_a_long_queue_or_stood_still(client: Client, mongo_
             "hours.keep_activity": {"waiting": 5_000, "dead": 0},
         },
     )
-    look(client, "notifications")
-    look(client, "volunteers")
-    look(client, "registers")
+    save_snapshot(client, "notifications")
+    save_snapshot(client, "volunteers")
+    save_snapshot(client, "registers")
     beat = {"broker": True, "stopped": [], "held": ["notifications.tell_volunteer"]}
     kernel.record_heartbeat(client["kindhours_notifications"], "worker", beat)
-    found = {"hours.keep_team", "hours.keep_activity", "notifications.tell_volunteer"}
-    assert late(client, mongo_uri) == found
+    handlers = {"hours.keep_team", "hours.keep_activity", "notifications.tell_volunteer"}
+    assert handlers_behind(client, mongo_uri) == handlers
 
 
-def test_all_of_a_service_that_had_not_looked_of_late(client: Client, mongo_uri: str) -> None:
-    look(client, "volunteers")
-    look(client, "hours", seconds_ago=600)
-    look(client, "activities", trouble="OperationalError")
-    look(client, "notifications")
-    look(client, "registers")
-    found = late(client, mongo_uri)
-    assert {one.partition(".")[0] for one in found} == {"hours", "activities"}
+def test_a_stale_snapshot_marks_all_of_a_services_handlers_as_behind(
+    client: Client, mongo_uri: str
+) -> None:
+    save_snapshot(client, "volunteers")
+    save_snapshot(client, "hours", seconds_ago=600)
+    save_snapshot(client, "activities", trouble="OperationalError")
+    save_snapshot(client, "notifications")
+    save_snapshot(client, "registers")
+    handlers = handlers_behind(client, mongo_uri)
+    assert {one.partition(".")[0] for one in handlers} == {"hours", "activities"}

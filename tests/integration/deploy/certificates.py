@@ -1,4 +1,4 @@
-"""Certificates made for a test: an authority, and what it signed."""
+"""A certificate authority for tests."""
 
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -10,7 +10,7 @@ from cryptography.x509.oid import NameOID
 
 
 class Authority:
-    """Signs certificates and keeps them in ``folder``; its own is ``file``."""
+    """Signs certificates and stores them in ``folder``. ``file`` is its own certificate."""
 
     def __init__(self, folder: Path, name: str) -> None:
         self._folder, self._name = folder, _named(name)

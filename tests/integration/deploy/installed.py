@@ -1,4 +1,4 @@
-"""Kindhours installed from its wheel, beside the locked packages of production and nothing else."""
+"""Install Kindhours from its wheel, with only the locked production packages."""
 
 import json
 import os
@@ -16,7 +16,7 @@ from deploy.local.service_environment import ROOT
 
 
 def install(folder: Path) -> Path:
-    """Build the wheel by way of the sdist and install it; returns the environment."""
+    """Build the wheel from the sdist, install it and return the environment."""
     environment = folder / "environment"
     _uv("build", "--no-build-isolation", "--python", sys.executable, "--out-dir", folder)
     _uv(
@@ -34,7 +34,7 @@ def _uv(*words: str | Path, **more: str) -> None:
 
 
 class Installed:
-    """`kindhours run`, typed in ``folder`` by somebody who has nothing else, until the end."""
+    """A `kindhours run` started in ``folder`` from that installation alone."""
 
     def __init__(self, environment: Path, folder: Path, **settings: str) -> None:
         self.folder = folder
@@ -53,10 +53,10 @@ class Installed:
             text=True,
         )
         assert self._run.stdout
-        said = []
-        while not (said and "Ctrl-C" in said[-1]):
-            said.append(self._run.stdout.readline())
-            assert said[-1], said
+        output = []
+        while not (output and "Ctrl-C" in output[-1]):
+            output.append(self._run.stdout.readline())
+            assert output[-1], output
         self.url = json.loads((self.folder / "var" / "run.json").read_text())["url"]
         return self
 
@@ -90,6 +90,6 @@ class Installed:
         answer = requests.post(
             f"{self.url}/api/v1/sessions", json=self.sign_in(role), timeout=10
         ).json()
-        found = requests.Session()
-        found.headers["Authorization"] = f"Bearer {answer['access_token']}"
-        return found
+        session = requests.Session()
+        session.headers["Authorization"] = f"Bearer {answer['access_token']}"
+        return session

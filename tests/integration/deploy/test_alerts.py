@@ -1,4 +1,4 @@
-"""The alert rules: each fires when it should, and asks for a metric that there is."""
+"""Each alert rule fires when it should, and uses metrics that exist."""
 
 import re
 import shutil
@@ -12,7 +12,7 @@ import yaml
 from deploy.local.service_environment import ROOT
 
 RULES = ROOT / "deploy/prometheus/kindhours.rules.yml"
-TROUBLE = {
+FAULTS = {
     "KindhoursUnhealthy": {'kindhours_health_fault{check="disk"}': "1x30"},
     "KindhoursWarning": {'kindhours_health_warning{check="disk"}': "1x30"},
     "KindhoursNotWatched": {"up": "1x30"},
@@ -33,8 +33,8 @@ def rules() -> dict[str, dict[str, Any]]:
     return {rule["alert"]: rule for rule in group["rules"]}
 
 
-def test_every_metric_they_ask_for_is_counted() -> None:
-    """Its name is declared, and something counts in it: what nobody counts never fires."""
+def test_every_metric_in_a_rule_is_declared_and_updated() -> None:
+    """A metric that no code updates could never fire its alert."""
     declared = re.findall(
         r'^(\w+) = \w+\(\s*"(kindhours_\w+)"',
         (ROOT / "shared/observability/metrics.py").read_text(),
@@ -44,15 +44,15 @@ def test_every_metric_they_ask_for_is_counted() -> None:
         path.read_text() for path in (ROOT / "shared").rglob("*.py") if path.name != "metrics.py"
     )
     counted = {name for metric, name in declared if re.search(rf"\b{metric}\.", code)}
-    asked = set(re.findall(r"kindhours_\w+", " ".join(one["expr"] for one in rules().values())))
-    assert {re.sub("_(count|bucket)$", "", name) for name in asked} <= counted
+    metrics = set(re.findall(r"kindhours_\w+", " ".join(one["expr"] for one in rules().values())))
+    assert {re.sub("_(count|bucket)$", "", name) for name in metrics} <= counted
 
 
-def test_each_rule_fires_in_its_trouble(tmp_path: Path) -> None:
+def test_each_rule_fires_on_its_fault(tmp_path: Path) -> None:
     if not shutil.which("promtool"):
         pytest.skip("promtool is not here (Debian: prometheus)")
-    assert rules().keys() == TROUBLE.keys()
-    tests = [_trouble(name, rule) for name, rule in rules().items()]
+    assert rules().keys() == FAULTS.keys()
+    tests = [_rule_test(name, rule) for name, rule in rules().items()]
     (tmp_path / "tests.yml").write_text(
         yaml.safe_dump({"rule_files": [str(RULES)], "tests": tests})
     )
@@ -65,15 +65,15 @@ def test_each_rule_fires_in_its_trouble(tmp_path: Path) -> None:
     assert ran.returncode == 0, ran.stdout + ran.stderr
 
 
-def _trouble(name: str, rule: dict[str, Any]) -> dict[str, Any]:
+def _rule_test(name: str, rule: dict[str, Any]) -> dict[str, Any]:
     whose = {"check": "disk"} if "{{" in rule["annotations"]["summary"] else {}
-    said = {
+    fields = {
         key: text.replace("{{ $labels.check }}", whose.get("check", ""))
         for key, text in rule["annotations"].items()
     }
-    fires = [{"exp_labels": {**rule["labels"], **whose}, "exp_annotations": said}]
+    fires = [{"exp_labels": {**rule["labels"], **whose}, "exp_annotations": fields}]
     return {
         "interval": "1m",
-        "input_series": [{"series": one, "values": to} for one, to in TROUBLE[name].items()],
+        "input_series": [{"series": one, "values": to} for one, to in FAULTS[name].items()],
         "alert_rule_test": [{"eval_time": "20m", "alertname": name, "exp_alerts": fires}],
     }

@@ -1,8 +1,8 @@
-"""The road by curl on the API's page, in both languages, on an installation: what it tells to type
-is typed, what it shows is what comes. Then the rest of what an installation has to do.
+"""Run the API manual's curl walkthrough in both languages, and compare the printed output.
 
-``sleep 60`` moves the services' clock instead, and sends somebody to look from then on whether
-hours, roster and message are there; ``sleep 1`` waits for her. ``date -u -d`` reads that clock.
+Further tests check the rest of the installed package. ``sleep 60`` advances the services' clock
+instead of waiting, and starts polling for the hours, roster and message; ``sleep 1`` waits for that
+poll. ``date -u -d`` reads the same clock.
 """
 
 import re
@@ -78,24 +78,25 @@ print(time.time())
 """
 
 
-def road(page: str) -> tuple[list[str], list[str]]:
-    """The commands of the page's road, block by block, and what it shows behind each."""
+def read_walkthrough(page: str) -> tuple[list[str], list[str]]:
+    """Return the walkthrough's commands and their documented output, block by block."""
     text = (ROOT / page).read_text(encoding="utf-8")
     section = next(part for part in text.split("\n## ") if BEGIN in part)
     commands: list[str] = []
-    shown: list[str] = []
+    expected: list[str] = []
     for kind, block in BLOCK.findall(section):
         if kind == "sh":
             commands.append(block)
-            shown.append("")
+            expected.append("")
         else:
-            shown[-1] = block
-    return commands, shown
+            expected[-1] = block
+    return commands, expected
 
 
-def plain(output: str) -> list[str]:
-    """Without what differs from day to day: ids, digits, a day's name around midnight; and without
-    the tab by which Excel leaves numbers whole."""
+def normalise(output: str) -> list[str]:
+    """Remove what varies between runs: ids, digits, weekday names and the tab that guards numbers
+    in Excel.
+    """
     text = re.sub(
         r"\b[0-9a-f]{24}\b", "ID", output.replace("\r", "").replace("\t", "").replace("\ufeff", "")
     )
@@ -105,7 +106,7 @@ def plain(output: str) -> list[str]:
 
 @pytest.fixture(scope="module")
 def installed(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Installed]:
-    """`kindhours run`, with its data in ``var`` of the folder the road is walked in."""
+    """Start `kindhours run`, with its data in ``var`` of the walkthrough's folder."""
     folder = tmp_path_factory.mktemp("api")
     clock = RehearsalClock(folder / "clock.json", START)
     (folder / "look.py").write_text(LOOK)
@@ -114,8 +115,8 @@ def installed(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Installed]:
         yield running
 
 
-def walk(folder: Path, commands: list[str]) -> tuple[str, float]:
-    """What the commands print, and the seconds from the check-out to all that comes of it."""
+def run_walkthrough(folder: Path, commands: list[str]) -> tuple[str, float]:
+    """Return the commands' output, and the seconds from the check-out to all its effects."""
     script = "set -euo pipefail\n" + WORDS + "printf '\\036'\n".join(commands)
     ran = subprocess.run(
         ["bash", "-c", script],
@@ -126,29 +127,29 @@ def walk(folder: Path, commands: list[str]) -> tuple[str, float]:
         check=False,
     )
     assert ran.returncode == 0, ran.stdout + ran.stderr
-    seen, answered = (float((folder / name).read_text()) for name in ("seen", "checked_out"))
-    return ran.stdout, seen - answered
+    effects_at, response_at = (
+        float((folder / name).read_text()) for name in ("seen", "checked_out")
+    )
+    return ran.stdout, effects_at - response_at
 
 
 @pytest.mark.parametrize("page", ["docs/api/http.md", "docs/api/http.zh.md"])
-def test_the_road_by_curl_shows_what_the_page_shows_within_a_second(
-    installed: Installed, page: str
-) -> None:
-    commands, shown = road(page)
+def test_the_curl_walkthrough_prints_the_documented_output(installed: Installed, page: str) -> None:
+    commands, shown = read_walkthrough(page)
     assert len(commands) > 5
     quickest = inf
     for _ in range(WALKS):  # a machine with much else to do may miss the second now and then
-        printed, seconds = walk(installed.folder, commands)
+        printed, seconds = run_walkthrough(installed.folder, commands)
         assert re.search(r'"minutes":[12],', printed)
         for command, expected, came in zip(commands, shown, printed.split("\x1e"), strict=True):
-            assert plain(came) == plain(expected), command
+            assert normalise(came) == normalise(expected), command
         quickest = min(quickest, seconds)
         if quickest <= A_SECOND:
             return
     assert quickest <= A_SECOND
 
 
-def test_the_pages_speak_both_languages(installed: Installed) -> None:
+def test_pages_are_served_in_both_languages(installed: Installed) -> None:
     for language, words in (("zh-CN", "近期志愿活动"), ("en", "Volunteering near you")):
         page = requests.get(installed.url, headers={"Accept-Language": language}, timeout=10)
         assert words in page.text
@@ -156,40 +157,42 @@ def test_the_pages_speak_both_languages(installed: Installed) -> None:
             assert requests.get(installed.url + asset, timeout=10).ok, asset
 
 
-def test_a_list_comes_in_by_a_mapping_that_is_installed_too(installed: Installed) -> None:
+def test_an_import_uses_a_mapping_from_the_installed_package(installed: Installed) -> None:
     (installed.folder / "theirs.csv").write_text(
         "VOLLONGID,FIRSTNAME,SURNAME,GENDER,DOB,MOBILE,EMAIL,SENDEMAILS\n"
         "v1,Ann,Lee,Female,1980-02-01,7400123456,,no\n"
     )
     who = installed.sign_in("coordinator")
-    said = installed.type(
+    output = installed.type(
         "import", "volunteers", "theirs.csv", "--mapping", "teamkinetic-volunteers",
         KINDHOURS_PHONE=who["phone"], KINDHOURS_PASSWORD=who["password"],
     )  # fmt: skip
-    assert said.startswith("1 row imported")
+    assert output.startswith("1 row imported")
 
 
-def test_a_certificate_is_made_and_stands_without_a_network(installed: Installed) -> None:
+def test_a_certificate_is_issued_and_verified_offline(installed: Installed) -> None:
     folder, certificates = installed.folder, f"{installed.url}/api/v1/certificates"
-    walk(folder, [*road("docs/api/http.md")[0], 'echo "${volunteer#*: }" > volunteer'])
+    run_walkthrough(
+        folder, [*read_walkthrough("docs/api/http.md")[0], 'echo "${volunteer#*: }" > volunteer']
+    )
     office = installed.session("coordinator")
     county = office.get(f"{installed.url}/api/v1/volunteers/me").json()["organisation_id"]
     signs = {"responsible": "周敏", "handler": "何静", "contact": "0575-82012338"}
     office.put(f"{certificates}/issuers/{county}", json=signs).raise_for_status()
-    hers = requests.Session()
-    hers.headers["Authorization"] = (folder / "volunteer").read_text().strip()
+    volunteer = requests.Session()
+    volunteer.headers["Authorization"] = (folder / "volunteer").read_text().strip()
     today = START.date()
     period = {"from": str(today - timedelta(days=2)), "to": str(today)}
-    [made] = hers.post(certificates, json=period).json()["items"]
-    paper = hers.get(f"{certificates}/{made['number']}.pdf")
-    key = hers.get(f"{certificates}/keys/{made['key_id']}.pem")
+    [certificate] = volunteer.post(certificates, json=period).json()["items"]
+    paper = volunteer.get(f"{certificates}/{certificate['number']}.pdf")
+    key = volunteer.get(f"{certificates}/keys/{certificate['key_id']}.pem")
     (folder / "paper.pdf").write_bytes(paper.content)
     (folder / "key.pem").write_bytes(key.content)
-    said = installed.type("certificate", "check", "paper.pdf", "--key", "key.pem")
-    assert said.startswith("GENUINE")
+    output = installed.type("certificate", "check", "paper.pdf", "--key", "key.pem")
+    assert output.startswith("GENUINE")
 
 
-def test_everything_adds_up_and_the_package_holds_only_itself(installed: Installed) -> None:
+def test_data_is_consistent_and_the_package_holds_only_the_product(installed: Installed) -> None:
     assert "✗" not in installed.type("verify")
     assert "dead-letters" in installed.type("--help")  # it imports each command
     ours = {path.name.partition("-")[0] for path in installed.packages.glob("*")}

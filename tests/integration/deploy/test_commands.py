@@ -35,7 +35,7 @@ ORGANISATION = {
 
 @pytest.fixture
 def run(mongo_uri: str, amqp_uri: str) -> Iterator[Run]:
-    """Runs a command on the declared bus, its queues empty."""
+    """Run a command against the declared bus, with its queues empty."""
     env = {"MONGO_URI": mongo_uri, "AMQP_URI": amqp_uri}
     invoke = partial(CliRunner().invoke, main, env=env)
     assert f"queue {HANDLER}" in invoke(["declare"]).output
@@ -66,20 +66,22 @@ def test_dead_letters_are_listed_read_and_sent_again(run: Run, amqp_uri: str) ->
     assert f"0  {HANDLER}" in run(["dead-letters", "list"]).output
 
 
-def test_a_queue_is_filled_again_from_the_history(run: Run, mongo_uri: str, amqp_uri: str) -> None:
-    told = outbox_entry(OrganisationChanged, "1", ORGANISATION, at=system_clock())
+def test_a_queue_is_refilled_from_the_event_history(
+    run: Run, mongo_uri: str, amqp_uri: str
+) -> None:
+    entry = outbox_entry(OrganisationChanged, "1", ORGANISATION, at=system_clock())
     with MongoClient[Any](mongo_uri) as client:
-        archive_messages(client.kindhours_volunteers, build_messages([{"outbox": [told]}]))
+        archive_messages(client.kindhours_volunteers, build_messages([{"outbox": [entry]}]))
     assert "sent 1 events" in run(["refill", HANDLER]).output
     assert waiting(amqp_uri, HANDLER) == 1
 
 
-def test_what_a_broker_lost_is_sent_again_though_the_first_try_is_cut_off(
+def test_lost_events_are_resent_even_after_an_interrupted_attempt(
     run: Run, mongo_uri: str, amqp_uri: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    told = outbox_entry(OrganisationChanged, "1", ORGANISATION, at=system_clock())
+    entry = outbox_entry(OrganisationChanged, "1", ORGANISATION, at=system_clock())
     with MongoClient[Any](mongo_uri) as client:
-        archive_messages(client.kindhours_volunteers, build_messages([{"outbox": [told]}]))
+        archive_messages(client.kindhours_volunteers, build_messages([{"outbox": [entry]}]))
         queues = [{"handler": HANDLER, "waiting": 1, "dead": 0}]
         bus_store.save_snapshot(
             client.kindhours_hours, {"trouble": None, "queues": queues}, system_clock()
@@ -95,11 +97,11 @@ def test_what_a_broker_lost_is_sent_again_though_the_first_try_is_cut_off(
         assert waiting(amqp_uri, HANDLER) == 1
 
 
-def test_the_environment_is_ready_for_a_shell(run: Run, amqp_uri: str) -> None:
+def test_env_prints_settings_that_a_shell_can_read(run: Run, amqp_uri: str) -> None:
     assert f"export AMQP_URI={amqp_uri}\n" in run(["env"]).output
 
 
-def test_a_broker_that_is_away_is_one_line() -> None:
+def test_an_unreachable_broker_is_reported_in_one_line() -> None:
     env = {"MONGO_URI": "mongodb://127.0.0.1:1", "AMQP_URI": "amqp://127.0.0.1:1"}
     result = CliRunner().invoke(main, ["dead-letters", "list"], env=env)
     assert result.exit_code == 1

@@ -1,4 +1,4 @@
-"""docker-compose.yml keeps compose's schema and our own rules: no root, no secret in the file."""
+"""docker-compose.yml follows the Compose schema and our rules, such as no root and no secrets."""
 
 import os
 import re
@@ -27,11 +27,11 @@ def check(file: Path) -> subprocess.CompletedProcess[str]:
 
 @pytest.fixture(scope="module")
 def compose() -> dict[str, Any]:
-    found: dict[str, Any] = yaml.safe_load(FILE.read_text())
-    return found
+    document: dict[str, Any] = yaml.safe_load(FILE.read_text())
+    return document
 
 
-def test_the_file_keeps_the_compose_schema() -> None:
+def test_the_file_matches_the_compose_schema() -> None:
     checked = check(FILE)
     assert checked.returncode == 0, checked.stdout
 
@@ -43,16 +43,16 @@ def test_an_unknown_key_would_be_refused(compose: dict[str, Any], tmp_path: Path
     assert check(tmp_path / "compose.yml").returncode == 1
 
 
-def test_each_service_has_a_web_and_a_worker_and_all_are_watched(compose: dict[str, Any]) -> None:
-    wanted = {f"{service}-{part}" for service in SERVICES for part in ("web", "worker")}
+def test_each_service_has_a_web_and_a_worker_with_health_checks(compose: dict[str, Any]) -> None:
+    expected = {f"{service}-{part}" for service in SERVICES for part in ("web", "worker")}
     once = {"check-settings", "migrate", "operator"}
     servers = {"mongo", "rabbitmq", "nginx", "caddy"}
-    assert wanted | {"watch", *servers, *once} == compose["services"].keys()
+    assert expected | {"watch", *servers, *once} == compose["services"].keys()
     for name in compose["services"].keys() - once:
         assert "healthcheck" in compose["services"][name], name
 
 
-def test_an_env_gets_the_secrets_that_are_new_and_keeps_its_own(tmp_path: Path) -> None:
+def test_an_env_file_gains_new_secrets_and_keeps_existing_ones(tmp_path: Path) -> None:
     def made(*known: Path) -> list[str]:
         command = ["sh", ROOT / "deploy/docker/make_env.sh", *known]
         return subprocess.run(command, capture_output=True, text=True, check=True).stdout.split()
@@ -86,15 +86,15 @@ def test_every_secret_comes_from_outside(compose: dict[str, Any]) -> None:
     assert all('"${BUS_' in line for line in named)
 
 
-def test_the_bus_users_may_do_what_they_may_in_the_local_run(compose: dict[str, Any]) -> None:
+def test_broker_permissions_match_the_local_run(compose: dict[str, Any]) -> None:
     definitions = compose["services"]["rabbitmq"]["environment"]["BUS_USERS"]
     content = yaml.safe_load(definitions.replace("$$", "$"))
     everybody = [users.operator(""), *(users.service(name, "") for name in SERVICES)]
     assert content["permissions"] == users.definitions(everybody)["permissions"]
 
 
-def test_new_servers_are_for_new_installations(compose: dict[str, Any]) -> None:
-    """Data of an older server must be led to a newer one: without a tag it stays where it is."""
+def test_only_new_installations_get_newer_server_versions(compose: dict[str, Any]) -> None:
+    """An older server's data needs an upgrade, so without a tag the version stays."""
     images = {name: compose["services"][name]["image"] for name in ("mongo", "rabbitmq")}
     assert images == {
         "mongo": "mongo:${MONGO_TAG:-7}",
@@ -104,7 +104,7 @@ def test_new_servers_are_for_new_installations(compose: dict[str, Any]) -> None:
     assert chosen == {"MONGO_TAG": "8.0", "RABBITMQ_TAG": "4.3"}
 
 
-def test_every_file_it_mounts_is_there(compose: dict[str, Any]) -> None:
+def test_every_mounted_file_exists(compose: dict[str, Any]) -> None:
     mounts = [v for service in compose["services"].values() for v in service.get("volumes", ())]
     files = [mount.split(":")[0] for mount in mounts if mount.startswith(".")]
     assert files
@@ -148,7 +148,7 @@ def test_every_command_loads_from_the_files_in_the_image(tmp_path):
         ("HTTP_ADDRESS", "0.0.0.0"),  # noqa: S104
     ],
 )
-def test_https_names_a_setting_that_does_not_fit(name, value):
+def test_https_reports_an_invalid_setting(name, value):
     settings = {
         "PATH": os.environ["PATH"],
         "PUBLIC_URL": "https://localhost/",

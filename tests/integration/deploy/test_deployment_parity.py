@@ -1,7 +1,7 @@
-"""Compose, Kubernetes and systemd run the same parts with the same commands and settings.
+"""Compose, Kubernetes and systemd run the same processes with the same commands and settings.
 
-The files are held against their formats by kubectl, kubernetes-validate and systemd-analyze; no
-cluster and no systemd has run them here.
+kubectl, kubernetes-validate and systemd-analyze validate the files. No cluster or systemd runs them
+here.
 """
 
 import re
@@ -34,20 +34,20 @@ SECRET = re.compile(rf"KEY|SECRET|PASSWORD$|^(MONGO|BUS)_({USERS})$")
 
 @pytest.fixture(scope="module")
 def known(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A .env in which every setting is said."""
-    made = subprocess.run(
+    """Return a .env with a value for every setting."""
+    process = subprocess.run(
         ["sh", "deploy/docker/make_env.sh"], cwd=ROOT, capture_output=True, text=True, check=True
     ).stdout
-    said = re.sub(r"^# ([A-Z_]+=)", r"\1", made, flags=re.MULTILINE)
+    text = re.sub(r"^# ([A-Z_]+=)", r"\1", process, flags=re.MULTILINE)
     more = {**ADDRESSES, "SMTP_PASSWORD": "letters", "CODE_SECRET_BEFORE": "older"}
     file = tmp_path_factory.mktemp("settings") / ".env"
-    file.write_text(said + "".join(f"\n{name}={value}" for name, value in more.items()))
+    file.write_text(text + "".join(f"\n{name}={value}" for name, value in more.items()))
     return file
 
 
 @pytest.fixture(scope="module")
-def written(known: Path, tmp_path_factory: pytest.TempPathFactory) -> dict[str, Path]:
-    """The folder made for each kind."""
+def generated(known: Path, tmp_path_factory: pytest.TempPathFactory) -> dict[str, Path]:
+    """Return the generated folder for each deployment kind."""
     folders = {kind: tmp_path_factory.mktemp(kind) for kind in KINDS}
     for kind, folder in folders.items():
         ran = CliRunner().invoke(command, [kind, str(folder), "--settings", str(known)])
@@ -60,7 +60,7 @@ def read(file: Path) -> dict[str, str]:
 
 
 def in_compose(part: str, known: dict[str, str]) -> dict[str, str]:
-    """What compose gives to a part, its ${NAMES} filled in from ``known``."""
+    """Return the settings that Compose gives a process, with ${NAMES} filled from ``known``."""
 
     def fill(found: re.Match[str]) -> str:
         return known.get(found[1]) or found[2] or ""
@@ -77,11 +77,11 @@ def in_compose(part: str, known: dict[str, str]) -> dict[str, str]:
 
 @pytest.mark.parametrize("service", SERVICES)
 @pytest.mark.parametrize("kind", KINDS)
-def test_each_service_finds_what_compose_gives_it_and_no_other_secret(
-    written: dict[str, Path], kind: str, service: str
+def test_each_service_gets_its_compose_settings_and_no_other_secret(
+    generated: dict[str, Path], kind: str, service: str
 ) -> None:
-    folder = written[kind]
-    found, everything = (
+    folder = generated[kind]
+    settings, everything = (
         read(folder / service / "settings.env"),
         read(folder / "operator/settings.env"),
     )
@@ -89,18 +89,18 @@ def test_each_service_finds_what_compose_gives_it_and_no_other_secret(
     if kind == "systemd":  # on one machine each part has a port of its own
         for name in ("BIND", "METRICS_HOST", "METRICS_PORT", "FORWARDED_ALLOW_IPS"):
             del given[name]
-    assert given.items() <= found.items()
-    assert {name for name in found if SECRET.search(name)} == {
+    assert given.items() <= settings.items()
+    assert {name for name in settings if SECRET.search(name)} == {
         name for name in given if SECRET.search(name)
     }
     assert (folder / service / "settings.env").stat().st_mode & 0o77 == 0
 
 
-def test_kubernetes_runs_the_parts_of_compose(written: dict[str, Path]) -> None:
-    folder = written["kubernetes"]
+def test_kubernetes_runs_the_same_processes_as_compose(generated: dict[str, Path]) -> None:
+    folder = generated["kubernetes"]
     kubectl = programs.folder("kubernetes-client", "1.34") / "bin" / "kubectl"
-    made = subprocess.run([kubectl, "kustomize", folder], capture_output=True, check=True).stdout
-    objects = list(yaml.safe_load_all(made))
+    process = subprocess.run([kubectl, "kustomize", folder], capture_output=True, check=True).stdout
+    objects = list(yaml.safe_load_all(process))
     secrets = {one["metadata"]["name"]: one for one in objects if one["kind"] == "Secret"}
     pods = {
         one["metadata"]["name"]: one["spec"]["template"]["spec"]
@@ -113,9 +113,9 @@ def test_kubernetes_runs_the_parts_of_compose(written: dict[str, Path]) -> None:
     for name, pod in pods.items():
         [container], same = pod["containers"], COMPOSE["services"][name]
         service = name.partition("-")[0]
-        said = [word.replace("$(SERVICE)", service) for word in container.get("command", [])]
+        arguments = [word.replace("$(SERVICE)", service) for word in container.get("command", [])]
         image = same["image"].replace("${COMPOSE_PROJECT_NAME}", COMPOSE["name"])
-        assert (container["image"], said) == (image, same.get("command", []))
+        assert (container["image"], arguments) == (image, same.get("command", []))
         for source in container.get("envFrom", []):
             assert source["secretRef"]["name"] in secrets
     [watch] = [item["spec"] for item in objects if item["metadata"]["name"] == "watch"]
@@ -127,11 +127,11 @@ def test_kubernetes_runs_the_parts_of_compose(written: dict[str, Path]) -> None:
         kubernetes_validate.validate(one, "1.32", strict=True)
 
 
-def test_systemd_runs_the_parts_of_compose(written: dict[str, Path]) -> None:
-    folder = written["systemd"]
+def test_systemd_runs_the_same_processes_as_compose(generated: dict[str, Path]) -> None:
+    folder = generated["systemd"]
     target = (folder / "kindhours.target").read_text()
-    wanted = [f"kindhours-{part}@{name}.service" for name, _, part in map(split, PARTS)]
-    assert re.findall(r"kindhours-\w+@\w+[.]service", target) == wanted
+    expected = [f"kindhours-{part}@{name}.service" for name, _, part in map(split, PARTS)]
+    assert re.findall(r"kindhours-\w+@\w+[.]service", target) == expected
     for service, _, part in map(split, PARTS):
         unit = (folder / f"kindhours-{part}@.service").read_text().replace("%i", service)
         command = " ".join(COMPOSE["services"][f"{service}-{part}"]["command"])
@@ -162,7 +162,7 @@ def complaints(folder: Path) -> str:
         ("SMTP_PASSWORD='a\\b'", "SMTP_PASSWORD must not contain a line break or backslash"),
     ],
 )
-def test_what_is_missing_or_cannot_be_written_is_named(
+def test_missing_or_unwritable_settings_are_reported(
     known: Path, tmp_path: Path, line: str, said: str
 ) -> None:
     (tmp_path / ".env").write_text(f"{known.read_text()}\n{line}\n")
@@ -173,7 +173,7 @@ def test_what_is_missing_or_cannot_be_written_is_named(
     assert not (tmp_path / "units").exists()
 
 
-def test_the_example_names_the_addresses() -> None:
+def test_the_example_env_lists_the_server_addresses() -> None:
     assert ADDRESSES.keys() <= set(
         re.findall(r"^# ([A-Z_]+)=", ENV_EXAMPLE.read_text(), re.MULTILINE)
     )

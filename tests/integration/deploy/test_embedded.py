@@ -1,4 +1,4 @@
-"""The real parts the tests stand on start, answer, and leave nothing behind."""
+"""The tests' temporary MongoDB and RabbitMQ start, work and leave no process behind."""
 
 import subprocess
 
@@ -38,7 +38,7 @@ def test_temporary_rabbitmq_has_quorum_queues_and_leaves_no_process() -> None:
     assert not subprocess.run(["pgrep", "-f", f"epmd.*{port}"], capture_output=True).stdout
 
 
-def test_a_service_has_no_pattern_that_reaches_another_service() -> None:
+def test_a_services_broker_permissions_match_no_other_service() -> None:
     hours = users.service("hours", "secret")
     assert (hours.configure, hours.read) == ("^$", r"^hours[.].+$")
     assert hours.write == r"^hours[.](events|dead)$"

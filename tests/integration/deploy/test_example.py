@@ -1,4 +1,4 @@
-"""The example a first start makes: whole or not there, and gone when nobody wants it any more."""
+"""The example data of a first start is complete or absent, and can be removed."""
 
 import json
 import os
@@ -44,8 +44,8 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return tmp_path_factory.mktemp("example")
 
 
-def typed(folder: Path, *words: str) -> subprocess.Popen[str]:
-    """What `kindhours` is told, with its data in ``folder``."""
+def run_command(folder: Path, *words: str) -> subprocess.Popen[str]:
+    """Run `kindhours` with its data in ``folder``."""
     return subprocess.Popen(
         [sys.executable, "-m", "deploy.cli", *words],
         cwd=ROOT,
@@ -56,8 +56,8 @@ def typed(folder: Path, *words: str) -> subprocess.Popen[str]:
     )
 
 
-def said(folder: Path, *words: str) -> str:
-    return typed(folder, *words).communicate()[0]
+def output_of(folder: Path, *words: str) -> str:
+    return run_command(folder, *words).communicate()[0]
 
 
 def until(happened: Callable[[], object], seconds: float = 240) -> None:
@@ -67,8 +67,8 @@ def until(happened: Callable[[], object], seconds: float = 240) -> None:
         time.sleep(0.05)
 
 
-def reached(run: subprocess.Popen[str], words: str) -> None:
-    """Read what it says up to the line with ``words``."""
+def read_until(run: subprocess.Popen[str], words: str) -> None:
+    """Read the process's output up to the line that contains ``words``."""
     assert run.stdout
     lines = []
     while not (lines and words in lines[-1]):
@@ -82,8 +82,8 @@ def data(folder: Path) -> Iterator[MongoClient[Plain]]:
         yield client
 
 
-def add_ours(folder: Path) -> None:
-    """By the sign-ins that were printed."""
+def add_user_records(folder: Path) -> None:
+    """Add records as a user would, with the printed sign-ins."""
     client = Client(json.loads((folder / "run.json").read_text())["url"], connections=1)
     password = json.loads((folder / "secrets.json").read_text())["FIRST_administrator"]
     token = client.send_ok(
@@ -109,9 +109,9 @@ def add_ours(folder: Path) -> None:
     client.send_ok("POST", "/api/v1/volunteers", body)
 
 
-def test_a_killed_start_leaves_nothing_that_runs_and_no_half_an_example(folder: Path) -> None:
-    with typed(folder, "run", AT_START) as run:
-        reached(run, "creating example data")
+def test_a_killed_start_leaves_no_process_and_no_partial_example(folder: Path) -> None:
+    with run_command(folder, "run", AT_START) as run:
+        read_until(run, "creating example data")
         with data(folder) as client:
             until(lambda: client.kindhours_activities.sign_ups.find_one())
         everybody = psutil.Process(run.pid).children(recursive=True)
@@ -121,16 +121,16 @@ def test_a_killed_start_leaves_nothing_that_runs_and_no_half_an_example(folder: 
     assert manifest_file.read(folder) == manifest_file.ExampleManifest()
 
 
-def test_it_is_made_once_and_exact_though_workers_die(folder: Path) -> None:
-    with typed(folder, "run", AT_START) as run, ExitStack() as cleanup:
+def test_the_example_is_created_once_and_exactly_although_workers_die(folder: Path) -> None:
+    with run_command(folder, "run", AT_START) as run, ExitStack() as cleanup:
         cleanup.callback(run.send_signal, signal.SIGINT)
-        reached(run, "creating example data")
+        read_until(run, "creating example data")
         with data(folder) as client:
             until(lambda: client.kindhours_hours.journals.find_one())
             for one in psutil.Process(run.pid).children():
                 if {"services.hours.worker", "services.activities.worker"} & {*one.cmdline()}:
                     one.kill()
-            reached(run, "Start the tour")
+            read_until(run, "Start the tour")
             activities = [one["title"] for one in client.kindhours_activities.activities.find()]
             logged = len(TALKS) + len(annual_events(START.date()))
             assert len(activities) == len(programme.PAST) + len(programme.UPCOMING) + logged + 6
@@ -139,37 +139,39 @@ def test_it_is_made_once_and_exact_though_workers_die(folder: Path) -> None:
                 assert not re.search("[一-鿿]", str(texts))
             people = client.kindhours_volunteers.people.count_documents({})
             assert people == len(county.RESIDENTS) + len(ACCOUNTS) + 2  # county.FORMER
-        found = json.loads((folder / "run.json").read_text())
+        run_file = json.loads((folder / "run.json").read_text())
         for language in ("en", "zh") * 3:  # each tour needs a free slot for its shift
-            take_tour(found["url"], folder / "clock.json", language)
-        assert offers_tour(found["url"])
+            take_tour(run_file["url"], folder / "clock.json", language)
+        assert offers_tour(run_file["url"])
         for header in ("X-Forwarded-For", "X-Real-IP", "X-Forwarded-Proto", "Forwarded", "Via"):
-            assert not offers_tour(found["url"], **{header: "127.0.0.1", "X-Direct-Loopback": "1"})
-        databases = open_databases(found["mongo_uri"])
+            assert not offers_tour(
+                run_file["url"], **{header: "127.0.0.1", "X-Direct-Loopback": "1"}
+            )
+        databases = open_databases(run_file["mongo_uri"])
         with databases.hours.client:
-            verdict, _ = verify_when_idle(databases, found["amqp_uri"], Evidence())
+            verdict, _ = verify_when_idle(databases, run_file["amqp_uri"], Evidence())
             for database in (databases.activities, databases.registers):
                 until(partial(database.archives.find_one, {"digest": {"$ne": None}}))
                 assert database.archive_numbers.find_one()
                 assert not database.archive_parts.find_one({"files": []})
         assert verdict.exact, verdict
-        add_ours(folder)
-        visitor = Tourist(found["url"], "en")
+        add_user_records(folder)
+        visitor = Tourist(run_file["url"], "en")
         visitor.open("/help", {"story": "He beats me", "command": "first"})
         assert "Nobody will answer" in visitor.page.main.text
-        assert "stop it first" in said(folder, "example", "remove")
+        assert "stop it first" in output_of(folder, "example", "remove")
 
 
 def test_removal_is_refused_because_a_visitor_asked_for_help(folder: Path) -> None:
-    assert "after it was created (help requests: 1)" in said(folder, "example", "remove")
+    assert "after it was created (help requests: 1)" in output_of(folder, "example", "remove")
     assert not saved_records.is_pending(folder)
 
 
-def test_it_goes_and_what_somebody_added_stays(folder: Path) -> None:
-    removed = said(folder, "example", "remove", "--discard-trial-cases")
+def test_removal_deletes_the_example_and_keeps_user_records(folder: Path) -> None:
+    removed = output_of(folder, "example", "remove", "--discard-trial-cases")
     assert "organisations 6, people 5, teams 0" in removed
-    with typed(folder, "run", AT_START) as run:
-        reached(run, "Ctrl-C")
+    with run_command(folder, "run", AT_START) as run:
+        read_until(run, "Ctrl-C")
         with data(folder) as client:
             names = client.kindhours_hours.organisations.distinct("name")
             assert {OURS[0], county.STONE} < {*names}
@@ -182,10 +184,10 @@ def test_it_goes_and_what_somebody_added_stays(folder: Path) -> None:
         visitor.open("/help")
         assert "Nobody will answer" not in visitor.page.main.text
         run.send_signal(signal.SIGINT)
-    assert "this installation has no example data" in said(folder, "example", "remove")
+    assert "this installation has no example data" in output_of(folder, "example", "remove")
 
 
-def test_an_installation_with_data_is_left_as_it_is(tmp_path: Path) -> None:
+def test_an_installation_with_data_gets_no_example(tmp_path: Path) -> None:
     hers = tmp_path / "mongo" / "data"
     hers.mkdir(parents=True)
     assert ExampleLifecycle(tmp_path, wanted=True).prepare() == {}
@@ -207,7 +209,9 @@ def test_every_start_of_the_example_is_marked_as_one_even_on_a_public_url(tmp_pa
     assert ExampleLifecycle(tmp_path, wanted=False).prepare() == {"KINDHOURS_IS_EXAMPLE": "yes"}
 
 
-def test_who_wants_none_after_a_cut_off_example_begins_empty(tmp_path: Path) -> None:
+def test_declining_the_example_after_an_interrupted_start_gives_an_empty_installation(
+    tmp_path: Path,
+) -> None:
     assert ExampleLifecycle(tmp_path, wanted=True).prepare()
     (tmp_path / "mongo" / "half of it").mkdir(parents=True)
     assert ExampleLifecycle(tmp_path, wanted=False).prepare() == {}
@@ -215,7 +219,7 @@ def test_who_wants_none_after_a_cut_off_example_begins_empty(tmp_path: Path) -> 
     assert manifest_file.read(tmp_path) is None
 
 
-def test_whoever_served_counts_and_the_made_up_do_not(mongo_uri: str) -> None:
+def test_real_volunteers_are_counted_and_example_volunteers_are_not(mongo_uri: str) -> None:
     names = {one: f"left_{one}" for one in SERVICES}
     databases = open_databases(mongo_uri, names)
     rows = [("made up", [1], None), ("left", [1], None), ("is here", [], {}), ("signed", [], None)]

@@ -8,7 +8,7 @@ from contextlib import ExitStack
 import pytest
 
 from deploy.example import county
-from tests.integration.deploy.test_example import reached, typed
+from tests.integration.deploy.test_example import read_until, run_command
 from tests.integration.deploy.tour import Tourist, take_tour
 from tests.pages import fields_of
 
@@ -34,9 +34,9 @@ def text_of(tourist, path):
     ],
 )
 def test_a_visitor_finds_a_busy_county_and_completes_the_tour(tmp_path, moment, report_year):
-    with typed(tmp_path, "run", f"--at={moment}") as run, ExitStack() as cleanup:
+    with run_command(tmp_path, "run", f"--at={moment}") as run, ExitStack() as cleanup:
         cleanup.callback(run.send_signal, signal.SIGINT)
-        reached(run, "Start the tour")
+        read_until(run, "Start the tour")
         url = json.loads((tmp_path / "run.json").read_text())["url"]
         tourist = Tourist(url, "en")
         assert len(tourist.page.select("main a[href^='/activities/']")) >= 5

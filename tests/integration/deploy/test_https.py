@@ -14,7 +14,7 @@ from deploy.local.network import Https
 from deploy.local.processes import wait_until
 from shared.contracts.catalogue import SERVICES
 from tests.integration.deploy.certificates import Authority
-from tests.integration.deploy.test_nginx import Echo, nginx_before
+from tests.integration.deploy.test_nginx import Echo, start_nginx
 
 VISITOR = "127.0.0.9"
 
@@ -48,7 +48,7 @@ def caddy_before(nginx_port, folder, **settings):
 @pytest.fixture(scope="module")
 def nginx_port(tmp_path_factory):
     folder = tmp_path_factory.mktemp("nginx")
-    with nginx_before("registers", folder, TRUSTED_PROXIES="127.0.0.1/32") as url:
+    with start_nginx("registers", folder, TRUSTED_PROXIES="127.0.0.1/32") as url:
         yield int(url.rpartition(":")[2])
 
 

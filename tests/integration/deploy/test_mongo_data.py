@@ -1,4 +1,4 @@
-"""A MongoDB of today opens what an older one wrote, with everything in it."""
+"""The current MongoDB opens data written by an older version."""
 
 from pathlib import Path
 
@@ -6,8 +6,8 @@ from deploy.local import keys, mongo, ports
 from deploy.local.mongo_only import run_mongo_only
 
 
-def written_by_an_older_one(folder: Path) -> None:
-    """As an installation of the first release has it: MongoDB 6.0, and no word of its version."""
+def write_old_data(folder: Path) -> None:
+    """Write data as the first release did: MongoDB 6.0, with no version file."""
     secrets, port = keys.load_or_generate(folder), ports.free_port()
     key_file = keys.key_file(folder / "mongo", secrets["MONGO_KEY"])
     log = folder / "mongod.log"
@@ -25,14 +25,14 @@ def written_by_an_older_one(folder: Path) -> None:
 
 
 def test_data_of_an_older_mongodb_opens(tmp_path: Path) -> None:
-    written_by_an_older_one(tmp_path)
+    write_old_data(tmp_path)
     for _ in range(2):  # and again, with nothing left to do
         with run_mongo_only(tmp_path) as uri, mongo.MongoClient(uri) as client:
             assert client.test.people.distinct("_id") == ["陈晓兰"]
-            [said] = client.admin.command("getParameter", featureCompatibilityVersion=1)[
+            [compatibility] = client.admin.command("getParameter", featureCompatibilityVersion=1)[
                 "featureCompatibilityVersion"
             ].values()
-            assert said == "8.0"
+            assert compatibility == "8.0"
     assert (tmp_path / "mongo" / "version").read_text() == "8.0"
 
 

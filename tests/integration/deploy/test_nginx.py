@@ -1,4 +1,4 @@
-"""nginx in front: its table covers every route, and it answers well when a service is away."""
+"""nginx routes every path to its service, enforces limits and responds when a service is down."""
 
 import json
 import re
@@ -26,20 +26,20 @@ TEMPLATE = nginx.TEMPLATE.read_text()
 TABLE = re.search(r"map \$uri \$service \{\n(.*?)\n\}", TEMPLATE, re.DOTALL)
 
 
-def who_answers(path: str) -> str | None:
-    """The service of ``path`` by the table: the first pattern that fits."""
+def service_for(path: str) -> str | None:
+    """Return the service of the first routing pattern that matches ``path``."""
     assert TABLE
     for line in TABLE[1].splitlines():
         if line.strip().startswith("#"):
             continue
         pattern, service = line.strip().removesuffix(";").split()
-        if found := re.search(pattern.removeprefix("~").replace("(?<", "(?P<"), path):
-            return found["named"] if service == "$named" else service
+        if match := re.search(pattern.removeprefix("~").replace("(?<", "(?P<"), path):
+            return match["named"] if service == "$named" else service
     return None
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_the_table_sends_every_route_to_its_service(
+def test_the_routing_table_sends_every_route_to_its_service(
     service: str,
     make_settings: Callable[..., Settings],
     tmp_path: Path,
@@ -53,14 +53,14 @@ def test_the_table_sends_every_route_to_its_service(
     paths = [re.sub(r"<[^>]+>", "x", rule.rule) for rule in app.url_map.iter_rules()]
     paths = [path for path in paths if not path.startswith("/assets/")]  # all have the same
     assert len(paths) > 5
-    assert {path: who_answers(path) for path in paths} == dict.fromkeys(paths, service)
+    assert {path: service_for(path) for path in paths} == dict.fromkeys(paths, service)
 
 
 get = partial(requests.get, timeout=10)
 
 
 class Echo(BaseHTTPRequestHandler):
-    """A service that answers with what it heard, or with a page."""
+    """A fake service that echoes the request, or returns a page."""
 
     page: str | None = None
 
@@ -81,8 +81,8 @@ class Echo(BaseHTTPRequestHandler):
 
 
 @contextmanager
-def nginx_before(service: str, folder: Path, **settings: str) -> Iterator[str]:
-    """The address of an nginx before one service that answers and three that are away."""
+def start_nginx(service: str, folder: Path, **settings: str) -> Iterator[str]:
+    """Yield the URL of an nginx in front of one running service and three stopped ones."""
     webs = {service: ports.free_port() for service in SERVICES}
     port = ports.free_port()
     answering = ThreadingHTTPServer(("127.0.0.1", webs[service]), Echo)
@@ -99,50 +99,50 @@ def nginx_before(service: str, folder: Path, **settings: str) -> Iterator[str]:
 
 
 @pytest.fixture(scope="module")
-def front(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    with nginx_before("hours", tmp_path_factory.mktemp("nginx")) as address:
+def nginx_url(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    with start_nginx("hours", tmp_path_factory.mktemp("nginx")) as address:
         yield address
 
 
-def test_a_request_keeps_its_name_and_one_without_gets_one(front: str) -> None:
-    named = get(f"{front}/api/v1/hours/me?a=1", headers={"X-Request-Id": "mine-1234"})
+def test_a_request_id_is_kept_or_generated(nginx_url: str) -> None:
+    named = get(f"{nginx_url}/api/v1/hours/me?a=1", headers={"X-Request-Id": "mine-1234"})
     assert (named.json()["path"], named.json()["X-Request-Id"]) == (
         "/api/v1/hours/me?a=1",
         "mine-1234",
     )
-    unnamed = get(f"{front}/hours/healthz").json()
+    unnamed = get(f"{nginx_url}/hours/healthz").json()
     assert re.fullmatch(r"[0-9a-f]{32}", unnamed["X-Request-Id"])
 
 
-def test_nginx_is_healthy_while_services_are_down(front: str) -> None:
-    assert get(f"{front}/volunteers/healthz").status_code == 503
-    assert get(f"{front}/healthz").status_code == 204
+def test_nginx_is_healthy_while_services_are_down(nginx_url: str) -> None:
+    assert get(f"{nginx_url}/volunteers/healthz").status_code == 503
+    assert get(f"{nginx_url}/healthz").status_code == 204
 
 
-def test_nobody_says_for_himself_where_he_comes_from(front: str) -> None:
+def test_a_client_cannot_set_its_own_forwarded_address(nginx_url: str) -> None:
     forged = {"X-Forwarded-For": "8.8.8.8", "X-Forwarded-Proto": "https"}
-    answer = get(f"{front}/hours/healthz", headers=forged).json()
+    answer = get(f"{nginx_url}/hours/healthz", headers=forged).json()
     assert (answer["X-Forwarded-For"], answer["X-Forwarded-Proto"]) == ("127.0.0.1", "http")
 
 
-def test_a_service_that_is_away_is_a_503_with_retry_after(front: str) -> None:
-    answer = get(f"{front}/api/v1/activities")
+def test_a_stopped_service_gives_503_with_retry_after(nginx_url: str) -> None:
+    answer = get(f"{nginx_url}/api/v1/activities")
     assert (answer.status_code, answer.headers["Retry-After"]) == (503, "2")
     assert answer.headers["Content-Type"] == "application/problem+json"
     assert answer.json()["type"] == "/problems/service-away"
-    assert get(f"{front}/api/v1/hours/me").status_code == 200
+    assert get(f"{nginx_url}/api/v1/hours/me").status_code == 200
 
 
 @pytest.mark.parametrize("path", ["/api/v1/hoursx", "/api/v1/", "/elsewhere/metrics"])
-def test_an_address_of_nobody_is_a_404_problem(front: str, path: str) -> None:
-    answer = get(front + path)
+def test_an_unknown_path_gives_a_404_problem(nginx_url: str, path: str) -> None:
+    answer = get(nginx_url + path)
     assert (answer.status_code, answer.json()["status"]) == (404, 404)
     assert "frame-ancestors 'none'" in answer.headers["Content-Security-Policy"]
     assert answer.headers["Referrer-Policy"] == "same-origin"
 
 
-def test_people_are_told_as_people(front: str) -> None:
-    lost, away = get(f"{front}/nowhere"), get(f"{front}/activities/1")
+def test_browsers_get_errors_as_html_pages(nginx_url: str) -> None:
+    lost, away = get(f"{nginx_url}/nowhere"), get(f"{nginx_url}/activities/1")
     assert (lost.status_code, away.status_code) == (404, 503)
     assert "页面不存在" in lost.content.decode()
     assert "本页会自动重试" in away.content.decode()
@@ -150,56 +150,56 @@ def test_people_are_told_as_people(front: str) -> None:
 
 
 @pytest.mark.parametrize("path", ["/nowhere", "/activities/1"])
-def test_what_nginx_says_itself_looks_as_the_pages_do(front: str, path: str) -> None:
-    answer = get(front + path, cookies={"size": "large"})
-    told, policy = answer.content.decode(), answer.headers["Content-Security-Policy"]
+def test_nginx_error_pages_match_the_sites_style(nginx_url: str, path: str) -> None:
+    answer = get(nginx_url + path, cookies={"size": "large"})
+    reply, policy = answer.content.decode(), answer.headers["Content-Security-Policy"]
     assert answer.headers["X-Content-Type-Options"] == "nosniff"
     assert policy.startswith("default-src 'none'; style-src 'self'")
     assert "frame-ancestors 'none'" in policy
     assert "unsafe" not in policy
-    assert '<html lang="zh-CN" class="large">' in told
-    assert "<style" not in told
-    assert "<script" not in told
-    for asset in re.findall(r'(?:href|src)="(/assets/[^"]+)"', told):
-        assert get(front + asset).json()["path"] == asset
-    assert '<a class="btn btn-primary" href="/">' in told
-    normal = get(front + path, cookies={"size": '"><b>'}).content.decode()
+    assert '<html lang="zh-CN" class="large">' in reply
+    assert "<style" not in reply
+    assert "<script" not in reply
+    for asset in re.findall(r'(?:href|src)="(/assets/[^"]+)"', reply):
+        assert get(nginx_url + asset).json()["path"] == asset
+    assert '<a class="btn btn-primary" href="/">' in reply
+    normal = get(nginx_url + path, cookies={"size": '"><b>'}).content.decode()
     assert normal.startswith('<!doctype html><html lang="zh-CN"><head>')
 
 
-def test_a_file_that_is_too_large_is_told_as_a_page_too(front: str) -> None:
-    with socket.create_connection(("127.0.0.1", int(front.rpartition(":")[2])), 10) as line:
+def test_an_oversized_upload_gets_an_error_page(nginx_url: str) -> None:
+    with socket.create_connection(("127.0.0.1", int(nginx_url.rpartition(":")[2])), 10) as line:
         length = 33 * 1024 * 1024
         line.sendall(f"POST /my/corrections/new HTTP/1.1\r\nHost: x\r\nContent-Length: {length}"
                      "\r\n\r\n".encode())  # fmt: skip
         answer = HTTPResponse(line)
         answer.begin()
-        told = answer.read().decode()
+        reply = answer.read().decode()
     assert (answer.status, answer.getheader("Content-Type")) == (413, "text/html; charset=utf-8")
     assert "default-src 'none'" in (answer.getheader("Content-Security-Policy") or "")
-    assert "10 MB" in told
-    assert "The file is too large" in told
+    assert "10 MB" in reply
+    assert "The file is too large" in reply
 
 
-def test_an_address_that_is_too_long_has_a_page_of_ours(front: str) -> None:
-    page = get(f"{front}/public?q={'x' * 9000}")
+def test_an_overlong_url_gets_the_sites_error_page(nginx_url: str) -> None:
+    page = get(f"{nginx_url}/public?q={'x' * 9000}")
     assert (page.status_code, page.headers["Content-Type"]) == (414, "text/html; charset=utf-8")
     assert "8,000 characters" in page.content.decode()
-    told = get(f"{front}/api/v1/hours/me?q={'x' * 9000}")
-    assert (told.status_code, told.json()["type"]) == (414, "/problems/address-too-long")
-    assert get(f"{front}/api/v1/hours/me?q={'x' * 7900}").status_code == 200
-    assert "8,000" in get(f"{front}/public", headers={"Cookie": "x" * 9000}).content.decode()
+    reply = get(f"{nginx_url}/api/v1/hours/me?q={'x' * 9000}")
+    assert (reply.status_code, reply.json()["type"]) == (414, "/problems/address-too-long")
+    assert get(f"{nginx_url}/api/v1/hours/me?q={'x' * 7900}").status_code == 200
+    assert "8,000" in get(f"{nginx_url}/public", headers={"Cookie": "x" * 9000}).content.decode()
 
 
-def test_what_all_pages_look_like_comes_from_whoever_is_there(front: str) -> None:
-    assert get(f"{front}/assets/1/kindhours.css").json()["path"] == "/assets/1/kindhours.css"
+def test_shared_assets_come_from_any_running_service(nginx_url: str) -> None:
+    assert get(f"{nginx_url}/assets/1/kindhours.css").json()["path"] == "/assets/1/kindhours.css"
 
 
-def test_a_page_holds_pieces_of_others_and_a_gap_for_who_is_away(front: str) -> None:
+def test_a_page_includes_other_services_fragments_and_omits_stopped_ones(nginx_url: str) -> None:
     held = ("/hours/parts/me", "/activities/parts/next")
     Echo.page = "".join(f'[<!--# include virtual="{path}" -->]' for path in held)
     try:
-        page = get(f"{front}/hours/page", headers={"Cookie": "session=x"}).text
+        page = get(f"{nginx_url}/hours/page", headers={"Cookie": "session=x"}).text
     finally:
         Echo.page = None
     mine, gone = re.findall(r"\[(.*?)\]", page)
@@ -210,12 +210,10 @@ def test_a_page_holds_pieces_of_others_and_a_gap_for_who_is_away(front: str) -> 
 
 @pytest.mark.parametrize("service", SERVICES)
 @pytest.mark.parametrize("path", ["/{}/metrics", "//{}//metrics", "/{}/%6detrics", "/{}/metrics/"])
-def test_the_figures_of_a_service_are_nobody_s_business(
-    service: str, path: str, tmp_path: Path
-) -> None:
-    with nginx_before(service, tmp_path) as front:
-        assert get(f"{front}/{service}/healthz").status_code == 200
-        assert get(front + path.format(service)).status_code == 404
+def test_service_metrics_are_not_public(service: str, path: str, tmp_path: Path) -> None:
+    with start_nginx(service, tmp_path) as nginx_url:
+        assert get(f"{nginx_url}/{service}/healthz").status_code == 200
+        assert get(nginx_url + path.format(service)).status_code == 404
 
 
 KNOCKS = [
@@ -229,17 +227,17 @@ KNOCKS = [
 SLOW = {"ADDRESS_RATE": "1r/m", "ADDRESS_BURST": str(len(KNOCKS) - 1)}
 
 
-def test_one_address_knocks_only_so_often_and_hears_when_to_come_back(tmp_path: Path) -> None:
-    with nginx_before("volunteers", tmp_path, **SLOW) as front:
+def test_a_client_is_rate_limited_and_gets_retry_after(tmp_path: Path) -> None:
+    with start_nginx("volunteers", tmp_path, **SLOW) as nginx_url:
 
         def ask(method: str, path: str, **headers: str) -> requests.Response:
-            return requests.request(method, front + path, headers=headers, timeout=10)
+            return requests.request(method, nginx_url + path, headers=headers, timeout=10)
 
-        assert [ask(*knock).status_code for knock in KNOCKS] == [200] * len(KNOCKS)
-        for knock in KNOCKS:
-            no = ask(*knock, **{"X-Forwarded-For": "8.8.8.8"})
+        assert [ask(*send_request).status_code for send_request in KNOCKS] == [200] * len(KNOCKS)
+        for send_request in KNOCKS:
+            no = ask(*send_request, **{"X-Forwarded-For": "8.8.8.8"})
             assert (no.status_code, no.headers["Retry-After"]) == (429, "5")
-            if not knock[1].startswith("/api/"):
+            if not send_request[1].startswith("/api/"):
                 assert "请求过多" in no.content.decode()
                 continue
             assert no.headers["Content-Type"] == "application/problem+json"
@@ -252,25 +250,25 @@ def test_one_address_knocks_only_so_often_and_hears_when_to_come_back(tmp_path: 
             assert ask(*other).status_code == 200
 
 
-def test_a_proxy_of_ours_says_whom_a_request_comes_from(tmp_path: Path) -> None:
+def test_a_trusted_proxy_can_forward_the_client_address(tmp_path: Path) -> None:
     trusting = {**SLOW, "ADDRESS_BURST": "1", "TRUSTED_PROXIES": "127.0.0.0/8"}
-    with nginx_before("volunteers", tmp_path, **trusting) as front:
+    with start_nginx("volunteers", tmp_path, **trusting) as nginx_url:
 
-        def knock(address: str) -> requests.Response:
+        def send_request(address: str) -> requests.Response:
             headers = {"X-Forwarded-For": address, "X-Forwarded-Proto": "https"}
-            return requests.post(f"{front}/api/v1/sessions", headers=headers, timeout=10)
+            return requests.post(f"{nginx_url}/api/v1/sessions", headers=headers, timeout=10)
 
-        heard = knock("6.6.6.6, 8.8.8.8").json()
-        assert (heard["X-Forwarded-For"], heard["X-Forwarded-Proto"]) == ("8.8.8.8", "https")
+        echoed = send_request("6.6.6.6, 8.8.8.8").json()
+        assert (echoed["X-Forwarded-For"], echoed["X-Forwarded-Proto"]) == ("8.8.8.8", "https")
         homes = ["8.8.8.8", "8.8.8.8", "9.9.9.9"]
         homes += ["2001:db8:1:2::1", "2001:db8:1:2:3::1", "2001:db8:1:2:4::1", "2001:db8:1:3::1"]
-        answers = [knock(home).status_code for home in homes]
+        answers = [send_request(home).status_code for home in homes]
         assert answers == [200, 429, 200, 200, 200, 429, 200]
 
 
-def test_two_gigabytes_are_refused_before_they_are_sent(front: str) -> None:
-    """The answer comes on the headers alone, and says what to do."""
-    host, port = front.removeprefix("http://").split(":")
+def test_a_two_gigabyte_body_is_refused_before_it_is_sent(nginx_url: str) -> None:
+    """The response follows the headers alone, and says what to do."""
+    host, port = nginx_url.removeprefix("http://").split(":")
     head = (
         "POST /api/v1/back-entries/x/proof HTTP/1.1\r\nHost: here\r\n"
         f"Content-Type: multipart/form-data; boundary=x\r\nContent-Length: {2 * 1024**3}\r\n\r\n"
@@ -279,13 +277,13 @@ def test_two_gigabytes_are_refused_before_they_are_sent(front: str) -> None:
         line.sendall(head.encode())
         answer = HTTPResponse(line)
         answer.begin()
-        told = json.loads(answer.read())
+        reply = json.loads(answer.read())
     assert (answer.status, answer.headers["Content-Type"]) == (413, "application/problem+json")
-    assert (told["type"], "10 MB" in told["title"]) == ("/problems/too-large", True)
+    assert (reply["type"], "10 MB" in reply["title"]) == ("/problems/too-large", True)
 
 
 def test_help_errors_give_the_hotlines_and_leave_no_trace(tmp_path):
-    with nginx_before("hours", tmp_path) as address, requests.Session() as session:
+    with start_nginx("hours", tmp_path) as address, requests.Session() as session:
         responses = [
             session.get(f"{address}/help"),
             session.get(f"{address}/desk/incidents/new"),
@@ -325,11 +323,11 @@ def test_a_saturated_service_admits_400_requests_and_the_rest_are_refused(tmp_pa
 
         for path in ["/activities", "/places"] * 400:
             send_and_abandon(path)
-        front = f"http://127.0.0.1:{port}"
+        nginx_url = f"http://127.0.0.1:{port}"
         api, form = (
-            requests.post(front + url, timeout=10) for url in ("/api/v1/check-ins", "/c/in")
+            requests.post(nginx_url + url, timeout=10) for url in ("/api/v1/check-ins", "/c/in")
         )
-        page, help_page = get(f"{front}/c"), get(f"{front}/help")
+        page, help_page = get(f"{nginx_url}/c"), get(f"{nginx_url}/help")
         for path in ("/onsite/1/screen/now", "/api/v1/shifts/1/code", "/api/v1/hours/me"):
             send_and_abandon(path)  # separate allowances
     for response in (api, form, page, help_page):

@@ -1,4 +1,4 @@
-"""Whoever chooses a port has it until it is given back, also before anybody listens there."""
+"""A chosen port stays reserved until it is released, even before anything listens on it."""
 
 import socket
 import subprocess
@@ -16,12 +16,12 @@ CHOOSE = "import sys; from deploy.local.ports import free_port; print(free_port(
 
 
 def chosen_elsewhere(preferred_port: int) -> int:
-    """What another process gets that would like the same port."""
+    """Return the port that another process gets when it prefers the same one."""
     command = [sys.executable, "-c", CHOOSE.format(preferred_port)]
     return int(subprocess.run(command, capture_output=True, text=True, check=True).stdout)
 
 
-def test_two_runs_started_together_get_ports_of_their_own() -> None:
+def test_two_concurrent_runs_get_different_ports() -> None:
     port = ports.free_port()
     try:
         assert chosen_elsewhere(port) != port
@@ -30,7 +30,7 @@ def test_two_runs_started_together_get_ports_of_their_own() -> None:
     assert chosen_elsewhere(port) == port
 
 
-def test_a_copied_folder_remembers_the_ports_of_another_run_and_takes_others() -> None:
+def test_a_copied_data_folder_does_not_reuse_the_running_originals_ports() -> None:
     first = RunFile()
     first.choose_ports()
     copy = RunFile(ports=dict(first.ports))
@@ -42,7 +42,7 @@ def test_a_copied_folder_remembers_the_ports_of_another_run_and_takes_others() -
         copy.release_ports()
 
 
-def test_a_port_that_was_asked_for_and_is_taken_is_named() -> None:
+def test_a_requested_port_that_is_in_use_is_reported() -> None:
     with socket.create_server(("127.0.0.1", 0)) as other:
         port = other.getsockname()[1]
         run = RunFile()
@@ -51,8 +51,8 @@ def test_a_port_that_was_asked_for_and_is_taken_is_named() -> None:
         run.release_ports()
 
 
-def test_an_nginx_whose_port_was_taken_meanwhile_says_so(tmp_path: Path) -> None:
-    """Another program came between the choice and the start, and even answers there."""
+def test_nginx_reports_a_port_taken_after_it_was_chosen(tmp_path: Path) -> None:
+    """Another program binds the port before nginx starts, and even responds on it."""
     with socket.create_server(("127.0.0.1", 0)) as other:
         port = other.getsockname()[1]
         webs = dict.fromkeys(SERVICES, 9)

@@ -1,4 +1,4 @@
-""".env.example names every setting with its true default, and compose hands each to its service."""
+""".env.example lists every setting with its real default, and Compose passes each one on."""
 
 import re
 from importlib import import_module
@@ -57,7 +57,7 @@ def test_compose_has_the_defaults_of_the_example() -> None:
     assert given - older - its_own <= defaults().items()
 
 
-def test_compose_listens_on_this_machine_unless_it_is_told_otherwise() -> None:
+def test_compose_listens_on_loopback_by_default() -> None:
     compose: dict[str, Any] = yaml.safe_load((ROOT / "docker-compose.yml").read_text())
     started = [service for service in compose["services"].values() if "profiles" not in service]
     published = [port for service in started for port in service.get("ports", ())]
@@ -75,7 +75,7 @@ def test_nginx_has_the_same_defaults_everywhere() -> None:
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_the_defaults_of_the_example_are_the_true_ones(
+def test_the_examples_defaults_match_the_code(
     service: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for name, value in keys.load_or_generate(tmp_path).items():
@@ -91,7 +91,7 @@ def test_the_defaults_of_the_example_are_the_true_ones(
 @pytest.mark.parametrize("service", SERVICES)
 def test_compose_hands_each_service_the_settings_it_reads(service: str) -> None:
     compose: dict[str, Any] = yaml.safe_load(COMPOSE.read_text())
-    wanted = read_in("shared/**/*.py", f"services/{service}/**/*.py") - LOCAL_ONLY
+    expected = read_in("shared/**/*.py", f"services/{service}/**/*.py") - LOCAL_ONLY
     for part in ("web", "worker"):
         given = compose["services"][f"{service}-{part}"]["environment"]
-        assert wanted <= given.keys()
+        assert expected <= given.keys()

@@ -1,4 +1,4 @@
-"""The whole system on this machine: it comes up, heals, keeps its data, and leaves nothing."""
+"""The local stack starts, restarts killed processes, keeps its data and stops cleanly."""
 
 import json
 import os
@@ -47,8 +47,8 @@ get = partial(requests.get, timeout=10)
 
 
 def sign_in(stack: Stack, person: SignIn) -> None:
-    asked = {"phone": person.phone, "password": person.password}
-    answer = requests.post(f"{stack.url}/api/v1/sessions", json=asked, timeout=10)
+    credentials = {"phone": person.phone, "password": person.password}
+    answer = requests.post(f"{stack.url}/api/v1/sessions", json=credentials, timeout=10)
     assert answer.status_code in (200, 201), answer.text
 
 
@@ -70,17 +70,17 @@ def until(happened: Callable[[], bool], seconds: float = 120) -> None:
         time.sleep(0.05)
 
 
-def family(stack: Stack) -> list[psutil.Process]:
+def process_tree(stack: Stack) -> list[psutil.Process]:
     leaders = [psutil.Process(stack.process(name).pid) for name in stack.names]
     return leaders + [child for one in leaders for child in one.children(recursive=True)]
 
 
-def test_everything_is_green_under_one_address(stack: Stack) -> None:
+def test_all_services_are_healthy_behind_one_url(stack: Stack) -> None:
     assert green(stack)
     assert get(f"{stack.url}/api/hours/openapi.json").json()["openapi"] == "3.1.0"
 
 
-def test_the_first_people_sign_in_and_are_founded_once(stack: Stack) -> None:
+def test_initial_accounts_sign_in_and_are_created_once(stack: Stack) -> None:
     first = ensure_initial_accounts(stack)
     assert ensure_initial_accounts(stack) == first
     assert {one.role for one in first} == {"administrator", "coordinator", "organiser", "volunteer"}
@@ -88,12 +88,12 @@ def test_the_first_people_sign_in_and_are_founded_once(stack: Stack) -> None:
         sign_in(stack, one)
 
 
-def test_it_fits_a_small_machine(stack: Stack) -> None:
-    shared_out = sum(one.memory_full_info().pss for one in {*family(stack)})
+def test_memory_use_fits_a_small_machine(stack: Stack) -> None:
+    shared_out = sum(one.memory_full_info().pss for one in {*process_tree(stack)})
     assert shared_out < MOST_MEGABYTES * MEGABYTE
 
 
-def test_a_service_reaches_neither_database_nor_voice_of_another(stack: Stack) -> None:
+def test_a_service_cannot_use_another_services_database_or_exchange(stack: Stack) -> None:
     secrets, ports = keys.load_or_generate(stack.folder), stack.run.ports
     uri = mongo.uri(ports["mongod"], user="hours", password=secrets["MONGO_hours"])
     with MongoClient(uri) as client:
@@ -118,7 +118,7 @@ def test_a_service_reaches_neither_database_nor_voice_of_another(stack: Stack) -
     "name",
     ["hours.web", "hours.worker", "nginx", "epmd", "mongod", "rabbitmq"],
 )
-def test_what_is_killed_comes_back_by_itself(stack: Stack, name: str) -> None:
+def test_a_killed_process_is_restarted(stack: Stack, name: str) -> None:
     before = stack.process(name).pid
     os.kill(before, signal.SIGKILL)
     until(lambda: stack.restarts(name) > 0 and stack.process(name).alive)
@@ -137,16 +137,17 @@ def test_a_folder_has_one_stack_at_a_time(stack: Stack) -> None:
     assert green(stack)
 
 
-def test_after_a_stop_nothing_is_left_and_a_new_start_has_the_data(
+def test_a_stop_leaves_no_process_and_a_restart_keeps_the_data(
     stack: Stack, folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The new start also follows a setting that changed, and gives a service that is new, as far
-    as this installation knows, its users, secrets and queues."""
+    """The restart also applies a changed setting, and creates users, secrets and queues for a
+    service that the installation lacks.
+    """
     (first, *_) = ensure_initial_accounts(stack)
-    url, everybody = stack.url, family(stack)
-    _forget(stack, "notifications")
+    url, everybody = stack.url, process_tree(stack)
+    _remove_service(stack, "notifications")
     stack.stop()
-    assert not any(map(_lives, everybody))
+    assert not any(map(_is_alive, everybody))
     monkeypatch.setenv("SESSION_DAYS", "7")
     stack.start()
     assert stack.url == url
@@ -158,8 +159,8 @@ def test_after_a_stop_nothing_is_left_and_a_new_start_has_the_data(
     assert [stack.restarts(f"{one}.worker") for one in SERVICES] == [0] * len(SERVICES)
 
 
-def _forget(stack: Stack, service: str) -> None:
-    """Take away what an installation has got for a service."""
+def _remove_service(stack: Stack, service: str) -> None:
+    """Remove a service's users, secrets and queues from an installation."""
     until(lambda: stack.process(f"{service}.worker").alive)
     with MongoClient[Any](stack.run.mongo_uri) as client:
         client.admin.command("dropUser", service)
@@ -182,7 +183,7 @@ def test_an_older_program_refuses_a_newer_database_in_one_line(stack: Stack) -> 
     assert "\n" not in str(no.value)
 
 
-def test_servers_that_are_given_are_used_and_none_is_started(
+def test_external_servers_are_used_and_none_is_started(
     tmp_path: Path, mongo_uri: str, amqp_uri: str
 ) -> None:
     with Stack(tmp_path, mongo_uri=mongo_uri, amqp_uri=amqp_uri) as stack:
@@ -194,7 +195,7 @@ def test_servers_that_are_given_are_used_and_none_is_started(
             client.drop_database(f"kindhours_{service}")
 
 
-def _lives(process: psutil.Process) -> bool:
+def _is_alive(process: psutil.Process) -> bool:
     try:
         return process.status() != psutil.STATUS_ZOMBIE
     except psutil.NoSuchProcess:

@@ -1,4 +1,4 @@
-"""What systemd's units start, started as they say it: by their commands, in their settings."""
+"""Start the systemd units' commands with the units' own settings."""
 
 import json
 import re
@@ -29,7 +29,7 @@ def read(file: Path) -> dict[str, str]:
 
 
 class Units:
-    """The folder for systemd, beside servers that know the users it names."""
+    """The generated systemd folder, and servers that have the users it names."""
 
     def __init__(self, folder: Path, numbers: dict[str, int], ending: ExitStack) -> None:
         self.folder, self.numbers, self._ending = folder, numbers, ending
@@ -86,17 +86,17 @@ def units(tmp_path: Path) -> Iterator[Units]:
 
 
 def _written(folder: Path, mongo_uri: str, bus: int) -> dict[str, str]:
-    made = subprocess.run(
+    process = subprocess.run(
         ["sh", "deploy/docker/make_env.sh"], cwd=ROOT, capture_output=True, text=True, check=True
     ).stdout
     at = mongo_uri.removeprefix("mongodb://") + "&authSource=admin"
-    (folder / ".env").write_text(f"{made}\nMONGO_AT={at}\nBUS_AT=127.0.0.1:{bus}//\n")
+    (folder / ".env").write_text(f"{process}\nMONGO_AT={at}\nBUS_AT=127.0.0.1:{bus}//\n")
     words = ["systemd", str(folder), "--settings", str(folder / ".env")]
     assert CliRunner().invoke(command, words).exit_code == 0
     return read(folder / "operator/settings.env")
 
 
-def test_a_service_stands_by_its_units_alone(units: Units) -> None:
+def test_a_service_runs_from_its_units_alone(units: Units) -> None:
     assert "hours: format" in units.run("migrate")
     assert "/setup?token=" in units.run("setup-link")
     passwords = json.dumps(dict.fromkeys(FIRST_ROLES, PASSWORD))

@@ -1,4 +1,4 @@
-"""A MongoDB and a RabbitMQ elsewhere, over TLS: both sides show a certificate."""
+"""Connect to an external MongoDB and RabbitMQ over mutual TLS."""
 
 import os
 import subprocess
@@ -30,8 +30,8 @@ ssl_options.fail_if_no_peer_cert = true
 
 
 @dataclass(frozen=True)
-class Outside:
-    """Ports of servers whose certificates name ``localhost``, and the files to reach them with."""
+class ExternalServers:
+    """Ports of servers with certificates for ``localhost``, and the client's files."""
 
     mongo: int
     broker: int
@@ -53,30 +53,32 @@ class Outside:
 
 
 @pytest.fixture(scope="module")
-def outside(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Outside]:
+def external_servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ExternalServers]:
     folder = tmp_path_factory.mktemp("tls")
     authority = Authority(folder, "authority")
     numbers = {name: ports.free_port() for name in ("mongo", "tls", "amqp", "distribution", "epmd")}
-    found = Outside(
+    servers = ExternalServers(
         numbers["mongo"], numbers["tls"], authority.file, authority.certify("worker.example")
     )
     with ExitStack() as ending:
         ending.callback(ports.release, numbers.values())
         server = authority.certify("localhost")
-        _start(_mongod(folder, found, server), ending)
+        _start(_mongod(folder, servers, server), ending)
         _start(rabbitmq.port_mapper(folder / "epmd.log", numbers["epmd"]), ending)
-        broker = _broker(folder, numbers, found, server)
+        broker = _broker(folder, numbers, servers, server)
         _start(broker, ending)
         found_set = {
             "_id": mongo.REPLICA_SET,
-            "members": [{"_id": 0, "host": f"localhost:{found.mongo}"}],
+            "members": [{"_id": 0, "host": f"localhost:{servers.mongo}"}],
         }
-        uri = found.settings()["MONGO_URI"].replace("replicaSet=kindhours", "directConnection=true")
+        uri = servers.settings()["MONGO_URI"].replace(
+            "replicaSet=kindhours", "directConnection=true"
+        )
         with MongoClient(uri, serverSelectionTimeoutMS=60_000) as client:
             client.admin.command("replSetInitiate", found_set)
             until(lambda: client.admin.command("hello")["isWritablePrimary"])
         wait_until(lambda: rabbitmq.can_connect(numbers["amqp"], "operator", "secret"), broker)
-        yield found
+        yield servers
 
 
 def _start(process: Process, ending: ExitStack) -> None:
@@ -84,14 +86,14 @@ def _start(process: Process, ending: ExitStack) -> None:
     ending.callback(process.end)
 
 
-def _mongod(folder: Path, found: Outside, own: Path) -> Process:
+def _mongod(folder: Path, found: ExternalServers, own: Path) -> Process:
     server = mongo.process(folder / "mongo", folder / "mongod.log", found.mongo)
     server.command = [*server.command, "--tlsMode", "requireTLS", "--tlsCAFile", found.authority]
     server.command += ["--tlsCertificateKeyFile", own]
     return server
 
 
-def _broker(folder: Path, numbers: dict[str, int], found: Outside, own: Path) -> Process:
+def _broker(folder: Path, numbers: dict[str, int], found: ExternalServers, own: Path) -> Process:
     home = folder / "rabbitmq"
     everybody = users.definitions([users.operator("secret")])
     broker = rabbitmq.process(home, folder / "rabbitmq.log", numbers, everybody)
@@ -102,18 +104,20 @@ def _broker(folder: Path, numbers: dict[str, int], found: Outside, own: Path) ->
 
 def migrate(settings: dict[str, str]) -> subprocess.CompletedProcess[str]:
     command = [sys.executable, "-m", "deploy.cli", "migrate"]
-    found = {**os.environ, **settings}
+    environment = {**os.environ, **settings}
     return subprocess.run(
-        command, cwd=ROOT, env=found, capture_output=True, text=True, check=False, timeout=120
+        command, cwd=ROOT, env=environment, capture_output=True, text=True, check=False, timeout=120
     )
 
 
-def test_a_worker_lives_on_servers_elsewhere(
-    outside: Outside, token_keys: tuple[str, str], tmp_path: Path
+def test_a_worker_runs_on_external_servers_over_tls(
+    external_servers: ExternalServers, token_keys: tuple[str, str], tmp_path: Path
 ) -> None:
-    settings = outside.settings()
+    settings = external_servers.settings()
     # The first address is not on the certificate, so the second must be checked by its own name.
-    settings["AMQP_URI"] = settings["AMQP_URI"].replace("@", f"@127.0.0.1:{outside.broker},")
+    settings["AMQP_URI"] = settings["AMQP_URI"].replace(
+        "@", f"@127.0.0.1:{external_servers.broker},"
+    )
     prepared = migrate(settings)
     assert prepared.returncode == 0, prepared.stderr
     secrets = {"TOKEN_PUBLIC_KEY": token_keys[1], "SENDING_KEYS": f"1:{new_key()}"}
@@ -138,19 +142,22 @@ def test_a_worker_lives_on_servers_elsewhere(
         ("own", ("connection closed", "unknown ca", "trusts the issuer")),
     ],
 )
-def test_what_the_certificates_do_not_say_is_refused_with_the_reason(
-    outside: Outside, tmp_path: Path, server: str, wrong: str, reason: str | tuple[str, ...]
+def test_a_certificate_mismatch_is_refused_with_the_reason(
+    external_servers: ExternalServers,
+    tmp_path: Path,
+    server: str,
+    wrong: str,
+    reason: str | tuple[str, ...],
 ) -> None:
-    """A server that another name is written on, that somebody else signed, or that does not know
-    who signed us."""
+    """Covers a wrong host name, an unknown server authority and an unknown client authority."""
     stranger = Authority(tmp_path, "stranger")
     changes = {
         "name": {"host": "127.0.0.1"},
         "authority": {"authority": stranger.file},
         "own": {"own": stranger.certify("worker.example")},
     }
-    bad = outside.settings(**changes[wrong])  # type: ignore[arg-type]
-    refused = migrate({**outside.settings(), server: bad[server]})
+    bad = external_servers.settings(**changes[wrong])  # type: ignore[arg-type]
+    refused = migrate({**external_servers.settings(), server: bad[server]})
     assert refused.returncode == 1
     assert refused.stderr.startswith("Error: a server is not responding: ")
     reasons = (reason,) if isinstance(reason, str) else reason

@@ -1,4 +1,4 @@
-"""What is open to who signed in by a code that nobody has vouched for."""
+"""Find the commands open to a provisional session, signed in by an unconfirmed code."""
 
 from flask import Flask
 from werkzeug.routing import AnyConverter, IntegerConverter, Rule
@@ -12,18 +12,28 @@ _COMMANDS = frozenset({"POST", "PUT", "PATCH", "DELETE"})
 
 
 def provisional(private_key: str, clock: SettableClock) -> str:
-    """The value of an Authorization header; with every role there is, as no such token is ever
-    signed: roles are not what opens a command."""
+    """Return an Authorization header for a provisional session with every role.
+
+    No real token is like this; it shows that roles do not unlock a command.
+    """
     roles = (Grant("administrator", "/"),)
     who = Identity("0" * 24, "V000000", roles, "en", provisional=True)
     return f"Bearer {sign(who, private_key, at=clock.now, minutes=60)}"
 
 
 def open_commands(app: Flask, bearer: str) -> set[str]:
-    """Every command of the API and the pages that somebody signed in may send, sent; the names of
-    those that were not refused for want of a second person: "POST /volunteers/me/password"."""
-    asked = [(method, rule) for rule in app.url_map.iter_rules() for method in _methods(app, rule)]
-    return {f"{method} {rule.rule}" for method, rule in asked if _let_in(app, method, rule, bearer)}
+    """Send every API and page command, and return those that a provisional session may use.
+
+    Each is named like "POST /volunteers/me/password".
+    """
+    commands = [
+        (method, rule) for rule in app.url_map.iter_rules() for method in _methods(app, rule)
+    ]
+    return {
+        f"{method} {rule.rule}"
+        for method, rule in commands
+        if _is_admitted(app, method, rule, bearer)
+    }
 
 
 def _methods(app: Flask, rule: Rule) -> set[str]:
@@ -31,7 +41,7 @@ def _methods(app: Flask, rule: Rule) -> set[str]:
     return {one for one in there if policy_of(app, rule.endpoint, one) not in (None, "public")}
 
 
-def _let_in(app: Flask, method: str, rule: Rule, bearer: str) -> bool:
+def _is_admitted(app: Flask, method: str, rule: Rule, bearer: str) -> bool:
     with app.test_request_context():
         path = rule.build({name: filling(rule, name) for name in rule.arguments})
     assert path is not None
@@ -40,12 +50,12 @@ def _let_in(app: Flask, method: str, rule: Rule, bearer: str) -> bool:
     client.set_cookie("session", bearer.removeprefix("Bearer "))
     headers = {"Authorization": bearer, "X-CSRF": "x" * 32}
     answer = client.open(path[1], method=method, headers=headers)
-    told = answer.get_data(as_text=True)
-    return answer.status_code != 403 or NotVouched.en[:40] not in told
+    text = answer.get_data(as_text=True)
+    return answer.status_code != 403 or NotVouched.en[:40] not in text
 
 
 def filling(rule: Rule, name: str) -> object:
-    """A value the rule's converter takes."""
+    """Return a value that the rule's converter accepts."""
     taking = rule._converters[name]
     if isinstance(taking, AnyConverter):
         return min(taking.items)

@@ -1,4 +1,4 @@
-"""Repeats of commands whose process died after its write, before the answer was kept."""
+"""Retry commands whose process died after its write but before storing the response."""
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
@@ -17,7 +17,7 @@ Send = Callable[[dict[str, str]], Any]
 
 @dataclass(frozen=True)
 class Outcome:
-    """What one try was answered, and all there was after it."""
+    """One attempt's response, and the database's contents after it."""
 
     status: int
     body: Any
@@ -33,39 +33,42 @@ def two_tries(
     noted: Iterable[str] = (),
     later: float = 70,
 ) -> tuple[Outcome, Outcome]:
-    """What ``send(headers)`` leads to, the first time by a process that dies, and again with the
-    same key. Fails where the first is refused, or the second not run but answered from what is
-    kept. A repeat that is borne well is answered like the first and changes nothing: the two
-    outcomes are equal.
+    """Return the outcomes of ``send(headers)`` by a process that dies, and of a retry with the same
+    key.
 
-    ``new``: fields of an answer that are secrets, made anew, or the times when they are over.
-    ``noted``: collections in which tries and looks are counted, whether they are repeats or not.
-    ``later``: seconds between the two.
+    An idempotent command gives two equal outcomes. Fails if the first attempt is refused, or if the
+    retry gets a stored response without running.
+
+    ``new`` names response fields that may differ: fresh secrets and their expiry times. ``noted``
+    names collections that log every attempt or access. ``later`` is the seconds between the
+    attempts.
     """
     first = send(KEY)
     assert 200 <= first.status_code < 300, first.text
-    done = Outcome(first.status_code, _but(first, new), state(database, noted))
+    done = Outcome(first.status_code, _without(first, new), state(database, noted))
     die_unanswered(database, clock, later)
     again = send(KEY)
     assert "Idempotent-Replayed" not in again.headers, "it was not run again"
-    return done, Outcome(again.status_code, _but(again, new), state(database, noted))
+    return done, Outcome(again.status_code, _without(again, new), state(database, noted))
 
 
 def die_unanswered(database: Db, clock: SettableClock, later: float = 70) -> None:
-    """What a process leaves that was killed before it kept its answer, and a minute ago: the key
-    is given up by then, and a code that was shown is over."""
+    """Leave the state of a process killed a minute ago, before it stored its response.
+
+    By then its idempotency key is released, and any code that it showed has expired.
+    """
     database[RESPONSES].update_many({}, {"$set": {"answer": None}})
     clock.advance(seconds=later)
 
 
 def state(database: Db, noted: Iterable[str] = ()) -> dict[str, list[Document]]:
-    """All there is, with the events on their way; but the kept answers and what is ``noted``."""
+    """Return all documents with their outboxes, except stored responses and ``noted``."""
     names = set(database.list_collection_names()) - {RESPONSES, *noted}
     return {name: list(database[name].find().sort("_id", 1)) for name in names}
 
 
 def commands_of(app: Flask) -> set[str]:
-    """Every route that changes something, as "POST /sign-ups/<sign_up_id>/accept"."""
+    """Return every route that changes data, as "POST /sign-ups/<sign_up_id>/accept"."""
     return {
         f"{method} {rule.rule.removeprefix('/api/v1').replace('string:', '')}"
         for rule in app.url_map.iter_rules()
@@ -74,6 +77,6 @@ def commands_of(app: Flask) -> set[str]:
     }
 
 
-def _but(answer: Any, new: Iterable[str]) -> Any:
+def _without(answer: Any, new: Iterable[str]) -> Any:
     body = answer.get_json(silent=True)
     return {**body, **dict.fromkeys(new)} if new else body

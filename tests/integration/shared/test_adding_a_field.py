@@ -1,5 +1,7 @@
-"""What a maintainer does for a new text that shows on rosters and in their export: it is done here,
-on a copy of the sources, and the walks meet the fields there."""
+"""Add a text field to a copy of the source as a maintainer would, and run the field tests there.
+
+The field must appear on rosters and in their export.
+"""
 
 import os
 import subprocess
@@ -14,7 +16,7 @@ pytestmark = pytest.mark.system
 ROOT = Path(__file__).parents[3]
 Edits = dict[str, tuple[str, str]]
 """By file: a line is put before the one that begins so."""
-OF_AN_ACTIVITY: Edits = {
+ACTIVITY_EDITS: Edits = {
     "shared/contracts/activity_fields.py": (
         '    RecordField(name="point"',
         '    RecordField(name="meeting_point", zh="集合地点", en="meeting point", on_roster=True),',
@@ -24,7 +26,7 @@ OF_AN_ACTIVITY: Edits = {
         "{{ ui.record_field(form, fields.meeting_point) }}",
     ),
 }
-OF_A_VOLUNTEER: Edits = {
+VOLUNTEER_EDITS: Edits = {
     "shared/contracts/volunteer_fields.py": (
         ")\nON_ROSTER",
         '    RecordField(name="dialect", zh="方言", en="dialect", on_roster=True),',
@@ -34,19 +36,19 @@ OF_A_VOLUNTEER: Edits = {
         '    dialect: str = ""',
     ),
 }
-WALKS = ("activities", "volunteers")
+FIELD_TESTS = ("activities", "volunteers")
 
 
-def test_a_text_costs_two_lines(tmp_path: Path, mongo_uri: str) -> None:
+def test_a_new_text_field_needs_only_two_lines(tmp_path: Path, mongo_uri: str) -> None:
     for folder in ("services", "shared", "deploy", "tests"):
         copytree(ROOT / folder, tmp_path / folder, ignore=ignore_patterns("__pycache__"))
     copy(ROOT / "pyproject.toml", tmp_path)
-    for name, (before, line) in (OF_AN_ACTIVITY | OF_A_VOLUNTEER).items():
+    for name, (before, line) in (ACTIVITY_EDITS | VOLUNTEER_EDITS).items():
         path = tmp_path / name
         text = path.read_text(encoding="utf-8")
         assert text.count(f"\n{before}") == 1
         path.write_text(text.replace(f"\n{before}", f"\n{line}\n{before}"), encoding="utf-8")
-    walks = [f"tests/integration/{service}/walk_of_a_field.py" for service in WALKS]
+    walks = [f"tests/integration/{service}/walk_of_a_field.py" for service in FIELD_TESTS]
     done = subprocess.run(
         [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *walks],
         cwd=tmp_path,

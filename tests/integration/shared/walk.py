@@ -1,7 +1,7 @@
-"""Every route of a service, API and pages, by role and by state: who is not let in.
+"""Call every API and page route of a service as users who must be refused.
 
-Who is active has her roles. Who is suspended signs in again without any, so she is the volunteer
-here. Who was dismissed a second ago still holds a token with every role, and it is over.
+A suspended user signs in again without roles, and so counts as a plain volunteer. A user dismissed
+a second ago still holds a token with every role, but it is revoked.
 """
 
 from collections.abc import Iterator
@@ -22,19 +22,21 @@ Route = tuple[str, Rule, str]
 
 
 def strays(app: Flask, private_key: str, clock: SettableClock) -> list[str]:
-    """Routes that let in somebody they should not, as "suspended GET /office"; and how many were
-    tried stands in the last line."""
+    """Return the routes that admit somebody they should not, as "suspended GET /office".
+
+    The last line gives the number of routes tried.
+    """
     routes = list(_guarded(app))
-    found = []
+    admitted = []
     for role in ROLES[:-1]:
         token = _token(role, private_key, clock)
         above = [one for one in routes if ROLES.index(one[2]) > ROLES.index(role)]
-        found += [f"{role} {_name(one)}" for one in above if not _refused(app, one, token, 403)]
+        admitted += [f"{role} {_name(one)}" for one in above if not _refused(app, one, token, 403)]
     token = _token("administrator", private_key, clock)
     clock.advance(seconds=1)
     _dismiss(app, clock)
-    found += [f"dismissed {_name(one)}" for one in routes if not _refused(app, one, token, 401)]
-    return [*found, f"{len(routes)} routes"]
+    admitted += [f"dismissed {_name(one)}" for one in routes if not _refused(app, one, token, 401)]
+    return [*admitted, f"{len(routes)} routes"]
 
 
 def _guarded(app: Flask) -> Iterator[Route]:
@@ -51,17 +53,17 @@ def _token(role: str, private_key: str, clock: SettableClock) -> str:
 
 
 def _dismiss(app: Flask, clock: SettableClock) -> None:
-    told = {
+    event = {
         "volunteer_id": "e" * 24,
         "session_id": None,
         "before": format_instant(clock.now),
         "until": format_instant(clock.now + timedelta(minutes=15)),
     }
-    revocations.save_revocations(app.extensions["kindhours"].database, [told])
+    revocations.save_revocations(app.extensions["kindhours"].database, [event])
 
 
 def _refused(app: Flask, route: Route, token: str, status: int) -> bool:
-    """Whether the route says no; a piece of a page says it by being empty."""
+    """Return whether the route refused. A page fragment refuses by being empty."""
     method, rule, _ = route
     with app.test_request_context():
         built = rule.build({name: filling(rule, name) for name in rule.arguments})

@@ -1,4 +1,4 @@
-"""A sealed file tells when it was cut off, altered, put in another order or added to."""
+"""An encrypted backup file detects truncation, changes, reordering and appended data."""
 
 import io
 from collections.abc import Sequence
@@ -13,7 +13,7 @@ KEYS = {1: b"a" * 32, 2: b"b" * 32}
 BLOCKS = [b"first", b"", b"third " * 50, b"last"]
 
 
-def sealed(blocks: Sequence[bytes] = BLOCKS) -> bytes:
+def encrypt(blocks: Sequence[bytes] = BLOCKS) -> bytes:
     out = io.BytesIO()
     sealer = EncryptingWriter(out, KEYS)
     for number, block in enumerate(blocks, 1):
@@ -25,32 +25,32 @@ def read(data: bytes, keys: dict[int, bytes] = KEYS) -> list[bytes]:
     return list(decrypt_blocks(io.BytesIO(data), keys))
 
 
-FILE = sealed()
+FILE = encrypt()
 BEGINNING = FILE.index(b"\n") + 1
 
 
-def test_what_was_sealed_comes_back_and_cannot_be_read_in_the_file() -> None:
+def test_encrypted_data_reads_back_and_is_not_stored_in_clear() -> None:
     assert read(FILE) == BLOCKS
     assert b"third" not in FILE
     assert FILE.startswith(b"kindhours backup 1, key 2:")
 
 
 @given(st.integers(0, len(FILE) - 1))
-def test_a_file_that_is_cut_off_is_known(length: int) -> None:
+def test_a_truncated_file_is_detected(length: int) -> None:
     with pytest.raises(Unreadable):
         read(FILE[:length])
 
 
 @given(st.integers(0, len(FILE) - 1), st.integers(1, 255))
-def test_a_changed_byte_is_known(place: int, change: int) -> None:
+def test_a_changed_byte_is_detected(place: int, change: int) -> None:
     changed = bytearray(FILE)
     changed[place] ^= change
     with pytest.raises(Unreadable):
         read(bytes(changed))
 
 
-def test_blocks_in_another_order_are_known() -> None:
-    same = sealed([b"one", b"two", b"end"])
+def test_reordered_blocks_are_detected() -> None:
+    same = encrypt([b"one", b"two", b"end"])
     start, size = BEGINNING + 24, 4 + 3 + 17
     one, two = same[start : start + size], same[start + size : start + 2 * size]
     with pytest.raises(Unreadable, match="block 1 failed its integrity check"):
@@ -70,6 +70,8 @@ def test_blocks_in_another_order_are_known() -> None:
         (FILE, {2: b"c" * 32}, "version 2 of BACKUP_KEYS is not the key"),
     ],
 )
-def test_why_a_file_cannot_be_read(data: bytes, keys: dict[int, bytes], said: str) -> None:
+def test_an_unreadable_file_is_refused_with_the_reason(
+    data: bytes, keys: dict[int, bytes], said: str
+) -> None:
     with pytest.raises(Unreadable, match=said):
         read(data, keys)

@@ -72,14 +72,11 @@ def test_only_a_local_mongodb_needs_avx(monkeypatch, tmp_path):
         host.require_supported()
 
 
-@pytest.mark.parametrize(("setting", "outcome"), [("", pytest.fail), ("skip", pytest.skip)])
-def test_a_missing_browser_comes_with_instructions(monkeypatch, tmp_path, setting, outcome):
+def test_a_missing_browser_comes_with_instructions(monkeypatch, tmp_path):
     monkeypatch.setenv("PATH", str(tmp_path))
     monkeypatch.setenv("PLAYWRIGHT_BROWSERS_PATH", str(tmp_path))
-    monkeypatch.setenv("WITHOUT_BROWSER", setting)
-    with pytest.raises(BaseException, match="playwright install chromium") as raised:
-        chromium.how()
-    assert raised.type is outcome.Exception
+    with pytest.raises(pytest.fail.Exception, match="playwright install chromium"):
+        chromium.launch_options()
 
 
 def test_the_command_prints_the_version_of_the_package():

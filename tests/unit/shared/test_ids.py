@@ -1,4 +1,4 @@
-"""Ids stay each other's only ones in processes that were forked from the same."""
+"""Ids stay unique across forked processes."""
 
 import os
 import threading
@@ -11,7 +11,7 @@ from shared.ids import new_id
 _THREADS = 4
 
 
-def test_forked_processes_whose_threads_begin_at_once_make_no_id_twice(monkeypatch):
+def test_concurrent_threads_of_forked_processes_create_no_duplicate_id(monkeypatch):
     def slow() -> bytes:
         time.sleep(0.05)  # long enough for the other threads to ask meanwhile
         return os.urandom(5)
@@ -25,14 +25,14 @@ def test_forked_processes_whose_threads_begin_at_once_make_no_id_twice(monkeypat
 
 
 def _ids_of_a_fork() -> set[str]:
-    """What the threads of a new process draw."""
+    """Return the ids that the threads of a forked process create."""
     reader, writer = os.pipe()
     if child := os.fork():
         os.close(writer)
-        with os.fdopen(reader) as said:
-            found = set(said.read().split())
+        with os.fdopen(reader) as pipe:
+            ids = set(pipe.read().split())
         os.waitpid(child, 0)
-        return found
+        return ids
     try:
         draw = [
             threading.Thread(target=lambda: os.write(writer, f"{new_id()}\n".encode()))

@@ -1,4 +1,4 @@
-"""The kernel's plain parts: ids, tokens, scope, cursors, contracts, messages."""
+"""Shared primitives: ids, scopes, cursors, contracts and messages."""
 
 from datetime import UTC, datetime
 
@@ -30,13 +30,13 @@ def star_event() -> dict[str, object]:
     )
 
 
-def test_ids_grow_and_derived_ids_stay() -> None:
-    made = [new_id() for _ in range(100)]
-    assert made == sorted(made)
+def test_new_ids_increase_and_derived_ids_are_stable() -> None:
+    ids = [new_id() for _ in range(100)]
+    assert ids == sorted(ids)
     assert id_from("a", "b") == id_from("a", "b") != id_from("ab")
 
 
-def test_a_command_under_a_key_makes_the_same_id() -> None:
+def test_an_idempotency_key_gives_the_same_id() -> None:
     token = command_key.set("k")
     try:
         assert command_id() == command_id()
@@ -60,12 +60,12 @@ def test_scope_is_a_subtree_and_roles_include_lower_ones() -> None:
         max_size=4,
     )
 )
-def test_cursors_come_back(values: list[object]) -> None:
+def test_cursors_round_trip(values: list[object]) -> None:
     assert paging.decode(paging.encode(values), len(values)) == values
 
 
 @given(st.text())
-def test_foreign_cursors_are_refused_or_plain(cursor: str) -> None:
+def test_foreign_cursors_are_refused_or_harmless(cursor: str) -> None:
     try:
         values = paging.decode(cursor)
     except paging.CursorInvalid:
@@ -73,7 +73,7 @@ def test_foreign_cursors_are_refused_or_plain(cursor: str) -> None:
     assert not any(isinstance(one, dict | list) for one in values)
 
 
-def test_a_contract_is_kept_when_written_and_when_heard() -> None:
+def test_a_contract_is_enforced_on_publishing_and_consuming() -> None:
     event = star_event()
     assert find_event_error("notifications.tell_volunteer", event) is None
     with pytest.raises(ContractError):
@@ -90,14 +90,14 @@ def test_a_contract_is_kept_when_written_and_when_heard() -> None:
     assert find_event_error("notifications.tell_volunteer", "text")
 
 
-def test_every_contract_has_an_owner_and_the_catalogue_is_whole() -> None:
+def test_every_contract_has_an_owner_and_the_catalogue_is_complete() -> None:
     assert all(isinstance(kind, Contract) for kind in CONTRACTS.values())
     assert {name.split(".")[0] for name in SUBSCRIPTIONS} == set(SERVICES)
     assert has_subscribers("hours.star_reached")
     assert not has_subscribers("activities.activity_forgotten")
 
 
-def test_every_title_and_framework_message_has_its_chinese() -> None:
+def test_every_title_and_framework_message_has_a_chinese_translation() -> None:
     assert TITLES["en"].keys() == TITLES["zh"].keys()
     for message in (
         "Missing data for required field.",
@@ -123,7 +123,7 @@ ODD = st.one_of(
 
 
 @given(st.data())
-def test_the_quick_look_accepts_nothing_that_marshmallow_refuses(data: st.DataObject) -> None:
+def test_fast_validation_accepts_nothing_that_marshmallow_refuses(data: st.DataObject) -> None:
     contract = data.draw(st.sampled_from(list(CONTRACTS.values())))
     names = data.draw(st.sets(st.sampled_from(sorted(contract.fields))))
     values = {name: data.draw(ODD) for name in sorted(contract.fields) if name not in names}
@@ -131,7 +131,7 @@ def test_the_quick_look_accepts_nothing_that_marshmallow_refuses(data: st.DataOb
         assert contract.validate(values) == {}
 
 
-def test_the_quick_look_knows_a_plain_attendance() -> None:
+def test_fast_validation_accepts_an_ordinary_attendance() -> None:
     moment = "2026-11-21T01:00:00+00:00"
     contract = CONTRACTS["activities.attendance_recorded"]
     data: dict[str, object] = dict.fromkeys(contract.fields, "x")

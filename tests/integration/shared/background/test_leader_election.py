@@ -1,4 +1,4 @@
-"""Of a service's workers one publishes and does the jobs."""
+"""One of a service's workers is the leader, which publishes events and runs jobs."""
 
 import inspect
 from datetime import timedelta
@@ -11,7 +11,7 @@ from shared.time.clock import system_clock
 
 
 def beat(database: Db, owner: str, *, came: float, beat: float = 0) -> None:
-    """``owner`` came so many seconds ago, and beat so many ago."""
+    """Store a heartbeat of ``owner``, with the given seconds since its start and its last beat."""
     kernel.record_heartbeat(database, owner, {})
     now = system_clock()
     times = {"since": now - timedelta(seconds=came), "at": now - timedelta(seconds=beat)}
@@ -22,7 +22,7 @@ def leaders(database: Db) -> list[str]:
     return [name for name in ("a", "b", "c") if kernel.is_leader(database, name)]
 
 
-def test_who_came_first_leads_for_as_long_as_it_lives(make_database) -> None:
+def test_the_oldest_live_worker_leads(make_database) -> None:
     database = make_database("hours")
     assert kernel.is_leader(database, "a")  # it may begin before its first beat is seen
     beat(database, "b", came=60)
@@ -35,7 +35,7 @@ def test_who_came_first_leads_for_as_long_as_it_lives(make_database) -> None:
     assert leaders(database) == ["c"]
 
 
-def test_who_was_killed_and_comes_again_is_the_last(make_database) -> None:
+def test_a_restarted_worker_goes_to_the_back_of_the_line(make_database) -> None:
     database = make_database("hours")
     beat(database, "a", came=60, beat=20)
     beat(database, "b", came=30)
@@ -44,7 +44,7 @@ def test_who_was_killed_and_comes_again_is_the_last(make_database) -> None:
     assert leaders(database) == ["b"]
 
 
-def test_a_worker_of_an_earlier_release_tells_no_time_of_coming(make_database) -> None:
+def test_a_worker_of_an_earlier_release_has_no_start_time(make_database) -> None:
     database = make_database("hours")
     beat(database, "a", came=60)
     database[kernel.HEARTBEATS].update_one({"_id": "a"}, {"$unset": {"since": 1}})
@@ -52,7 +52,7 @@ def test_a_worker_of_an_earlier_release_tells_no_time_of_coming(make_database) -
     assert len(leaders(database)) == 1
 
 
-def test_the_driver_still_knows_how_often_it_wakes_who_waits() -> None:
-    """shared/storage/mongo.py sets it; under another name that would change nothing."""
+def test_pymongo_still_has_the_polling_interval_that_we_override() -> None:
+    """shared/storage/mongo.py sets it, which would have no effect if it were renamed."""
     assert "_POLL_TIMEOUT" in inspect.getsource(network_layer.receive_data)
     assert network_layer._POLL_TIMEOUT == 5

@@ -1,4 +1,4 @@
-"""A worker writes down what it sees of the bus, and does what people wish with dead letters."""
+"""A worker's monitor records the state of the queues, and retries or sets aside dead letters."""
 
 import json
 import re
@@ -40,19 +40,19 @@ def broker(amqp_uri: str) -> str:
 
 @pytest.fixture
 def database(make_database: Callable[[str], Db]) -> Db:
-    found = make_database("notifications")
-    found["records"].create_indexes([outbox.outbox_index()])
-    sync_indexes(found, bus_store.INDEXES)
-    return found
+    db = make_database("notifications")
+    db["records"].create_indexes([outbox.outbox_index()])
+    sync_indexes(db, bus_store.INDEXES)
+    return db
 
 
 @pytest.fixture
-def watch(broker: str, database: Db) -> Callable[[], None]:
-    """A new worker's look, each time."""
+def run_monitor(broker: str, database: Db) -> Callable[[], None]:
+    """Run the monitor once, as a new worker each time."""
     return lambda: QueueMonitor(database, (HANDLER,), ("records",), lambda: Connection(broker))()
 
 
-def star(name: str = "李春梅") -> Event:
+def star_event(name: str = "李春梅") -> Event:
     data = {"volunteer_id": name, "star": 1, "minutes": 6000}
     [event] = outbox.unpack_events(
         [outbox.outbox_entry(hours.StarReached, name, data, at=system_clock())]
@@ -60,7 +60,7 @@ def star(name: str = "李春梅") -> Event:
     return event
 
 
-def bury(broker: str, *letters: tuple[Event | str, str]) -> None:
+def publish_dead(broker: str, *letters: tuple[Event | str, str]) -> None:
     dead = [
         (one if isinstance(one, str) else json.dumps(one, ensure_ascii=False), reason)
         for one, reason in letters
@@ -73,48 +73,50 @@ def waiting(broker: str) -> int:
         return int(channel.queue_declare(HANDLER, passive=True).message_count)
 
 
-def ask(database: Db, wish: str, key: str | None = None) -> None:
+def request_action(database: Db, wish: str, key: str | None = None) -> None:
     bus_store.add_request(database, wish, HANDLER, key, ADMINISTRATOR, system_clock())
 
 
-def queue(database: Db) -> Any:
-    found = bus_store.load_snapshot(database)
-    assert found
-    assert found["trouble"] is None
-    return found["queues"][0]
+def queue_snapshot(database: Db) -> Any:
+    snapshot = bus_store.load_snapshot(database)
+    assert snapshot
+    assert snapshot["trouble"] is None
+    return snapshot["queues"][0]
 
 
-def dies_down(watch: Callable[[], None], database: Db, dead: int) -> bool:
-    """Whether the watch comes to see so many: a quorum queue counts what was just taken out of it
-    for a moment longer."""
+def dead_count_reaches(run_monitor: Callable[[], None], database: Db, dead: int) -> bool:
+    """Return whether the monitor comes to see this many dead letters.
 
-    def seen() -> bool:
-        watch()
-        return bool(queue(database)["dead"] == dead)
+    A quorum queue briefly counts messages that were just removed.
+    """
 
-    return wait_for(seen, f"{dead} dead letters", seconds=10) >= 0
+    def snapshot() -> bool:
+        run_monitor()
+        return bool(queue_snapshot(database)["dead"] == dead)
+
+    return wait_for(snapshot, f"{dead} dead letters", seconds=10) >= 0
 
 
-def test_letters_are_seen_without_what_is_in_them(
-    watch: Callable[[], None], broker: str, database: Db
+def test_dead_letters_are_recorded_without_their_contents(
+    run_monitor: Callable[[], None], broker: str, database: Db
 ) -> None:
-    event = star()
-    bury(
+    event = star_event()
+    publish_dead(
         broker,
         (event, "breaks its contract: {'minutes': ['Not a valid integer.']}"),
-        (star(), "ValueError: Li Chunmei 李春梅 with 13800138000 and li@example.org cannot"),
+        (star_event(), "ValueError: Li Chunmei 李春梅 with 13800138000 and li@example.org cannot"),
         ("{no json 13800138000", "not JSON: Expecting property name"),
     )
-    database["records"].insert_one({"_id": "r", "outbox": outbox.pack_events([star()])})
-    watch()
-    found = queue(database)
-    assert (found["handler"], found["waiting"], found["dead"]) == (HANDLER, 0, 3)
-    assert [letter["reason"].partition(":")[0] for letter in found["letters"]] == [
+    database["records"].insert_one({"_id": "r", "outbox": outbox.pack_events([star_event()])})
+    run_monitor()
+    snapshot = queue_snapshot(database)
+    assert (snapshot["handler"], snapshot["waiting"], snapshot["dead"]) == (HANDLER, 0, 3)
+    assert [letter["reason"].partition(":")[0] for letter in snapshot["letters"]] == [
         "breaks its contract",
         "ValueError",
         "not JSON",
     ]
-    assert found["letters"][0]["key"] == event["id"]
+    assert snapshot["letters"][0]["key"] == event["id"]
     seen = bus_store.load_snapshot(database)
     assert seen
     assert seen["unsent"] == 1
@@ -122,36 +124,38 @@ def test_letters_are_seen_without_what_is_in_them(
         assert secret not in str(seen)
 
 
-def test_a_reason_keeps_fields_and_loses_people() -> None:
-    kept = "breaks its contract: {'start': ['The timestamp needs a UTC offset.']}"
-    assert redact_reason(kept) == kept
-    told = redact_reason("breaks its contract: 李春梅 a@b.example 13800138000")
-    assert "…" in told
-    assert not re.search("李|@|138", told)
+def test_a_failure_reason_keeps_field_names_and_loses_personal_data() -> None:
+    harmless = "breaks its contract: {'start': ['The timestamp needs a UTC offset.']}"
+    assert redact_reason(harmless) == harmless
+    redacted = redact_reason("breaks its contract: 李春梅 a@b.example 13800138000")
+    assert "…" in redacted
+    assert not re.search("李|@|138", redacted)
 
 
-def test_one_letter_is_sent_again(watch: Callable[[], None], broker: str, database: Db) -> None:
-    one, other = star("one"), star("other")
-    bury(broker, (one, "ValueError: x"), (other, "ValueError: x"))
-    ask(database, "again", other["id"])
-    assert dies_down(watch, database, 1)
-    assert queue(database)["letters"][0]["key"] == one["id"]
+def test_one_dead_letter_is_retried(
+    run_monitor: Callable[[], None], broker: str, database: Db
+) -> None:
+    one, other = star_event("one"), star_event("other")
+    publish_dead(broker, (one, "ValueError: x"), (other, "ValueError: x"))
+    request_action(database, "again", other["id"])
+    assert dead_count_reaches(run_monitor, database, 1)
+    assert queue_snapshot(database)["letters"][0]["key"] == one["id"]
     assert waiting(broker) == 1
     [wish] = bus_store.recent_requests(database)
     assert (wish["state"], wish["count"], wish["number"]) == ("done", 1, "KH0001")
-    watch()
+    run_monitor()
     assert waiting(broker) == 1
 
 
-def test_all_letters_are_sent_again(watch: Any, broker: str, database: Db) -> None:
-    bury(broker, *((star(str(number)), "ValueError: x") for number in range(3)))
-    ask(database, "again")
-    assert dies_down(watch, database, 0)
+def test_all_dead_letters_are_retried(run_monitor: Any, broker: str, database: Db) -> None:
+    publish_dead(broker, *((star_event(str(number)), "ValueError: x") for number in range(3)))
+    request_action(database, "again")
+    assert dead_count_reaches(run_monitor, database, 0)
     assert waiting(broker) == 3
 
 
-def test_a_letter_that_dies_again_is_not_sent_in_a_circle(broker: str) -> None:
-    bury(broker, *((star(str(number)), "ValueError: x") for number in range(100)))
+def test_a_retried_letter_that_fails_again_does_not_loop(broker: str) -> None:
+    publish_dead(broker, *((star_event(str(number)), "ValueError: x") for number in range(100)))
     ended = threading.Event()
 
     def die() -> None:
@@ -172,15 +176,15 @@ def test_a_letter_that_dies_again_is_not_sent_in_a_circle(broker: str) -> None:
         dying.join()
 
 
-def test_what_is_set_aside_is_kept_whole_and_may_come_back(
-    watch: Callable[[], None], broker: str, database: Db
+def test_a_letter_set_aside_is_stored_whole_and_can_be_retried(
+    run_monitor: Callable[[], None], broker: str, database: Db
 ) -> None:
-    event = star()
-    bury(broker, (event, "ValueError: x"), ("{no json", "not JSON: x"))
+    event = star_event()
+    publish_dead(broker, (event, "ValueError: x"), ("{no json", "not JSON: x"))
     broken = dead_letters.read(Connection(broker), HANDLER)[1]
-    ask(database, "aside", event["id"])
-    ask(database, "aside", key_of(broken))
-    assert dies_down(watch, database, 0)
+    request_action(database, "aside", event["id"])
+    request_action(database, "aside", key_of(broken))
+    assert dead_count_reaches(run_monitor, database, 0)
     assert {letter["key"] for letter in bus_store.list_set_aside(database)} == {
         event["id"],
         key_of(broken),
@@ -188,68 +192,70 @@ def test_what_is_set_aside_is_kept_whole_and_may_come_back(
     assert "body" not in bus_store.list_set_aside(database)[0]
     [whole] = bus_store.find_set_aside(database, HANDLER, event["id"])
     assert json.loads(whole["body"]) == event
-    ask(database, "again", event["id"])
-    watch()
+    request_action(database, "again", event["id"])
+    run_monitor()
     assert waiting(broker) == 1
     assert [letter["key"] for letter in bus_store.list_set_aside(database)] == [key_of(broken)]
 
 
 @pytest.fixture
-def forgetful(broker: str) -> Iterator[str]:
-    """A broker that drops a dead letter when it was given back 20 times, as RabbitMQ 4 does."""
+def delivery_limit(broker: str) -> Iterator[str]:
+    """Make the broker drop a dead letter after 20 redeliveries, as RabbitMQ 4 does."""
 
     def make_anew(**more: int) -> None:
-        queue = topology.dead_queue_of(HANDLER)
-        queue.queue_arguments |= {name.replace("_", "-"): value for name, value in more.items()}
+        queue_snapshot = topology.dead_queue_of(HANDLER)
+        queue_snapshot.queue_arguments |= {
+            name.replace("_", "-"): value for name, value in more.items()
+        }
         with Connection(broker) as connection:
-            queue(connection.default_channel).delete()
-            queue(connection.default_channel).declare()
+            queue_snapshot(connection.default_channel).delete()
+            queue_snapshot(connection.default_channel).declare()
 
     make_anew(x_delivery_limit=20)
     yield broker
     make_anew()
 
 
-def test_no_number_of_looks_takes_a_letter_away(forgetful: str) -> None:
-    buried = [(json.dumps(star()), "ValueError: x"), (b"{no json \xff", "not JSON: x")]
-    dead_letters.publish_dead_letters(Connection(forgetful), HANDLER, buried)
-    first = dead_letters.read(Connection(forgetful), HANDLER)
+def test_repeated_monitoring_never_drops_a_dead_letter(delivery_limit: str) -> None:
+    buried = [(json.dumps(star_event()), "ValueError: x"), (b"{no json \xff", "not JSON: x")]
+    dead_letters.publish_dead_letters(Connection(delivery_limit), HANDLER, buried)
+    first = dead_letters.read(Connection(delivery_limit), HANDLER)
     assert len(first) == 2
 
-    def found() -> list[str]:  # the broker takes a moment to put back what was looked at
-        return sorted(map(str, dead_letters.read(Connection(forgetful), HANDLER)))
+    def snapshot() -> list[str]:  # the broker takes a moment to put back what was looked at
+        return sorted(map(str, dead_letters.read(Connection(delivery_limit), HANDLER)))
 
     for _ in range(50):
-        wait_for(lambda: found() == sorted(map(str, first)), "the letters")
+        wait_for(lambda: snapshot() == sorted(map(str, first)), "the letters")
 
 
-def test_a_wish_sent_twice_is_one_wish(database: Db) -> None:
+def test_a_duplicate_request_is_carried_out_once(database: Db) -> None:
     token = command_key.set("c" * 24)
     try:
-        ask(database, "again")
-        ask(database, "again")
+        request_action(database, "again")
+        request_action(database, "again")
     finally:
         command_key.reset(token)
     assert len(bus_store.pending_requests(database)) == 1
 
 
-def test_without_the_broker_wishes_wait_and_then_fail(database: Db) -> None:
-    watch = QueueMonitor(database, (HANDLER,), (), lambda: Connection("amqp://127.0.0.1:1//"))
-    ask(database, "again")
-    watch()
-    found = bus_store.load_snapshot(database)
-    assert found
-    assert found["trouble"] == "ConnectionRefusedError"
+def test_requests_wait_and_then_fail_without_a_broker(database: Db) -> None:
+    run_monitor = QueueMonitor(database, (HANDLER,), (), lambda: Connection("amqp://127.0.0.1:1//"))
+    request_action(database, "again")
+    run_monitor()
+    snapshot = bus_store.load_snapshot(database)
+    assert snapshot
+    assert snapshot["trouble"] == "ConnectionRefusedError"
     assert len(bus_store.pending_requests(database)) == 1
     long_ago = system_clock() - timedelta(minutes=11)
     database[bus_store.REQUESTS].update_many({}, {"$set": {"at": long_ago}})
-    watch()
+    run_monitor()
     assert [wish["state"] for wish in bus_store.recent_requests(database)] == ["failed"]
 
 
-def test_a_service_may_send_to_its_own_queues_only() -> None:
-    """By the exchange its user on the bus may write to; see deploy/local/users.py."""
-    exchange, key, _, _ = dead_letters._resend_message(HANDLER, star())
+def test_a_service_can_publish_only_to_its_own_queues() -> None:
+    """It uses the exchange that its broker user may write to; see deploy/local/users.py."""
+    exchange, key, _, _ = dead_letters._resend_message(HANDLER, star_event())
     assert key == HANDLER
     assert re.fullmatch(service("notifications", "x").write, exchange)
     assert not re.fullmatch(service("hours", "x").write, exchange)

@@ -1,4 +1,4 @@
-"""The piece of /office/health that each service tells of itself, on notifications."""
+"""A service's section of /office/health, tested on the notifications service."""
 
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime, timedelta
@@ -23,7 +23,7 @@ from shared.time.clock import system_clock
 from tests.integration.notifications.conftest import SERVICE_SETTINGS
 
 HANDLER = "notifications.tell_volunteer"
-HERE = "/notifications/parts/health"
+SECTION_URL = "/notifications/parts/health"
 LETTER = {
     "key": "5" * 24,
     "reason": "breaks its contract: <b>",
@@ -34,15 +34,15 @@ LETTER = {
 
 @pytest.fixture
 def app(make_settings: Callable[..., Any], clock: Any) -> Iterator[Any]:
-    found = create(make_settings("notifications"), own=SERVICE_SETTINGS, clock=clock)
-    yield found
-    found.extensions["kindhours"].database.client.close()
+    application = create(make_settings("notifications"), own=SERVICE_SETTINGS, clock=clock)
+    yield application
+    application.extensions["kindhours"].database.client.close()
 
 
 @pytest.fixture
 def database(app: Any) -> Db:
-    found: Db = app.extensions["kindhours"].database
-    return found
+    db: Db = app.extensions["kindhours"].database
+    return db
 
 
 @pytest.fixture
@@ -57,52 +57,52 @@ def administrator(app: Any, visitor: Callable[..., Any]) -> Any:
     return browser
 
 
-def see(database: Db, **more: Any) -> None:
-    """A worker is alive, and this is what it saw."""
+def save_snapshot(database: Db, **more: Any) -> None:
+    """Store a live worker's heartbeat and bus snapshot."""
     queue = {"handler": HANDLER, "waiting": 0, "dead": 0, "letters": []} | more.pop("queue", {})
     kernel.record_heartbeat(
         database, "w", {"broker": True, "stopped": [], "relayed_at": None} | more
     )
-    found = {"trouble": None, "unsent": 0, "queues": [queue]}
-    bus_store.save_snapshot(database, found, system_clock())
+    snapshot = {"trouble": None, "unsent": 0, "queues": [queue]}
+    bus_store.save_snapshot(database, snapshot, system_clock())
 
 
 @pytest.mark.parametrize("told", [activities, hours, notifications], ids=lambda one: one.__name__)
-def test_every_kind_of_work_has_a_name(told: Any) -> None:
+def test_every_handler_has_a_label(told: Any) -> None:
     service = told.__name__.split(".")[1]
     assert set(told._HANDLER_LABELS) == set(handlers_of(service))
 
 
-def test_each_state_has_its_words(coordinator: Any, database: Db) -> None:
-    assert "后台程序无响应" in coordinator.get(HERE).text
-    see(database)
-    assert "没有等待的消息" in coordinator.get(HERE).text
-    see(database, queue={"waiting": 1})
-    assert "正常" not in coordinator.get(HERE).text
-    see(database, stuck=[HANDLER])
-    assert "没有进展" in coordinator.get(HERE).text
-    see(database, stuck=[], queue={"waiting": 5000})
-    assert "消息有积压" in coordinator.get(HERE).text
-    see(database, queue={"dead": 1, "letters": [LETTER]})
-    assert "需人工处理" in coordinator.get(HERE).text
-    see(database, held=[HANDLER])
-    page = coordinator.get(HERE)
+def test_each_bus_state_has_its_message(coordinator: Any, database: Db) -> None:
+    assert "后台程序无响应" in coordinator.get(SECTION_URL).text
+    save_snapshot(database)
+    assert "没有等待的消息" in coordinator.get(SECTION_URL).text
+    save_snapshot(database, queue={"waiting": 1})
+    assert "正常" not in coordinator.get(SECTION_URL).text
+    save_snapshot(database, stuck=[HANDLER])
+    assert "没有进展" in coordinator.get(SECTION_URL).text
+    save_snapshot(database, stuck=[], queue={"waiting": 5000})
+    assert "消息有积压" in coordinator.get(SECTION_URL).text
+    save_snapshot(database, queue={"dead": 1, "letters": [LETTER]})
+    assert "需人工处理" in coordinator.get(SECTION_URL).text
+    save_snapshot(database, held=[HANDLER])
+    page = coordinator.get(SECTION_URL)
     assert "有一项任务正在重试" in page.text
     assert "重试中" in page.text
-    see(database, stopped=[HANDLER])
-    page = coordinator.get(HERE)
+    save_snapshot(database, stopped=[HANDLER])
+    page = coordinator.get(SECTION_URL)
     assert "已自动停止" in page.text
     assert "已停止" in page.text
-    see(database, broker=False)
-    assert "消息队列暂时无法连接" in coordinator.get(HERE).text
+    save_snapshot(database, broker=False)
+    assert "消息队列暂时无法连接" in coordinator.get(SECTION_URL).text
     long_ago = system_clock() - timedelta(minutes=5)
     database["bus_seen"].update_one({}, {"$set": {"at": long_ago}})
-    assert "后台程序无响应" in coordinator.get(HERE).text
+    assert "后台程序无响应" in coordinator.get(SECTION_URL).text
 
 
-def test_a_dead_letter_is_told_in_words(administrator: Any, database: Db) -> None:
-    see(database, queue={"dead": 1, "letters": [LETTER]}, relayed_at=system_clock())
-    page = administrator.get(HERE)
+def test_a_dead_letter_is_explained_in_plain_words(administrator: Any, database: Db) -> None:
+    save_snapshot(database, queue={"dead": 1, "letters": [LETTER]}, relayed_at=system_clock())
+    page = administrator.get(SECTION_URL)
     assert "发送志愿者通知：1 条处理失败" in page.text
     assert "消息格式不符" in page.text
     assert "11月21日 周六 09:00" in page.text
@@ -110,24 +110,24 @@ def test_a_dead_letter_is_told_in_words(administrator: Any, database: Db) -> Non
     assert "最近一次发出消息" in page.text
 
 
-def test_what_cannot_be_read_is_only_set_aside(administrator: Any, database: Db) -> None:
-    """Sending it again would do nothing."""
+def test_an_unreadable_letter_can_only_be_set_aside(administrator: Any, database: Db) -> None:
+    """Retrying it would fail again."""
     unreadable = LETTER | {"type": None, "reason": "not JSON: nests too deep"}
-    see(database, queue={"dead": 1, "letters": [unreadable]})
-    page = administrator.get(HERE)
+    save_snapshot(database, queue={"dead": 1, "letters": [unreadable]})
+    page = administrator.get(SECTION_URL)
     assert "无法解析，不能重试" in page.text
     [only] = page.forms.values()
     only.submit()
     assert [one["wish"] for one in bus_store.pending_requests(database)] == ["aside"]
 
 
-def test_a_coordinator_reads_how_many_are_dead_and_whose_they_are(
+def test_a_coordinator_sees_dead_letter_counts_but_not_reasons(
     coordinator: Any, database: Db
 ) -> None:
-    """Why a letter died may name people of any organisation: that is not hers to read."""
-    see(database, queue={"dead": 1, "letters": [LETTER]})
+    """A reason may name people of any organisation."""
+    save_snapshot(database, queue={"dead": 1, "letters": [LETTER]})
     bus_store.set_aside(database, LETTER | {"handler": HANDLER, "body": "{}"}, system_clock())
-    page = coordinator.get(HERE)
+    page = coordinator.get(SECTION_URL)
     assert "发送志愿者通知：1 条处理失败" in page.text
     assert "由最上级组织的系统管理员查看并处理" in page.text
     for secret in (LETTER["key"], "breaks its contract", LETTER["type"], "已搁置"):
@@ -135,58 +135,58 @@ def test_a_coordinator_reads_how_many_are_dead_and_whose_they_are(
     assert not page.forms
 
 
-def test_an_administrator_sends_again_or_sets_aside(administrator: Any, database: Db) -> None:
-    see(database, queue={"dead": 2, "letters": [LETTER]})
-    page = administrator.get(HERE)
+def test_an_administrator_retries_or_sets_aside_a_letter(administrator: Any, database: Db) -> None:
+    save_snapshot(database, queue={"dead": 2, "letters": [LETTER]})
+    page = administrator.get(SECTION_URL)
     again, aside, everything = (page.forms[number] for number in range(3))
     assert again.submit().location.endswith("/office/health")
     aside.submit()
     everything.submit()
-    found = [
+    stored = [
         (one["wish"], one["key"], one["number"]) for one in bus_store.pending_requests(database)
     ]
-    assert sorted(found, key=str) == [
+    assert sorted(stored, key=str) == [
         ("again", LETTER["key"], "Vdddddd"),
         ("again", None, "Vdddddd"),
         ("aside", LETTER["key"], "Vdddddd"),
     ]
     again.submit()
     assert len(bus_store.pending_requests(database)) == 3
-    assert "正在处理" in administrator.get(HERE).text
+    assert "正在处理" in administrator.get(SECTION_URL).text
 
 
-def test_others_may_not_wish(
+def test_other_users_cannot_act_on_dead_letters(
     app: Any, database: Db, coordinator: Any, administrator: Any, visitor: Any
 ) -> None:
     coordinator.get("/messages")
     wish = {"wish": "again", "handler": HANDLER, "csrf": coordinator.cookies["csrf"]}
     coordinator.post("/notifications/dead-letters", wish, status=403)
-    part_of_it = visitor(app, "f" * 24, [("administrator", "/a/b/")])
-    part_of_it.get("/messages")
-    see(database, queue={"dead": 1, "letters": [LETTER]})
-    assert not part_of_it.get(HERE).forms, "the messages of everybody are not hers to set aside"
-    mine = {**wish, "csrf": part_of_it.cookies["csrf"]}
-    part_of_it.post("/notifications/dead-letters", mine, status=403)
+    local_administrator = visitor(app, "f" * 24, [("administrator", "/a/b/")])
+    local_administrator.get("/messages")
+    save_snapshot(database, queue={"dead": 1, "letters": [LETTER]})
+    assert not local_administrator.get(SECTION_URL).forms, "only a top-level administrator may act"
+    mine = {**wish, "csrf": local_administrator.cookies["csrf"]}
+    local_administrator.post("/notifications/dead-letters", mine, status=403)
     assert not bus_store.pending_requests(database)
     wish["csrf"] = administrator.cookies["csrf"]
     for wrong in ({"handler": "hours.keep_team"}, {"wish": "burn"}, {"handler": "<script>"}):
         page = administrator.post("/notifications/dead-letters", wish | wrong, status=422)
         assert "<script>" not in page.text
-    assert visitor(app, "e" * 24).get(HERE).body == b""
-    assert visitor(app).get(HERE).body == b""
+    assert visitor(app, "e" * 24).get(SECTION_URL).body == b""
+    assert visitor(app).get(SECTION_URL).body == b""
 
 
-def test_what_was_set_aside_and_who_did_it_is_listed(administrator: Any, database: Db) -> None:
-    see(database)
+def test_letters_set_aside_are_listed_with_who_did_it(administrator: Any, database: Db) -> None:
+    save_snapshot(database)
     bus_store.set_aside(database, LETTER | {"handler": HANDLER, "body": "{}"}, system_clock())
-    page = administrator.get(f"{HERE}?lang=en")
+    page = administrator.get(f"{SECTION_URL}?lang=en")
     assert "Set aside (1)" in page.text
     page.forms[0].submit()
     [one] = bus_store.pending_requests(database)
     bus_store.finish_request(database, one, "done", 1, system_clock())
-    assert "retried: Notifying volunteers" in administrator.get(f"{HERE}?lang=en").text.replace(
-        "\n", ""
-    )
+    assert "retried: Notifying volunteers" in administrator.get(
+        f"{SECTION_URL}?lang=en"
+    ).text.replace("\n", "")
 
 
 def test_coordinator_is_warned_of_an_event_that_stays_unsent(
@@ -194,33 +194,33 @@ def test_coordinator_is_warned_of_an_event_that_stays_unsent(
 ) -> None:
     database["data_replies"].create_indexes(kernel.INDEXES["data_replies"])
     database["data_replies"].insert_one({"_id": "r", "outbox": [{"id": "e"}]})
-    see(database)
+    save_snapshot(database)
     QueueMonitor(database, (), ("data_replies",), Connection)()
-    assert coordinator.get(HERE + "?banner=1").text == ""
+    assert coordinator.get(SECTION_URL + "?banner=1").text == ""
     earlier = system_clock() - timedelta(minutes=2)
     database["bus_seen"].update_one({"oldest.id": "e"}, {"$set": {"oldest.since": earlier}})
     QueueMonitor(database, (), ("data_replies",), Connection)()
-    assert "未能发出" in coordinator.get(HERE).text
-    assert "系统出现故障" in coordinator.get(HERE + "?banner=1").text
+    assert "未能发出" in coordinator.get(SECTION_URL).text
+    assert "系统出现故障" in coordinator.get(SECTION_URL + "?banner=1").text
     ready = app.test_client().get("/notifications/readyz")
     assert (ready.status_code, ready.json["publishing_stalled"]) == (200, True)
     database["data_replies"].delete_many({})
     QueueMonitor(database, (), ("data_replies",), Connection)()
-    assert "没有等待的消息" in coordinator.get(HERE).text
+    assert "没有等待的消息" in coordinator.get(SECTION_URL).text
 
 
 def test_coordinator_is_warned_until_a_failed_sms_is_sent(coordinator: Any, database: Db) -> None:
-    see(database)
+    save_snapshot(database)
     now = system_clock()
     failed = {"kind": "danger_reported", "state": "waiting", "error": "no balance"}
     database["deliveries_sms"].insert_one(failed | {"at": now, "due_at": now})
-    assert "短信余额" in coordinator.get(HERE).text
+    assert "短信余额" in coordinator.get(SECTION_URL).text
     database["deliveries_sms"].update_one({}, {"$set": {"state": "sent", "settled_at": now}})
-    assert "没有等待的消息" in coordinator.get(HERE).text
+    assert "没有等待的消息" in coordinator.get(SECTION_URL).text
 
 
 def test_results_of_a_silent_watcher_become_unknown(database: Db) -> None:
-    see(database)
+    save_snapshot(database)
     now = system_clock()
     check_health(Installation(lambda _: database, now))
     assert {check.name: check.status for check in load(database, now)}["hours"] == "ok"

@@ -1,4 +1,4 @@
-"""A worker for the tests of the bus: notes each event it hears, once."""
+"""A worker for the bus tests, which records each event that it consumes once."""
 
 from shared.background.worker import WorkerConfig  # isort: skip
 from shared.background.worker import run  # isort: skip

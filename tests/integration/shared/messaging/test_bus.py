@@ -41,13 +41,13 @@ HANDLER = "notifications.tell_volunteer"
 def until(condition: Callable[[], Any], seconds: float = 30) -> Any:
     end = time.monotonic() + seconds
     while time.monotonic() < end:
-        if found := condition():
-            return found
+        if result := condition():
+            return result
         time.sleep(0.02)
     raise AssertionError("the condition did not come true")
 
 
-def star(number: int) -> Event:
+def star_event(number: int) -> Event:
     data = {"volunteer_id": f"v{number}", "star": 1, "minutes": 6000}
     [event] = outbox.unpack_events(
         [outbox.outbox_entry(hours.StarReached, f"v{number}", data, at=datetime.now(UTC))]
@@ -68,9 +68,9 @@ def broker(amqp_uri: str) -> str:
 
 @pytest.fixture
 def database(make_database: Callable[[str], Db]) -> Db:
-    found = make_database("hours")
-    found["records"].create_indexes([outbox.outbox_index()])
-    return found
+    db = make_database("hours")
+    db["records"].create_indexes([outbox.outbox_index()])
+    return db
 
 
 @pytest.fixture
@@ -101,7 +101,7 @@ def worker(
         process.wait()
 
 
-def put(database: Db, events: list[Event]) -> None:
+def write_events(database: Db, events: list[Event]) -> None:
     rows = [{"_id": new_id(), "outbox": outbox.pack_events([one])} for one in events]
     database["records"].insert_many(rows)
 
@@ -110,16 +110,16 @@ def published(database: Db) -> list[Event]:
     return list(outbox.history(database, [hours.StarReached.type]))
 
 
-def taken(database: Db) -> int:
+def consumed_count(database: Db) -> int:
     return database["taken"].count_documents({})
 
 
-def test_what_is_written_is_heard_once_and_kept(worker: Any, database: Db) -> None:
-    put(database, [star(number) for number in range(1000)])
+def test_a_stored_event_is_consumed_once_and_archived(worker: Any, database: Db) -> None:
+    write_events(database, [star_event(number) for number in range(1000)])
     worker()
-    until(lambda: taken(database) >= 1000)
+    until(lambda: consumed_count(database) >= 1000)
     until(lambda: not outbox.pending(database, "records", 10))
-    assert taken(database) == 1000
+    assert consumed_count(database) == 1000
     assert len(published(database)) == 1000
 
 
@@ -128,28 +128,29 @@ def test_kills_and_restarts_lose_nothing(worker: Any, database: Db) -> None:
     ends = [signal.SIGKILL, signal.SIGTERM, signal.SIGKILL, signal.SIGTERM, signal.SIGKILL]
     for number, end in enumerate(ends):
         process = worker()
-        put(database, [star(number * 1000 + one) for one in range(600)])
-        until(lambda floor=number * 600: taken(database) > floor)
+        write_events(database, [star_event(number * 1000 + one) for one in range(600)])
+        until(lambda floor=number * 600: consumed_count(database) > floor)
         process.send_signal(end)
         process.wait(timeout=30)
     worker()
-    until(lambda: taken(database) >= 3000)
+    until(lambda: consumed_count(database) >= 3000)
     until(lambda: not outbox.pending(database, "records", 10))
-    assert (taken(database), len(published(database))) == (3000, 3000)
+    assert (consumed_count(database), len(published(database))) == (3000, 3000)
 
 
-def test_poison_never_takes_its_neighbours_and_can_be_sent_again(
+@pytest.mark.system
+def test_a_poison_message_spares_its_batch_and_can_be_retried(
     worker: Any, database: Db, broker: str
 ) -> None:
-    bad, breaking = star(1), star(2)
+    bad, breaking = star_event(1), star_event(2)
     bad["data"]["minutes"] = "many"
     breaking["data"]["volunteer_id"] = "poison"
-    odd = {**star(6), "requestid": ["not", "a", "text"]}
-    put(database, [star(3), bad, star(4), breaking, star(5), odd])
+    odd = {**star_event(6), "requestid": ["not", "a", "text"]}
+    write_events(database, [star_event(3), bad, star_event(4), breaking, star_event(5), odd])
     with Connection(broker) as connection:
         Publisher(connection).publish([("hours.events", "hours.star_reached", b"{no json", {})])
     worker()
-    until(lambda: taken(database) == 4)
+    until(lambda: consumed_count(database) == 4)
     until(lambda: dead_letters.count(Connection(broker))[HANDLER] == 3)
     letters = dead_letters.read(Connection(broker), HANDLER)
     reasons = sorted(letter.reason for letter in letters)
@@ -159,26 +160,28 @@ def test_poison_never_takes_its_neighbours_and_can_be_sent_again(
     database["mercy"].insert_one({"_id": "poison"})
     until(lambda: dead_letters.count(Connection(broker))[HANDLER] == 3)
     assert dead_letters.resend(Connection(broker), HANDLER, event_id=breaking["id"]) == 1
-    until(lambda: taken(database) == 5)
+    until(lambda: consumed_count(database) == 5)
     assert dead_letters.count(Connection(broker))[HANDLER] == 2
 
 
 @pytest.mark.system
 @pytest.mark.parametrize("deep", [300, 1000, 100_000])
 @pytest.mark.parametrize("where", ["type", "more", "nothing else"])
-def test_what_nests_too_deep_is_buried_and_told(
+def test_overly_nested_json_becomes_a_readable_dead_letter(
     worker: Any, database: Db, broker: str, deep: int, where: str
 ) -> None:
-    """JSON may nest deeper than Python can write or tell: that stops no consumer, nor a reader of
-    the dead letters."""
+    """JSON can nest deeper than Python can serialise or print.
+
+    That must stop neither the consumer nor a reader of the dead letters.
+    """
     nest = "[" * deep + "]" * deep
-    event = json.dumps(star(1) | {where: None}).replace("null", nest)
+    event = json.dumps(star_event(1) | {where: None}).replace("null", nest)
     body = nest if where == "nothing else" else event
     with Connection(broker) as connection:
         Publisher(connection).publish([("hours.events", "hours.star_reached", body.encode(), {})])
-    put(database, [star(2)])
+    write_events(database, [star_event(2)])
     worker()
-    until(lambda: taken(database) == 1)
+    until(lambda: consumed_count(database) == 1)
     until(lambda: dead_letters.count(Connection(broker))[HANDLER] == 1)
     [letter] = dead_letters.read(Connection(broker), HANDLER)
     assert letter.reason.startswith("not JSON")
@@ -187,14 +190,14 @@ def test_what_nests_too_deep_is_buried_and_told(
 
 
 @pytest.mark.system
-def test_trouble_with_mongodb_holds_the_batch(worker: Any, database: Db, broker: str) -> None:
+def test_a_mongodb_outage_holds_the_batch(worker: Any, database: Db, broker: str) -> None:
     database["trouble"].insert_one({"_id": "now"})
-    put(database, [star(number) for number in range(20)])
+    write_events(database, [star_event(number) for number in range(20)])
     worker()
     until(lambda: database["held"].count_documents({}))
-    assert taken(database) == 0
+    assert consumed_count(database) == 0
     database["trouble"].delete_one({"_id": "now"})
-    until(lambda: taken(database) == 20)
+    until(lambda: consumed_count(database) == 20)
     assert dead_letters.count(Connection(broker))[HANDLER] == 0
 
 
@@ -204,7 +207,7 @@ def test_a_stuck_worker_exits_and_its_successor_continues(
     worker: Any, database: Db, part: str, monkeypatch: pytest.MonkeyPatch, capfd: Any
 ) -> None:
     database["hang"].insert_one({"_id": part})
-    put(database, [star(1)])
+    write_events(database, [star_event(1)])
     with monkeypatch.context() as patch:
         patch.setenv("MAX_TASK_SECONDS", "0.35")
         stuck = worker()
@@ -212,7 +215,7 @@ def test_a_stuck_worker_exits_and_its_successor_continues(
     assert stuck.returncode == 1
     assert "worker is stuck" in capfd.readouterr().err
     worker()
-    until(lambda: taken(database) == 1)
+    until(lambda: consumed_count(database) == 1)
 
 
 @contextmanager
@@ -223,7 +226,7 @@ def requeued_batch(broker: str) -> Iterator[tuple[BatchConsumer, list[Any]]]:
     connection = Connection(broker, heartbeat=1)
     consumer = BatchConsumer(connection, HANDLER, validate, batches.append, max_events=1)
     thread = threading.Thread(target=consumer.run, daemon=True)
-    dead_letters.send(Connection(broker), HANDLER, [star(1)])
+    dead_letters.send(Connection(broker), HANDLER, [star_event(1)])
     thread.start()
     try:
         until(lambda: batches)
@@ -257,27 +260,29 @@ def test_a_batch_that_fails_by_itself_goes_on_using_its_deliveries(broker: str) 
 
 @pytest.mark.system
 def test_too_many_dead_letters_stop_the_consumer(worker: Any, database: Db, broker: str) -> None:
-    poison = [star(number) for number in range(250)]
+    poison = [star_event(number) for number in range(250)]
     for event in poison:
         event["data"]["minutes"] = None
-    put(database, poison)
+    write_events(database, poison)
     worker()
     until(lambda: database["worker_beats"].find_one({"stopped": HANDLER}))
-    put(database, [star(number) for number in range(1000, 1003)])
+    write_events(database, [star_event(number) for number in range(1000, 1003)])
     until(lambda: not outbox.pending(database, "records", 10))
-    assert taken(database) == 0
+    assert consumed_count(database) == 0
 
 
 @pytest.mark.system
-def test_a_worker_writes_down_what_it_sees_and_does_what_is_wished(
-    worker: Any, database: Db
-) -> None:
-    bad = star(1)
+def test_a_worker_monitors_its_queues_and_carries_out_requests(worker: Any, database: Db) -> None:
+    bad = star_event(1)
     bad["data"]["minutes"] = None
-    put(database, [bad, star(2)])
+    write_events(database, [bad, star_event(2)])
     worker()
     found = until(
-        lambda: (seen := bus_store.load_snapshot(database)) and seen["queues"][0]["dead"] and seen
+        lambda: (
+            (current := bus_store.load_snapshot(database))
+            and current["queues"][0]["dead"]
+            and current
+        )
     )
     assert found["queues"][0]["letters"][0]["key"] == bad["id"]
     assert database["worker_beats"].find_one({})["relayed_at"]
@@ -285,10 +290,12 @@ def test_a_worker_writes_down_what_it_sees_and_does_what_is_wished(
     bus_store.add_request(database, "aside", HANDLER, bad["id"], by, datetime.now(UTC))
     until(lambda: bus_store.list_set_aside(database))
     until(lambda: bus_store.recent_requests(database)[0]["state"] == "done")
-    until(lambda: (seen := bus_store.load_snapshot(database)) and seen["queues"][0]["dead"] == 0)
+    until(
+        lambda: (current := bus_store.load_snapshot(database)) and current["queues"][0]["dead"] == 0
+    )
 
 
-def test_what_a_lost_bell_leaves_unsent_is_found(
+def test_the_relay_finds_events_whose_wake_up_was_lost(
     broker: str, database: Db, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     @contextmanager
@@ -301,8 +308,8 @@ def test_what_a_lost_bell_leaves_unsent_is_found(
     running = threading.Thread(target=relay.run)
     running.start()
     time.sleep(0.4)  # it sleeps now
-    put(database, [told := star(1)])
-    assert until(lambda: published(database)) == [told]
+    write_events(database, [event := star_event(1)])
+    assert until(lambda: published(database)) == [event]
     relay.finish()
     running.join()
 
@@ -312,7 +319,7 @@ def test_without_a_queue_the_relay_keeps_its_events(amqp_uri: str, database: Db)
         channel = connection.channel()
         channel.exchange_delete("hours.events")
         topology.exchange("hours")(channel).declare()
-    put(database, [star(1)])
+    write_events(database, [star_event(1)])
     relay = Relay(database, ["records"], lambda: Connection(amqp_uri), idle_seconds=0.01)
     with pytest.raises(Unroutable):
         relay.pump()
@@ -320,14 +327,14 @@ def test_without_a_queue_the_relay_keeps_its_events(amqp_uri: str, database: Db)
     assert database[outbox.HISTORY].count_documents({}) == 0
 
 
-def test_a_relay_killed_before_the_clearing_leaves_each_event_once(
+def test_a_relay_killed_before_clearing_the_outbox_archives_each_event_once(
     broker: str, database: Db
 ) -> None:
-    put(database, [star(number) for number in range(130)])
+    write_events(database, [star_event(number) for number in range(130)])
     outbox.archive_messages(
         database, outbox.build_messages(outbox.pending(database, "records", 1000))
     )
-    put(database, [star(number) for number in range(130, 200)])
+    write_events(database, [star_event(number) for number in range(130, 200)])
     relay = Relay(database, ["records"], lambda: Connection(broker), idle_seconds=0.01)
     while relay.pump():
         pass
@@ -336,9 +343,9 @@ def test_a_relay_killed_before_the_clearing_leaves_each_event_once(
     assert sorted(found) == sorted(f"v{number}" for number in range(200))
 
 
-def test_a_message_in_a_message_of_hundred(broker: str) -> None:
+def test_a_message_carries_up_to_a_hundred_events(broker: str) -> None:
     with Connection(broker) as connection:
-        events = [star(number) for number in range(100)]
+        events = [star_event(number) for number in range(100)]
         message = ("hours.events", "hours.star_reached", encode(events), {})
         Publisher(connection).publish([message] * 50)
         until(lambda: connection.channel().queue_declare(HANDLER, passive=True).message_count == 50)
@@ -346,8 +353,8 @@ def test_a_message_in_a_message_of_hundred(broker: str) -> None:
 
 
 @pytest.mark.system
-def test_a_queue_is_filled_again_from_the_history(worker: Any, database: Db, broker: str) -> None:
-    events = [star(number) for number in range(2345)]
+def test_a_queue_is_refilled_from_the_event_history(worker: Any, database: Db, broker: str) -> None:
+    events = [star_event(number) for number in range(2345)]
     facts = outbox.pack_events(events[:2000])
     facts += [fact for one in events[2000:] for fact in outbox.pack_events([one])]
     # As when somebody comes now and then.
@@ -355,17 +362,17 @@ def test_a_queue_is_filled_again_from_the_history(worker: Any, database: Db, bro
         outbox.archive_messages(database, outbox.build_messages([{"outbox": alone}]))
     assert refill(Connection(broker), [HANDLER], lambda _: database) == 2345
     worker()
-    until(lambda: taken(database) == 2345)
+    until(lambda: consumed_count(database) == 2345)
 
 
-def test_it_can_be_filled_with_what_was_told_of_late(database: Db, broker: str) -> None:
+def test_a_refill_can_be_limited_to_recent_events(database: Db, broker: str) -> None:
     now, day = datetime.now(UTC), timedelta(days=1)
     long_ago = f"{int((now - 2 * day).timestamp()):08x}{'0' * 16}"
     credited = {"type": hours.HoursCredited.type}
     for event in (
-        star(1) | credited,
-        star(2) | credited | {"id": long_ago},
-        star(3) | {"id": "0" * 24},  # of its volunteer and star, not of a time
+        star_event(1) | credited,
+        star_event(2) | credited | {"id": long_ago},
+        star_event(3) | {"id": "0" * 24},  # of its volunteer and star, not of a time
     ):
         outbox.archive_messages(
             database, outbox.build_messages([{"outbox": outbox.pack_events([event])}])

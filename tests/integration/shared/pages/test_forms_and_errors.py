@@ -1,4 +1,4 @@
-"""What all pages have in common: forms that keep what was typed, forged ones, trips and errors."""
+"""Behaviour common to all pages: forms, CSRF, preferences, sign-in redirects and error pages."""
 
 from collections.abc import Callable
 from pathlib import Path
@@ -48,7 +48,7 @@ class Thing(Input):
     open = fields.Boolean(load_default=True)
 
 
-def room(kept: list[Any]) -> Pages:
+def room(saved: list[Any]) -> Pages:
     pages = Pages("things", __name__)
 
     @pages.route("/thing", methods=["GET", "POST"])
@@ -62,7 +62,7 @@ def room(kept: list[Any]) -> Pages:
     def keep(body: dict[str, Any]) -> None:
         if body["name"] == "taken":
             raise Taken(name=body["name"], field="name")
-        kept.append(body)
+        saved.append(body)
 
     @pages.get("/plain")
     @allow("public")
@@ -91,27 +91,27 @@ def room(kept: list[Any]) -> Pages:
 
 
 @pytest.fixture
-def kept() -> list[Any]:
+def saved() -> list[Any]:
     return []
 
 
 @pytest.fixture
-def app(make_settings: Callable[..., Settings], clock: SettableClock, kept: list[Any]) -> Flask:
+def app(make_settings: Callable[..., Settings], clock: SettableClock, saved: list[Any]) -> Flask:
     settings = make_settings("things")
     app = create_app(settings, title="T", blueprints=[], database=connect(settings), clock=clock)
-    register_pages(app, [room(kept)], service="things", folder=Path("nowhere"))
+    register_pages(app, [room(saved)], service="things", folder=Path("nowhere"))
     app.jinja_loader = DictLoader(TEMPLATES)  # type: ignore[assignment]
     return app
 
 
-def test_a_form_is_taken_as_its_schema_wants_it(app: Flask, visitor: Any, kept: list[Any]) -> None:
+def test_a_form_is_parsed_by_its_schema(app: Flask, visitor: Any, saved: list[Any]) -> None:
     form = visitor(app).get("/thing").forms[0]
     form["name"], form["places"], form["start"] = "甲", "12", "2026-11-22T09:00"
     page = form.submit().follow()
     assert "已保存。" in page
-    assert kept[0]["places"] == 12
-    assert kept[0]["start"].isoformat() == "2026-11-22T01:00:00+00:00"
-    assert kept[0]["open"] is False, "a box that is not ticked is false"
+    assert saved[0]["places"] == 12
+    assert saved[0]["start"].isoformat() == "2026-11-22T01:00:00+00:00"
+    assert saved[0]["open"] is False, "a box that is not ticked is false"
     assert "已保存。" not in page.test_app.get("/plain"), "said once"
 
 
@@ -119,8 +119,8 @@ def test_a_form_is_taken_as_its_schema_wants_it(app: Flask, visitor: Any, kept: 
     ("field", "typed", "said"),
     [("name", "", "请填写"), ("places", "0", ""), ("name", "taken", "已被使用")],
 )
-def test_what_was_typed_stays_and_the_error_stands_beside_it(
-    app: Flask, visitor: Any, kept: list[Any], field: str, typed: str, said: str
+def test_an_invalid_form_keeps_its_input_and_shows_the_error(
+    app: Flask, visitor: Any, saved: list[Any], field: str, typed: str, said: str
 ) -> None:
     form = visitor(app).get("/thing").forms[0]
     form["name"], form["places"] = "甲", "7"
@@ -130,10 +130,10 @@ def test_what_was_typed_stays_and_the_error_stands_beside_it(
     assert again[field].value == typed
     assert said in page.html.find(id=f"e-{field}").text
     assert again[field].attrs["aria-invalid"] == "true"
-    assert kept == []
+    assert saved == []
 
 
-def test_a_forged_form_is_refused(app: Flask, visitor: Any, kept: list[Any]) -> None:
+def test_a_forged_form_is_refused(app: Flask, visitor: Any, saved: list[Any]) -> None:
     browser = visitor(app)
     form = browser.get("/thing").forms[0]
     form["name"] = "甲"
@@ -142,10 +142,10 @@ def test_a_forged_form_is_refused(app: Flask, visitor: Any, kept: list[Any]) -> 
     form["csrf"] = "guessed"
     assert form.submit(expect_errors=True).status_int == 403
     assert browser.post("/thing", {"name": "甲"}, expect_errors=True).status_int == 403
-    assert kept == []
+    assert saved == []
 
 
-def test_text_of_any_kind_shows_as_text(app: Flask, visitor: Any) -> None:
+def test_any_input_is_rendered_as_text(app: Flask, visitor: Any) -> None:
     page = visitor(app).get("/plain?lang=en")
     assert "&lt;script&gt;x" in page.text
     assert "B" in page.html.find("main").text
@@ -162,7 +162,7 @@ def test_the_language_and_the_large_type_are_remembered(app: Flask, visitor: Any
     assert browser.get("/plain?lang=zh&size=normal").html.html["lang"] == "zh-CN"
 
 
-def test_who_is_not_signed_in_signs_in_and_comes_back(app: Flask, visitor: Any) -> None:
+def test_an_anonymous_visitor_signs_in_and_is_redirected_back(app: Flask, visitor: Any) -> None:
     answer = visitor(app).get("/mine?x=1")
     assert answer.status_int == 303
     assert answer.headers["Location"] == "/sign-in?next=/mine%3Fx%3D1"
@@ -173,7 +173,7 @@ def test_who_is_not_signed_in_signs_in_and_comes_back(app: Flask, visitor: Any) 
     assert "组织" in refused.text or "权限" in refused.text
 
 
-def test_a_session_that_is_over_is_renewed_on_the_way(
+def test_an_expired_session_is_renewed_by_a_redirect(
     app: Flask, token_keys: tuple[str, str], clock: SettableClock, visitor: Any
 ) -> None:
     token = sign(Identity("0" * 24, "1"), token_keys[0], at=clock.now, minutes=15)
@@ -186,7 +186,7 @@ def test_a_session_that_is_over_is_renewed_on_the_way(
     assert answer.headers["Location"] == "/session/renew?next=/thing"
 
 
-def test_errors_are_pages(app: Flask, visitor: Any) -> None:
+def test_errors_are_rendered_as_pages(app: Flask, visitor: Any) -> None:
     for path in ("/gone", "/nowhere"):
         page = visitor(app).get(path, status=404)
         assert page.html.find("h1").text == "未找到相关内容"
@@ -199,7 +199,7 @@ def test_errors_are_pages(app: Flask, visitor: Any) -> None:
     ("method", "path", "status"),
     [("get", "/nowhere", 404), ("post", "/nowhere", 404), ("get", "/only-sent", 405)],
 )
-def test_an_address_without_a_page_knows_its_reader(
+def test_the_not_found_page_knows_the_signed_in_user(
     app: Flask, visitor: Any, method: str, path: str, status: int
 ) -> None:
     browser = visitor(app, "0" * 23 + "1")
@@ -210,14 +210,14 @@ def test_an_address_without_a_page_knows_its_reader(
     assert "default-src 'none'" in page.headers["Content-Security-Policy"]
 
 
-def test_the_assets_are_kept_for_a_year(app: Flask, visitor: Any) -> None:
+def test_assets_are_cached_for_a_year(app: Flask, visitor: Any) -> None:
     browser = visitor(app)
-    for found in browser.get("/plain").html.find_all("link"):
-        answer = browser.get(found["href"])
+    for link in browser.get("/plain").html.find_all("link"):
+        answer = browser.get(link["href"])
         assert "immutable" in answer.headers["Cache-Control"]
     assert browser.get("/assets/0/../pages.py", expect_errors=True).status_int == 404
 
 
-def test_what_people_wrote_as_a_phone_commands_no_phone() -> None:
+def test_a_phone_link_cannot_carry_dialler_commands() -> None:
     assert dial("*#06#") == "06"
     assert dial("+86 575-8888 0000 王主任") == "+8657588880000"

@@ -1,4 +1,4 @@
-"""What a service writes to have people, organisations and teams."""
+"""A service subscribes to replicas of volunteers, organisations and teams."""
 
 from collections.abc import Callable
 
@@ -17,7 +17,7 @@ from tests.contracts.examples import EXAMPLES
 from tests.integration.hours.service import AT
 
 
-def test_a_new_service_has_them_by_a_line_each(
+def test_a_new_service_gets_each_replica_with_one_line(
     make_database: Callable[[str], Db], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     # shared/contracts/catalogue.py
@@ -35,16 +35,16 @@ def test_a_new_service_has_them_by_a_line_each(
         "loans.keep_team": replication_handler(store.kept["teams"].keep),
     }
 
-    told = {}
+    events = {}
     for name, handler in handlers.items():
         [contract] = SUBSCRIPTIONS[name]
-        data = told[name] = EXAMPLES[contract.type]
+        data = events[name] = EXAMPLES[contract.type]
         event = new_event(
             CONTRACTS[contract.type], "x", data, event_id=new_id(), at=AT, request_id=""
         )
         process_events(name, handler, [event, event])
 
-    person, organisation, team = told.values()
+    person, organisation, team = events.values()
     assert store.person(person["volunteer_id"]) == {
         "_id": person["volunteer_id"],
         "name": person["name"],

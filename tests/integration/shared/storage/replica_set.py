@@ -1,4 +1,4 @@
-"""A real MongoDB of three members, whose writes can be kept from reaching the majority."""
+"""A real MongoDB replica set of three, whose replication can be paused."""
 
 import tempfile
 from collections.abc import Iterator
@@ -12,7 +12,7 @@ from deploy.local import mongo, ports
 
 
 class Members:
-    """The set behind ``uri``; the first member is its primary."""
+    """The replica set at ``uri``. Its first member is the primary."""
 
     def __init__(self, numbers: list[int]) -> None:
         self._ports = numbers
@@ -52,7 +52,7 @@ class Members:
 
 @contextmanager
 def three_members() -> Iterator[Members]:
-    """Started, and ended with all they wrote."""
+    """Start the replica set, and delete it with its data afterwards."""
     with tempfile.TemporaryDirectory(prefix="kindhours-") as name, ExitStack() as ending:
         numbers = [ports.free_port() for _ in range(3)]
         ending.callback(ports.release, numbers)
@@ -62,9 +62,9 @@ def three_members() -> Iterator[Members]:
             server.command = [*server.command, "--setParameter", "enableTestCommands=1"]
             server.start()
             ending.callback(server.end)
-        found = Members(numbers)
+        members = Members(numbers)
         for place in range(3):
-            with found.alone(place) as member:
+            with members.alone(place) as member:
                 member.admin.command("ping")  # waits for it
-        found.found()
-        yield found
+        members.found()
+        yield members

@@ -1,4 +1,4 @@
-"""Indexes follow their declaration, whatever was there before."""
+"""Indexes are synchronised with their declarations, whatever existed before."""
 
 from collections.abc import Callable
 from typing import Any
@@ -23,10 +23,10 @@ def present(database: Db) -> dict[str, Any]:
     return dict(database["rows"].index_information())
 
 
-def test_what_is_as_declared_stays_untouched(database: Db) -> None:
-    wanted = declared([("at", 1), ("_id", -1)], partialFilterExpression={"a": {"$exists": True}})
-    assert sync_indexes(database, wanted) == ["rows.ours: created"]
-    assert sync_indexes(database, wanted) == []
+def test_an_index_that_matches_its_declaration_is_untouched(database: Db) -> None:
+    indexes = declared([("at", 1), ("_id", -1)], partialFilterExpression={"a": {"$exists": True}})
+    assert sync_indexes(database, indexes) == ["rows.ours: created"]
+    assert sync_indexes(database, indexes) == []
 
 
 @pytest.mark.parametrize(
@@ -41,7 +41,7 @@ def test_what_is_as_declared_stays_untouched(database: Db) -> None:
         ({"keys": [("a", 1), ("b", 1)]}, {"keys": [("b", 1), ("a", 1)]}),
     ],
 )
-def test_an_option_that_changed_is_followed(
+def test_a_changed_option_is_applied(
     database: Db, before: dict[str, Any], after: dict[str, Any]
 ) -> None:
     database["rows"].insert_one({"at": 1})
@@ -54,7 +54,7 @@ def test_an_option_that_changed_is_followed(
     assert options.items() <= present(database)["ours"].items()
 
 
-def test_what_an_operator_made_stays_and_is_named(database: Db) -> None:
+def test_an_operators_own_index_is_kept_and_reported(database: Db) -> None:
     database["rows"].create_index("color", name="theirs")
     database["others"].create_index("color")
     sync_indexes(database, declared())
@@ -63,7 +63,7 @@ def test_what_an_operator_made_stays_and_is_named(database: Db) -> None:
     assert "others.color_1" in undeclared(database, declared())
 
 
-def test_an_index_takes_the_place_of_the_same_one_under_another_name(database: Db) -> None:
+def test_a_declared_index_replaces_an_equal_one_with_another_name(database: Db) -> None:
     database["rows"].create_index("at", name="theirs")
     assert sync_indexes(database, declared()) == ["rows.ours: replaces theirs"]
     assert present(database).keys() == {"_id_", "ours"}

@@ -1,4 +1,4 @@
-"""What a failover may still take back is told to nobody: on a real set of three members."""
+"""Nothing is published or shown until a majority has it, on a real replica set of three."""
 
 from collections.abc import Callable, Iterator
 from datetime import timedelta
@@ -29,22 +29,22 @@ HANDLER = "notifications.tell_volunteer"
 
 @pytest.fixture(scope="module")
 def members() -> Iterator[Members]:
-    with three_members() as found:
-        yield found
+    with three_members() as replica_set:
+        yield replica_set
 
 
 @pytest.fixture
 def database(members: Members) -> Iterator[Db]:
-    found = mongo.connect(Settings("hours", members.uri, f"test_{new_id()}", "", "", ""))
-    sync_indexes(found, kernel.INDEXES)
-    found["records"].create_indexes([outbox.outbox_index()])
-    found["records"].insert_one({"_id": "before", "minutes": 1})
-    found.create_collection(outbox.HISTORY)  # of one that is not certain itself, a read waits
-    yield found
-    found.client.close()
+    db = mongo.connect(Settings("hours", members.uri, f"test_{new_id()}", "", "", ""))
+    sync_indexes(db, kernel.INDEXES)
+    db["records"].create_indexes([outbox.outbox_index()])
+    db["records"].insert_one({"_id": "before", "minutes": 1})
+    db.create_collection(outbox.HISTORY)  # of one that is not certain itself, a read waits
+    yield db
+    db.client.close()
 
 
-def star() -> Document:
+def star_event() -> Document:
     data = {"volunteer_id": "v", "star": 1, "minutes": 6000}
     return {
         "_id": "new",
@@ -52,30 +52,30 @@ def star() -> Document:
     }
 
 
-def test_an_event_waits_until_no_failover_can_take_it_back(
+def test_an_event_is_published_only_after_a_majority_has_it(
     members: Members, database: Db, amqp_uri: str
 ) -> None:
     with Connection(amqp_uri) as connection:
         topology.declare(connection)
     relay = Relay(database, ["records"], lambda: Connection(amqp_uri), idle_seconds=0.01)
     with members.cut_off() as primary:
-        primary[database.name]["records"].insert_one(star())
+        primary[database.name]["records"].insert_one(star_event())
         assert relay.pump() == 0
     database["records"].insert_one({"_id": "after"})
     assert (relay.pump(), relay.pump()) == (1, 0)
 
 
-def test_a_queue_is_filled_with_what_is_certain(
+def test_a_refill_uses_only_majority_committed_events(
     members: Members, database: Db, amqp_uri: str
 ) -> None:
     with Connection(amqp_uri) as connection:
         topology.declare(connection)
     with members.cut_off() as primary:
-        primary[database.name][outbox.HISTORY].insert_many(outbox.build_messages([star()]))
+        primary[database.name][outbox.HISTORY].insert_many(outbox.build_messages([star_event()]))
         assert refill(Connection(amqp_uri), [HANDLER], lambda _: database) == 0
 
 
-def test_no_mail_is_due_before_it_is_certain(members: Members, database: Db) -> None:
+def test_no_mail_is_due_before_it_is_majority_committed(members: Members, database: Db) -> None:
     store, now = Notifications(database), system_clock()
     store.prepare()
     with members.cut_off() as primary:
@@ -97,7 +97,7 @@ READS: dict[str, Callable[[Db], Any]] = {
 
 
 @pytest.mark.parametrize("read", READS.values(), ids=READS)
-def test_pages_lists_and_exports_read_what_is_certain(
+def test_pages_lists_and_exports_read_majority_committed_data(
     members: Members, database: Db, read: Callable[[Db], Any]
 ) -> None:
     with members.cut_off() as primary:
@@ -105,18 +105,18 @@ def test_pages_lists_and_exports_read_what_is_certain(
         assert read(database) == [1]
 
 
-def test_there_is_one_way_to_connect() -> None:
-    """A second one could read what is not certain."""
-    found = {
+def test_all_code_connects_through_one_function() -> None:
+    """Another connection could read data that a failover would roll back."""
+    modules = {
         name_of(path)
         for path in files("services", "shared")
         if "MongoClient(" in path.read_text() or "ReadConcern(" in path.read_text()
     }
-    assert found == {"shared/storage/mongo.py"}
+    assert modules == {"shared/storage/mongo.py"}
 
 
-def test_operators_commands_read_what_is_certain(members: Members, database: Db) -> None:
-    """A restore fills the queues from what these read."""
+def test_operator_commands_read_majority_committed_data(members: Members, database: Db) -> None:
+    """A restore refills the queues from what these commands read."""
     databases = open_databases(members.uri, {"hours": database.name})
     with members.cut_off() as primary:
         primary[database.name]["records"].update_one({"_id": "before"}, {"$set": {"minutes": 2}})

@@ -1,4 +1,4 @@
-"""Data of an earlier format is brought to today's, from wherever an earlier try was cut off."""
+"""Migrations bring data to the current format, and resume after an interruption."""
 
 import threading
 import time
@@ -24,8 +24,8 @@ from tests.migrations import carried
 FIRST = Format({})
 
 
-def named(database: Db, progress: Progress) -> None:
-    """Names get a family and a given part."""
+def split_names(database: Db, progress: Progress) -> None:
+    """Split each name into a family name and a given name."""
     rewrite(
         database["people"],
         {"name": {"$exists": True}},
@@ -38,32 +38,32 @@ def counted(database: Db, _: Progress) -> None:
     database["people"].update_many({"count": {"$exists": False}}, {"$set": {"count": 0}})
 
 
-SECOND = Format({}, (Migration(2, "names have parts", named),))
+SECOND = Format({}, (Migration(2, "names have parts", split_names),))
 THIRD = Format({}, (*SECOND.steps, Migration(3, "people are counted", counted)))
 
 
 @pytest.fixture
 def database(make_database: Callable[[str], Db]) -> Db:
-    """As the first release has left it."""
-    found = make_database("volunteers")
-    found["people"].insert_many([{"_id": n, "name": name} for n, name in enumerate("王李张")])
-    return found
+    """A database as the first release left it."""
+    db = make_database("volunteers")
+    db["people"].insert_many([{"_id": n, "name": name} for n, name in enumerate("王李张")])
+    return db
 
 
-def test_data_without_a_version_has_the_first_and_gets_all_steps(database: Db) -> None:
+def test_unversioned_data_counts_as_format_one_and_gets_all_steps(database: Db) -> None:
     assert find_incompatibility(database, FIRST) is None
     assert "run `kindhours migrate`" in (find_incompatibility(database, THIRD) or "")
-    said = ["format 2: names have parts", "format 3: people are counted"]
-    assert plan(database, THIRD) == said
-    told: list[str] = []
-    migrate(database, THIRD, tell=told.append)
-    assert told == said
+    expected = ["format 2: names have parts", "format 3: people are counted"]
+    assert plan(database, THIRD) == expected
+    progress: list[str] = []
+    migrate(database, THIRD, tell=progress.append)
+    assert progress == expected
     assert database["people"].find_one({"_id": 0}) == {"_id": 0, "family": "王", "count": 0}
     assert find_incompatibility(database, THIRD) is None
     assert plan(database, THIRD) == []
 
 
-def test_a_new_database_begins_with_todays_format(database: Db) -> None:
+def test_a_new_database_starts_at_the_current_format(database: Db) -> None:
     for name in database.list_collection_names():
         database.drop_collection(name)
     assert find_incompatibility(database, THIRD)
@@ -72,7 +72,7 @@ def test_a_new_database_begins_with_todays_format(database: Db) -> None:
     assert find_incompatibility(database, THIRD) is None
 
 
-def test_it_goes_on_where_it_was_cut_off(database: Db) -> None:
+def test_an_interrupted_migration_resumes(database: Db) -> None:
     def dies(_: Db, __: Progress) -> None:
         raise KeyboardInterrupt
 
@@ -95,7 +95,7 @@ def test_an_earlier_release_refuses_the_data_of_a_newer_one(database: Db) -> Non
     assert "newer release" in (find_incompatibility(database, SECOND) or "")
 
 
-def test_nobody_serves_what_is_half_restored(database: Db) -> None:
+def test_no_service_starts_on_a_partly_restored_database(database: Db) -> None:
     database["format"].insert_one({"_id": "restore"})
     assert "partly restored" in (find_incompatibility(database, FIRST) or "")
     with pytest.raises(Unfit, match="partly restored"):
@@ -104,7 +104,7 @@ def test_nobody_serves_what_is_half_restored(database: Db) -> None:
     assert find_incompatibility(database, FIRST) is None
 
 
-def test_it_waits_for_workers_of_the_earlier_release(
+def test_a_migration_waits_for_workers_of_the_earlier_release(
     database: Db, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(formats, "_STOP_TIMEOUT_SECONDS", 0)
@@ -118,15 +118,15 @@ def test_it_waits_for_workers_of_the_earlier_release(
     assert find_incompatibility(database, SECOND) is None
 
 
-def test_two_migrations_take_each_step_once(database: Db) -> None:
+def test_concurrent_migrations_run_each_step_once(database: Db) -> None:
     taken: list[str] = []
 
     def slow(_: Db, __: Progress) -> None:
         time.sleep(0.3)
 
-    wanted = Format({}, (Migration(2, "slow", slow),))
+    target = Format({}, (Migration(2, "slow", slow),))
     both = [
-        threading.Thread(target=migrate, args=(database, wanted), kwargs={"tell": taken.append})
+        threading.Thread(target=migrate, args=(database, target), kwargs={"tell": taken.append})
         for _ in range(2)
     ]
     for one in both:
@@ -134,7 +134,7 @@ def test_two_migrations_take_each_step_once(database: Db) -> None:
     for one in both:
         one.join()
     assert taken == ["format 2: slow"]
-    assert find_incompatibility(database, wanted) is None
+    assert find_incompatibility(database, target) is None
 
 
 def test_steps_are_numbered_without_a_gap() -> None:
@@ -142,13 +142,13 @@ def test_steps_are_numbered_without_a_gap() -> None:
         Format({}, (Migration(3, "", counted),))
 
 
-def test_a_step_is_proved_by_what_it_makes_of_documents(database: Db) -> None:
+def test_the_migration_check_returns_the_migrated_documents(database: Db) -> None:
     before = {"people": [{"_id": n, "name": name} for n, name in enumerate("王李")]}
     after = carried(database, SECOND.steps[0], before)
     assert after == {"people": [{"_id": 0, "family": "王"}, {"_id": 1, "family": "李"}]}
 
 
-def test_a_step_that_cannot_be_repeated_is_found(database: Db) -> None:
+def test_the_migration_check_detects_a_step_that_is_not_repeatable(database: Db) -> None:
     def add(found: Db, _: Progress) -> None:
         found["people"].update_many({}, {"$inc": {"n": 1}})
 
@@ -156,6 +156,6 @@ def test_a_step_that_cannot_be_repeated_is_found(database: Db) -> None:
         carried(database, Migration(2, "", add), {"people": [{"_id": 1}]})
 
 
-def test_a_change_that_leaves_the_old_form_is_found(database: Db) -> None:
+def test_the_migration_check_detects_a_step_that_leaves_the_old_form(database: Db) -> None:
     with pytest.raises(ValueError, match="still matches"):
         rewrite(database["people"], {}, lambda _: {"$set": {"a": 1}}, lambda *_: None)

@@ -1,4 +1,4 @@
-"""The kernel's web side through the public road: problems, access, idempotency, health."""
+"""The shared web layer over HTTP: problem details, access, idempotency and health."""
 
 import io
 import json
@@ -43,8 +43,8 @@ def blueprint(database: Db) -> Blueprint:
             raise Full(field="title", role="host")
         if body["title"] == "fault":
             raise RuntimeError("secret detail")
-        made = database["things"].insert_one({"title": body["title"]})
-        return {"id": str(made.inserted_id), "by": current().volunteer_id}
+        inserted = database["things"].insert_one({"title": body["title"]})
+        return {"id": str(inserted.inserted_id), "by": current().volunteer_id}
 
     @things.route("/", methods=["GET"])
     @allow("public")
@@ -130,7 +130,7 @@ def test_bad_input_names_the_field_in_both_languages(
         (b" " * 2_000_000, 413),
     ],
 )
-def test_bodies_that_cannot_be_read(
+def test_unreadable_bodies_are_refused(
     client: FlaskClient, organiser: dict[str, str], body: bytes, status: int
 ) -> None:
     answer = client.post(
@@ -140,8 +140,8 @@ def test_bodies_that_cannot_be_read(
 
 
 @pytest.mark.parametrize("size", [500_000, 2_000_000])
-def test_a_body_that_is_refused_early_is_taken_all_the_same(client: FlaskClient, size: int) -> None:
-    """Else nginx finds its connection cut, and tells people that the service is away."""
+def test_the_body_of_a_request_refused_early_is_still_read(client: FlaskClient, size: int) -> None:
+    """Otherwise nginx sees a broken connection and reports the service as down."""
     body = io.BytesIO(b'"' + b"x" * size)
     answer = client.post(
         "/api/v1/things/",
@@ -163,7 +163,9 @@ def test_a_refusal_is_short_and_names_the_limit(
     assert (many.status_code, len(many.json["errors"])) == (422, 100)
 
 
-def test_who_may_come_in(client: FlaskClient, bearer: Callable[..., dict[str, str]]) -> None:
+def test_access_depends_on_the_token_and_role(
+    client: FlaskClient, bearer: Callable[..., dict[str, str]]
+) -> None:
     forged = {"Authorization": "Bearer e30.e30.e30"}
     for headers, status in (({}, 401), (forged, 401), (bearer(), 403)):
         answer = client.post("/api/v1/things/", json=GOOD, headers=headers)
@@ -171,12 +173,16 @@ def test_who_may_come_in(client: FlaskClient, bearer: Callable[..., dict[str, st
     assert client.get("/api/v1/things/", headers=forged).status_code == 200
 
 
-def test_a_token_ends(client: FlaskClient, organiser: dict[str, str], clock: Any) -> None:
+def test_an_expired_token_is_refused(
+    client: FlaskClient, organiser: dict[str, str], clock: Any
+) -> None:
     clock.advance(days=400)
     assert client.post("/api/v1/things/", json=GOOD, headers=organiser).status_code == 401
 
 
-def test_refusals_and_faults(client: FlaskClient, organiser: dict[str, str]) -> None:
+def test_domain_errors_and_crashes_become_problem_details(
+    client: FlaskClient, organiser: dict[str, str]
+) -> None:
     full = client.post("/api/v1/things/", json={**GOOD, "title": "full"}, headers=organiser)
     assert (full.status_code, full.json["type"]) == (409, "/problems/full")
     assert full.json["errors"] == [{"field": "title", "message": "“host”已满。"}]
@@ -185,7 +191,7 @@ def test_refusals_and_faults(client: FlaskClient, organiser: dict[str, str]) -> 
     assert "secret" not in fault.text
 
 
-def test_a_route_that_says_nothing_does_not_start(
+def test_a_route_without_an_access_rule_prevents_start_up(
     make_settings: Callable[..., Any], database: Db, clock: Any
 ) -> None:
     silent = Blueprint("silent", __name__, url_prefix="/api/v1/silent")
@@ -196,7 +202,7 @@ def test_a_route_that_says_nothing_does_not_start(
         )
 
 
-def test_a_repeated_command_gets_the_first_answer(
+def test_a_retried_command_gets_the_first_response(
     client: FlaskClient, organiser: dict[str, str], database: Db
 ) -> None:
     keyed = {**organiser, "Idempotency-Key": "k1"}
@@ -209,14 +215,14 @@ def test_a_repeated_command_gets_the_first_answer(
     assert (other.status_code, other.json["type"]) == (422, "/problems/key-reused")
 
 
-def test_refusals_are_answers_and_faults_are_not(
+def test_domain_errors_are_stored_for_retries_and_crashes_are_not(
     client: FlaskClient, organiser: dict[str, str], database: Db
 ) -> None:
-    for title, kept in (("full", 1), ("fault", 0)):
+    for title, stored in (("full", 1), ("fault", 0)):
         body = {**GOOD, "title": title}
         keyed = {**organiser, "Idempotency-Key": title}
         client.post("/api/v1/things/", json=body, headers=keyed)
-        assert database[kernel.RESPONSES].count_documents({"_id": {"$regex": title}}) == kept
+        assert database[kernel.RESPONSES].count_documents({"_id": {"$regex": title}}) == stored
 
 
 def test_a_running_command_is_not_started_again(
@@ -229,7 +235,7 @@ def test_a_running_command_is_not_started_again(
     assert (again.status_code, again.json["type"]) == (409, "/problems/still-running")
 
 
-def test_health_metrics_and_documents(client: FlaskClient, database: Db) -> None:
+def test_health_metrics_and_api_documents_are_served(client: FlaskClient, database: Db) -> None:
     assert client.get("/activities/healthz").status_code == 200
     assert client.get("/activities/readyz").status_code == 503
     kernel.record_heartbeat(database, "w1", {"broker": True, "stopped": []})
@@ -239,14 +245,14 @@ def test_health_metrics_and_documents(client: FlaskClient, database: Db) -> None
     assert client.get("/api/activities/docs/").status_code == 200
 
 
-def test_a_request_id_is_kept_or_made(client: FlaskClient) -> None:
-    kept = client.get("/api/v1/things/", headers={"X-Request-Id": "abcdef-123"})
-    assert kept.headers["X-Request-Id"] == "abcdef-123"
-    made = client.get("/api/v1/things/", headers={"X-Request-Id": "a b\\n"})
-    assert len(made.headers["X-Request-Id"]) == 24
+def test_a_request_id_is_kept_or_generated(client: FlaskClient) -> None:
+    supplied = client.get("/api/v1/things/", headers={"X-Request-Id": "abcdef-123"})
+    assert supplied.headers["X-Request-Id"] == "abcdef-123"
+    generated = client.get("/api/v1/things/", headers={"X-Request-Id": "a b\\n"})
+    assert len(generated.headers["X-Request-Id"]) == 24
 
 
-def test_prose_stays_as_it_was_written_and_words_are_folded() -> None:
+def test_prose_is_stored_as_typed_and_short_fields_are_normalised() -> None:
     class Bilingual(Input):
         words = Text()
         prose = Prose()

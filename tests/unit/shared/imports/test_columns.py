@@ -1,4 +1,4 @@
-"""Cells become values, mapping files become maps, and what cannot be read says why."""
+"""Parse cells and mapping files, and explain whatever cannot be read."""
 
 import json
 from typing import Any
@@ -82,16 +82,14 @@ def test_cells_are_read_as_people_write_them(parse: Any, text: str, value: Any) 
         (parse_code, "1.39E+10", CellShortened),
     ],
 )
-def test_what_cannot_be_read_is_refused_with_the_column(
-    parse: Any, text: str, refusal: Any
-) -> None:
+def test_an_unreadable_cell_is_refused_with_its_column(parse: Any, text: str, refusal: Any) -> None:
     with pytest.raises(refusal) as refused:
         column("x", parse=parse).value(text, ())
     assert refused.value.field == "x"
 
 
-def test_every_number_of_which_a_spreadsheet_kept_15_digits_is_refused() -> None:
-    """A checksum that fits by chance makes it no better: one of eleven does."""
+def test_an_identity_number_rounded_to_15_digits_is_refused() -> None:
+    """One in eleven has a valid checksum by chance, and is refused too."""
     for born in range(19800101, 19800132):
         with pytest.raises(CellShortened):
             parse_code(f"110101{born}2000")
@@ -99,24 +97,24 @@ def test_every_number_of_which_a_spreadsheet_kept_15_digits_is_refused() -> None
     assert parse_code("330603100000") == "330603100000"
 
 
-def test_choices_take_the_value_and_both_labels() -> None:
+def test_a_choice_accepts_its_value_and_both_labels() -> None:
     assert [SEX.value(text, ()) for text in ("female", "女", " FEMALE ")] == ["female"] * 3
     with pytest.raises(CellUnreadable, match="Female"):
         SEX.value("其他", ())
 
 
-def test_empty_cells() -> None:
+def test_empty_cells_are_missing_values() -> None:
     assert SEX.value("  ", ()) is None
     with pytest.raises(CellMissing):
         NAME.value("　", ())
     assert SEX.value("/", ()) is None
 
 
-def test_our_own_titles_need_no_mapping() -> None:
+def test_template_headings_need_no_mapping() -> None:
     header = ("n a me中*", "SEX EN（必填）", "other")
-    found = map_by_headings(COLUMNS, header)
-    assert found.text("name", dict(zip(header, ("Li", "女", "?"), strict=True))) == "Li"
-    assert found.names("sex") == ["SEX EN（必填）"]
+    mapping = map_by_headings(COLUMNS, header)
+    assert mapping.text("name", dict(zip(header, ("Li", "女", "?"), strict=True))) == "Li"
+    assert mapping.names("sex") == ["SEX EN（必填）"]
     with pytest.raises(ColumnsMissing, match="name en"):
         map_by_headings(COLUMNS, ("sex",))
 
@@ -136,9 +134,9 @@ HEADER = ("FIRST", "LAST", "PLACE", "TOWN", "G")
 
 
 def mapped(data: bytes, header: tuple[str, ...] = HEADER) -> FieldMap:
-    found = read_mapping(data, COLUMNS)
-    check_header(found, header)
-    return found
+    mapping = read_mapping(data, COLUMNS)
+    check_header(mapping, header)
+    return mapping
 
 
 @pytest.mark.parametrize(
@@ -153,37 +151,42 @@ def mapped(data: bytes, header: tuple[str, ...] = HEADER) -> FieldMap:
 def test_a_mapping_combines_falls_back_cuts_and_translates(
     cells: tuple[str, ...], texts: tuple[str, ...]
 ) -> None:
-    found = mapped(MAPPING.encode())
+    mapping = mapped(MAPPING.encode())
     row = dict(zip(HEADER, cells, strict=True))
-    assert tuple(found.text(n, row) for n in ("name", "address", "sex")) == texts
-    assert found.text("source", row) == "club"
-    assert found.dates == ["%d/%m/%Y"]
+    assert tuple(mapping.text(n, row) for n in ("name", "address", "sex")) == texts
+    assert mapping.text("source", row) == "club"
+    assert mapping.dates == ["%d/%m/%Y"]
 
 
-def test_a_mapping_may_mean_some_rows_only() -> None:
+def test_a_mapping_can_filter_rows() -> None:
     text = '[fields]\nname = "{FIRST}"\n[where]\nG = "*"\nTOWN = ["Leeds", "York"]'
-    found = mapped(text.encode())
+    mapping = mapped(text.encode())
     rows = [("f", "Leeds"), ("", "York"), ("f", "Bath"), ("m", "York")]
-    assert [found.includes_row({"G": g, "TOWN": t}) for g, t in rows] == [True, False, False, True]
+    assert [mapping.includes_row({"G": g, "TOWN": t}) for g, t in rows] == [
+        True,
+        False,
+        False,
+        True,
+    ]
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
-def test_json_will_do_too(encoding: str) -> None:
+def test_a_mapping_can_be_json(encoding: str) -> None:
     data = json.dumps({"fields": {"name": "{FIRST}"}}).encode(encoding)
     assert mapped(data).names("name") == ["FIRST"]
 
 
 def test_a_single_cell_keeps_its_lines() -> None:
-    found = mapped(b'[fields]\nname = "{FIRST}"\nsource = "{FIRST} {LAST}"')
+    mapping = mapped(b'[fields]\nname = "{FIRST}"\nsource = "{FIRST} {LAST}"')
     cells = {"FIRST": "one\n  two", "LAST": ""}
-    assert (found.text("name", cells), found.text("source", cells)) == ("one\n  two", "one two")
+    assert (mapping.text("name", cells), mapping.text("source", cells)) == ("one\n  two", "one two")
 
 
-def test_columns_of_one_name_may_not_contradict_each_other() -> None:
-    found = mapped(b'[fields]\nname = "{ID}"', ("ID", "ID (2)"))
-    assert found.text("name", {"ID": "1", "ID (2)": "1"}) == "1"
+def test_columns_with_the_same_name_must_agree() -> None:
+    mapping = mapped(b'[fields]\nname = "{ID}"', ("ID", "ID (2)"))
+    assert mapping.text("name", {"ID": "1", "ID (2)": "1"}) == "1"
     with pytest.raises(TwinsDiffer):
-        found.text("name", {"ID": "1", "ID (2)": "2"})
+        mapping.text("name", {"ID": "1", "ID (2)": "2"})
 
 
 @pytest.mark.parametrize(
@@ -208,7 +211,7 @@ def test_columns_of_one_name_may_not_contradict_each_other() -> None:
         ('{"fields":' * 100_000, ""),
     ],
 )
-def test_a_wrong_mapping_says_what_is_wrong(text: str, reason: str) -> None:
+def test_an_invalid_mapping_is_refused_with_the_reason(text: str, reason: str) -> None:
     with pytest.raises(BadMapping) as refused:
         mapped(text.encode())
     assert reason in refused.value.text("en")

@@ -1,4 +1,4 @@
-"""Days as lists write them: read whole, or asked about."""
+"""Dates in imported lists are parsed completely, or refused as ambiguous."""
 
 from contextlib import suppress
 from datetime import date, timedelta
@@ -23,7 +23,7 @@ FIRST = date(1899, 12, 30)
         "12-Mar-27",
     ],
 )  # fmt: skip
-def test_one_day_is_written_in_many_ways(text: str) -> None:
+def test_many_spellings_give_the_same_date(text: str) -> None:
     assert parse_date(text) == date(2027, 3, 12)
 
 
@@ -36,7 +36,7 @@ def test_one_day_is_written_in_many_ways(text: str) -> None:
         ("201105", "2011-05-01", "2011-05-02"),
     ],
 )
-def test_what_may_be_several_days_is_asked_about(text: str, first: str, second: str) -> None:
+def test_an_ambiguous_date_is_refused_with_a_question(text: str, first: str, second: str) -> None:
     with pytest.raises(DayUnclear) as refused:
         parse_date(text)
     assert first in str(refused.value)
@@ -50,20 +50,20 @@ def test_what_may_be_several_days_is_asked_about(text: str, first: str, second: 
         "2027-03-12 9:00", "2027-03-12至14日", "2027-03-12x", "2027-03-121",
     ],
 )  # fmt: skip
-def test_what_is_no_day_is_refused(text: str) -> None:
+def test_an_invalid_date_is_refused(text: str) -> None:
     with pytest.raises(DayUnreadable):
         parse_date(text)
 
 
-def test_a_mapping_s_format_leaves_no_doubt() -> None:
+def test_a_mappings_date_format_resolves_ambiguity() -> None:
     assert parse_date("01/02/2026", ["%d/%m/%Y"]) == date(2026, 2, 1)
     assert parse_date("January 02 2011", ["%B %d %Y"]) == date(2011, 1, 2)
     with pytest.raises(DayUnreadable):
         parse_date("2027111", ["%Y%m%d"])  # strptime takes it for 1 November
 
 
-def test_a_month_or_a_short_year_may_mean_many_days() -> None:
-    """What else is known of a person says which: her identity card does."""
+def test_a_month_or_two_digit_year_gives_several_candidates() -> None:
+    """Other details, such as the identity number, select the right one."""
     assert date(1979, 8, 21) in possible_dates("1979.08")
     assert len(possible_dates("197908")) == 31
     assert date(1979, 10, 1) in possible_dates("1979.1")  # typed as 1979.10
@@ -80,14 +80,14 @@ FORMS = (
 
 @settings(max_examples=200, deadline=None, derandomize=True)
 @given(DAYS, st.sampled_from(FORMS))
-def test_every_day_is_read_back(day: date, form: str) -> None:
+def test_every_formatted_date_is_parsed_back(day: date, form: str) -> None:
     assert parse_date(form.format(day)) == day
 
 
 @settings(max_examples=200, deadline=None, derandomize=True)
 @given(DAYS, st.sampled_from(["{0:%d/%m/%Y}", "{0:%m/%d/%y}", "{0:%y-%m-%d}", "{0:%y%m%d}"]))
-def test_a_short_form_is_the_day_or_a_question(day: date, form: str) -> None:
-    """Never another day."""
+def test_a_short_date_is_parsed_correctly_or_refused(day: date, form: str) -> None:
+    """It never gives a different date."""
     try:
         assert parse_date(form.format(day)) == day
     except DayUnclear:
@@ -96,12 +96,12 @@ def test_a_short_form_is_the_day_or_a_question(day: date, form: str) -> None:
 
 @settings(max_examples=100, deadline=None, derandomize=True)
 @given(st.integers(10_000, 60_000))
-def test_a_spreadsheet_s_count_of_days_is_its_day(serial: int) -> None:
+def test_an_excel_serial_number_gives_its_date(serial: int) -> None:
     assert parse_date(str(serial)) == FIRST + timedelta(days=serial)
 
 
 @settings(max_examples=500, deadline=None, derandomize=True)
 @given(st.text(st.sampled_from("0123456789-/.: 年月日周五十二Mar〇上午"), max_size=16))
-def test_no_text_brings_anything_but_a_day_or_a_refusal(text: str) -> None:
+def test_any_text_gives_a_date_or_a_refusal(text: str) -> None:
     with suppress(Invalid):
         assert 1900 <= parse_date(text).year < 2200

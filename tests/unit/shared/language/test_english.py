@@ -1,4 +1,4 @@
-"""English words that go with a number."""
+"""English singular and plural forms agree with their number."""
 
 from itertools import pairwise
 
@@ -24,7 +24,7 @@ TEXT = "[woman|women] on {} day[s], [it is|they are] counted"
         (1.5, "women on {} days, they are counted"),
     ],
 )
-def test_they_fit_it(number: float, said: str) -> None:
+def test_words_agree_with_the_number(number: float, said: str) -> None:
     assert agree(TEXT, number) == said
 
 
@@ -37,11 +37,11 @@ def test_they_fit_it(number: float, said: str) -> None:
     ],
     ids=lambda one: str(one.name),
 )
-def test_no_sentence_of_a_report_counts_one_as_many(sentence: Sentence) -> None:
+def test_no_report_sentence_uses_a_plural_for_one(sentence: Sentence) -> None:
     numbers = {clause.name: Number(1, clause.unit) for clause in sentence.clauses}
-    said = render_text(compose_sentence(sentence, numbers, "en"), numbers, "en", 5)
-    assert "[" not in said
-    words = said.replace(",", " ").replace(".", " ").split()
+    text = render_text(compose_sentence(sentence, numbers, "en"), numbers, "en", 5)
+    assert "[" not in text
+    words = text.replace(",", " ").replace(".", " ").split()
     words = [word for word in words if not word.endswith("'s")]  # "1 children's home" counts homes
     after = [word for one, word in pairwise(words) if one == "1"]
-    assert not [word for word in after if word.endswith("s") or word in ("people", "women")], said
+    assert not [word for word in after if word.endswith("s") or word in ("people", "women")], text

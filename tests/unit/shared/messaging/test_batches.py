@@ -1,4 +1,4 @@
-"""Events on their way: sealed into facts, put together into lots, packed and opened."""
+"""Events are packed into outbox entries and message batches, and unpacked again."""
 
 import json
 import zlib
@@ -32,29 +32,31 @@ def by_type(events: list[Event]) -> list[Event]:
 
 
 @given(EVENTS, st.integers(1, 250))
-def test_what_is_sealed_comes_out_again_in_its_order(events: list[Event], at_once: int) -> None:
+def test_packed_events_unpack_in_order(events: list[Event], at_once: int) -> None:
     records = [
         {"outbox": pack_events(events[start : start + at_once])}
         for start in range(0, len(events), at_once)
     ]
     assert by_type(unpack_events(pack_events(events))) == by_type(events)
-    found = [(lot, json.loads(decode_body(lot["body"]))) for lot in build_messages(records)]
-    assert all(0 < lot["count"] == len(inside) <= EVENTS_PER_MESSAGE for lot, inside in found)
-    assert all(event["type"] == lot["type"] for lot, inside in found for event in inside)
+    decoded = [(batch, json.loads(decode_body(batch["body"]))) for batch in build_messages(records)]
+    assert all(0 < batch["count"] == len(inside) <= EVENTS_PER_MESSAGE for batch, inside in decoded)
+    assert all(event["type"] == batch["type"] for batch, inside in decoded for event in inside)
     # Facts of one event come behind those of several: order holds within either.
-    got = by_type([event for _, inside in found for event in inside])
+    got = by_type([event for _, inside in decoded for event in inside])
     assert sorted(got, key=str) == sorted(events, key=str)
-    assert [lot["_id"] for lot, _ in found] == [lot["_id"] for lot in build_messages(records)]
+    assert [batch["_id"] for batch, _ in decoded] == [
+        batch["_id"] for batch in build_messages(records)
+    ]
 
 
-def test_single_events_travel_together() -> None:
+def test_single_events_are_batched_together() -> None:
     records = [
         {"outbox": pack_events([{"id": str(n), "type": "a.b", "data": {}}])} for n in range(250)
     ]
-    assert [lot["count"] for lot in build_messages(records)] == [100, 100, 50]
+    assert [batch["count"] for batch in build_messages(records)] == [100, 100, 50]
 
 
-def test_a_body_is_opened_packed_or_plain() -> None:
+def test_compressed_and_plain_bodies_are_decoded() -> None:
     events = [{"id": "一", "data": "单 于"}]
     for body in (encode(events), serialise_batch(events), serialise_batch(events).decode()):
         assert parse_body(body) == events
@@ -65,12 +67,12 @@ def test_a_body_is_opened_packed_or_plain() -> None:
 @pytest.mark.parametrize(
     "body", [b"x", b"xyz", compress_batch(b"[1,2,3]")[:-3], zlib.compress(b"\xff\xfe"), b"\xff\xfe"]
 )
-def test_what_is_no_body_is_a_fault_of_its_own(body: bytes) -> None:
+def test_an_undecodable_body_is_a_data_fault(body: bytes) -> None:
     with pytest.raises(ValueError):
         decode_body(body)
 
 
-def test_a_bomb_is_not_unpacked(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_decompression_bomb_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(envelope, "_MAX_BODY_BYTES", 1_000)
     assert decode_body(compress_batch(b"x" * 1_000))
     with pytest.raises(ValueError, match="too long"):
@@ -80,6 +82,6 @@ def test_a_bomb_is_not_unpacked(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.mark.parametrize(
     "body", [b"", b"{", b"[NaN]", b"[" * 100_000, compress_batch(b'["\\ud800"]')]
 )
-def test_what_is_no_json_is_a_fault_of_its_own(body: bytes) -> None:
+def test_invalid_json_is_a_data_fault(body: bytes) -> None:
     with pytest.raises(ValueError):
         parse_body(body)

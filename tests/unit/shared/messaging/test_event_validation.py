@@ -1,4 +1,4 @@
-"""An event is held against its contract when it comes."""
+"""A received event is validated against its contract."""
 
 from datetime import UTC, datetime
 
@@ -10,15 +10,15 @@ from shared.messaging.batch import validate_event
 NAME = "notifications.tell_volunteer"
 
 
-def star() -> Event:
+def star_event() -> Event:
     data = {"volunteer_id": "v", "star": 1, "minutes": 6000}
     at = datetime(2026, 11, 22, tzinfo=UTC)
     contract = CONTRACTS["hours.star_reached"]
     return new_event(contract, "v", data, event_id=new_id(), at=at, request_id="r")
 
 
-def test_what_breaks_its_contract_is_known_when_it_comes() -> None:
-    event = star()
+def test_an_event_that_breaks_its_contract_is_detected_on_receipt() -> None:
+    event = star_event()
     assert validate_event(NAME, event).fault is None
     event["data"]["star"] = "one"
     assert "star" in str(validate_event(NAME, event).fault)

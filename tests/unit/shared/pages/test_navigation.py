@@ -1,4 +1,4 @@
-"""The ways of the office."""
+"""The office's navigation menu."""
 
 from shared.pages.navigation import MENU, build_menu
 from shared.security.auth import Grant, Identity
@@ -7,7 +7,7 @@ COORDINATOR = Identity("v", "1", (Grant("coordinator", "/a/"),))
 ORGANISER = Identity("v", "1", (Grant("organiser", "/a/"),))
 
 
-def test_the_page_that_fits_best_is_the_one_she_is_on() -> None:
+def test_the_best_matching_menu_entry_is_current() -> None:
     for path, href in (
         ("/office", "/office"),
         ("/office/people/1234", "/office/people"),
@@ -19,7 +19,7 @@ def test_the_page_that_fits_best_is_the_one_she_is_on() -> None:
         assert here.page.href == href
 
 
-def test_each_sees_what_is_open_to_her() -> None:
+def test_each_role_sees_only_its_own_pages() -> None:
     hers = {one.href for way in build_menu("/office", ORGANISER) for one in way.pages}
     assert "/office/rosters" in hers
     assert "/office/people" not in hers
@@ -28,6 +28,6 @@ def test_each_sees_what_is_open_to_her() -> None:
     assert build_menu("/hours", COORDINATOR) == []
 
 
-def test_a_page_has_one_place() -> None:
+def test_each_page_appears_once_in_the_menu() -> None:
     pages = [one.href for part in MENU for one in part.pages]
     assert len(pages) == len(set(pages))

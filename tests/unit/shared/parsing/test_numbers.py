@@ -50,5 +50,5 @@ from shared.parsing.numbers import number_in
         ("1.2.3", None),
     ],
 )
-def test_what_is_meant(typed: str, number: Decimal | None) -> None:
+def test_typed_numbers_are_normalised(typed: str, number: Decimal | None) -> None:
     assert number_in(typed) == number

@@ -1,4 +1,4 @@
-"""Only a token that was signed here, as they are signed here, and for now, says who asks."""
+"""Only a current token with our signature and algorithm identifies the caller."""
 
 import zlib
 from base64 import urlsafe_b64encode
@@ -13,7 +13,7 @@ from shared.security.auth import Grant, Identity
 from shared.security.tokens import NotSignedIn, compress_token, sign, verify
 
 NOW = datetime(2026, 11, 21, 1, tzinfo=UTC)
-HER = Identity("v" * 24, "1", (Grant("organiser", "/a/"),), "en")
+IDENTITY = Identity("v" * 24, "1", (Grant("organiser", "/a/"),), "en")
 CLAIMS = {
     "iss": "kindhours", "sub": "v", "num": "1", "lang": "zh", "grants": [], "exp": 2**40,
 }  # fmt: skip
@@ -25,35 +25,35 @@ def refused(token: str, public_key: str) -> bool:
     return True
 
 
-def test_a_token_says_who_until_its_end(token_keys: tuple[str, str]) -> None:
+def test_a_token_identifies_the_caller_until_it_expires(token_keys: tuple[str, str]) -> None:
     private, public = token_keys
-    token = sign(HER, private, at=NOW, minutes=10)
-    assert verify(token, public, NOW + timedelta(minutes=9)) == HER
+    token = sign(IDENTITY, private, at=NOW, minutes=10)
+    assert verify(token, public, NOW + timedelta(minutes=9)) == IDENTITY
     with pytest.raises(NotSignedIn):
         verify(token, public, NOW + timedelta(minutes=10))
 
 
 def test_token_issued_by_a_fast_clock_is_refused_when_it_returns(token_keys):
     private, public = token_keys
-    token = sign(HER, private, at=NOW + timedelta(days=400), minutes=10)
+    token = sign(IDENTITY, private, at=NOW + timedelta(days=400), minutes=10)
     assert refused(token, public)
 
 
-def test_two_keys_hold_while_one_takes_the_others_place(token_keys: tuple[str, str]) -> None:
+def test_both_keys_are_accepted_during_a_rotation(token_keys: tuple[str, str]) -> None:
     private, public = token_keys
     new_private, new_public = token_pair()
-    before, after = (sign(HER, one, at=NOW, minutes=10) for one in (private, new_private))
+    before, after = (sign(IDENTITY, one, at=NOW, minutes=10) for one in (private, new_private))
     assert refused(after, public)
     for both in (new_public + public, public + "\n" + new_public):
-        assert verify(before, both, NOW) == verify(after, both, NOW) == HER
+        assert verify(before, both, NOW) == verify(after, both, NOW) == IDENTITY
     assert refused(before, new_public)
     assert refused(before, "-")
 
 
-def test_the_short_form_of_a_token_holds_as_it_does(token_keys: tuple[str, str]) -> None:
+def test_the_compact_form_of_a_token_is_equally_valid(token_keys: tuple[str, str]) -> None:
     private, public = token_keys
-    token = sign(HER, private, at=NOW, minutes=10)
-    assert verify(compress_token(token), public, NOW) == HER
+    token = sign(IDENTITY, private, at=NOW, minutes=10)
+    assert verify(compress_token(token), public, NOW) == IDENTITY
     packed, signature = compress_token(token).split(".")
     other = compress_token(sign(Identity("w" * 24, "2"), private, at=NOW, minutes=10)).split(".")
     bomb = urlsafe_b64encode(zlib.compress(b"0" * 10**8, wbits=-15)).decode()
@@ -64,15 +64,15 @@ def test_the_short_form_of_a_token_holds_as_it_does(token_keys: tuple[str, str])
     assert all(refused(one, public) for one in forged)
 
 
-def test_it_is_a_json_web_token_that_others_can_read(token_keys: tuple[str, str]) -> None:
+def test_another_jwt_library_can_read_the_token(token_keys: tuple[str, str]) -> None:
     private, public = token_keys
     theirs = jwt.encode(CLAIMS, private, algorithm="EdDSA")
     assert verify(theirs, public, NOW).volunteer_id == "v"
-    ours = sign(HER, private, at=datetime.now(UTC), minutes=10)
+    ours = sign(IDENTITY, private, at=datetime.now(UTC), minutes=10)
     assert jwt.decode(ours, public, algorithms=["EdDSA"], issuer="kindhours")["sub"] == "v" * 24
 
 
-def test_no_other_algorithm_is_taken(token_keys: tuple[str, str]) -> None:
+def test_other_algorithms_are_refused(token_keys: tuple[str, str]) -> None:
     _, public = token_keys
     assert refused(jwt.encode(CLAIMS, "", algorithm="none"), public)
     assert refused(jwt.encode(CLAIMS, "x" * 32, algorithm="HS256"), public)
@@ -89,15 +89,13 @@ def test_no_other_algorithm_is_taken(token_keys: tuple[str, str]) -> None:
         CLAIMS | {"grants": None},
     ],
 )
-def test_claims_that_are_not_ours_are_refused(
-    token_keys: tuple[str, str], claims: dict[str, object]
-) -> None:
+def test_foreign_claims_are_refused(token_keys: tuple[str, str], claims: dict[str, object]) -> None:
     assert refused(jwt.encode(claims, token_keys[0], algorithm="EdDSA"), token_keys[1])
 
 
-def test_what_was_changed_on_its_way_is_refused(token_keys: tuple[str, str]) -> None:
+def test_a_tampered_token_is_refused(token_keys: tuple[str, str]) -> None:
     private, public = token_keys
-    token = sign(HER, private, at=NOW, minutes=10)
+    token = sign(IDENTITY, private, at=NOW, minutes=10)
     header, claims, signature = token.split(".")
     other = sign(Identity("w" * 24, "2"), private, at=NOW, minutes=10).split(".")
     forged = [
@@ -108,9 +106,9 @@ def test_what_was_changed_on_its_way_is_refused(token_keys: tuple[str, str]) -> 
     assert all(refused(one, public) for one in forged)
 
 
-def test_each_signature_of_a_crowd_is_checked_once(token_keys):
+def test_each_signature_is_verified_once_under_load(token_keys):
     private, public = token_keys
-    people = [Identity(f"{number:024}", str(number), HER.grants) for number in range(300)]
+    people = [Identity(f"{number:024}", str(number), IDENTITY.grants) for number in range(300)]
     tokens = [sign(person, private, at=NOW, minutes=10) for person in people]
     with patch.object(jwt, "decode", wraps=jwt.decode) as decode:
         assert [verify(token, public, NOW) for token in tokens * 2] == people * 2

@@ -1,4 +1,4 @@
-"""Which errors are laid to the data, and which are waited for."""
+"""Errors caused by an event's data make it a dead letter; all others are retried."""
 
 from typing import Any
 
@@ -49,12 +49,12 @@ def bulk(codes: list[int], concerns: list[Any] | None = None) -> BulkWriteError:
         (bulk([], [{"code": 64, "errmsg": "no majority in time"}]), False),
     ],
 )
-def test_only_known_faults_are_laid_to_the_data(trouble: PyMongoError, of_the_data: bool) -> None:
+def test_only_known_errors_are_blamed_on_the_data(trouble: PyMongoError, of_the_data: bool) -> None:
     assert is_data_error(trouble) is of_the_data
 
 
-def taken(raised: Exception, count: int = 1) -> Any:
-    """What becomes of so many events when the first of them meets this."""
+def process_batch(raised: Exception, count: int = 1) -> Any:
+    """Return the outcome of a batch whose first event raises this error."""
     events: list[Any] = [star_event() for _ in range(count)]
 
     def work(batch: Batch) -> None:
@@ -69,8 +69,8 @@ def taken(raised: Exception, count: int = 1) -> Any:
     [KeyError("name"), ValueError("x"), Conflict(), DocumentTooLarge("x"), RecursionError()],
     ids=repr,
 )
-def test_an_event_with_a_fault_of_its_own_is_buried_alone(own: Exception) -> None:
-    assert [isinstance(one, Poison) for one in taken(own, 5)] == [True] + [False] * 4
+def test_only_the_faulty_event_becomes_a_dead_letter(own: Exception) -> None:
+    assert [isinstance(one, Poison) for one in process_batch(own, 5)] == [True] + [False] * 4
 
 
 @pytest.mark.parametrize(
@@ -85,12 +85,12 @@ def test_an_event_with_a_fault_of_its_own_is_buried_alone(own: Exception) -> Non
     ids=repr,
 )
 @pytest.mark.parametrize("count", [1, 5])
-def test_whatever_else_goes_wrong_holds_the_batch(passing: Exception, count: int) -> None:
+def test_any_other_error_holds_the_batch(passing: Exception, count: int) -> None:
     with pytest.raises(Hold):
-        taken(passing, count)
+        process_batch(passing, count)
 
 
-def test_a_batch_that_is_too_much_at_once_is_halved() -> None:
+def test_an_oversized_batch_is_halved() -> None:
     events: list[Any] = [star_event() for _ in range(20)]
     sizes = []
 

@@ -1,4 +1,4 @@
-"""Tables: what Excel, WPS and foreign exports hand in, what they are given, and what is refused."""
+"""Read tables from Excel, WPS and other exports, write them safely, and refuse bad files."""
 
 import io
 import zipfile
@@ -16,8 +16,8 @@ from tests.tables import read_table
 
 def book(*lines: list[object]) -> bytes:
     out = io.BytesIO()
-    with Workbook(out, {"default_date_format": "yyyy-mm-dd"}) as made:
-        sheet = made.add_worksheet()
+    with Workbook(out, {"default_date_format": "yyyy-mm-dd"}) as workbook:
+        sheet = workbook.add_worksheet()
         for number, line in enumerate(lines):
             sheet.write_row(number, 0, line)
     return out.getvalue()
@@ -40,41 +40,43 @@ def cells(data: bytes, name: str = "list.csv") -> list[dict[str, str]]:
 def test_csv_is_read_in_every_usual_encoding_and_delimiter(encoding: str, delimiter: str) -> None:
     text = f'姓名{delimiter}电话\r\n" 单 晓 "{delimiter}138\r\n\r\n,;x{delimiter}\r\n'
     quoted = text.replace(",;x", '",;x"')
-    found = read_table("名单.csv", quoted.encode(encoding))
-    assert found.columns == ("姓名", "电话")
-    assert [(row.number, row.cells) for row in found.rows] == [
+    table = read_table("名单.csv", quoted.encode(encoding))
+    assert table.columns == ("姓名", "电话")
+    assert [(row.number, row.cells) for row in table.rows] == [
         (2, {"姓名": "单 晓", "电话": "138"}),
         (4, {"姓名": ",;x", "电话": ""}),
     ]
 
 
-def test_numbers_and_dates_of_a_workbook_become_what_a_person_sees() -> None:
+def test_workbook_numbers_and_dates_are_read_as_displayed() -> None:
     moment = datetime(2026, 3, 1, 9, 5)  # noqa: DTZ001  a workbook knows no zone
     line = [13800138000.0, 2.5, True, date(1990, 2, 3), moment, 1.1e17]
-    found = cells(book(["a", "b", "c", "d", "e", "f"], line), "list.xlsx")
-    assert list(found[0].values()) == [
+    table = cells(book(["a", "b", "c", "d", "e", "f"], line), "list.xlsx")
+    assert list(table[0].values()) == [
         "13800138000", "2.5", "true", "1990-02-03", "2026-03-01 9:05", "1.10000000000000E+17",
     ]  # fmt: skip
 
 
 def test_times_of_a_workbook_are_clock_times() -> None:
     out = io.BytesIO()
-    with Workbook(out) as made:
-        sheet = made.add_worksheet()
+    with Workbook(out) as workbook:
+        sheet = workbook.add_worksheet()
         sheet.write_row(0, 0, ["start", "length"])
-        sheet.write(1, 0, time(9, 30), made.add_format({"num_format": "hh:mm"}))
-        sheet.write(1, 1, timedelta(hours=26, minutes=5), made.add_format({"num_format": "[h]:mm"}))
+        sheet.write(1, 0, time(9, 30), workbook.add_format({"num_format": "hh:mm"}))
+        sheet.write(
+            1, 1, timedelta(hours=26, minutes=5), workbook.add_format({"num_format": "[h]:mm"})
+        )
     assert cells(out.getvalue()) == [{"start": "9:30", "length": "26:05"}]
 
 
-def test_a_workbook_called_csv_is_read_as_what_it_is() -> None:
+def test_a_workbook_named_csv_is_read_as_a_workbook() -> None:
     assert cells(book(["a"], ["x"]), "really.csv") == [{"a": "x"}]
 
 
-def test_columns_of_one_name_stay_apart_and_a_nameless_one_has_its_letter() -> None:
-    found = read_table("a.csv", b"id,name,id,,x\n1,Li,2,3,4\n")
-    assert found.columns == ("id", "name", "id (2)", "D", "x")
-    assert found.rows[0].cells["id (2)"] == "2"
+def test_duplicate_headings_stay_apart_and_an_unnamed_column_gets_its_letter() -> None:
+    table = read_table("a.csv", b"id,name,id,,x\n1,Li,2,3,4\n")
+    assert table.columns == ("id", "name", "id (2)", "D", "x")
+    assert table.rows[0].cells["id (2)"] == "2"
 
 
 @pytest.mark.parametrize(
@@ -96,7 +98,7 @@ def test_columns_of_one_name_stay_apart_and_a_nameless_one_has_its_letter() -> N
         (book(["a"], ["x"])[:-200], "damaged"),
     ],
 )
-def test_what_is_no_table_is_refused_with_the_reason(data: bytes, reason: str) -> None:
+def test_a_file_that_is_not_a_table_is_refused_with_the_reason(data: bytes, reason: str) -> None:
     with pytest.raises(NotATable) as refused:
         read_table("x.csv", data)
     assert reason in refused.value.text("en")
@@ -113,8 +115,8 @@ def test_too_many_rows_or_bytes_or_columns_are_refused() -> None:
 
 def test_a_cell_in_the_farthest_corner_does_not_kill_the_process() -> None:
     out = io.BytesIO()
-    with Workbook(out) as made:
-        sheet = made.add_worksheet()
+    with Workbook(out) as workbook:
+        sheet = workbook.add_worksheet()
         sheet.write("A1", "a")
         sheet.write("XFD1048576", "far")
     with pytest.raises(TableTooLarge):
@@ -134,7 +136,7 @@ def test_a_zip_bomb_is_not_unpacked(lie: bool) -> None:
         read_table("x.xlsx", data)
 
 
-def test_formulas_stay_text_in_what_is_written() -> None:
+def test_formulas_are_written_as_text() -> None:
     rows = [["=1+1", "+86", "-2", "@x", "\tx", "{=1}", -2]]
     text = write_csv(list("abcdefg"), rows).decode("utf-8-sig")
     assert text.splitlines()[1] == "'=1+1,'+86,'-2,'@x,'\tx,{=1},-2"
@@ -145,7 +147,7 @@ def test_formulas_stay_text_in_what_is_written() -> None:
 
 
 def test_long_numbers_survive_a_spreadsheet_that_opens_a_csv() -> None:
-    """Of twelve digits it would make 3.77E+11, and save that."""
+    """Excel would turn twelve digits into 3.77E+11 and save that."""
     line = ["376503360795", "13800138000", "0571", 12]
     text = write_csv(list("abcd"), [line]).decode("utf-8-sig")
     assert text.splitlines()[1] == "\t376503360795,13800138000,\t0571,12"
@@ -157,7 +159,7 @@ _text = st.text(st.characters(codec="utf-8", categories=("L", "N", "P", "S")), m
 
 @settings(max_examples=60, deadline=None, derandomize=True)
 @given(st.lists(st.lists(_text, min_size=3, max_size=3), min_size=1, max_size=5))
-def test_what_is_written_reads_back(lines: list[list[str]]) -> None:
+def test_a_written_table_reads_back(lines: list[list[str]]) -> None:
     lines = [[cell.strip("'") or "x" for cell in line] for line in lines]
     for write in (write_csv, lambda c, r: write_xlsx(c, r, "t")):
         assert [list(c.values()) for c in cells(write(("一", "b", "c"), lines))] == lines
@@ -165,9 +167,7 @@ def test_what_is_written_reads_back(lines: list[list[str]]) -> None:
 
 @settings(max_examples=300, deadline=None, derandomize=True)
 @given(st.binary(max_size=60), st.integers(0, 4000), st.booleans())
-def test_no_bytes_bring_anything_but_a_table_or_a_refusal(
-    noise: bytes, place: int, inside: bool
-) -> None:
+def test_any_bytes_give_a_table_or_a_refusal(noise: bytes, place: int, inside: bool) -> None:
     whole = book(["a", "b"], ["x", 1.5]) if inside else "姓名,b\n李,1\n".encode()
     place %= len(whole)
     try:

@@ -31,17 +31,17 @@ def test_order_67_article_11_ten_working_days(ended: date, due: date) -> None:
     assert CHINA.between(due, ended) == -10
 
 
-def test_moved_days() -> None:
+def test_holidays_and_make_up_working_days_are_followed() -> None:
     assert CHINA.is_working_day(date(2025, 9, 28)), "a Sunday worked for the holiday"
     assert not CHINA.is_working_day(date(2025, 10, 8)), "a Wednesday off"
     assert not CHINA.is_working_day(date(2026, 11, 21)), "a Saturday"
 
 
-def test_no_time_limit_is_the_day_itself() -> None:
+def test_a_limit_of_zero_days_is_the_day_itself() -> None:
     assert CHINA.after(date(2026, 10, 1), 0) == date(2026, 10, 1)
 
 
-def test_a_year_not_announced_counts_plain_weekdays_and_is_named() -> None:
+def test_an_unannounced_year_uses_weekdays_and_is_reported() -> None:
     spring_festival = date(2035, 2, 8)
     assert CHINA.is_working_day(spring_festival)
     assert CHINA.after(date(2035, 2, 5), 10) == date(2035, 2, 19)
@@ -49,9 +49,9 @@ def test_a_year_not_announced_counts_plain_weekdays_and_is_named() -> None:
     assert CHINA.unscheduled_years(date(2034, 12, 29), date(2035, 1, 9)) == [2034, 2035]
 
 
-def test_an_administrator_has_the_last_word() -> None:
-    said = {date(2035, 2, 8): False, date(2035, 2, 10): True, date(2025, 10, 8): True}
-    days = WorkingDays(CHINA.free, CHINA.worked, CHINA.years, said)
+def test_an_administrators_exceptions_override_the_calendar() -> None:
+    exceptions = {date(2035, 2, 8): False, date(2035, 2, 10): True, date(2025, 10, 8): True}
+    days = WorkingDays(CHINA.free, CHINA.worked, CHINA.years, exceptions)
     assert not days.is_working_day(date(2035, 2, 8))
     assert days.is_working_day(date(2035, 2, 10))
     assert days.is_working_day(date(2025, 10, 8))

@@ -1,4 +1,4 @@
-"""Input that is far too much is refused before anybody works on it."""
+"""Oversized or unstorable input is refused before it is processed."""
 
 from typing import Any
 
@@ -9,7 +9,7 @@ from shared.web.schemas import Input, Text
 
 
 class Word(Text):
-    """Counts how many were looked at."""
+    """A field that counts how many values it has validated."""
 
     looked = 0
 
@@ -41,16 +41,14 @@ class Team(Input):
         ),
     ],
 )
-def test_a_list_is_held_against_its_length_before_its_items(
-    schema: Input, body: Any, where: Any
-) -> None:
+def test_a_lists_length_is_checked_before_its_items(schema: Input, body: Any, where: Any) -> None:
     Word.looked = 0
     with pytest.raises(ValidationError) as no:
         schema.load(body)
     assert (no.value.messages, Word.looked) == (where, 0)
 
 
-def test_a_list_of_the_right_length_is_read_as_ever() -> None:
+def test_a_list_within_the_limit_is_accepted() -> None:
     assert Person().load({"name": "王", "skills": ["急救"] * 3})["skills"] == ["急救"] * 3
     with pytest.raises(ValidationError) as no:
         Person().load({"skills": ["far too long"]})
@@ -58,12 +56,12 @@ def test_a_list_of_the_right_length_is_read_as_ever() -> None:
 
 
 @pytest.mark.parametrize("sign", ["\x00", "\x1b", "\x85", "\ufffe", "\uffff"])
-def test_what_no_document_can_hold_is_refused(sign: str) -> None:
-    """One such sign in a title, and no plan could be downloaded as Word."""
+def test_characters_that_documents_cannot_hold_are_refused(sign: str) -> None:
+    """One such character in a title would break the plan's Word download."""
     with pytest.raises(ValidationError) as no:
         Text().deserialize(f"a{sign}b")
     assert no.value.messages == ["Contains characters that cannot be saved."]
 
 
-def test_a_line_pasted_from_word_breaks_where_it_did() -> None:
+def test_line_breaks_pasted_from_word_are_kept() -> None:
     assert Text().deserialize("第一行\v第二行\f") == "第一行\n第二行"
