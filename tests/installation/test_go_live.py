@@ -24,7 +24,7 @@ pytestmark = pytest.mark.timeout(1200)
 URL = f"https://{DOMAIN}"
 INSTALL = "/root/bundle/kindhours install"
 PEBBLE = "--acme-directory https://acme.test:14000/dir --acme-ca /media/office.pem"
-BACKUPS, SECRETS = "/var/backups/kindhours", "/var/lib/kindhours/secrets.json"
+BACKUPS, SECRETS = "/var/backups/kindhours", "/root/secrets.env"
 TRACES = (
     "ls -d /opt/kindhours /var/lib/kindhours /var/backups/kindhours /etc/kindhours "
     "/usr/local/bin/kindhours /etc/systemd/system/kindhours.service "
@@ -243,8 +243,10 @@ def test_a_missing_nightly_backup_is_written_unasked(lab, server, state):
     server.sh(f"rm {BACKUPS}/*.kindhours")
     wait_for(lambda: any(folder.glob("*.kindhours")), "the backup", seconds=180)
     backup = max(folder.glob("*.kindhours"))
-    for file, name in ((backup, "last-night.kindhours"), (server.path(SECRETS), "secrets.json")):
+    server.sh("kindhours secrets export - > /root/secrets.env")
+    for file, name in ((backup, "last-night.kindhours"), (server.path(SECRETS), "secrets.env")):
         shutil.copyfile(file, lab.media / name)
+        (lab.media / name).chmod(0o600)  # the service's user cannot open it
     state["backed up"] = [*state["shifts"]]
 
 
@@ -331,10 +333,9 @@ def test_last_nights_backup_is_restored_on_a_new_server(lab, server, phone, stat
     spare.take_address(server, SERVER)
     use_clock(spare)
     started = time.monotonic()
-    spare.sh(f"install -D -m 600 /media/secrets.json {SECRETS}")
     spare.sh(f"{INSTALL} --domain {DOMAIN} {PEBBLE}")
     spare.sh("systemctl stop kindhours")
-    spare.sh("kindhours restore - < /media/last-night.kindhours")
+    spare.sh("kindhours restore --secrets /media/secrets.env /media/last-night.kindhours")
     spare.sh("systemctl start kindhours")
     wait_until_serving(lab, phone)
     report("fresh server to restored office", started)
