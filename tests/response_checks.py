@@ -28,7 +28,7 @@ class ResponseChecker:
         self._known: dict[str, Any] = {}
 
     def fault(self, operation: Plain, status: int, kind: str, body: bytes) -> str | None:
-        """What is wrong with an answer; ``kind`` is its Content-Type."""
+        """Return what is wrong with a response. ``kind`` is its Content-Type."""
         documented = operation["responses"].get(str(status))
         if documented is None and status < 400:
             return f"{status} is not told of"

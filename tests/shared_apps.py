@@ -30,7 +30,7 @@ class Standing:
     """A service's application, built once and reused with each test's store and clock."""
 
     def __init__(self, wsgi: Any, first_store: Any, create: Callable[..., Flask]) -> None:
-        """``create`` takes the clock; the module ``wsgi`` makes a ``Store`` in it."""
+        """``create`` takes the clock, and builds a ``Store`` through the module ``wsgi``."""
         self.store, self.clock = Proxy(), Proxy()
         self.store.target = first_store
         with pytest.MonkeyPatch.context() as patch:

@@ -83,7 +83,7 @@ def test_the_peers_write_the_same_data_as_kindhours(
     for name in LEDGER:
         rows = [list(database[name].find()) for database in (ours, theirs)]
         assert _fields(rows[0]) == _fields(rows[1]), name
-        weights = [sum(len(bson.encode(row)) for row in found) for found in rows]
+        weights = [sum(len(bson.encode(row)) for row in documents) for documents in rows]
         assert weights[1] == pytest.approx(weights[0], rel=0.05), name
         keys = [_keys(database, name) for database in (ours, theirs)]
         assert keys[0] == keys[1], name
@@ -96,7 +96,7 @@ def _fields(rows: list[dict[str, Any]]) -> set[str]:
 
 
 def _keys(database: Db, name: str) -> list[Any]:
-    return sorted(str(one["key"]) for one in database[name].index_information().values())
+    return sorted(str(index["key"]) for index in database[name].index_information().values())
 
 
 def test_round_trips_per_credit_stay_within_the_goal(mongo_uri: str) -> None:

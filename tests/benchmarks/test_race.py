@@ -32,7 +32,7 @@ def test_a_lap_is_timed_weighed_and_verified(parts: Parts) -> None:
     assert lap.faults == []
     assert lap.credits == 500
     assert min(lap.rate, lap.seconds, lap.cpu, lap.memory_mb) > 0
-    assert lap.aborted == 0  # one consumer: nobody meets another
+    assert lap.aborted == 0  # a single consumer has no write conflicts
     assert not parts.children
 
 

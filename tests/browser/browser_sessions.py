@@ -67,12 +67,14 @@ class Browsers:
         width, language, script = profile
         return self.opened(who, width=width, language=language, script=script, **more)
 
-    def signed_in_context(self, who: Person | str, *how: Any, **more: Any) -> BrowserContext:
+    def signed_in_context(
+        self, who: Person | str, *profile_options: Any, **more: Any
+    ) -> BrowserContext:
         """Return a browser context in which ``who``, if given, is signed in."""
         person = self.office.people[who] if isinstance(who, str) and who else who
         if isinstance(person, Person):
             more["storage_state"] = self._state(person)
-        return self.context(*how, **more)
+        return self.context(*profile_options, **more)
 
     def context(
         self, width: int = PHONE, language: str = "zh", script: bool = True, **more: Any
@@ -98,7 +100,9 @@ class Browsers:
             sign_in(page, person)
             state = context.storage_state()
             # Each test sets its own language and text size.
-            cookies = [one for one in state["cookies"] if one["name"] not in ("language", "size")]
+            cookies = [
+                cookie for cookie in state["cookies"] if cookie["name"] not in ("language", "size")
+            ]
             self._signed[person.phone] = {**state, "cookies": cookies}
             context.close()
         return self._signed[person.phone]
@@ -137,7 +141,7 @@ def collect_errors(page: Page, url: str) -> PageErrors:
             errors.lines.append(f"another site: {address[:80]}")
 
     def on_console(kind: str, text: str) -> None:
-        # A refused form is answered 4xx: chromium notes that as an error of the page.
+        # Chromium logs a refused form's 4xx status as a page error.
         if kind == "error" and "Failed to load resource" not in text:
             errors.lines.append(f"console: {text[:160]}")
 
@@ -157,8 +161,8 @@ def reload_until(page: Page, path: str, text: str, *, seconds: float = 20) -> No
     wait_for(says, f"{text!r} on {path}", seconds=seconds)
 
 
-def search(page: Page, typed: str) -> None:
+def search(page: Page, query: str) -> None:
     """Search the activity list, which shows twenty at a time."""
-    page.locator("#q").fill(typed)
+    page.locator("#q").fill(query)
     page.locator("main form[role=search] button").first.click()
-    expect(page.locator("#q")).to_have_value(typed)
+    expect(page.locator("#q")).to_have_value(query)

@@ -47,14 +47,14 @@ def photograph_code(code: Image.Image, view: View) -> bytes:
     flat = code.convert("RGB").resize((view.side, view.side))
     off = [chance.uniform(-view.tilt, view.tilt) for _ in range(4)]
     size, whole = flat.size, Image.new("L", flat.size, 255)
-    # x and y in the flat code over a depth that grows: as a lens sees it.
+    # Perspective: x and y in the flat code, divided by a growing depth.
     lens = [1 + view.tilt, off[0], 0, off[1], 1 + view.tilt, 0]
     lens += [off[2] / view.side, off[3] / view.side]
     tilted, mask = (
-        one.transform(size, Image.Transform.PERSPECTIVE, lens, Image.Resampling.BICUBIC).rotate(
+        image.transform(size, Image.Transform.PERSPECTIVE, lens, Image.Resampling.BICUBIC).rotate(
             view.turn, Image.Resampling.BICUBIC, expand=True
         )
-        for one in (flat, whole)
+        for image in (flat, whole)
     )
     left, top = (wide - tilted.width) // 2, (high - tilted.height) // 2
     table.paste(tilted, (left, top), mask)
@@ -65,9 +65,9 @@ def photograph_code(code: Image.Image, view: View) -> bytes:
     return file.getvalue()
 
 
-def photograph_element(shown: Locator, view: View | None = None) -> bytes:
+def photograph_element(element: Locator, view: View | None = None) -> bytes:
     """Return a simulated camera JPEG of a page element."""
-    return photograph_code(Image.open(io.BytesIO(shown.screenshot())), view or View())
+    return photograph_code(Image.open(io.BytesIO(element.screenshot())), view or View())
 
 
 def load_reader(page: Page) -> None:

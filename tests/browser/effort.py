@@ -15,7 +15,7 @@ class Effort:
     fields: int = 0
 
     def press(self, what: Locator | str) -> None:
-        """A link, a button or a box: the first that fits."""
+        """Click the first matching link, button or checkbox."""
         self._one(what).click()
         self.presses += 1
 
@@ -24,19 +24,19 @@ class Effort:
         self.fields += 1
 
     def choose(self, what: Locator | str, **option: Any) -> None:
-        """Of a list; ``option`` as Playwright takes it."""
+        """Select from a list. ``option`` is passed to Playwright."""
         self._one(what).select_option(**option)
         self.fields += 1
 
     def find(self, text: str) -> None:
-        """By the office's box for everything: Enter counts as a press."""
+        """Use the office's search box. Enter counts as a click."""
         self.type("#everything", text)
         self.page.locator("#everything").press("Enter")
         self.presses += 1
 
     @property
     def sum(self) -> tuple[int, int]:
-        """Presses, and fields."""
+        """Return the numbers of clicks and typed fields."""
         return self.presses, self.fields
 
     def _one(self, what: Locator | str) -> Locator:

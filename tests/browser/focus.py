@@ -4,10 +4,10 @@ from typing import Any
 
 from playwright.sync_api import BrowserContext, Page
 
-MAX_STOPS = 150  # the rest of a long page is given the focus one by one, without walking there
+MAX_STOPS = 150  # later controls of a long page are focused directly, without Tab
 _STUCK = 16  # presses on one element: a day and time have seven fields and a picker
 _TAB = {"type": "rawKeyDown", "key": "Tab", "code": "Tab", "windowsVirtualKeyCode": 9}
-# Runs before the page's own scripts: who listens to a click is written down.
+# Runs before the page's own scripts: records the elements that have click handlers.
 LISTEN = """(() => {
   const add = EventTarget.prototype.addEventListener;
   window.__clicked = new Set();
@@ -102,7 +102,7 @@ const wrong = (one) => {
   return covered(one) ? 'hidden when it has the focus: ' + short(one) : '';
 };
 """
-# Whatever stands in a menu is looked at too: the menus are opened first.
+# Open the menus first, so that their contents are checked too.
 _BEGIN = f"""() => {{ {_TOOLS}
   for (const one of document.querySelectorAll('details')) one.open = true;
   for (const link of document.querySelectorAll('[data-checked]')) link.inert = true;

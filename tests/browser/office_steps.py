@@ -20,7 +20,7 @@ def open_office_page(page: Page, path: str) -> None:
     """Go from the front page to an office page through the menu."""
     page.goto("/")
     open_office(page)
-    part = next(one for one in MENU if path in [page_.href for page_ in one.pages])
+    part = next(group for group in MENU if path in [link.href for link in group.pages])
     name = re.compile(f"^({part.zh}|{part.en})$")
     page.locator(".ways .part").filter(has_text=name).click()
     page.locator(f".ways li li a[href='{path}']").click()

@@ -133,14 +133,14 @@ def mark_checked_links(page: Page) -> None:
     page.evaluate(_MARK_CHECKED)
 
 
-def headers(told: dict[str, str]) -> list[str]:
+def headers(response_headers: dict[str, str]) -> list[str]:
     """Check a response's security headers for scripts, frames and content types."""
-    policy = told.get("content-security-policy", "")
+    policy = response_headers.get("content-security-policy", "")
     problems = []
     if "default-src 'none'" not in policy or "unsafe" in policy:
         problems.append(f"policy: {policy!r}")
-    if told.get("x-frame-options") != "DENY" and "frame-ancestors 'none'" not in policy:
+    if response_headers.get("x-frame-options") != "DENY" and "frame-ancestors 'none'" not in policy:
         problems.append("may be framed")
-    if told.get("x-content-type-options") != "nosniff":
+    if response_headers.get("x-content-type-options") != "nosniff":
         problems.append("kinds may be guessed")
     return problems

@@ -75,15 +75,15 @@ def main(volunteers: int, seconds: int) -> None:
 def add_sign_ups(live_system: DemoStack, today: LiveDay) -> None:
     """Insert sign-ups of made-up people into the running shift."""
     rows = live_system.county.databases.activities["sign_ups"]
-    one = rows.find_one({"_id": today.ids["sign_up"]})
-    if one is None:
+    template = rows.find_one({"_id": today.ids["sign_up"]})
+    if template is None:
         raise click.ClickException("the sign-up is gone")
     sign_ups = []
     for number in range(CROWD):
-        her = id_from("crowd", str(number))
+        volunteer_id = id_from("crowd", str(number))
         state = {"status": "waitlisted", "queue": number + 1} if number % 2 else {}
-        mine = {"_id": id_from(today.ids["shift"], her), "volunteer_id": her}
-        sign_ups.append({**one, **mine, **state, "name_key": f"n{number}", "outbox": []})
+        mine = {"_id": id_from(today.ids["shift"], volunteer_id), "volunteer_id": volunteer_id}
+        sign_ups.append({**template, **mine, **state, "name_key": f"n{number}", "outbox": []})
     rows.insert_many(sign_ups, ordered=False)
 
 
@@ -99,17 +99,17 @@ def _measure(live_system: DemoStack, today: LiveDay, page: PageSpec, seconds: in
         answer = pool.request("GET", url, headers=headers)
         return (time.perf_counter() - started) * 1000, answer.status
 
-    for number in range(5):  # what is made once a process
+    for number in range(5):  # warm up each process
         ask(number)
     with ThreadPoolExecutor(RATE) as threads:
         waiting, begun = [], time.perf_counter()
         for number in range(RATE * seconds):
             time.sleep(max(0.0, begun + number / RATE - time.perf_counter()))
             waiting.append(threads.submit(ask, number))
-        results = [one.result() for one in waiting]
-    taken = sorted(one for one, _ in results)
-    hundredths = statistics.quantiles(taken, n=100, method="inclusive")
-    return Timing(hundredths[49], hundredths[98], taken[-1], {status for _, status in results})
+        results = [result.result() for result in waiting]
+    durations = sorted(result for result, _ in results)
+    hundredths = statistics.quantiles(durations, n=100, method="inclusive")
+    return Timing(hundredths[49], hundredths[98], durations[-1], {status for _, status in results})
 
 
 def _data(live_system: DemoStack) -> str:
@@ -128,12 +128,12 @@ def _reached(took: Timing) -> bool:
     return took.most <= GOAL and took.statuses == {200}
 
 
-def _show(console: Console, title: str, found: dict[PageSpec, Timing]) -> None:
+def _show(console: Console, title: str, timings: dict[PageSpec, Timing]) -> None:
     table = Table(title=title, title_justify="left", caption=_load(), caption_justify="left")
     for column in ("page", "p50 ms", "p99 ms", "max ms", "answered", f"p99 ≤ {GOAL:.0f} ms"):
         table.add_column(column, justify="left" if column == "page" else "right")
-    for page, took in found.items():
-        figures = [f"{one:.1f}" for one in took[:3]]
+    for page, took in timings.items():
+        figures = [f"{result:.1f}" for result in took[:3]]
         answered = " ".join(map(str, sorted(took.statuses)))
         table.add_row(page.name, *figures, answered, "yes" if _reached(took) else "NO")
     console.print(table)
@@ -144,10 +144,10 @@ def _load() -> str:
     return f"{os.cpu_count()} cores, load of the last minute {os.getloadavg()[0]:.1f}"
 
 
-def _summary(console: Console, found: dict[PageSpec, Timing]) -> None:
+def _summary(console: Console, timings: dict[PageSpec, Timing]) -> None:
     """Return the summary line. A * marks a page measured with the extra sign-ups."""
-    missed = [page.name for page, took in found.items() if not _reached(took)]
-    console.print(f"{len(found) - len(missed)} of {len(found)} reached p99 ≤ {GOAL:.0f} ms.")
+    missed = [page.name for page, took in timings.items() if not _reached(took)]
+    console.print(f"{len(timings) - len(missed)} of {len(timings)} reached p99 ≤ {GOAL:.0f} ms.")
     if missed:
         console.print("Missed: " + ", ".join(missed))
 

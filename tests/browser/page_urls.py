@@ -15,7 +15,7 @@ from tests.browser.sample_office import SampleOffice
 
 _PART = re.compile(r"<(?:[^<>]*:)?(\w+)>")
 
-# Whose browser opens a page, where its own guard says less than its operation.
+# The role that opens a page, where the route's guard is looser than its operation.
 _ROLES = (
     ("/organise", "organiser"),
     ("/onsite", "organiser"),
@@ -25,7 +25,7 @@ _ROLES = (
     ("/desk", "coordinator"),
 )
 
-# What the part of an address is, by the page; after these the names of the scene hold.
+# The record behind each URL parameter, by page. Others use the sample office's names.
 _PARTS = {
     **sample_awards.PARTS,
     "/organise/<string:activity_id>/archive": {"activity_id": "over_id"},
@@ -69,7 +69,7 @@ _PARTS = {
     "/desk/places/<string:key>/change": {"key": "place_id"},
 }
 
-# Cases with a page per transition: the scene's case, and the pages that its state offers.
+# Cases with a page per transition: the sample case, and the pages that its state offers.
 # The other transitions have the same generated form.
 _CASES = {
     "/desk/incidents/<string:key>": ("incident_id", ("", "/change", "/report")),
@@ -104,12 +104,12 @@ _QUERIES = {
     "/desk/figures": "?what=presence&first={year}-01-01&last={year}-12-31",
 }
 
-# What has an address and is no page: files, and what our own scripts and pages ask for.
+# URLs that are not pages: files, and endpoints for our own scripts and fragments.
 _FILES = re.compile(
     r"/parts/|\.(pdf|ics|svg|jpg|js|css|csv|xlsx|zip|docx)$|<string:kind>$|/proof$|/photos/|/now$|/fresh$"
     r"|/template|/session/renew$"
 )
-# Where a browser lands that loads a form's address again: it is sent on, to a page listed here.
+# Form targets whose GET redirects to a page that is already listed.
 _REDIRECTS = re.compile(r"/(sign-up|withdraw|renew|decide|read-all)$|<any\('in','out'\):way>$")
 # Pages that need months of data; tests/integration/hours opens them.
 _EXCLUDED = {
@@ -147,16 +147,16 @@ def rules(office: SampleOffice, service: str) -> list[dict[str, str]]:
 
 def pages_of(office: SampleOffice, service: str) -> Iterator[PageUrl]:
     """Return a service's pages. Raises LookupError for a URL parameter without a value."""
-    for one in rules(office, service):
-        rule = one["rule"]
+    for route in rules(office, service):
+        rule = route["rule"]
         if _FILES.search(rule) or _REDIRECTS.search(rule) or rule in _EXCLUDED:
             continue
         if rule.startswith(tuple(_CASES)) and rule not in _PARTS:
             continue
         if sample_awards.is_similar_page(rule):
             continue
-        who = next((role for start, role in _ROLES if rule.startswith(start)), one["role"])
-        who = one["role"] if one["role"] == "administrator" else who
+        who = next((role for start, role in _ROLES if rule.startswith(start)), route["role"])
+        who = route["role"] if route["role"] == "administrator" else who
         yield PageUrl(rule, _filled(rule, office), "" if who == "public" else who)
 
 

@@ -25,7 +25,8 @@ class BrowserProfile(NamedTuple):
 
 
 ALL_PROFILES = [
-    BrowserProfile(*one) for one in itertools.product((PHONE, DESKTOP), ("zh", "en"), (True, False))
+    BrowserProfile(*settings)
+    for settings in itertools.product((PHONE, DESKTOP), ("zh", "en"), (True, False))
 ]
 
 
@@ -37,7 +38,7 @@ def select_profiles(test_name: str, *, every: bool, needs_script: bool) -> list[
     between them. With ``needs_script``, JavaScript is always on.
     """
     if every:
-        return [one for one in ALL_PROFILES if one.script or not needs_script]
+        return [profile for profile in ALL_PROFILES if profile.script or not needs_script]
     checksum = crc32(test_name.encode())
     first = BrowserProfile(PHONE, ("zh", "en")[checksum & 1], needs_script or bool(checksum & 2))
     return [first, BrowserProfile(DESKTOP, first.say("en", "zh"), needs_script or not first.script)]

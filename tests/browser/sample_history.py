@@ -65,7 +65,7 @@ def _team(office: SampleOffice) -> None:
 
 def _finished_shift(office: SampleOffice) -> Plain:
     """Create a credited nine-hour shift: two people attended and one did not check in."""
-    volunteer, helper, late = (office.people[one] for one in ("volunteer", "helper", "late"))
+    volunteer, helper, late = (office.people[item] for item in ("volunteer", "helper", "late"))
     over = office.publish("敬老院陪伴", begins=HOUR, lasts=9 * HOUR, kind="助老")
     rows = office.sign_up(over, volunteer, helper, late)
     office.known |= {"over_id": over["activity_id"], "over_sign_up_id": rows[0]["sign_up_id"]}
@@ -77,8 +77,8 @@ def _finished_shift(office: SampleOffice) -> Plain:
     office.call(over, "out", rows[1:2])
 
     def credited() -> bool:
-        hers = [office.get("hours/me/statement", one) for one in (volunteer, helper)]
-        return all(one["items"] for one in hers)
+        statements = [office.get("hours/me/statement", item) for item in (volunteer, helper)]
+        return all(item["items"] for item in statements)
 
     wait_for(credited, "their hours")
     line = office.get("hours/me/statement", volunteer)["items"][0]
@@ -89,7 +89,7 @@ def _finished_shift(office: SampleOffice) -> Plain:
 
 def _requests(office: SampleOffice, over: Plain) -> None:
     """Create a pending back-entry with proof, an objection and a correction request."""
-    volunteer, helper, late = (office.people[one] for one in ("volunteer", "helper", "late"))
+    volunteer, helper, late = (office.people[role] for role in ("volunteer", "helper", "late"))
     shift = over["shifts"][0]
     entry = {
         "shift_id": shift["shift_id"],
@@ -140,7 +140,7 @@ def in_notice(office: SampleOffice, journal_id: str) -> bool:
     """Return whether these hours are on public notice. Entries arrive asynchronously."""
     path = f"notices?organisation_id={office.coordinator.organisation_id}&limit=200"
     items: list[Plain] = office.get(path, office.coordinator)["items"]
-    return journal_id in [one["journal_id"] for one in items]
+    return journal_id in [item["journal_id"] for item in items]
 
 
 def picture() -> bytes:

@@ -42,7 +42,8 @@ class SampleOffice:
         self.url = live_system.stack.url
         self.known: dict[str, str] = {}
         self.people = {
-            one.role: self._sign_in(one.phone, one.password) for one in live_system.people
+            account.role: self._sign_in(account.phone, account.password)
+            for account in live_system.people
         }
         self._registered = 0
 
@@ -121,12 +122,12 @@ class SampleOffice:
     def sign_up(self, activity: Plain, *people: Person) -> list[Plain]:
         """Sign people up for the activity's first shift."""
         path = f"shifts/{activity['shifts'][0]['shift_id']}/sign-ups"
-        return [self.post(path, {}, one) for one in people]
+        return [self.post(path, {}, person) for person in people]
 
     def call(self, activity: Plain, action: str, rows: list[Plain]) -> None:
         """Check these sign-ups in or out by the organiser's roll call."""
         path = f"shifts/{activity['shifts'][0]['shift_id']}/roll-call"
-        calls = [{"sign_up_id": one["sign_up_id"], "action": action} for one in rows]
+        calls = [{"sign_up_id": sign_up["sign_up_id"], "action": action} for sign_up in rows]
         answer = self.post(path, {"rows": calls}, self.organiser)
         assert all(row["outcome"] != "refused" for row in answer["rows"]), answer
 

@@ -66,13 +66,13 @@ def _texts(value: Any) -> Iterable[str]:
         if page_checks.is_chinese(value):
             yield value
     elif isinstance(value, dict):
-        for key, one in value.items():
-            # Both languages of one text of ours: only data counts here.
+        for key, item in value.items():
+            # A system text in both languages, which is not user content.
             if key != "zh":
-                yield from _texts(one)
+                yield from _texts(item)
     elif isinstance(value, list | tuple):
-        for one in value:
-            yield from _texts(one)
+        for item in value:
+            yield from _texts(item)
 
 
 @pytest.mark.timeout(900)

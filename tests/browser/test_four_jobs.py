@@ -31,50 +31,50 @@ def test_a_volunteer_registers_serves_and_gets_a_certificate(
 ) -> None:
     activity = publish_open_activity(office, 99)
     with browsers.opened() as page:
-        her = Effort(page)
+        user = Effort(page)
         page.goto("/")
-        her.type("#q", activity["title"])
-        her.press("main form[role=search] button")
-        her.press(page.get_by_role("link", name=activity["title"]))
-        her.press("main a[href^='/sign-in']")
-        her.press("main a[href^='/register']")
-        _register(her, office)
-        her.press(page.locator("main").get_by_role("button", name="报名"))
+        user.type("#q", activity["title"])
+        user.press("main form[role=search] button")
+        user.press(page.get_by_role("link", name=activity["title"]))
+        user.press("main a[href^='/sign-in']")
+        user.press("main a[href^='/register']")
+        _register(user, office)
+        user.press(page.locator("main").get_by_role("button", name="报名"))
         expect(page.locator("main .badge").first).to_have_text("已录取")
         for step in ("签到", "签退"):
-            her.press(page.get_by_role("navigation").get_by_role("link", name="签到", exact=True))
+            user.press(page.get_by_role("navigation").get_by_role("link", name="签到", exact=True))
             digits = office.code(activity["shifts"][0]["shift_id"])["digits"]
-            her.type("main input[name=digits]", digits)
-            her.press(page.locator("main").get_by_role("button", name=step))
+            user.type("main input[name=digits]", digits)
+            user.press(page.locator("main").get_by_role("button", name=step))
             expect(page.locator("h1")).to_have_text(f"您已{step}")
             office.advance_clock(minutes=30)
         reload_until(page, "/hours", activity["title"])
-        her.press(page.get_by_role("link", name="开具证明"))
-        her.press(page.get_by_role("button", name="开具证明"))
+        user.press(page.get_by_role("link", name="开具证明"))
+        user.press(page.get_by_role("button", name="开具证明"))
         expect(page.get_by_role("link", name="下载 PDF")).to_be_visible()
-    assert her.sum == (13, 9)
+    assert user.sum == (13, 9)
 
 
-def _register(her: Effort, office: SampleOffice) -> None:
-    her.type("#f-name", "沈秀英")
-    her.type(
+def _register(user: Effort, office: SampleOffice) -> None:
+    user.type("#f-name", "沈秀英")
+    user.type(
         "[name='identity.number']", identity_number("330603", date(1962, 5, 4), "female", Random(7))
     )
-    her.type("[name=phone]", "13915759999")
-    her.choose("#f-organisation_id", value=office.organiser.organisation_id)
-    her.type("[name=password]", PASSWORD)
-    her.type("[name=password_again]", PASSWORD)
-    her.press("[name=consent_version]")
-    her.press("main form button[type=submit]:not([tabindex])")
-    expect(her.page.get_by_role("status")).to_contain_text("注册成功")
+    user.type("[name=phone]", "13915759999")
+    user.choose("#f-organisation_id", value=office.organiser.organisation_id)
+    user.type("[name=password]", PASSWORD)
+    user.type("[name=password_again]", PASSWORD)
+    user.press("[name=consent_version]")
+    user.press("main form button[type=submit]:not([tabindex])")
+    expect(user.page.get_by_role("status")).to_contain_text("注册成功")
 
 
 def test_an_organiser_plans_eight_weeks_with_two_roles(browsers: Browsers) -> None:
     with browsers.opened("organiser") as page:
-        she = Effort(page)
+        user = Effort(page)
         page.goto("/office")
-        she.press(page.locator(".ways a.part", has_text="活动"))
-        she.press("main a[href='/organise/new']")
+        user.press(page.locator(".ways a.part", has_text="活动"))
+        user.press("main a[href='/organise/new']")
         for name, text in {
             "title": "周末爱心早餐",
             "kind": "助老",
@@ -82,48 +82,51 @@ def test_an_organiser_plans_eight_weeks_with_two_roles(browsers: Browsers) -> No
             "address": "青禾镇暖心驿站",
             "risks": "无特殊风险",
         }.items():
-            she.type(f"[name={name}]", text)
-        she.press("button[value='add_role:0']")
-        she.type("[name='shifts.0.roles.0.name']", "做早餐")
-        she.type("[name='shifts.0.roles.1.name']", "送早餐")
-        she.type("[name='shifts.0.roles.1.places']", "4")
-        she.choose("#f-weeks", label="连续 8 周")
-        she.press(page.get_by_role("button", name="发布", exact=True))
-        she.press(page.get_by_role("button", name="确认创建"))
+            user.type(f"[name={name}]", text)
+        user.press("button[value='add_role:0']")
+        user.type("[name='shifts.0.roles.0.name']", "做早餐")
+        user.type("[name='shifts.0.roles.1.name']", "送早餐")
+        user.type("[name='shifts.0.roles.1.places']", "4")
+        user.choose("#f-weeks", label="连续 8 周")
+        user.press(page.get_by_role("button", name="发布", exact=True))
+        user.press(page.get_by_role("button", name="确认创建"))
         expect(page.get_by_role("status").first).to_contain_text("已创建：7次")
         expect(page.locator("main ul.rows .badge-success")).to_have_count(7)
-    assert she.sum == (5, 9)
+    assert user.sum == (5, 9)
 
 
 def test_a_coordinator_sees_last_months_volunteers_in_two_clicks(browsers: Browsers) -> None:
     with browsers.opened("coordinator", width=DESKTOP) as page:
-        she = Effort(page)
+        user = Effort(page)
         page.goto("/office")
-        she.press(page.locator(".ways a.part", has_text="人员"))
+        user.press(page.locator(".ways a.part", has_text="人员"))
         town = page.locator("main tr", has_text="青禾镇妇联")
-        she.press(town.get_by_role("link", name="上月参加服务"))
+        user.press(town.get_by_role("link", name="上月参加服务"))
         expect(page.locator("main")).to_contain_text("青禾镇妇联 · 统计期间：上月")
-    assert she.sum == (2, 0)
+    assert user.sum == (2, 0)
 
 
 def test_a_coordinator_corrects_an_hour(browsers: Browsers, office: SampleOffice) -> None:
-    activity, rows, [her, _] = publish_starting_soon(office, "整理旧衣")
+    activity, rows, [volunteer, _] = publish_starting_soon(office, "整理旧衣")
     office.call(activity, "in", rows)
     office.advance_clock(hours=2)
     office.call(activity, "out", rows)
     with browsers.opened("coordinator", width=DESKTOP) as page:
-        reload_until(page, f"/hours/people/{her.volunteer_id}", activity["title"])
-        she = Effort(page)
+        reload_until(page, f"/hours/people/{volunteer.volunteer_id}", activity["title"])
+        user = Effort(page)
         page.goto("/office")
-        she.find(her.number)
-        she.press(page.locator("main").get_by_role("link", name=her.name))
-        she.press("main a[href^='/office/hours/lines/']")
-        came = page.locator("#f-check_in_at").input_value()
-        she.type("#f-check_out_at", f"{came[:11]}{int(came[11:13]) + 1:02d}{came[13:16]}")
-        she.type("#f-reason", "她提前走了")
-        she.press(page.get_by_role("button", name="更正", exact=True))
+        user.find(volunteer.number)
+        user.press(page.locator("main").get_by_role("link", name=volunteer.name))
+        user.press("main a[href^='/office/hours/lines/']")
+        checked_in = page.locator("#f-check_in_at").input_value()
+        user.type(
+            "#f-check_out_at",
+            f"{checked_in[:11]}{int(checked_in[11:13]) + 1:02d}{checked_in[13:16]}",
+        )
+        user.type("#f-reason", "她提前走了")
+        user.press(page.get_by_role("button", name="更正", exact=True))
         expect(page.get_by_role("status")).to_contain_text("已更正")
-    assert she.sum == (4, 3)
+    assert user.sum == (4, 3)
 
 
 def test_a_coordinator_changes_the_leader_of_a_team(
@@ -135,14 +138,14 @@ def test_a_coordinator_changes_the_leader_of_a_team(
     path = f"/api/v1/teams/{team['team_id']}/members/{new.volunteer_id}"
     office.client.send_ok("PUT", path, token=office.coordinator.token)
     with browsers.opened("coordinator", width=DESKTOP) as page:
-        she = Effort(page)
+        user = Effort(page)
         page.goto("/office")
-        she.find("换队长")
-        she.press(page.locator("main").get_by_role("link", name=body["name"]))
-        she.press(page.get_by_role("button", name=f"设为队长: {new.name}"))
-        she.press(page.get_by_role("button", name=f"取消队长: {old.name}"))
+        user.find("换队长")
+        user.press(page.locator("main").get_by_role("link", name=body["name"]))
+        user.press(page.get_by_role("button", name=f"设为队长: {new.name}"))
+        user.press(page.get_by_role("button", name=f"取消队长: {old.name}"))
         expect(page.locator("main tbody tr", has_text="队长").locator(".badge")).to_have_count(1)
-    assert she.sum == (4, 1)
+    assert user.sum == (4, 1)
 
 
 @pytest.fixture
@@ -181,11 +184,11 @@ def test_an_administrator_sets_up_a_new_installation(
     context.add_cookies([{"name": "language", "value": "zh", "url": url}])
     page = context.new_page()
     _set_up(page, setup_link)
-    she = Effort(page)
-    _enter_office_details(she)
-    _appoint_colleague(she)
-    _set_certificate_signer(she)
-    _open_next_step(she)
+    user = Effort(page)
+    _enter_office_details(user)
+    _appoint_colleague(user)
+    _set_certificate_signer(user)
+    _open_next_step(user)
     for name, text in {
         "title": "敬老院包粽子",
         "kind": "助老",
@@ -193,8 +196,8 @@ def test_an_administrator_sets_up_a_new_installation(
         "address": "许村镇敬老院",
         "risks": "无特殊风险",
     }.items():
-        she.type(f"[name={name}]", text)
-    she.press(page.get_by_role("button", name="发布", exact=True))
+        user.type(f"[name={name}]", text)
+    user.press(page.get_by_role("button", name="发布", exact=True))
     expect(page.get_by_role("status")).to_contain_text("已发布")
 
     def is_checklist_gone() -> bool:  # the hours service shows it, and learns of the activity later
@@ -204,50 +207,50 @@ def test_an_administrator_sets_up_a_new_installation(
     move_in(page, url, chromium)
     move_out(page, url, tmp_path / "exported")
     context.close()
-    assert she.sum == (13, 17)
+    assert user.sum == (13, 17)
 
 
-def _open_next_step(she: Effort) -> None:
+def _open_next_step(user: Effort) -> None:
     """Open the first unfinished step of the set-up checklist."""
-    expect(she.page.locator("#first")).to_be_visible()
-    she.press("main ol.rows a.btn")
+    expect(user.page.locator("#first")).to_be_visible()
+    user.press("main ol.rows a.btn")
 
 
-def _submit_step(she: Effort, page: Page) -> None:
+def _submit_step(user: Effort, page: Page) -> None:
     """Submit a step's form, which returns to the checklist."""
-    she.press(page.locator("main form button[type=submit]:not([tabindex])").last)
+    user.press(page.locator("main form button[type=submit]:not([tabindex])").last)
     expect(page.get_by_role("status")).to_be_visible()
 
 
-def _enter_office_details(she: Effort) -> None:
-    _open_next_step(she)
-    she.type("#f-contact", "水月亭西路336号")
-    _submit_step(she, she.page)
-    _open_next_step(she)
-    she.type("#f-rows", "许村镇妇联\n  永福村妇联\n长安镇妇联\n市人民医院妇委会，单位")
-    _submit_step(she, she.page)
+def _enter_office_details(user: Effort) -> None:
+    _open_next_step(user)
+    user.type("#f-contact", "水月亭西路336号")
+    _submit_step(user, user.page)
+    _open_next_step(user)
+    user.type("#f-rows", "许村镇妇联\n  永福村妇联\n长安镇妇联\n市人民医院妇委会，单位")
+    _submit_step(user, user.page)
 
 
-def _appoint_colleague(she: Effort) -> None:
-    page = she.page
+def _appoint_colleague(user: Effort) -> None:
+    page = user.page
     town = "许村镇妇联"
-    _open_next_step(she)
-    she.type("#f-name", "沈芳")
+    _open_next_step(user)
+    user.type("#f-name", "沈芳")
     number = identity_number("330481", date(1985, 9, 9), "female", Random(8))
-    she.type("[name='identity.number']", number)
-    she.type("[name=phone]", "13857300002")
-    she.choose("#f-organisation_id", label=f"　{town}")
-    she.press("[name=consent_version]")
-    _submit_step(she, page)
-    _open_next_step(she)
-    she.type("#f-number", "沈芳")
-    she.choose("#f-role", value="coordinator")
-    she.choose("#f-organisation_id", label=f"　{town}")
-    _submit_step(she, page)
+    user.type("[name='identity.number']", number)
+    user.type("[name=phone]", "13857300002")
+    user.choose("#f-organisation_id", label=f"　{town}")
+    user.press("[name=consent_version]")
+    _submit_step(user, page)
+    _open_next_step(user)
+    user.type("#f-number", "沈芳")
+    user.choose("#f-role", value="coordinator")
+    user.choose("#f-organisation_id", label=f"　{town}")
+    _submit_step(user, page)
 
 
-def _set_certificate_signer(she: Effort) -> None:
-    _open_next_step(she)
+def _set_certificate_signer(user: Effort) -> None:
+    _open_next_step(user)
     for name, text in {"responsible": "王丽", "handler": "沈芳", "contact": "87291234"}.items():
-        she.type(f"#f-{name}", text)
-    she.press(she.page.get_by_role("button", name="保存"))
+        user.type(f"#f-{name}", text)
+    user.press(user.page.get_by_role("button", name="保存"))

@@ -19,8 +19,8 @@ def publish_starting_soon(
 ) -> tuple[Plain, list[Any], list[Plain]]:
     """Publish an activity that starts in ten minutes, and sign up new volunteers."""
     activity = office.publish(title, begins=timedelta(minutes=10), lasts=timedelta(hours=2))
-    her = [office.newcomer() for _ in range(people)]
-    return activity, her, office.sign_up(activity, *her)
+    volunteers = [office.newcomer() for _ in range(people)]
+    return activity, volunteers, office.sign_up(activity, *volunteers)
 
 
 def test_an_a_volunteer_signs_up_and_checks_in_by_digits(
@@ -67,22 +67,24 @@ def test_an_organiser_takes_roll_online_and_offline(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
     """Covers undoing a tap, the offline queue and the check-in screen."""
-    activity, (her, _), rows = publish_starting_soon(office, f"键盘点名 {profile}", 2)
+    activity, (volunteer, _), rows = publish_starting_soon(office, f"键盘点名 {profile}", 2)
     line, shift_id = f"#p-{rows[0]['sign_up_id']}", activity["shifts"][0]["shift_id"]
     with browsers.by(profile, "organiser") as page:
         page.goto(f"/onsite/{shift_id}")
         skip_navigation(page)
         enter_and_navigate(page, f"main a[href='/onsite/{shift_id}/roll']")
         skip_navigation(page)
-        write(page, "#q", her.number)
+        write(page, "#q", volunteer.number)
         page.keyboard.press("Enter")
         expect(page.locator(".person")).to_have_count(1)
         for label, there in (("签到", 1), ("撤销", 0), ("签到", 1)):
             enter(
-                page, f"{line} button", {"撤销": profile.say("撤销", "Undo")}.get(label, her.name)
+                page,
+                f"{line} button",
+                {"撤销": profile.say("撤销", "Undo")}.get(label, volunteer.name),
             )
             expect(page.locator(f"{line} .badge-success")).to_have_count(there)
-            if profile.script:  # without one the new page begins at her line
+            if profile.script:  # without it, the new page starts at the row
                 expect(page.locator(f"{line} button:focus")).to_have_count(1)
                 page.keyboard.press("Shift+Tab")
         if profile.script:
@@ -105,7 +107,7 @@ def _without_network(page: Page, shift_id: str, sign_up_id: str) -> None:
         expect(page.locator(f"{line}.kept")).to_have_count(waiting)
         expect(page.locator(f"{line} .btn-lg")).to_be_focused()
         if waiting:
-            page.keyboard.press("Shift+Tab")  # to what takes it back
+            page.keyboard.press("Shift+Tab")  # to the undo button
     tab_to(page, "[data-do=send]", back=True)
     page.context.set_offline(False)  # is sent at once: the button has gone, its neighbour is near
     expect(page.locator("[data-do=send]")).to_be_hidden()
@@ -177,7 +179,7 @@ def test_an_organiser_closes_a_shift_and_sees_refused_photos(
         expect(page.locator("#still-in [name=people]")).to_be_checked()
         enter_and_navigate(page, "#still-in button")
         expect(page.locator("#still-in [name=people]")).to_have_count(0)
-        page.reload()  # from the top, not from the part the answer leads to
+        page.reload()  # from the top, not from the redirect's anchor
         skip_navigation(page)
         tab_to(page, "#f-photo")
         page.keyboard.press("Enter")
@@ -216,9 +218,9 @@ def test_a_coordinator_decides_a_transfer_and_exports_records(
         tab_to(page, "[name=format]")
         page.keyboard.press("ArrowDown")
         tab_to(page, "#export-form button")
-        with page.expect_download() as taken:
+        with page.expect_download() as download:
             page.keyboard.press("Enter")
-        assert taken.value.suggested_filename.endswith(".zip")
+        assert download.value.suggested_filename.endswith(".zip")
 
 
 def test_enter_in_the_rejection_reason_accepts_nobody(
@@ -272,7 +274,7 @@ def test_a_held_key_submits_once(browsers: Browsers, office: SampleOffice) -> No
         tab_to(page, f"{line} button")
         page.keyboard.down("Enter")
         expect(page.locator(f"{line} .badge-success")).to_be_visible()
-        page.keyboard.down("Enter")  # the key repeats, and she is at the button for out now
+        page.keyboard.down("Enter")  # the key repeats, and the focus is now on the check-out button
         page.keyboard.up("Enter")
         expect(page.locator(f"{line} button:focus")).to_have_count(1)
         page.reload()

@@ -13,7 +13,7 @@ GROUP = "/office/records"
 @pytest.mark.parametrize("language", ["zh", "en"])
 def test_each_page_heading_matches_its_menu_label(browsers: Browsers, language: str) -> None:
     with browsers.opened("administrator", language=language) as page:
-        for profile in (one for part in MENU for one in part.pages if not one.desk_only):
+        for profile in (link for part in MENU for link in part.pages if not link.desk_only):
             page.goto(profile.href)
             expect(page.locator(".ways [aria-current]")).to_have_text(getattr(profile, language))
             if profile.href != GROUP:

@@ -18,37 +18,37 @@ def publish_course(office: SampleOffice, title: str) -> Plain:
     roles = [{"name": "学员", "places": 9, "gives": "training"}]
     days = [start, start + timedelta(days=1)]
     lessons = [
-        {"start": f"{one.isoformat()}", "end": f"{(one + timedelta(hours=1)).isoformat()}"}
-        for one in days
+        {"start": f"{lesson.isoformat()}", "end": f"{(lesson + timedelta(hours=1)).isoformat()}"}
+        for lesson in days
     ]
     terms: dict[str, Any] = {"qualification": title, "share": 100, "months": 12}
     return office.publish(
         title,
         begins=timedelta(minutes=10),
         lasts=timedelta(hours=1),
-        shifts=[{**one, "roles": roles} for one in lessons],
+        shifts=[{**lesson, "roles": roles} for lesson in lessons],
         course=terms,
     )
 
 
-def attend_lesson(office: SampleOffice, made: Plain, her: Person) -> None:
+def attend_lesson(office: SampleOffice, course: Plain, learner: Person) -> None:
     """Record the learner as present for the whole lesson."""
-    for shift in made["shifts"]:
-        row = [{"sign_up_id": id_from(shift["shift_id"], her.volunteer_id)}]
-        one = {**made, "shifts": [shift]}
+    for shift in course["shifts"]:
+        row = [{"sign_up_id": id_from(shift["shift_id"], learner.volunteer_id)}]
+        single_shift = {**course, "shifts": [shift]}
         office.advance_clock(minutes=10)
-        office.call(one, "in", row)
+        office.call(single_shift, "in", row)
         office.advance_clock(hours=1)
-        office.call(one, "out", row)
+        office.call(single_shift, "out", row)
         office.advance_clock(hours=22, minutes=50)
 
 
 def test_the_learner_signs_up_once_and_earns_the_qualification(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
-    title, her = f"救护课 {profile}", office.newcomer()
+    title, learner = f"救护课 {profile}", office.newcomer()
     course = publish_course(office, title)
-    with browsers.by(profile, her) as page:
+    with browsers.by(profile, learner) as page:
         page.goto(f"/activities/{course['activity_id']}")
         assert_layout(page)
         label = profile.say("报名全部 2 节课", "Sign up for all 2 lessons")
@@ -58,7 +58,7 @@ def test_the_learner_signs_up_once_and_earns_the_qualification(
         lessons = page.locator("main .section li")
         expect(lessons).to_have_count(2)
         assert_layout(page)
-        attend_lesson(office, course, her)
+        attend_lesson(office, course, learner)
         office.post(f"activities/{course['activity_id']}/close", None, office.organiser)
         reload_until(page, "/my/courses", profile.say("已通过", "Passed"))
         assert_layout(page)
@@ -66,7 +66,7 @@ def test_the_learner_signs_up_once_and_earns_the_qualification(
         open_own_activities(page)
         activity_row(page, title).get_by_role("link", name=title, exact=True).click()
         page.get_by_role("link", name=profile.say("出勤簿", "Attendance sheet")).click()
-        line = page.locator("tbody tr").filter(has_text=her.name)
+        line = page.locator("tbody tr").filter(has_text=learner.name)
         expect(line).to_contain_text("2 / 2")
         expect(line).to_contain_text(profile.say("通过", "Passed"))
         assert_layout(page)

@@ -63,11 +63,11 @@ def test_the_volunteer_signs_up_checks_in_and_out_and_sees_hours(
         expect(page.locator("h1")).to_have_text(words["in now"])
         office.advance_clock(minutes=50)
         check_out_by_digits(page, office.code(shift_id)["digits"], words)
-        given = re.compile(words["minutes"])  # the walk itself takes time on a busy machine
+        credited = re.compile(words["minutes"])  # the test itself takes time on a busy machine
         reload_until(page, "/hours", activity["title"])
-        expect(page.locator("main .big")).to_have_text(given)
+        expect(page.locator("main .big")).to_have_text(credited)
         page.get_by_role("link", name=activity["title"]).click()
-        expect(page.locator("main .big")).to_have_text(given)
+        expect(page.locator("main .big")).to_have_text(credited)
 
 
 def sign_up(page: Page, title: str, words: dict[str, str]) -> None:
@@ -84,8 +84,8 @@ def sign_up(page: Page, title: str, words: dict[str, str]) -> None:
 def check_out_by_digits(page: Page, digits: str, words: dict[str, str]) -> None:
     page.get_by_role("navigation").get_by_role("link", name=words["in"], exact=True).click()
     wrong = "111111" if digits.replace(" ", "") == "000000" else "000000"
-    for typed in (wrong, digits):
-        page.get_by_label(words["digits"]).fill(typed)
+    for code in (wrong, digits):
+        page.get_by_label(words["digits"]).fill(code)
         page.locator("main").get_by_role("button", name=words["out"]).click()
-        expect(page.locator(".wrong")).to_have_count(int(typed == wrong))
+        expect(page.locator(".wrong")).to_have_count(int(code == wrong))
     expect(page.locator("h1")).to_have_text(words["out now"])

@@ -33,7 +33,7 @@ def test_the_organiser_closes_activity_with_photos_and_the_summary(
         _check_out_remaining(page, profile)
         _add_photos(page, profile)
         page.locator("#f-summary").fill("清理垃圾三十袋。")
-        if not profile.script:  # with one it goes along with closing
+        if not profile.script:  # with JavaScript, closing saves it
             page.get_by_role("button", name=profile.say("保存总结", "Save summary")).click()
             expect(page.get_by_role("status").first).to_be_visible()
         page.get_by_role("button", name=profile.say("结项", "Close activity"), exact=True).click()
@@ -58,10 +58,10 @@ def _add_photos(page: Page, profile: BrowserProfile) -> None:
 
     With JavaScript the files go one by one; without it they go together.
     """
-    one, *others = (_photo(colour) for colour in ("olive", "red", "blue"))
-    _upload(page, profile, one)
+    first, *others = (_photo(colour) for colour in ("olive", "red", "blue"))
+    _upload(page, profile, first)
     expect(page.locator(".photos img")).to_have_count(1)
-    _upload(page, profile, *others, {**one, "name": "letter.png", "buffer": b"%PDF"})
+    _upload(page, profile, *others, {**first, "name": "letter.png", "buffer": b"%PDF"})
     message = page.locator("#photo-progress" if profile.script else "#e-photo")
     expect(message).to_contain_text("letter.png")
     assert_layout(page)

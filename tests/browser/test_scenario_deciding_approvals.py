@@ -37,7 +37,7 @@ def pending_items(
     held = {
         profile: _attended(office, profile) for profile in profiles_using("pending_items", request)
     }
-    office.advance_clock(minutes=65)  # longer than the one hour of the day that is no night
+    office.advance_clock(minutes=65)  # longer than the only hour that is not night
     for activity, rows, _ in held.values():
         office.call(activity, "out", rows)
     lines = {
@@ -54,7 +54,7 @@ def pending_items(
             lines[profile],
             entries[profile],
             _objection(office, lines[profile]),
-            next(one["finding_id"] for one in findings if _about(one, activity)),
+            next(finding["finding_id"] for finding in findings if _about(finding, activity)),
         )
         for profile, (activity, _, volunteer) in held.items()
     }
@@ -179,7 +179,7 @@ def test_a_back_entry_and_resulting_long_day_need_separate_approvers(
 def minutes_of(office: SampleOffice, volunteer: Person) -> int:
     """Return the counted minutes of the back-entered shift."""
     items = office.get("hours/me/statement", volunteer)["items"]
-    return sum(one["minutes"] for one in items if one["activity_title"] == "敬老院陪伴")
+    return sum(item["minutes"] for item in items if item["activity_title"] == "敬老院陪伴")
 
 
 def test_a_coordinator_decides_an_objection_and_a_finding(
@@ -208,7 +208,7 @@ def test_a_coordinator_decides_an_objection_and_a_finding(
         submit_form(dismiss)
         assert_decided(page, "findings", findings)
     settled = office.get("findings?status=dismissed&limit=50", office.coordinator)["items"]
-    assert mine.finding_id in [one["finding_id"] for one in settled]
+    assert mine.finding_id in [item["finding_id"] for item in settled]
 
 
 def test_coordinator_filters_the_annual_charts_by_organisation(

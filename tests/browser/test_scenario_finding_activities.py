@@ -55,8 +55,8 @@ def listed_titles(page: Page, programme: Programme) -> set[str]:
     links = programme.ids.items()
     return {
         title
-        for title, one in links
-        if page.locator(f"main a[href='/activities/{one}']:visible").count()
+        for title, link in links
+        if page.locator(f"main a[href='/activities/{link}']:visible").count()
     }
 
 
@@ -80,9 +80,9 @@ def test_the_volunteer_finds_activities_from_the_front_page(
             assert search_within_filter(page, programme) == expected, shortcut
         assert page_checks.layout(page) == []
         page.locator("main a[href='/activities']", has_text=profile.say("清除", "Clear")).click()
-        for typed in ("桂花巷清扫", "guihuaxiangqingsao", "ghxqs"):
-            search(page, typed)
-            assert listed_titles(page, programme) == {NEAR}, typed
+        for query in ("桂花巷清扫", "guihuaxiangqingsao", "ghxqs"):
+            search(page, query)
+            assert listed_titles(page, programme) == {NEAR}, query
         search(page, "没有这样的活动")
         expect(page.locator("main .empty a[href='/activities']")).to_be_visible()
         page.locator("main form a[href='/calendar']").click()

@@ -35,11 +35,11 @@ def test_a_volunteer_registers_reviews_own_data_and_leaves(
         choose_large_text(page, profile)
         sign_out(page, profile)
         expect(page.locator("html")).to_have_class(re.compile(r"\blarge\b"))
-        her = find_by_name(office, name)
-        backdate_consent(office, her)
-        office.get(f"volunteers/{her['_id']}", office.coordinator)
+        person = find_by_name(office, name)
+        backdate_consent(office, person)
+        office.get(f"volunteers/{person['_id']}", office.coordinator)
         sign_in_from_activity(page, office, phone)
-        check_access_log(page, office, her)
+        check_access_log(page, office, person)
         leave(page)
         sign_in(page, phone)
         expect(page.locator("main form")).to_be_visible()
@@ -75,7 +75,7 @@ def choose_large_text(page: Page, profile: BrowserProfile) -> None:
         page.goto(path)
         expect(page.locator("html")).to_have_class(re.compile(r"\blarge\b"))
         assert page_checks.layout(page) == [], path
-    [size_cookie] = [one for one in page.context.cookies() if one["name"] == "size"]
+    [size_cookie] = [cookie for cookie in page.context.cookies() if cookie["name"] == "size"]
     assert size_cookie["value"] == "large"
     assert size_cookie["expires"] > 0  # remembered when the browser is closed
 
@@ -94,10 +94,10 @@ def find_by_name(office: SampleOffice, name: str) -> Plain:
     return person
 
 
-def backdate_consent(office: SampleOffice, her: Plain) -> None:
+def backdate_consent(office: SampleOffice, person: Plain) -> None:
     """Store the volunteer's consent as given to an earlier statement."""
     people = office.live_system.county.databases.volunteers["people"]
-    people.update_one({"_id": her["_id"]}, {"$set": {"consents.0.version": "0"}})
+    people.update_one({"_id": person["_id"]}, {"$set": {"consents.0.version": "0"}})
 
 
 def sign_in(page: Page, phone: str, password: str = PASSWORD) -> None:
@@ -123,10 +123,10 @@ def sign_in_from_activity(page: Page, office: SampleOffice, phone: str) -> None:
     expect(page).to_have_url(re.compile(f"{address}$"))
 
 
-def check_access_log(page: Page, office: SampleOffice, her: Plain) -> None:
+def check_access_log(page: Page, office: SampleOffice, person: Plain) -> None:
     """Check the record, both consents and the coordinator's entry in the access log."""
     page.locator("header a[href='/me']").click()
-    expect(page.locator("main dl.facts").first).to_contain_text(her["number"])
+    expect(page.locator("main dl.facts").first).to_contain_text(person["number"])
     expect(page.locator("#consents + ul > li")).to_have_count(2)
     page.locator("main a[href='/me/accesses']").click()
     expect(page.locator("main table tbody tr").first).to_contain_text(office.coordinator.name)

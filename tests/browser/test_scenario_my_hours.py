@@ -19,8 +19,8 @@ def test_a_volunteer_views_hours_and_creates_a_verifiable_certificate(
 
     Anybody can verify the certificate, but only with its code.
     """
-    her = office.people["volunteer"]
-    with browsers.by(profile, her) as page:
+    volunteer = office.people["volunteer"]
+    with browsers.by(profile, volunteer) as page:
         page.goto("/")
         page.get_by_role("navigation").locator("a[href='/hours']").first.click()
         check_hours_page(page, office, profile)
@@ -28,13 +28,13 @@ def test_a_volunteer_views_hours_and_creates_a_verifiable_certificate(
         check = make_certificate(page, profile)
     with browsers.by(profile) as page:
         page.goto(check)
-        expect(page.locator("main")).to_contain_text(her.name)
+        expect(page.locator("main")).to_contain_text(volunteer.name)
         expect(page.get_by_role("status")).to_be_visible()
         assert page_checks.layout(page) == []
         wrong = page.goto(re.sub(r"c=.*", "c=WRONG-CODE", check))
         assert wrong is not None
         assert wrong.status == 404
-        assert her.name not in page.content()
+        assert volunteer.name not in page.content()
 
 
 def check_hours_page(page: Page, office: SampleOffice, profile: BrowserProfile) -> None:
@@ -80,7 +80,7 @@ def make_certificate(page: Page, profile: BrowserProfile) -> str:
     assert page_checks.layout(page) == []
     certificate = page.locator("main ul.stack > li").first
     paper = page.request.get(str(certificate.locator("a[href$='.pdf']").get_attribute("href")))
-    text = "".join(one.extract_text() for one in PdfReader(BytesIO(paper.body())).pages)
+    text = "".join(pdf_page.extract_text() for pdf_page in PdfReader(BytesIO(paper.body())).pages)
     number = re.search(r"\d{8}-[0-9A-Z]{10}", certificate.inner_text())
     assert number is not None
     assert number[0] in text

@@ -74,7 +74,7 @@ def test_the_coordinator_imports_activities_as_drafts(
 
 def import_rows(
     page: Page,
-    here: str,
+    path: str,
     rows: list[dict[tuple[str, str], str]],
     profile: BrowserProfile,
     office: SampleOffice,
@@ -83,7 +83,7 @@ def import_rows(
 
     ``rows`` has both languages' columns; the second is invalid.
     """
-    upload(page, table(template(page, here), rows, profile))
+    upload(page, table(template(page, path), rows, profile))
     wait_for_preview(page)
     expect(page.locator("main .alert-warning")).to_be_visible()
     assert page_checks.layout(page) == []
@@ -98,9 +98,9 @@ def import_rows(
     office.settle()
 
 
-def template(page: Page, here: str) -> list[str]:
+def template(page: Page, path: str) -> list[str]:
     """Return the template's column headings, in the page's language."""
-    text = downloaded(page, page.locator(f"main a[href='{here}/template.csv']"))
+    text = downloaded(page, page.locator(f"main a[href='{path}/template.csv']"))
     return next(csv.reader(io.StringIO(text.decode("utf-8-sig"))))
 
 
@@ -113,7 +113,7 @@ def table(
     writer.writerow(titles)
     for row in rows:
         known = {profile.say(*names): value for names, value in row.items()}
-        writer.writerow([known.get(one.rstrip("*"), "") for one in titles])
+        writer.writerow([known.get(heading.rstrip("*"), "") for heading in titles])
     return buffer.getvalue().encode()
 
 

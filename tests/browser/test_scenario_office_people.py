@@ -17,8 +17,8 @@ def test_a_coordinator_finds_a_volunteer_and_opens_full_record(
     with browsers.by(profile, "coordinator") as page:
         open_office_page(page, "/office/people")
         assert page.locator("main table a[href^='/office/people/']").count() == 0
-        for typed in ("lixiulan", helper.phone[-4:], helper.number):
-            search(page, typed)
+        for query in ("lixiulan", helper.phone[-4:], helper.number):
+            search(page, query)
             expect(page.locator("main tbody tr", has_text=helper.number)).to_be_visible()
         page.get_by_role("link", name=helper.name).first.click()
         expect(page.locator("h1")).to_have_text(helper.name)
@@ -31,8 +31,8 @@ def test_a_coordinator_finds_a_volunteer_and_opens_full_record(
         expect(page.locator("main")).to_contain_text("敬老院陪伴")
 
 
-def search(page: Page, typed: str) -> None:
-    page.locator("#f-q").fill(typed)
+def search(page: Page, query: str) -> None:
+    page.locator("#f-q").fill(query)
     submit_form(page.locator("main .search-row:has(#f-q)"))
 
 
@@ -93,6 +93,6 @@ def test_an_administrator_adds_closes_and_reopens_organisation(
         expect(page.locator("main .badge-warning")).to_have_count(0)
 
 
-def search_tree(page: Page, typed: str) -> None:
-    page.locator("#f-q").fill(typed)
+def search_tree(page: Page, query: str) -> None:
+    page.locator("#f-q").fill(query)
     submit_form(page.locator("main form[role=search]"))

@@ -23,20 +23,20 @@ def test_a_coordinator_filters_saves_and_exports_a_roster(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
     """Nobody is listed before a search. Deleting a saved view asks for confirmation."""
-    name, (activity, her, other) = (
+    name, (activity, present, other) = (
         f"在现场的人 {profile}",
         check_in_one_of_two(office, f"有名单 {profile}"),
     )
     with browsers.by(profile, "coordinator") as page:
         open_office_page(page, ROSTERS_URL)
         assert page.locator("main table").count() == 0
-        filter_by_presence(page, office, activity, her)
+        filter_by_presence(page, office, activity, present)
         assert page_checks.layout(page) == []
         [row] = page.locator("main tbody tr").all()
-        expect(row).to_contain_text(her.number)
+        expect(row).to_contain_text(present.number)
         expect(row).to_contain_text(activity["title"])
         table = sheet_text(downloaded(page, page.locator(f"a[href^='{ROSTERS_URL}/export.xlsx']")))
-        assert her.number in table
+        assert present.number in table
         assert other.number not in table
         keeping = page.locator(f"form[action='{ROSTERS_URL}/views']")
         keeping.locator("[name=name]").fill(name)
@@ -56,17 +56,17 @@ def test_a_coordinator_filters_saves_and_exports_a_roster(
 
 def check_in_one_of_two(office: SampleOffice, title: str) -> tuple[Plain, Person, Person]:
     activity = office.publish(title, begins=timedelta(minutes=10), lasts=timedelta(hours=2))
-    her, other = office.newcomer(), office.newcomer()
-    office.call(activity, "in", office.sign_up(activity, her, other)[:1])
-    return activity, her, other
+    present, other = office.newcomer(), office.newcomer()
+    office.call(activity, "in", office.sign_up(activity, present, other)[:1])
+    return activity, present, other
 
 
-def filter_by_presence(page: Page, office: SampleOffice, activity: Plain, her: Person) -> None:
+def filter_by_presence(page: Page, office: SampleOffice, activity: Plain, present: Person) -> None:
     """Filter by organisation, activity, name and presence. Shifts are offered after that."""
     search = page.locator(f"form[action='{ROSTERS_URL}']")
     search.locator("[name=organisation_id]").select_option(office.organiser.organisation_id)
     search.locator("[name=activity_id]").select_option(activity["activity_id"])
-    search.locator("[name=q]").fill(her.name)
+    search.locator("[name=q]").fill(present.name)
     search.locator("summary").click()
     search.locator("[name=presence]").select_option("in")
     submit_form(search)

@@ -125,7 +125,7 @@ def dead_letters(office: SampleOffice, request: pytest.FixtureRequest) -> dict[B
 
     def seen() -> bool:
         snapshot = bus_store.load_snapshot(office.live_system.county.databases.hours)
-        return any(one["dead"] for one in (snapshot or {"queues": []})["queues"])
+        return any(queue["dead"] for queue in (snapshot or {"queues": []})["queues"])
 
     wait_for(seen, "the watch")
     return keys

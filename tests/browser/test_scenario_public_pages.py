@@ -50,10 +50,10 @@ def test_an_a_visitor_browses_public_pages_that_name_nobody(
 def assert_no_personal_data(page: Page, office: SampleOffice) -> None:
     """Assert that the page fits and shows nobody's name, number or phone."""
     text = page.content()
-    people = [one for role, one in office.people.items() if role != "organiser"]
-    assert not [one.name for one in people if one.name in text], page.url
-    assert not [one.name for one in office.people.values() if one.number in text], page.url
-    assert not [one.name for one in office.people.values() if one.phone in text], page.url
+    people = [user for role, user in office.people.items() if role != "organiser"]
+    assert not [user.name for user in people if user.name in text], page.url
+    assert not [user.name for user in office.people.values() if user.number in text], page.url
+    assert not [user.name for user in office.people.values() if user.phone in text], page.url
     assert page_checks.layout(page) == []
 
 

@@ -33,9 +33,9 @@ def test_the_waitlisted_volunteer_is_promoted_and_can_cancel(
 
     The calendar feed shows each state, and the new time of a moved shift.
     """
-    activity, her = publish_full_shift(office, profile), office.newcomer()
-    [taken] = office.sign_up(activity, office.people["helper"])
-    with browsers.by(profile, her) as page:
+    activity, volunteer = publish_full_shift(office, profile), office.newcomer()
+    [first_sign_up] = office.sign_up(activity, office.people["helper"])
+    with browsers.by(profile, volunteer) as page:
         page.goto("/")
         page.locator("main a[href='/activities']").first.click()
         search_for(page, activity["title"])
@@ -47,7 +47,9 @@ def test_the_waitlisted_volunteer_is_promoted_and_can_cancel(
         shift_page = page.url
         feed = subscribe(page)
         assert calendar_event(feed, activity)["STATUS"] == "TENTATIVE"
-        office.post(f"sign-ups/{taken['sign_up_id']}/withdraw", None, office.people["helper"])
+        office.post(
+            f"sign-ups/{first_sign_up['sign_up_id']}/withdraw", None, office.people["helper"]
+        )
         reload_until(page, shift_page, profile.say("已录取", "Accepted"))
         assert calendar_event(feed, activity)["STATUS"] == "CONFIRMED"
         read_promotion_message(page, activity, profile)
@@ -84,7 +86,9 @@ def calendar_event(feed: str, activity: Plain) -> Any:
     file: Any = Calendar.from_ical(answer.content)
     [zone] = file.walk("VTIMEZONE")
     assert str(zone["TZID"]) == "Asia/Shanghai"
-    [entry] = [one for one in file.walk("VEVENT") if activity["title"] in one["SUMMARY"]]
+    [entry] = [
+        component for component in file.walk("VEVENT") if activity["title"] in component["SUMMARY"]
+    ]
     assert entry["DTSTART"].params["TZID"] == "Asia/Shanghai"
     assert entry["DTSTART"].dt.utcoffset() == timedelta(hours=8)
     return entry

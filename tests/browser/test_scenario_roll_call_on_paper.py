@@ -26,23 +26,25 @@ def test_an_organiser_records_five_people_from_a_paper_sheet(
     )
     shift_id = activity["shifts"][0]["shift_id"]
     width, language, script = profile
-    sure = f"王{'甲乙'[width > PHONE]}{'子丑'[language == 'en']}{'桂兰'[script]}"
+    unique_name = f"王{'甲乙'[width > PHONE]}{'子丑'[language == 'en']}{'桂兰'[script]}"
     with browsers.by(profile, "organiser") as page:
         go_on_site(page, title)
         page.locator(f"main a[href='/onsite/{shift_id}/enter']").click()
         assert_layout(page)
         lines = [f"{known[0].name} {known[0].phone}", known[1].phone, known[2].number]
-        lines += [f"{sure} 女 62岁", f"陈{sure}"]
+        lines += [f"{unique_name} 女 62岁", f"陈{unique_name}"]
         page.locator("#f-people").fill("\n".join(lines))
-        here = page.locator("input[name=here]")
-        if here.count():
-            here.uncheck()
+        present_boxes = page.locator("input[name=here]")
+        if present_boxes.count():
+            present_boxes.uncheck()
         page.locator("#people button[type=submit]").click()
         expect(page.locator("#rows fieldset")).to_have_count(5)
         assert_layout(page)
         page.locator("#rows button[type=submit]").click()
-        _complete_details(page, f"陈{sure} 女 70岁")
-        _print(page, shift_id, [*(one.name for one in known), sure, f"陈{sure}"])
+        _complete_details(page, f"陈{unique_name} 女 70岁")
+        _print(
+            page, shift_id, [*(person.name for person in known), unique_name, f"陈{unique_name}"]
+        )
         office.advance_clock(hours=3)
         page.goto(f"/onsite/{shift_id}/paper")
         assert_layout(page)
@@ -74,5 +76,5 @@ def _print(page: Page, shift_id: str, names: list[str]) -> None:
         expect(page.locator("table.signing").first).to_contain_text(name)
     paper = page.request.get(str(page.locator("main a[href$='.pdf']").get_attribute("href")))
     assert paper.headers["content-type"] == "application/pdf", (paper.status, paper.text()[:2000])
-    text = "".join(one.extract_text() for one in PdfReader(BytesIO(paper.body())).pages)
+    text = "".join(pdf_page.extract_text() for pdf_page in PdfReader(BytesIO(paper.body())).pages)
     assert all(name in text for name in names), text

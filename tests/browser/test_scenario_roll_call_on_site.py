@@ -11,7 +11,7 @@ from tests.browser.organiser_steps import assert_layout, go_on_site, publish_sta
 from tests.browser.profiles import BrowserProfile
 from tests.browser.sample_office import SampleOffice
 
-_LIFE = 30  # seconds a code lives
+_LIFE = 30  # seconds for which a code is valid
 
 
 def test_the_check_in_screen_updates_its_code_and_count(
@@ -30,7 +30,9 @@ def test_the_check_in_screen_updates_its_code_and_count(
         assert re.fullmatch(r"\d{3} \d{3}", first)
         expect(page.locator("[data-count=there]")).to_have_text("0")
         office.post("check-ins", {"shift_id": shift_id, "digits": first}, person)
-        expect(digits).not_to_have_text(first, timeout=40_000)  # a slow start waits a whole life
+        expect(digits).not_to_have_text(
+            first, timeout=40_000
+        )  # a slow start waits for the next code
         expect(picture).not_to_have_attribute("src", str(drawn))
         expect(page.locator("[data-count=there]")).to_have_text("1")
         assert picture.evaluate("(one) => one.complete && one.naturalWidth > 0")
@@ -67,7 +69,7 @@ def test_an_organiser_takes_the_roll_and_adds_walk_in(
     roles = [{"name": "队员", "places": 2}]
     start = office.clock.now() + timedelta(minutes=10)
     shift = {"start": start.isoformat(), "end": (start + timedelta(hours=2)).isoformat()}
-    activity, rows, (one, _) = publish_starting_soon(
+    activity, rows, (volunteer, _) = publish_starting_soon(
         office, title, shifts=[shift | {"roles": roles}]
     )
     shift_id, guest = activity["shifts"][0]["shift_id"], office.newcomer()
@@ -77,7 +79,7 @@ def test_an_organiser_takes_the_roll_and_adds_walk_in(
         assert_layout(page)
         page.locator(f"main a[href='/onsite/{shift_id}/roll']").click()
         expect(page.locator(".person")).to_have_count(2)
-        search_roll(page, "".join(lazy_pinyin(one.name)), profile)
+        search_roll(page, "".join(lazy_pinyin(volunteer.name)), profile)
         expect(page.locator(".person")).to_have_count(1)
         there = profile.say("在场", "On site")
         for label, badge in (("in", True), ("undo", False), ("in", True)):

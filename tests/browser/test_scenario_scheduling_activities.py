@@ -13,7 +13,7 @@ from tests.browser.profiles import BrowserProfile
 from tests.browser.sample_office import Person, SampleOffice
 
 _ZONE = ZoneInfo("Asia/Shanghai")
-# The sheet offers her latest activities to copy: each walk's lies behind all before.
+# The form offers the latest activities to copy, so each profile's is later than the last.
 _DAYS_AHEAD = count(100, 30)
 
 
@@ -45,7 +45,7 @@ def test_an_organiser_plans_the_activity_and_repeats_copy_weekly(
         expect(page.locator("h1")).to_have_text(title)
         expect(page.locator("main")).to_contain_text("物资")
     mine = office.get(f"activities?q={title}&limit=50", office.people["volunteer"])["items"]
-    assert len([one for one in mine if one["title"] == title]) == 4
+    assert len([item for item in mine if item["title"] == title]) == 4
 
 
 def _fill(page: Page, profile: BrowserProfile, title: str) -> None:
@@ -132,8 +132,8 @@ def test_the_organiser_accepts_one_applicant_and_declines_another(
         assert_layout(page)
     _read_message(browsers, profile, chosen, title, text)
     messages = office.get("messages", other)["items"]
-    assert not [one for one in messages if text in one["body"]]
-    assert [one for one in messages if "名额已满" in one["body"]]
+    assert not [message for message in messages if text in message["body"]]
+    assert [message for message in messages if "名额已满" in message["body"]]
 
 
 def _accept(page: Page, profile: BrowserProfile) -> None:

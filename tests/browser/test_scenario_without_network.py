@@ -25,15 +25,15 @@ def test_an_organiser_syncs_offline_taps_and_scans_exactly_once(
     The page is closed in between and the first response is lost. Refused entries are shown and can
     be retried.
     """
-    title, here, guest = f"离线点名 {profile}", office.newcomer(), office.newcomer()
+    title, present, guest = f"离线点名 {profile}", office.newcomer(), office.newcomer()
     tapped, coded = office.newcomer(), office.newcomer()
-    activity, rows, _ = publish_starting_soon(office, title, tapped, coded, here)
+    activity, rows, _ = publish_starting_soon(office, title, tapped, coded, present)
     shift_id = activity["shifts"][0]["shift_id"]
     with browsers.by(profile, "organiser") as page:
         _save_for_offline(page, title, shift_id)
         page.context.set_offline(True)
-        for one in (tapped, here):
-            _person(page, one).get_by_role("button").click()
+        for person in (tapped, present):
+            _person(page, person).get_by_role("button").click()
         page.reload()  # the battery ran low, the page was closed
         count = page.locator("[data-count]")
         expect(count).to_contain_text("2")
@@ -42,15 +42,17 @@ def test_an_organiser_syncs_offline_taps_and_scans_exactly_once(
         page.locator("[data-people]").get_by_role("button").last.click()
         expect(count).to_contain_text("5")
         assert_layout(page)
-        office.call(activity, "in", rows[2:])  # meanwhile somebody else called her
+        office.call(activity, "in", rows[2:])  # meanwhile somebody else checked this volunteer in
         page.route("**/sync", _lose_response, times=1)
         page.context.set_offline(False)
         expect(page.locator("[data-trouble]")).to_be_visible()
         page.locator("[data-do=send]").click()
         expect(count).to_contain_text(profile.say("全部已发送", "All records have been sent"))
-        _check_conflicts(page, profile, here)
+        _check_conflicts(page, profile, present)
         assert_layout(page)
-    _each_counted_once(office, shift_id, {one.volunteer_id for one in (tapped, coded, here, guest)})
+    _each_counted_once(
+        office, shift_id, {person.volunteer_id for person in (tapped, coded, present, guest)}
+    )
 
 
 def _save_for_offline(page: Page, title: str, shift_id: str) -> None:
@@ -72,11 +74,11 @@ def _scan_codes(page: Page, profile: BrowserProfile, known: str, strange: str) -
     page.locator("[data-scanned] button").click()
 
 
-def _check_conflicts(page: Page, profile: BrowserProfile, here: Person) -> None:
+def _check_conflicts(page: Page, profile: BrowserProfile, present: Person) -> None:
     """One entry is already recorded. An unknown number is refused again on a retry."""
     conflicts = page.locator("[data-conflicts] li")
     expect(conflicts).to_have_count(2)
-    expect(conflicts.filter(has_text=here.name)).to_have_count(1)
+    expect(conflicts.filter(has_text=present.name)).to_have_count(1)
     wrong = conflicts.filter(has_text="KH00000000")
     expect(wrong.locator(".wrong")).not_to_be_empty()
     again = profile.say("重新发送", "Send again")

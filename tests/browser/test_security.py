@@ -38,12 +38,12 @@ def test_cookies_are_same_site_and_http_only(browsers: Browsers) -> None:
         page.goto("/?lang=zh&size=large")
         cookies = page.context.cookies()
         assert {"session", "renewal", "csrf", "language", "size"} <= {
-            one["name"] for one in cookies
+            cookie["name"] for cookie in cookies
         }
-        for one in cookies:
-            assert one["httpOnly"], one["name"]
-            assert one["sameSite"] == "Lax", one["name"]
-        assert [one["path"] for one in cookies if one["name"] == "renewal"] == ["/session"]
+        for cookie in cookies:
+            assert cookie["httpOnly"], cookie["name"]
+            assert cookie["sameSite"] == "Lax", cookie["name"]
+        assert [cookie["path"] for cookie in cookies if cookie["name"] == "renewal"] == ["/session"]
         assert page.evaluate("document.cookie") == ""
 
 
@@ -76,6 +76,6 @@ def test_password_guesser_is_throttled_and_the_owner_is_not(
     assert statuses[-1] == 429
     assert set(statuses) <= {422, 429}
     assert guess(thief, office.url, victim, victim.password) == 429
-    with browsers.opened(victim) as page:  # signs in on the page, from her own address
+    with browsers.opened(victim) as page:  # signs in on the page, from the owner's IP address
         page.goto("/me")
         assert victim.number in page.locator("main").inner_text()

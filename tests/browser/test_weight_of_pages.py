@@ -25,7 +25,7 @@ class ByteCounter:
         self.bytes += int(event["encodedDataLength"])
 
     def weigh(self, page: Page, path: str) -> int:
-        """Bytes until nothing more comes."""
+        """Return the bytes received until the network is idle."""
         self.bytes = 0
         page.goto(path, wait_until="networkidle")
         return self.bytes

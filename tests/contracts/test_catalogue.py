@@ -65,7 +65,7 @@ def contracts_in(module: ModuleType) -> list[type[Contract]]:
 
 
 def test_every_event_has_a_consumer_or_is_listed_as_unconsumed() -> None:
-    written = {one.type for m in FILES for one in contracts_in(m)}
+    written = {contract.type for m in FILES for contract in contracts_in(m)}
     assert written == set(CONTRACTS)
     for kind in UNSUBSCRIBED:
         assert not catalogue.has_subscribers(kind.type), (

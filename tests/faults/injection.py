@@ -78,8 +78,8 @@ def kill_before_reply(process: str, server: str, seconds: float = 1.0) -> Fault:
     def fault(stack: Stack) -> None:
         with _frozen(stack, server):
             _linger(seconds)
-            for one in _process_tree(stack, process):
-                one.kill()
+            for member in _process_tree(stack, process):
+                member.kill()
 
     return Fault(f"kill -9 {process} while {server} is frozen", fault)
 
@@ -87,14 +87,14 @@ def kill_before_reply(process: str, server: str, seconds: float = 1.0) -> Fault:
 @contextmanager
 def _frozen(stack: Stack, process: str) -> Iterator[None]:
     frozen = _process_tree(stack, process)
-    for one in frozen:
-        one.suspend()
+    for member in frozen:
+        member.suspend()
     try:
         yield
     finally:
-        for one in frozen:
+        for member in frozen:
             with suppress(psutil.NoSuchProcess):
-                one.resume()
+                member.resume()
 
 
 def _process_tree(stack: Stack, process: str) -> list[psutil.Process]:
@@ -117,11 +117,11 @@ def _signal(stack: Stack, process: str, number: signal.Signals) -> None:
 
 
 def inject_all(
-    strikes: Sequence[Fault], stack: Stack, client: Client, load: "Future[None]", every: int
+    faults: Sequence[Fault], stack: Stack, client: Client, load: "Future[None]", every: int
 ) -> list[str]:
     """Inject a fault after each ``every`` responses until the load ends. Return their names."""
     struck: list[str] = []
-    for number, one in enumerate(strikes, 1):
+    for number, fault in enumerate(faults, 1):
         wait_for(
             lambda due=number * every: client.requests >= due or load.done(),
             f"{number * every} requests",
@@ -129,6 +129,6 @@ def inject_all(
         )
         if load.done():
             break
-        one.strike(stack)
-        struck.append(one.name)
+        fault.strike(stack)
+        struck.append(fault.name)
     return struck

@@ -76,8 +76,8 @@ def _poisons(handler: str, events: list[Event]) -> Iterator[tuple[bytes, str]]:
     newer = {**example, "id": id_from(handler, "newer"), "dataversion": 999}
     foreign = {**example, "id": id_from(handler, "foreign"), "type": "elsewhere.something_happened"}
     broken = {**example, "id": id_from(handler, "broken"), "data": {"volunteer_id": 7}}
-    for one in (newer, foreign, broken):
-        yield encode([*events[:3], one, *events[3:5]]), str(one["id"])
+    for poison in (newer, foreign, broken):
+        yield encode([*events[:3], poison, *events[3:5]]), str(poison["id"])
     if handler == "hours.credit_attendance" and events:
         impossible: dict[str, Any] = {**events[0]["data"], "attendance_id": id_from("impossible")}
         impossible |= {"check_out_at": "2001-01-01T00:00:00+00:00", "void": False}

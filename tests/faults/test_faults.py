@@ -24,7 +24,7 @@ from tests.faults.injection import (
 from tests.faults.redelivery import redeliver, state_of
 from tests.moments import START
 
-# ``make faults`` asks for the long one: a larger season, struck again and again at random.
+# ``make faults`` runs the long form: a larger season with repeated random faults.
 LONG = os.environ.get("FAULTS") == "long"
 VOLUNTEERS, EVERY, ROUNDS = (300, 60, 4) if LONG else (60, 70, 1)
 PATIENCE = 180
@@ -68,7 +68,7 @@ def test_a_season_survives_every_fault_and_a_full_redelivery() -> None:
             season = load.submit(simulate_season, county)
             struck = inject_all(rounds(), stack, county.client, season, EVERY)
             season.result()
-        assert {one.name for one in FAULTS} <= set(struck)
+        assert {fault.name for fault in FAULTS} <= set(struck)
 
         assert _findings(live_system, {}) == []
         assert county.log.contradictions == []
@@ -91,4 +91,4 @@ def _findings(live_system: DemoStack, poison: dict[str, list[str]]) -> list[str]
     verdict, _ = verify_when_idle(
         county.databases, live_system.stack.run.amqp_uri, evidence, patience=PATIENCE
     )
-    return [str(one) for one in verdict.findings]
+    return [str(finding) for finding in verdict.findings]

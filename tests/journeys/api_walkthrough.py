@@ -28,7 +28,7 @@ class Walkthrough:
         self.volunteer_id = ""
 
     def register(self) -> None:
-        """A real name, a valid document, a password; then a session."""
+        """Register with a real name, a valid identity number and a password, then sign in."""
         birth_date = date(1970, 5, 4) + timedelta(days=self.number)
         phone, password = f"1390575{self.number:04d}", "xi-nan-2026-yun"
         body = {
@@ -49,7 +49,10 @@ class Walkthrough:
         self.volunteer_id, self.volunteer = self._sign_in(phone, password)
 
     def publish(self, **more: Any) -> Plain:
-        """An activity that starts in an hour; check-in is open by then. ``more`` of its fields."""
+        """Publish an activity that starts in an hour, with check-in open.
+
+        ``more`` sets its fields.
+        """
         start = self.clock.now() + timedelta(hours=1)
         body = {
             "title": "环湖清洁",
@@ -76,7 +79,7 @@ class Walkthrough:
         return self.client.send_ok("POST", path, {}, token=self.volunteer)
 
     def check_in(self, shift_id: str) -> Plain:
-        """By the address in the QR picture on the organiser's screen."""
+        """Check in with the URL in the QR code on the organiser's screen."""
         return self._claim("/api/v1/check-ins", shift_id)
 
     def check_out(self, shift_id: str, request_id: str = "road-000") -> Plain:

@@ -49,16 +49,16 @@ def run_command(*words: str, **env: str) -> str:
 
 def check_in_crowd(live_system: DemoStack) -> tuple[list[Walkthrough], str]:
     """Return people who checked in to a shift that has now ended, and the shift's id."""
-    roads = [Walkthrough(live_system, FIRST + number) for number in range(PEOPLE)]
-    shift_id = roads[0].publish()["shifts"][0]["shift_id"]
-    for road in roads:
-        road.register()
-        road.sign_up(shift_id)
+    crowd = [Walkthrough(live_system, FIRST + number) for number in range(PEOPLE)]
+    shift_id = crowd[0].publish()["shifts"][0]["shift_id"]
+    for person in crowd:
+        person.register()
+        person.sign_up(shift_id)
     live_system.county.clock.move_to(live_system.county.clock.now() + timedelta(hours=1))
-    for road in roads:
-        road.check_in(shift_id)
+    for person in crowd:
+        person.check_in(shift_id)
     live_system.county.clock.move_to(live_system.county.clock.now() + timedelta(minutes=MINUTES))
-    return roads, shift_id
+    return crowd, shift_id
 
 
 @contextmanager
@@ -106,19 +106,19 @@ def test_a_nightly_backup_is_rehearsed_silently_and_restored_on_a_new_machine(
     backups, secrets, new = tmp_path / "backups", tmp_path / "secrets.env", tmp_path / "new"
     backups.mkdir()
     monkeypatch.setenv("BACKUP_FOLDER", str(backups))
-    roads, shift_id = check_in_crowd(live_system)
+    crowd, shift_id = check_in_crowd(live_system)
     use_data_folder(live_system.stack.folder, monkeypatch)
     run_command("secrets", "export", str(secrets))
     with (
         paused(live_system.stack.process("hours.worker")),
         paused(live_system.stack.process("notifications.worker")),
         group_bot_configured(live_system),
-        ThreadPoolExecutor(2) as hands,
+        ThreadPoolExecutor(2) as pool,
     ):
-        roads[0].publish()  # the group has yet to be notified
-        leaving = [hands.submit(road.check_out, shift_id) for road in roads]
+        crowd[0].publish()  # the group has yet to be notified
+        leaving = [pool.submit(person.check_out, shift_id) for person in crowd]
         leaving[PEOPLE // 4].result()
-        answered = {one.result()["attendance_id"] for one in leaving if one.done()}
+        answered = {future.result()["attendance_id"] for future in leaving if future.done()}
         back_up_as_watch_does(live_system, monkeypatch)
     monkeypatch.setattr(restore, "Evidence", partial(Evidence, answered))
     monkeypatch.setenv("KINDHOURS_CLOCK_FILE", str(live_system.county.clock.path))

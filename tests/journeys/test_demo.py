@@ -48,5 +48,7 @@ def test_a_small_season_adds_up_and_leaves_nothing_behind(tmp_path: Path) -> Non
 
 
 def _running_in(folder: Path) -> list[str]:
-    lines = [" ".join(one.info["cmdline"] or []) for one in psutil.process_iter(["cmdline"])]
+    lines = [
+        " ".join(process.info["cmdline"] or []) for process in psutil.process_iter(["cmdline"])
+    ]
     return [line for line in lines if str(folder) in line]

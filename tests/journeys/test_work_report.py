@@ -45,6 +45,6 @@ def test_the_work_report_follows_a_check_out_and_reported_counts(live_system: De
     report = client.get(
         f"/api/v1/reports/{year}?organisation_id={walkthrough.organisation_id}", token
     )
-    assert "环湖守护1场，受益120人次。" in [one["text"] for one in report["sentences"]]
-    for figure in [figure for one in report["sentences"] for figure in one["figures"]]:
+    assert "环湖守护1场，受益120人次。" in [sentence["text"] for sentence in report["sentences"]]
+    for figure in [figure for sentence in report["sentences"] for figure in sentence["figures"]]:
         assert client.get(figure["lines"], token)["value"] == figure["value"]

@@ -18,7 +18,7 @@ Fault = Callable[[requests.Response], str | None]
 _PART = re.compile(r"<(?:[^<>]*:)?(\w+)>|{(\w+)}")
 _TRIED = 3
 
-# The records whose ids stand in an address: by the part's name, or by what stands before it.
+# The collection behind each URL parameter, by its name or by the preceding path segment.
 _RECORDS = {
     "organisation_id": "volunteers.organisations",
     "import_id": "volunteers.hour_imports",
@@ -37,8 +37,11 @@ _RECORDS = {
     "trial_id": "hours.trials",
     "news_id": "activities.news",
     "picture_id": "activities.pictures",
-    **{one: f"registers.{one}" for one in ("tasks", "projects", "places", "reported", "expenses")},
-    **{one: f"registers.{one}" for one in ("calls", "applications")},
+    **{
+        kind: f"registers.{kind}"
+        for kind in ("tasks", "projects", "places", "reported", "expenses")
+    },
+    **{kind: f"registers.{kind}" for kind in ("calls", "applications")},
     **{name: f"registers.{name}" for name in ("families", "pairings", "visits", "gifts")},
     "screenings": "registers.screenings",
     "incidents": "registers.incidents",
@@ -67,7 +70,7 @@ _RECORDS = {
     "transfers": "hours.custody",
     "trials": "hours.trials",
 }
-# What stands in no record, or is asked in a query.
+# Values of URL and query parameters that come from no record.
 _WORDS = {"name": "places", "kind": "xlsx", "way": "in", "year": "2027", "token": "0" * 12}
 _WORDS |= {"report_photo_id": "0" * 24, "sequence": "1", "attachment_id": "0" * 24}
 _QUERIES = {
@@ -82,7 +85,7 @@ _QUERIES = {
     "what": "presence",
 }
 _MONTH = len("2027-01")
-# Whose address needs more than an id.
+# Routes that need more than an id.
 _SECRET = {
     "/api/v1/activities/{activity_id}/emergency-contacts",  # no role grants access
     "/my/shifts/calendar.ics",
@@ -110,7 +113,7 @@ class Crawler:
         self._service = service
 
     def routes(self) -> Iterator[str]:
-        """Answers are what the document says, and each route has something for somebody."""
+        """Check responses against the OpenAPI document; each route must work for some user."""
         document = self._old.get(f"/api/{self._service}/openapi.json").json()
         answers = ResponseChecker(document)
         for path, item in document["paths"].items():
@@ -122,11 +125,11 @@ class Crawler:
         output = self._old.stack.run_module(
             self._service, "tests.browser.routes", SERVICE=self._service
         )
-        for one in json.loads(output):
-            yield from self._looked_at(one["rule"], "", lambda _: None)
+        for route in json.loads(output):
+            yield from self._looked_at(route["rule"], "", lambda _: None)
 
     def _looked_at(self, path: str, query: str, fault: Fault) -> Iterator[str]:
-        addresses, seen = [one + query for one in self._filled(path)], set()
+        addresses, seen = [url + query for url in self._filled(path)], set()
         for address in addresses:
             for role in ROLES:
                 answer = self._old.get(address, role)
@@ -141,15 +144,15 @@ class Crawler:
             yield f"{path}: nobody sees any of {addresses} but {seen}"
 
     def _filled(self, path: str) -> list[str]:
-        """The path for some records; none where there are no such records."""
-        names = [one[1] or one[2] for one in _PART.finditer(path)]
+        """Return the path filled in for a few records, or nothing if there are none."""
+        names = [match[1] or match[2] for match in _PART.finditer(path)]
         if not names:
             return [path]
         records = self._records(path, names)
         return sorted({_PART.sub(partial(_value, record), path) for record in records})
 
     def _records(self, path: str, names: list[str]) -> list[Plain]:
-        """One of the volunteer's own, and the newest."""
+        """Return one of the volunteer's own records, and the newest."""
         if names[0] == "job_id":
             known = [f"{self._service}.imports"]
         elif names[0] == "archive_id":
@@ -158,7 +161,11 @@ class Crawler:
             known = [_RECORDS["stars"]]
         else:
             before = path[: _PART.search(path).start()].strip("/").split("/")[-1]
-            known = [_RECORDS[one] for one in (*reversed(names), before) if one in _RECORDS]
+            known = [
+                _RECORDS[candidate]
+                for candidate in (*reversed(names), before)
+                if candidate in _RECORDS
+            ]
         if not known:
             return [{}]
         service, _, name = known[0].partition(".")
@@ -172,21 +179,23 @@ class Crawler:
             query["name"] = kind[0]
         if path.endswith("/proof"):
             query["proof"] = {"$ne": None}
-        hers = rows.find(query | {"volunteer_id": self._old.volunteer_id}).limit(1)
-        return [*hers, *rows.find(query, sort=[("_id", -1)]).limit(_TRIED)]
+        own = rows.find(query | {"volunteer_id": self._old.volunteer_id}).limit(1)
+        return [*own, *rows.find(query, sort=[("_id", -1)]).limit(_TRIED)]
 
     def _query(self, parameters: Iterable[Plain]) -> str:
-        """What has to be asked."""
+        """Return the required query parameters."""
         known = {
             "organisation_id": self._old.databases.hours["honours"].find_one()["organisation_id"],
             "volunteer_id": self._old.volunteer_id,
         }
-        asked = {}
-        for one in parameters:
-            if one.get("required") and one["in"] == "query":
-                value = _QUERIES[one["name"]].format(**known)
-                asked[one["name"]] = value[:_MONTH] if "pattern" in one["schema"] else value
-        return f"?{urlencode(asked)}" if asked else ""
+        values = {}
+        for parameter in parameters:
+            if parameter.get("required") and parameter["in"] == "query":
+                value = _QUERIES[parameter["name"]].format(**known)
+                values[parameter["name"]] = (
+                    value[:_MONTH] if "pattern" in parameter["schema"] else value
+                )
+        return f"?{urlencode(values)}" if values else ""
 
 
 def _fault(answers: ResponseChecker, operation: Plain, answer: requests.Response) -> str | None:

@@ -10,7 +10,7 @@ import json
 from pathlib import Path
 from typing import Any
 
-EARLIER = sorted(one.parent for one in Path(__file__).parent.glob("*/set.json"))
+EARLIER = sorted(path.parent for path in Path(__file__).parent.glob("*/set.json"))
 
 
 def released_interfaces(release: Path) -> dict[str, Any]:

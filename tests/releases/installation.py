@@ -41,22 +41,22 @@ class Installation:
 
     @cached_property
     def volunteer_id(self) -> str:
-        """The first volunteer's."""
+        """The id of the initial volunteer."""
         volunteer_id: str = self.get("/api/v1/volunteers/me", "volunteer").json()["volunteer_id"]
         return volunteer_id
 
     def token(self, role: str) -> str:
-        """By a real sign-in, once."""
+        """Sign in once with this role and return the token."""
         if role not in self._tokens:
-            one = next(one for one in self.people if one.role == role)
-            body = {"phone": one.phone, "password": one.password}
+            person = next(person for person in self.people if person.role == role)
+            body = {"phone": person.phone, "password": person.password}
             answer = requests.post(f"{self.stack.url}/api/v1/sessions", json=body, timeout=30)
             assert answer.status_code == 201, answer.text
             self._tokens[role] = answer.json()["access_token"]
         return self._tokens[role]
 
     def get(self, path: str, role: str = "") -> requests.Response:
-        """As somebody of a role, on a page too; "" is nobody in particular."""
+        """Request an API route or a page with a role, or anonymously with ""."""
         token = self.token(role) if role else ""
         return requests.get(
             self.stack.url + path,

@@ -50,13 +50,13 @@ def commands(at: str, command: click.Command) -> Iterator[tuple[str, Plain]]:
     required.
     """
     description: Plain = {"arguments": [], "options": {}}
-    for one in command.params:
-        if isinstance(one, click.Argument):
-            description["arguments"].append({"required": one.required})
+    for parameter in command.params:
+        if isinstance(parameter, click.Argument):
+            description["arguments"].append({"required": parameter.required})
             continue
-        choices = [*one.type.choices] if isinstance(one.type, click.Choice) else None
-        for name in (*one.opts, *one.secondary_opts):
-            description["options"][name] = {"required": one.required, "choices": choices}
+        choices = [*parameter.type.choices] if isinstance(parameter.type, click.Choice) else None
+        for name in (*parameter.opts, *parameter.secondary_opts):
+            description["options"][name] = {"required": parameter.required, "choices": choices}
     yield at, description
     if isinstance(command, click.Group):
         context = click.Context(command)
@@ -86,7 +86,7 @@ def breaking_changes(old: Plain, new: Plain) -> list[str]:
 
 def _http(old: Plain, new: Plain) -> Iterator[str]:
     for path, item in old["paths"].items():
-        for method in (one for one in _METHODS if one in item):
+        for method in (verb for verb in _METHODS if verb in item):
             at = f"{method.upper()} {path}"
             now = new["paths"].get(path, {})
             if method not in now:
@@ -98,8 +98,8 @@ def _http(old: Plain, new: Plain) -> Iterator[str]:
             if bodies[0] is None and _is_required(new, now[method]):
                 yield f"{at}: a body is now required"
             for kind, schema in (bodies[0] or {}).items():
-                wanted = (bodies[1] or {}).get(kind)
-                yield from narrower(old, new, schema, wanted, f"{at} {kind}", asked=True)
+                new_body = (bodies[1] or {}).get(kind)
+                yield from narrower(old, new, schema, new_body, f"{at} {kind}", asked=True)
             yield from _response_changes(at, old, new, item[method], now[method])
 
 
@@ -107,26 +107,30 @@ def _parameters(document: Plain, item: Plain, method: str) -> Plain:
     """Return the parameters without null, documented in the first release but unsendable."""
     rows = [*item.get("parameters", []), *item[method].get("parameters", [])]
     resolved = [resolve(document, row) for row in rows]
-    for one in resolved:
-        kinds = one["schema"].get("type", ())
+    for parameter in resolved:
+        kinds = parameter["schema"].get("type", ())
         kinds = [kinds] if isinstance(kinds, str) else [kind for kind in kinds if kind != "null"]
-        one["schema"] = {**one["schema"], "type": kinds}
-    return {f"{one['name']} in {one['in']}": one for one in resolved}
+        parameter["schema"] = {**parameter["schema"], "type": kinds}
+    return {f"{parameter['name']} in {parameter['in']}": parameter for parameter in resolved}
 
 
 def _request_changes(at: str, old: Plain, new: Plain, known: Plain, now: Plain) -> Iterator[str]:
-    for name, one in known.items():
+    for name, parameter in known.items():
         schema = now[name]["schema"] if name in now else None
-        yield from narrower(old, new, one["schema"], schema, f"{at} {name}", asked=True)
-    for name, one in now.items():
-        if one.get("required") and not known.get(name, {}).get("required"):
+        yield from narrower(old, new, parameter["schema"], schema, f"{at} {name}", asked=True)
+    for name, parameter in now.items():
+        if parameter.get("required") and not known.get(name, {}).get("required"):
             yield f"{at} {name}: now required"
 
 
 def _body(document: Plain, operation: Plain) -> Plain | None:
     """Return the request body's schema for each content type."""
     body = resolve(document, operation.get("requestBody"))
-    return {kind: one.get("schema", {}) for kind, one in body["content"].items()} if body else None
+    return (
+        {kind: content.get("schema", {}) for kind, content in body["content"].items()}
+        if body
+        else None
+    )
 
 
 def _is_required(document: Plain, operation: Plain) -> bool:
@@ -135,18 +139,18 @@ def _is_required(document: Plain, operation: Plain) -> bool:
 
 def _response_changes(at: str, old: Plain, new: Plain, was: Plain, now: Plain) -> Iterator[str]:
     """Compare the successful responses. Errors have the same problem format in every release."""
-    for status in (one for one in was["responses"] if one.startswith("2")):
+    for status in (item for item in was["responses"] if item.startswith("2")):
         if status not in now["responses"]:
             yield f"{at}: no longer answers {status}"
             continue
         contents = [
-            resolve(document, one["responses"][status]).get("content", {})
-            for document, one in ((old, was), (new, now))
+            resolve(document, item["responses"][status]).get("content", {})
+            for document, item in ((old, was), (new, now))
         ]
-        for kind, one in contents[0].items():
-            given = contents[1].get(kind, {}).get("schema")
-            known = one.get("schema", {})
-            yield from narrower(old, new, known, given, f"{at} {status} {kind}", asked=False)
+        for kind, item in contents[0].items():
+            new_schema = contents[1].get(kind, {}).get("schema")
+            known = item.get("schema", {})
+            yield from narrower(old, new, known, new_schema, f"{at} {status} {kind}", asked=False)
 
 
 def _events(old: Plain, new: Plain) -> Iterator[str]:
@@ -173,15 +177,19 @@ def _commands(old: Plain, new: Plain) -> Iterator[str]:
         if at not in new:
             yield f"{at}: gone"
             continue
-        known, given = was["options"], new[at]["options"]
-        for name, one in known.items():
-            if name not in given:
+        known, options = was["options"], new[at]["options"]
+        for name, option in known.items():
+            if name not in options:
                 yield f"{at} {name}: gone"
-            elif (choices := given[name]["choices"]) and {*(one["choices"] or "*")} - {*choices}:
+            elif (choices := options[name]["choices"]) and {*(option["choices"] or "*")} - {
+                *choices
+            }:
                 yield f"{at} {name}: takes less"
-        for name, one in given.items():
-            if one["required"] and not known.get(name, {}).get("required"):
+        for name, option in options.items():
+            if option["required"] and not known.get(name, {}).get("required"):
                 yield f"{at} {name}: now required"
-        needed = [sum(one["required"] for one in each["arguments"]) for each in (was, new[at])]
+        needed = [
+            sum(option["required"] for option in each["arguments"]) for each in (was, new[at])
+        ]
         if needed[1] > needed[0] or len(new[at]["arguments"]) < len(was["arguments"]):
             yield f"{at}: takes other arguments"

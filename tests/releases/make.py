@@ -51,7 +51,7 @@ def make(release: Path, console: Console) -> None:
 def _save(release: Path, live_system: DemoStack) -> None:
     known = keys.load_or_generate(live_system.stack.folder)
     of_data = {mark.partition(" ")[0] for mark in secret_store.fingerprints(known)}
-    needed = [*sorted(of_data), "BACKUP_KEYS", *(f"FIRST_{one}" for one in keys.FIRST_ROLES)]
+    needed = [*sorted(of_data), "BACKUP_KEYS", *(f"FIRST_{role}" for role in keys.FIRST_ROLES)]
     secrets = {name: known[name] for name in needed}
     about = {"now": live_system.county.clock.now().isoformat(), "secrets": secrets}
     (release / "set.json").write_text(json.dumps(about, indent=1) + "\n")

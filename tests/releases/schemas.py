@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from typing import Any
 
 Plain = dict[str, Any]
-# A larger number refuses less of these (1), or more (-1).
+# Whether a larger value of the keyword accepts more (1) or less (-1).
 _LIMITS = {
     "maxLength": 1, "maximum": 1, "maxItems": 1, "minLength": -1, "minimum": -1, "minItems": -1,
 }  # fmt: skip
@@ -57,16 +57,16 @@ def narrower(
 
 def _own(was: Plain, now: Plain, at: str, asked: bool) -> Iterator[str]:
     """Compare the constraints on the value itself."""
-    taken, given = (was, now) if asked else (now, was)
-    if (more := _types(taken) - _types(given)) and _types(given):
+    inner, outer = (was, now) if asked else (now, was)
+    if (more := _types(inner) - _types(outer)) and _types(outer):
         yield f"{at}: {', '.join(sorted(more))} {'no longer taken' if asked else 'is new'}"
-    missing = set(given.get("required", ())) - set(taken.get("required", ()))
+    missing = set(outer.get("required", ())) - set(inner.get("required", ()))
     if missing:
         yield f"{at}: {sorted(missing)} {'now required' if asked else 'may be missing'}"
     if not asked:
         return
-    if "enum" in now and (gone := {*was.get("enum", ("all",))} - {*now["enum"], None}):
-        yield f"{at}: {sorted(map(str, gone))} no longer taken"
+    if "enum" in now and (removed := {*was.get("enum", ("all",))} - {*now["enum"], None}):
+        yield f"{at}: {sorted(map(str, removed))} no longer taken"
     for word, sign in _LIMITS.items():
         if word in now and (word not in was or (was[word] - now[word]) * sign > 0):
             yield f"{at}: {word} was {was.get(word)}, is {now[word]}"

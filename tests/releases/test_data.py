@@ -36,7 +36,7 @@ def test_new_handlers_receive_past_events(old: Installation) -> None:
 
     def told() -> set[str]:
         steps = [{"$unwind": "$intervals"}, {"$match": {"intervals.credited": {"$exists": True}}}]
-        return {one["intervals"]["attendance_id"] for one in rows.aggregate(steps)}
+        return {row["intervals"]["attendance_id"] for row in rows.aggregate(steps)}
 
     on_rosters = {"kind": "credit", "checked_in_by": {"$ne": "visit"}}
     credited = {*old.databases.hours["journals"].distinct("attendance_id", on_rosters)}
@@ -68,23 +68,25 @@ def test_a_desk_can_be_set_up_with_the_earlier_roles_and_a_new_key(old):
 def test_existing_users_can_sign_in(old: Installation) -> None:
     for role in ROLES[:-1]:
         me = old.get("/api/v1/volunteers/me", role).json()
-        assert me["name"] == next(one.name for one in old.people if one.role == role)
+        assert me["name"] == next(person.name for person in old.people if person.role == role)
 
 
 def test_existing_certificates_verify(old: Installation) -> None:
     certificates = [*old.databases.hours["certificates"].find()]
     assert certificates
-    for one in certificates:
-        answer = old.get(f"/api/v1/certificates/{one['_id']}/check?c={one['code']}").json()
-        ended = one["revoked"] or one["superseded_at"]
+    for certificate in certificates:
+        answer = old.get(
+            f"/api/v1/certificates/{certificate['_id']}/check?c={certificate['code']}"
+        ).json()
+        ended = certificate["revoked"] or certificate["superseded_at"]
         assert (answer["state"] == "stands") is not bool(ended)
-        assert answer["certificate"]["minutes"] == one["minutes"]
+        assert answer["certificate"]["minutes"] == certificate["minutes"]
 
 
 @pytest.mark.parametrize("service", SERVICES)
 def test_every_route_and_page_works_on_the_old_data(old: Installation, service: str) -> None:
-    walk = Crawler(old, service)
-    assert [*walk.routes(), *walk.pages()] == []
+    crawler = Crawler(old, service)
+    assert [*crawler.routes(), *crawler.pages()] == []
 
 
 def test_registers_records_survive_the_upgrade(old, request):

@@ -34,7 +34,7 @@ def _event(now: Plain) -> Plain:
     return schema
 
 
-# What somebody may do by mistake, and what is said of it.
+# Accidental breaking changes, and the message that reports each.
 MISTAKES: dict[str, Callable[[Plain], object]] = {
     "POST /api/v1/check-ins: gone": lambda now: _activities(now)["paths"].pop("/api/v1/check-ins"),
     "['bring'] now required": lambda now: _activities(now)["components"]["schemas"]["NewActivity"][

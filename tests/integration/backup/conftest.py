@@ -40,7 +40,7 @@ def clear(client: Client) -> None:
 def office(client: Client) -> Client:
     """Sample data: documents, a file, every kind of index and a collection with options."""
     people = client["kindhours_volunteers"]["people"]
-    # What only looks alike stays as it was: 1 and 1.0, and the order of fields.
+    # Subtle differences must survive: 1 and 1.0, and the order of fields.
     people.insert_many([SON([("_id", "a"), ("z", 1), ("b", 1.0)]), {"_id": "b", "b": 2, "z": 1.0}])
     people.create_index([("z", ASCENDING), ("b", -1)], unique=True, name="both")
     people.create_index("at", expireAfterSeconds=3600, partialFilterExpression={"at": {"$gt": 0}})

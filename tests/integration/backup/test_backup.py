@@ -46,10 +46,10 @@ def dump_databases(client: Client) -> dict[str, Any]:
     """Return each collection's options, indexes and raw documents."""
     dump = {}
     for name in DATABASES:
-        for one in client[name].list_collections():
-            rows = client[name][one["name"]]
+        for collection in client[name].list_collections():
+            rows = client[name][collection["name"]]
             raw = b"".join(rows.find_raw_batches({}, sort=[("_id", 1)]))  # type: ignore[arg-type]
-            dump[rows.full_name] = (one["options"], rows.index_information(), raw)
+            dump[rows.full_name] = (collection["options"], rows.index_information(), raw)
     return dump
 
 
@@ -97,9 +97,9 @@ def test_all_databases_are_captured_at_the_same_moment(office: Client) -> None:
         clear(office)
         restore(office, data)
         sums = [office[name]["sums"].find_one({"_id": 1}) for name in DATABASES]
-        given, taken = (one["minutes"] for one in sums if one)
-        assert given == -taken
-        assert given > 0
+        source_minutes, target_minutes = (total["minutes"] for total in sums if total)
+        assert source_minutes == -target_minutes
+        assert source_minutes > 0
 
 
 def test_a_backup_may_outlast_the_servers_snapshot_history(office: Client) -> None:
@@ -191,7 +191,7 @@ def test_the_backup_file_appears_only_when_complete(tmp_path: Path) -> None:
     with open_atomic(target) as out:
         out.write(b"whole")
         assert not target.exists()
-    assert [one.name for one in tmp_path.iterdir()] == ["night.kindhours"]
+    assert [path.name for path in tmp_path.iterdir()] == ["night.kindhours"]
     with pytest.raises(FileExistsError, match="already exists"), open_atomic(target):
         pass
     assert target.read_bytes() == b"whole"

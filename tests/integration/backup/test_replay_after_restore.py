@@ -15,14 +15,14 @@ Client = MongoClient[dict[str, Any]]
 AT = datetime(2026, 11, 21, 3, tzinfo=UTC)
 
 
-def save_snapshot(client: Client, service: str, seconds_ago: int = 5, **seen: Any) -> None:
+def save_snapshot(client: Client, service: str, seconds_ago: int = 5, **overrides: Any) -> None:
     """Store a worker's bus snapshot. Its queues are empty unless ``queues`` is given."""
     empty = {"waiting": 0, "dead": 0}
-    queues = {one: empty for one in SUBSCRIPTIONS if one.startswith(f"{service}.")} | seen.get(
+    queues = {one: empty for one in SUBSCRIPTIONS if one.startswith(f"{service}.")} | overrides.get(
         "queues", {}
     )
     rows = [{"handler": handler, **counts} for handler, counts in queues.items()]
-    snapshot = {"trouble": seen.get("trouble"), "queues": rows}
+    snapshot = {"trouble": overrides.get("trouble"), "queues": rows}
     bus_store.save_snapshot(
         client[f"kindhours_{service}"], snapshot, AT - timedelta(seconds=seconds_ago)
     )
@@ -69,4 +69,4 @@ def test_a_stale_snapshot_marks_all_of_a_services_handlers_as_behind(
     save_snapshot(client, "notifications")
     save_snapshot(client, "registers")
     handlers = handlers_behind(client, mongo_uri)
-    assert {one.partition(".")[0] for one in handlers} == {"hours", "activities"}
+    assert {handler.partition(".")[0] for handler in handlers} == {"hours", "activities"}

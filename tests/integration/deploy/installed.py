@@ -67,7 +67,7 @@ class Installed:
         self._run.communicate()
 
     def type(self, *words: str, **settings: str) -> str:
-        """What another command says in the same folder."""
+        """Run another command in the same folder and return its output."""
         ran = subprocess.run(
             [self.program, *words],
             cwd=self.folder,
@@ -80,13 +80,13 @@ class Installed:
         return ran.stdout
 
     def sign_in(self, role: str) -> dict[str, str]:
-        """Phone and password of the first person with that role."""
+        """Return the phone and password of the initial account with that role."""
         [phone] = [account.phone for account in ACCOUNTS if account.role == role]
         secrets = json.loads((self.folder / "var" / "secrets.json").read_text())
         return {"phone": phone, "password": secrets[f"FIRST_{role}"]}
 
     def session(self, role: str) -> requests.Session:
-        """Speaks for that person."""
+        """Return an HTTP session signed in as that account."""
         answer = requests.post(
             f"{self.url}/api/v1/sessions", json=self.sign_in(role), timeout=10
         ).json()

@@ -44,7 +44,7 @@ def test_every_metric_in_a_rule_is_declared_and_updated() -> None:
         path.read_text() for path in (ROOT / "shared").rglob("*.py") if path.name != "metrics.py"
     )
     counted = {name for metric, name in declared if re.search(rf"\b{metric}\.", code)}
-    metrics = set(re.findall(r"kindhours_\w+", " ".join(one["expr"] for one in rules().values())))
+    metrics = set(re.findall(r"kindhours_\w+", " ".join(rule["expr"] for rule in rules().values())))
     assert {re.sub("_(count|bucket)$", "", name) for name in metrics} <= counted
 
 
@@ -66,14 +66,14 @@ def test_each_rule_fires_on_its_fault(tmp_path: Path) -> None:
 
 
 def _rule_test(name: str, rule: dict[str, Any]) -> dict[str, Any]:
-    whose = {"check": "disk"} if "{{" in rule["annotations"]["summary"] else {}
+    labels = {"check": "disk"} if "{{" in rule["annotations"]["summary"] else {}
     fields = {
-        key: text.replace("{{ $labels.check }}", whose.get("check", ""))
+        key: text.replace("{{ $labels.check }}", labels.get("check", ""))
         for key, text in rule["annotations"].items()
     }
-    fires = [{"exp_labels": {**rule["labels"], **whose}, "exp_annotations": fields}]
+    fires = [{"exp_labels": {**rule["labels"], **labels}, "exp_annotations": fields}]
     return {
         "interval": "1m",
-        "input_series": [{"series": one, "values": to} for one, to in FAULTS[name].items()],
+        "input_series": [{"series": values, "values": to} for values, to in FAULTS[name].items()],
         "alert_rule_test": [{"eval_time": "20m", "alertname": name, "exp_alerts": fires}],
     }

@@ -135,14 +135,16 @@ def run_walkthrough(folder: Path, commands: list[str]) -> tuple[str, float]:
 
 @pytest.mark.parametrize("page", ["docs/api/http.md", "docs/api/http.zh.md"])
 def test_the_curl_walkthrough_prints_the_documented_output(installed: Installed, page: str) -> None:
-    commands, shown = read_walkthrough(page)
+    commands, documented = read_walkthrough(page)
     assert len(commands) > 5
     quickest = inf
     for _ in range(WALKS):  # a machine with much else to do may miss the second now and then
         printed, seconds = run_walkthrough(installed.folder, commands)
         assert re.search(r'"minutes":[12],', printed)
-        for command, expected, came in zip(commands, shown, printed.split("\x1e"), strict=True):
-            assert normalise(came) == normalise(expected), command
+        for command, expected, printed_block in zip(
+            commands, documented, printed.split("\x1e"), strict=True
+        ):
+            assert normalise(printed_block) == normalise(expected), command
         quickest = min(quickest, seconds)
         if quickest <= A_SECOND:
             return

@@ -62,15 +62,15 @@ def read(file: Path) -> dict[str, str]:
 def in_compose(part: str, known: dict[str, str]) -> dict[str, str]:
     """Return the settings that Compose gives a process, with ${NAMES} filled from ``known``."""
 
-    def fill(found: re.Match[str]) -> str:
-        return known.get(found[1]) or found[2] or ""
+    def fill(match: re.Match[str]) -> str:
+        return known.get(match[1]) or match[2] or ""
 
-    given = COMPOSE["services"][part]["environment"]
+    compose_environment = COMPOSE["services"][part]["environment"]
     filled = {
         name: known.get(name, "")
         if value is None
         else re.sub(r"\$\{([A-Z_]+)(?::[-?]([^}]*))?\}", fill, value)
-        for name, value in given.items()
+        for name, value in compose_environment.items()
     }
     return {name: value for name, value in filled.items() if value}
 
@@ -85,13 +85,13 @@ def test_each_service_gets_its_compose_settings_and_no_other_secret(
         read(folder / service / "settings.env"),
         read(folder / "operator/settings.env"),
     )
-    given = in_compose(f"{service}-web", everything)
+    compose_environment = in_compose(f"{service}-web", everything)
     if kind == "systemd":  # on one machine each part has a port of its own
         for name in ("BIND", "METRICS_HOST", "METRICS_PORT", "FORWARDED_ALLOW_IPS"):
-            del given[name]
-    assert given.items() <= settings.items()
+            del compose_environment[name]
+    assert compose_environment.items() <= settings.items()
     assert {name for name in settings if SECRET.search(name)} == {
-        name for name in given if SECRET.search(name)
+        name for name in compose_environment if SECRET.search(name)
     }
     assert (folder / service / "settings.env").stat().st_mode & 0o77 == 0
 
@@ -101,11 +101,15 @@ def test_kubernetes_runs_the_same_processes_as_compose(generated: dict[str, Path
     kubectl = programs.folder("kubernetes-client", "1.34") / "bin" / "kubectl"
     process = subprocess.run([kubectl, "kustomize", folder], capture_output=True, check=True).stdout
     objects = list(yaml.safe_load_all(process))
-    secrets = {one["metadata"]["name"]: one for one in objects if one["kind"] == "Secret"}
+    secrets = {
+        manifest["metadata"]["name"]: manifest
+        for manifest in objects
+        if manifest["kind"] == "Secret"
+    }
     pods = {
-        one["metadata"]["name"]: one["spec"]["template"]["spec"]
-        for one in objects
-        if one["kind"] in ("Deployment", "Job")
+        manifest["metadata"]["name"]: manifest["spec"]["template"]["spec"]
+        for manifest in objects
+        if manifest["kind"] in ("Deployment", "Job")
     }
     compose_only = {"mongo", "rabbitmq", "operator", "check-settings", "caddy"}
     assert pods.keys() == COMPOSE["services"].keys() - compose_only
@@ -123,8 +127,8 @@ def test_kubernetes_runs_the_same_processes_as_compose(generated: dict[str, Path
     assert {"name": "backups", "persistentVolumeClaim": {"claimName": "backups"}} in pods["watch"][
         "volumes"
     ]
-    for one in objects:
-        kubernetes_validate.validate(one, "1.32", strict=True)
+    for manifest in objects:
+        kubernetes_validate.validate(manifest, "1.32", strict=True)
 
 
 def test_systemd_runs_the_same_processes_as_compose(generated: dict[str, Path]) -> None:

@@ -90,7 +90,7 @@ def add_user_records(folder: Path) -> None:
         "POST", "/api/v1/sessions", {"phone": ACCOUNTS[0].phone, "password": password}
     )["access_token"]
     rows = client.get("/api/v1/organisations?limit=100", token)["items"]
-    [town] = [one["organisation_id"] for one in rows if one["name"] == county.STONE]
+    [town] = [row["organisation_id"] for row in rows if row["name"] == county.STONE]
     body: Plain = {"name": OURS[0], "level": "village", "parent_id": town}
     village = client.send_ok("POST", "/api/v1/organisations", body, token=token)["organisation_id"]
     born = date(1980, 2, 2)
@@ -117,7 +117,11 @@ def test_a_killed_start_leaves_no_process_and_no_partial_example(folder: Path) -
         everybody = psutil.Process(run.pid).children(recursive=True)
         assert len(everybody) > 12
         run.kill()
-        until(lambda: not any(one.is_running() and one.status() != "zombie" for one in everybody))
+        until(
+            lambda: (
+                not any(person.is_running() and person.status() != "zombie" for person in everybody)
+            )
+        )
     assert manifest_file.read(folder) == manifest_file.ExampleManifest()
 
 
@@ -127,11 +131,11 @@ def test_the_example_is_created_once_and_exactly_although_workers_die(folder: Pa
         read_until(run, "creating example data")
         with data(folder) as client:
             until(lambda: client.kindhours_hours.journals.find_one())
-            for one in psutil.Process(run.pid).children():
-                if {"services.hours.worker", "services.activities.worker"} & {*one.cmdline()}:
-                    one.kill()
+            for item in psutil.Process(run.pid).children():
+                if {"services.hours.worker", "services.activities.worker"} & {*item.cmdline()}:
+                    item.kill()
             read_until(run, "Start the tour")
-            activities = [one["title"] for one in client.kindhours_activities.activities.find()]
+            activities = [item["title"] for item in client.kindhours_activities.activities.find()]
             logged = len(TALKS) + len(annual_events(START.date()))
             assert len(activities) == len(programme.PAST) + len(programme.UPCOMING) + logged + 6
             for activity in client.kindhours_activities.activities.find():
@@ -188,10 +192,10 @@ def test_removal_deletes_the_example_and_keeps_user_records(folder: Path) -> Non
 
 
 def test_an_installation_with_data_gets_no_example(tmp_path: Path) -> None:
-    hers = tmp_path / "mongo" / "data"
-    hers.mkdir(parents=True)
+    existing_data = tmp_path / "mongo" / "data"
+    existing_data.mkdir(parents=True)
     assert ExampleLifecycle(tmp_path, wanted=True).prepare() == {}
-    assert [*tmp_path.iterdir()] == [hers.parent]
+    assert [*tmp_path.iterdir()] == [existing_data.parent]
 
 
 @pytest.mark.parametrize("setting", ["PUBLIC_URL", "TRUSTED_PROXIES", "MONGO_URI"])

@@ -30,7 +30,7 @@ LOCAL_ONLY = {
 
 def read_in(*files: str) -> set[str]:
     texts = [text for name in files for file in ROOT.glob(name) for text in [file.read_text()]]
-    return {one or other for text in texts for one, other in READS.findall(text)}
+    return {match or other for text in texts for match, other in READS.findall(text)}
 
 
 def defaults() -> dict[str, str]:
@@ -49,12 +49,12 @@ def test_the_example_names_every_setting_that_is_read() -> None:
 
 
 def test_compose_has_the_defaults_of_the_example() -> None:
-    given = set(re.findall(r"\$\{([A-Z_]+):-([^}]+)\}", COMPOSE.read_text()))
+    configured = set(re.findall(r"\$\{([A-Z_]+):-([^}]+)\}", COMPOSE.read_text()))
     older = {("MONGO_TAG", "7"), ("RABBITMQ_TAG", "3.13")}  # for data that was there before
     its_own = {("WEB_WORKERS", "2")}  # activities has more to do
     its_own.add(("BACKUP_FOLDER", "backups"))  # a volume, which only Compose has
-    assert older | its_own <= given
-    assert given - older - its_own <= defaults().items()
+    assert older | its_own <= configured
+    assert configured - older - its_own <= defaults().items()
 
 
 def test_compose_listens_on_loopback_by_default() -> None:
@@ -66,12 +66,12 @@ def test_compose_listens_on_loopback_by_default() -> None:
 
 def test_nginx_has_the_same_defaults_everywhere() -> None:
     compose: dict[str, Any] = yaml.safe_load(COMPOSE.read_text())
-    given = compose["services"]["nginx"]["environment"]
+    configured = compose["services"]["nginx"]["environment"]
     for name, value in nginx.DEFAULTS.items():
         assert defaults()[name] == value
-        assert given[name] == f"${{{name}:-{value}}}"
+        assert configured[name] == f"${{{name}:-{value}}}"
     words = set(re.findall(r"\$\{([A-Z_]+)\}", nginx.TEMPLATE.read_text()))
-    assert words == given.keys()
+    assert words == configured.keys()
 
 
 @pytest.mark.parametrize("service", SERVICES)
@@ -93,5 +93,5 @@ def test_compose_hands_each_service_the_settings_it_reads(service: str) -> None:
     compose: dict[str, Any] = yaml.safe_load(COMPOSE.read_text())
     expected = read_in("shared/**/*.py", f"services/{service}/**/*.py") - LOCAL_ONLY
     for part in ("web", "worker"):
-        given = compose["services"][f"{service}-{part}"]["environment"]
-        assert expected <= given.keys()
+        configured = compose["services"][f"{service}-{part}"]["environment"]
+        assert expected <= configured.keys()

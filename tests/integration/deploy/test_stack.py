@@ -72,7 +72,7 @@ def until(happened: Callable[[], bool], seconds: float = 120) -> None:
 
 def process_tree(stack: Stack) -> list[psutil.Process]:
     leaders = [psutil.Process(stack.process(name).pid) for name in stack.names]
-    return leaders + [child for one in leaders for child in one.children(recursive=True)]
+    return leaders + [child for leader in leaders for child in leader.children(recursive=True)]
 
 
 def test_all_services_are_healthy_behind_one_url(stack: Stack) -> None:
@@ -83,13 +83,18 @@ def test_all_services_are_healthy_behind_one_url(stack: Stack) -> None:
 def test_initial_accounts_sign_in_and_are_created_once(stack: Stack) -> None:
     first = ensure_initial_accounts(stack)
     assert ensure_initial_accounts(stack) == first
-    assert {one.role for one in first} == {"administrator", "coordinator", "organiser", "volunteer"}
-    for one in first:
-        sign_in(stack, one)
+    assert {account.role for account in first} == {
+        "administrator",
+        "coordinator",
+        "organiser",
+        "volunteer",
+    }
+    for account in first:
+        sign_in(stack, account)
 
 
 def test_memory_use_fits_a_small_machine(stack: Stack) -> None:
-    shared_out = sum(one.memory_full_info().pss for one in {*process_tree(stack)})
+    shared_out = sum(process.memory_full_info().pss for process in {*process_tree(stack)})
     assert shared_out < MOST_MEGABYTES * MEGABYTE
 
 
@@ -156,7 +161,7 @@ def test_a_stop_leaves_no_process_and_a_restart_keeps_the_data(
     with MongoClient[Any](stack.run.mongo_uri) as client:
         sessions = client.kindhours_volunteers.sessions.find().to_list()
     assert 7 in [(row["expires_at"] - row["began_at"]).days for row in sessions]
-    assert [stack.restarts(f"{one}.worker") for one in SERVICES] == [0] * len(SERVICES)
+    assert [stack.restarts(f"{name}.worker") for name in SERVICES] == [0] * len(SERVICES)
 
 
 def _remove_service(stack: Stack, service: str) -> None:

@@ -35,7 +35,7 @@ class Units:
         self.folder, self.numbers, self._ending = folder, numbers, ending
 
     def command(self, unit: str, name: str = "") -> tuple[list[str], dict[str, str]]:
-        """What a unit starts, and its environment but for ports that others may have here."""
+        """Return a unit's command and environment, with free ports in place of its own."""
         text = (self.folder / unit).read_text().replace("%i", name)
         words = dict(re.findall(r"^(ExecStart|WorkingDirectory|EnvironmentFile)=(.+)$", text, re.M))
         assert words["WorkingDirectory"] == str(ROOT)
@@ -45,7 +45,7 @@ class Units:
         return words["ExecStart"].split(), settings
 
     def run(self, *words: str, **more: str) -> str:
-        """An operator's command, or the unit before all others."""
+        """Run an operator's command, or the unit that precedes all others."""
         start, settings = self.command("kindhours-migrate.service")
         ran = subprocess.run(
             [*start[:-1], *words],
@@ -101,7 +101,7 @@ def test_a_service_runs_from_its_units_alone(units: Units) -> None:
     assert "/setup?token=" in units.run("setup-link")
     passwords = json.dumps(dict.fromkeys(FIRST_ROLES, PASSWORD))
     accounts = json.loads(units.run("first-people", FIRST_PASSWORDS=passwords))
-    assert [one["role"] for one in accounts][-1] == "volunteer"
+    assert [account["role"] for account in accounts][-1] == "volunteer"
     units.start("kindhours-web@.service", "volunteers")
     units.start("kindhours-worker@.service", "volunteers")
     address = f"http://127.0.0.1:{units.numbers['web']}"

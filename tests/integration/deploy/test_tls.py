@@ -67,7 +67,7 @@ def external_servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Exter
         _start(rabbitmq.port_mapper(folder / "epmd.log", numbers["epmd"]), ending)
         broker = _broker(folder, numbers, servers, server)
         _start(broker, ending)
-        found_set = {
+        replica_set = {
             "_id": mongo.REPLICA_SET,
             "members": [{"_id": 0, "host": f"localhost:{servers.mongo}"}],
         }
@@ -75,7 +75,7 @@ def external_servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Exter
             "replicaSet=kindhours", "directConnection=true"
         )
         with MongoClient(uri, serverSelectionTimeoutMS=60_000) as client:
-            client.admin.command("replSetInitiate", found_set)
+            client.admin.command("replSetInitiate", replica_set)
             until(lambda: client.admin.command("hello")["isWritablePrimary"])
         wait_until(lambda: rabbitmq.can_connect(numbers["amqp"], "operator", "secret"), broker)
         yield servers
@@ -86,19 +86,19 @@ def _start(process: Process, ending: ExitStack) -> None:
     ending.callback(process.end)
 
 
-def _mongod(folder: Path, found: ExternalServers, own: Path) -> Process:
-    server = mongo.process(folder / "mongo", folder / "mongod.log", found.mongo)
-    server.command = [*server.command, "--tlsMode", "requireTLS", "--tlsCAFile", found.authority]
+def _mongod(folder: Path, servers: ExternalServers, own: Path) -> Process:
+    server = mongo.process(folder / "mongo", folder / "mongod.log", servers.mongo)
+    server.command = [*server.command, "--tlsMode", "requireTLS", "--tlsCAFile", servers.authority]
     server.command += ["--tlsCertificateKeyFile", own]
     return server
 
 
-def _broker(folder: Path, numbers: dict[str, int], found: ExternalServers, own: Path) -> Process:
+def _broker(folder: Path, numbers: dict[str, int], servers: ExternalServers, own: Path) -> Process:
     home = folder / "rabbitmq"
     everybody = users.definitions([users.operator("secret")])
     broker = rabbitmq.process(home, folder / "rabbitmq.log", numbers, everybody)
     with (home / "rabbitmq.conf").open("a") as file:
-        file.write(_BROKER.format(port=found.broker, authority=found.authority, own=own))
+        file.write(_BROKER.format(port=servers.broker, authority=servers.authority, own=own))
     return broker
 
 
@@ -128,7 +128,7 @@ def test_a_worker_runs_on_external_servers_over_tls(
     try:
         with MongoClient(settings["MONGO_URI"], tz_aware=True) as client:
             database = client["kindhours_notifications"]
-            until(lambda: any(one["broker"] for one in kernel.live_workers(database)))
+            until(lambda: any(live["broker"] for live in kernel.live_workers(database)))
     finally:
         worker.end()
 

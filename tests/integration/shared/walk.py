@@ -30,12 +30,16 @@ def strays(app: Flask, private_key: str, clock: SettableClock) -> list[str]:
     admitted = []
     for role in ROLES[:-1]:
         token = _token(role, private_key, clock)
-        above = [one for one in routes if ROLES.index(one[2]) > ROLES.index(role)]
-        admitted += [f"{role} {_name(one)}" for one in above if not _refused(app, one, token, 403)]
+        above = [item for item in routes if ROLES.index(item[2]) > ROLES.index(role)]
+        admitted += [
+            f"{role} {_name(item)}" for item in above if not _refused(app, item, token, 403)
+        ]
     token = _token("administrator", private_key, clock)
     clock.advance(seconds=1)
     _dismiss(app, clock)
-    admitted += [f"dismissed {_name(one)}" for one in routes if not _refused(app, one, token, 401)]
+    admitted += [
+        f"dismissed {_name(item)}" for item in routes if not _refused(app, item, token, 401)
+    ]
     return [*admitted, f"{len(routes)} routes"]
 
 

@@ -20,7 +20,7 @@ def test_concurrent_threads_of_forked_processes_create_no_duplicate_id(monkeypat
     families = [_ids_of_a_fork(), _ids_of_a_fork(), {new_id()}]
 
     assert [len(ids) for ids in families] == [_THREADS, _THREADS, 1]
-    makers = [{one[8:18] for one in ids} for ids in families]
+    makers = [{identifier[8:18] for identifier in ids} for ids in families]
     assert [len(makers[0]), len(makers[1]), len(set.union(*makers))] == [1, 1, 3]
 
 
@@ -38,9 +38,9 @@ def _ids_of_a_fork() -> set[str]:
             threading.Thread(target=lambda: os.write(writer, f"{new_id()}\n".encode()))
             for _ in range(_THREADS)
         ]
-        for one in draw:
-            one.start()
-        for one in draw:
-            one.join()
+        for thread in draw:
+            thread.start()
+        for thread in draw:
+            thread.join()
     finally:
         os._exit(0)

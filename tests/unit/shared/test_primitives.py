@@ -46,12 +46,12 @@ def test_an_idempotency_key_gives_the_same_id() -> None:
 
 
 def test_scope_is_a_subtree_and_roles_include_lower_ones() -> None:
-    her = Identity("v", "1", (Grant("coordinator", "/a/b/"), Grant("sorcerer", "/")))
-    assert her.reaches("organiser", "/a/b/c/")
-    assert not her.reaches("organiser", "/a/bb/")
-    assert not her.has("administrator")
+    coordinator = Identity("v", "1", (Grant("coordinator", "/a/b/"), Grant("sorcerer", "/")))
+    assert coordinator.reaches("organiser", "/a/b/c/")
+    assert not coordinator.reaches("organiser", "/a/bb/")
+    assert not coordinator.has("administrator")
     with pytest.raises(OutOfScope):
-        her.must_reach("coordinator", "/a/")
+        coordinator.must_reach("coordinator", "/a/")
 
 
 @given(
@@ -70,7 +70,7 @@ def test_foreign_cursors_are_refused_or_harmless(cursor: str) -> None:
         values = paging.decode(cursor)
     except paging.CursorInvalid:
         return
-    assert not any(isinstance(one, dict | list) for one in values)
+    assert not any(isinstance(value, dict | list) for value in values)
 
 
 def test_a_contract_is_enforced_on_publishing_and_consuming() -> None:

@@ -29,7 +29,7 @@ def test_the_oldest_live_worker_leads(make_database) -> None:
     beat(database, "a", came=30)
     beat(database, "c", came=10)
     assert leaders(database) == ["b"]
-    beat(database, "b", came=60, beat=20)  # killed: it says nothing any more
+    beat(database, "b", came=60, beat=20)  # killed: no more heartbeats
     assert leaders(database) == ["a"]
     kernel.remove_heartbeat(database, "a")
     assert leaders(database) == ["c"]

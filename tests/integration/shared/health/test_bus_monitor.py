@@ -62,8 +62,8 @@ def star_event(name: str = "李春梅") -> Event:
 
 def publish_dead(broker: str, *letters: tuple[Event | str, str]) -> None:
     dead = [
-        (one if isinstance(one, str) else json.dumps(one, ensure_ascii=False), reason)
-        for one, reason in letters
+        (letter if isinstance(letter, str) else json.dumps(letter, ensure_ascii=False), reason)
+        for letter, reason in letters
     ]
     dead_letters.publish_dead_letters(Connection(broker), HANDLER, dead)
 
@@ -73,8 +73,8 @@ def waiting(broker: str) -> int:
         return int(channel.queue_declare(HANDLER, passive=True).message_count)
 
 
-def request_action(database: Db, wish: str, key: str | None = None) -> None:
-    bus_store.add_request(database, wish, HANDLER, key, ADMINISTRATOR, system_clock())
+def request_action(database: Db, action: str, key: str | None = None) -> None:
+    bus_store.add_request(database, action, HANDLER, key, ADMINISTRATOR, system_clock())
 
 
 def queue_snapshot(database: Db) -> Any:
@@ -117,11 +117,11 @@ def test_dead_letters_are_recorded_without_their_contents(
         "not JSON",
     ]
     assert snapshot["letters"][0]["key"] == event["id"]
-    seen = bus_store.load_snapshot(database)
-    assert seen
-    assert seen["unsent"] == 1
+    stored = bus_store.load_snapshot(database)
+    assert stored
+    assert stored["unsent"] == 1
     for secret in ("Chunmei", "李春梅", "13800138000", "example.org"):
-        assert secret not in str(seen)
+        assert secret not in str(stored)
 
 
 def test_a_failure_reason_keeps_field_names_and_loses_personal_data() -> None:
@@ -135,11 +135,11 @@ def test_a_failure_reason_keeps_field_names_and_loses_personal_data() -> None:
 def test_one_dead_letter_is_retried(
     run_monitor: Callable[[], None], broker: str, database: Db
 ) -> None:
-    one, other = star_event("one"), star_event("other")
-    publish_dead(broker, (one, "ValueError: x"), (other, "ValueError: x"))
+    first, other = star_event("one"), star_event("other")
+    publish_dead(broker, (first, "ValueError: x"), (other, "ValueError: x"))
     request_action(database, "again", other["id"])
     assert dead_count_reaches(run_monitor, database, 1)
-    assert queue_snapshot(database)["letters"][0]["key"] == one["id"]
+    assert queue_snapshot(database)["letters"][0]["key"] == first["id"]
     assert waiting(broker) == 1
     [wish] = bus_store.recent_requests(database)
     assert (wish["state"], wish["count"], wish["number"]) == ("done", 1, "KH0001")

@@ -53,7 +53,7 @@ def coordinator(app: Any, visitor: Callable[..., Any]) -> Any:
 @pytest.fixture
 def administrator(app: Any, visitor: Callable[..., Any]) -> Any:
     browser = visitor(app, "d" * 24, [("administrator", "/")])
-    browser.get("/messages")  # any page gives the mark that forms bear
+    browser.get("/messages")  # any page sets the CSRF cookie
     return browser
 
 
@@ -118,7 +118,7 @@ def test_an_unreadable_letter_can_only_be_set_aside(administrator: Any, database
     assert "无法解析，不能重试" in page.text
     [only] = page.forms.values()
     only.submit()
-    assert [one["wish"] for one in bus_store.pending_requests(database)] == ["aside"]
+    assert [request["wish"] for request in bus_store.pending_requests(database)] == ["aside"]
 
 
 def test_a_coordinator_sees_dead_letter_counts_but_not_reasons(
@@ -143,7 +143,8 @@ def test_an_administrator_retries_or_sets_aside_a_letter(administrator: Any, dat
     aside.submit()
     everything.submit()
     stored = [
-        (one["wish"], one["key"], one["number"]) for one in bus_store.pending_requests(database)
+        (request["wish"], request["key"], request["number"])
+        for request in bus_store.pending_requests(database)
     ]
     assert sorted(stored, key=str) == [
         ("again", LETTER["key"], "Vdddddd"),
@@ -182,8 +183,8 @@ def test_letters_set_aside_are_listed_with_who_did_it(administrator: Any, databa
     page = administrator.get(f"{SECTION_URL}?lang=en")
     assert "Set aside (1)" in page.text
     page.forms[0].submit()
-    [one] = bus_store.pending_requests(database)
-    bus_store.finish_request(database, one, "done", 1, system_clock())
+    [request] = bus_store.pending_requests(database)
+    bus_store.finish_request(database, request, "done", 1, system_clock())
     assert "retried: Notifying volunteers" in administrator.get(
         f"{SECTION_URL}?lang=en"
     ).text.replace("\n", "")

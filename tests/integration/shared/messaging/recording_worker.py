@@ -36,7 +36,7 @@ def build(settings: Settings) -> WorkerConfig:
             if who == "poison" and not database["mercy"].find_one({"_id": "poison"}):
                 raise ValueError("never this one")
         ids = [event["id"] for event in batch.events]
-        once = [UpdateOne({"_id": one}, {"$setOnInsert": {}}, upsert=True) for one in ids]
+        once = [UpdateOne({"_id": event_id}, {"$setOnInsert": {}}, upsert=True) for event_id in ids]
         database["taken"].bulk_write(once)
 
     handlers = {"notifications.tell_volunteer": Handler(note)}

@@ -102,7 +102,7 @@ def worker(
 
 
 def write_events(database: Db, events: list[Event]) -> None:
-    rows = [{"_id": new_id(), "outbox": outbox.pack_events([one])} for one in events]
+    rows = [{"_id": new_id(), "outbox": outbox.pack_events([event])} for event in events]
     database["records"].insert_many(rows)
 
 
@@ -128,7 +128,7 @@ def test_kills_and_restarts_lose_nothing(worker: Any, database: Db) -> None:
     ends = [signal.SIGKILL, signal.SIGTERM, signal.SIGKILL, signal.SIGTERM, signal.SIGKILL]
     for number, end in enumerate(ends):
         process = worker()
-        write_events(database, [star_event(number * 1000 + one) for one in range(600)])
+        write_events(database, [star_event(number * 1000 + offset) for offset in range(600)])
         until(lambda floor=number * 600: consumed_count(database) > floor)
         process.send_signal(end)
         process.wait(timeout=30)
@@ -277,14 +277,14 @@ def test_a_worker_monitors_its_queues_and_carries_out_requests(worker: Any, data
     bad["data"]["minutes"] = None
     write_events(database, [bad, star_event(2)])
     worker()
-    found = until(
+    snapshot = until(
         lambda: (
             (current := bus_store.load_snapshot(database))
             and current["queues"][0]["dead"]
             and current
         )
     )
-    assert found["queues"][0]["letters"][0]["key"] == bad["id"]
+    assert snapshot["queues"][0]["letters"][0]["key"] == bad["id"]
     assert database["worker_beats"].find_one({})["relayed_at"]
     by = Identity("a" * 24, "KH0001")
     bus_store.add_request(database, "aside", HANDLER, bad["id"], by, datetime.now(UTC))
@@ -339,8 +339,8 @@ def test_a_relay_killed_before_clearing_the_outbox_archives_each_event_once(
     while relay.pump():
         pass
     assert not outbox.pending(database, "records", 10)
-    found = [event["data"]["volunteer_id"] for event in published(database)]
-    assert sorted(found) == sorted(f"v{number}" for number in range(200))
+    volunteer_ids = [event["data"]["volunteer_id"] for event in published(database)]
+    assert sorted(volunteer_ids) == sorted(f"v{number}" for number in range(200))
 
 
 def test_a_message_carries_up_to_a_hundred_events(broker: str) -> None:
@@ -356,8 +356,8 @@ def test_a_message_carries_up_to_a_hundred_events(broker: str) -> None:
 def test_a_queue_is_refilled_from_the_event_history(worker: Any, database: Db, broker: str) -> None:
     events = [star_event(number) for number in range(2345)]
     facts = outbox.pack_events(events[:2000])
-    facts += [fact for one in events[2000:] for fact in outbox.pack_events([one])]
-    # As when somebody comes now and then.
+    facts += [fact for event in events[2000:] for fact in outbox.pack_events([event])]
+    # One event at a time, as on a quiet day.
     for alone in (facts[:20], *([fact] for fact in facts[20:])):
         outbox.archive_messages(database, outbox.build_messages([{"outbox": alone}]))
     assert refill(Connection(broker), [HANDLER], lambda _: database) == 2345

@@ -19,8 +19,8 @@ class Members:
         hosts = ",".join(f"127.0.0.1:{port}" for port in numbers)
         self.uri = f"mongodb://{hosts}/?replicaSet={mongo.REPLICA_SET}"
 
-    def found(self) -> None:
-        """Make one set of them, and wait until all have caught up."""
+    def initiate(self) -> None:
+        """Form the replica set, and wait until all members have caught up."""
         members = [
             {"_id": place, "host": f"127.0.0.1:{port}", "priority": 0 if place else 1}
             for place, port in enumerate(self._ports)
@@ -31,12 +31,12 @@ class Members:
             client["test"]["start"].insert_one({})
 
     def alone(self, place: int) -> MongoClient[Any]:
-        """One member, whatever the others say; a write waits for nobody else."""
+        """Connect directly to one member, with writes that wait for no other."""
         return MongoClient("127.0.0.1", self._ports[place], directConnection=True, w=1)
 
     @contextmanager
     def cut_off(self) -> Iterator[MongoClient[Any]]:
-        """The primary, while nothing it writes reaches another: a failover would take it back."""
+        """Yield the primary with replication paused, so a failover would undo its writes."""
         self._copying("alwaysOn")
         try:
             with self.alone(0) as primary:
@@ -66,5 +66,5 @@ def three_members() -> Iterator[Members]:
         for place in range(3):
             with members.alone(place) as member:
                 member.admin.command("ping")  # waits for it
-        members.found()
+        members.initiate()
         yield members

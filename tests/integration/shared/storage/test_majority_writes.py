@@ -39,7 +39,7 @@ def database(members: Members) -> Iterator[Db]:
     sync_indexes(db, kernel.INDEXES)
     db["records"].create_indexes([outbox.outbox_index()])
     db["records"].insert_one({"_id": "before", "minutes": 1})
-    db.create_collection(outbox.HISTORY)  # of one that is not certain itself, a read waits
+    db.create_collection(outbox.HISTORY)  # a read of an uncommitted collection would wait
     yield db
     db.client.close()
 

@@ -119,21 +119,21 @@ def test_a_migration_waits_for_workers_of_the_earlier_release(
 
 
 def test_concurrent_migrations_run_each_step_once(database: Db) -> None:
-    taken: list[str] = []
+    steps_run: list[str] = []
 
     def slow(_: Db, __: Progress) -> None:
         time.sleep(0.3)
 
     target = Format({}, (Migration(2, "slow", slow),))
     both = [
-        threading.Thread(target=migrate, args=(database, target), kwargs={"tell": taken.append})
+        threading.Thread(target=migrate, args=(database, target), kwargs={"tell": steps_run.append})
         for _ in range(2)
     ]
-    for one in both:
-        one.start()
-    for one in both:
-        one.join()
-    assert taken == ["format 2: slow"]
+    for future in both:
+        future.start()
+    for future in both:
+        future.join()
+    assert steps_run == ["format 2: slow"]
     assert find_incompatibility(database, target) is None
 
 

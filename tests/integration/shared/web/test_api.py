@@ -113,7 +113,7 @@ def test_bad_input_names_the_field_in_both_languages(
         )
         assert answer.status_code == 422, answer.text
         assert answer.mimetype == "application/problem+json"
-        assert [one["field"] for one in answer.json["errors"]] == [field]
+        assert [error["field"] for error in answer.json["errors"]] == [field]
         messages.append(answer.json["errors"][0]["message"])
     assert messages[0] != messages[1]
 
@@ -257,8 +257,8 @@ def test_prose_is_stored_as_typed_and_short_fields_are_normalised() -> None:
         words = Text()
         prose = Prose()
 
-    given = "ＡＢ１２，请带水"
-    assert Bilingual().load({"words": given, "prose": given}) == {
+    text = "ＡＢ１２，请带水"
+    assert Bilingual().load({"words": text, "prose": text}) == {
         "words": "AB12,请带水",
-        "prose": given,
+        "prose": text,
     }

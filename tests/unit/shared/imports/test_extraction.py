@@ -45,12 +45,12 @@ def book(**sheets: Lines) -> bytes:
     return out.getvalue()
 
 
-def names(found: ExtractedTable) -> list[str]:
-    return [row.field_map.text("name", row.cells) for row in found.rows]
+def names(table: ExtractedTable) -> list[str]:
+    return [row.field_map.text("name", row.cells) for row in table.rows]
 
 
-def left_out(found: ExtractedTable) -> str:
-    return "; ".join(one["en"] for one in found.left_out)
+def left_out(table: ExtractedTable) -> str:
+    return "; ".join(omission["en"] for omission in table.left_out)
 
 
 @pytest.mark.parametrize(
@@ -202,5 +202,7 @@ def test_a_last_row_as_full_as_the_others_is_not_a_footnote() -> None:
     """People fill few of many columns. An invalid cell in the last row is reported, not dropped."""
     many = [*COLUMNS, *(Column(f"more{n}", f"第{n}项", f"More {n}", "", "") for n in range(15))]
     row = ["周兰", "139", "", "", "09:00-11:00", *[""] * 15]
-    table = extract_table(many, None, ("x.csv", write_csv([one.zh for one in many], [row, row])))
+    table = extract_table(
+        many, None, ("x.csv", write_csv([column.zh for column in many], [row, row]))
+    )
     assert [len(table.rows), table.left_out] == [2, []]

@@ -41,7 +41,7 @@ def test_packed_events_unpack_in_order(events: list[Event], at_once: int) -> Non
     decoded = [(batch, json.loads(decode_body(batch["body"]))) for batch in build_messages(records)]
     assert all(0 < batch["count"] == len(inside) <= EVENTS_PER_MESSAGE for batch, inside in decoded)
     assert all(event["type"] == batch["type"] for batch, inside in decoded for event in inside)
-    # Facts of one event come behind those of several: order holds within either.
+    # Single-event entries follow multi-event ones. Order is kept within each group.
     got = by_type([event for _, inside in decoded for event in inside])
     assert sorted(got, key=str) == sorted(events, key=str)
     assert [batch["_id"] for batch, _ in decoded] == [

@@ -14,20 +14,20 @@ def test_the_best_matching_menu_entry_is_current() -> None:
         ("/office/people/import/1", "/office/people/import"),
         ("/organise/new", "/organise"),
     ):
-        [here] = [way for way in build_menu(path, COORDINATOR) if way.here]
-        assert here.page is not None
-        assert here.page.href == href
+        [current] = [group for group in build_menu(path, COORDINATOR) if group.here]
+        assert current.page is not None
+        assert current.page.href == href
 
 
 def test_each_role_sees_only_its_own_pages() -> None:
-    hers = {one.href for way in build_menu("/office", ORGANISER) for one in way.pages}
-    assert "/office/rosters" in hers
-    assert "/office/people" not in hers
+    visible = {link.href for group in build_menu("/office", ORGANISER) for link in group.pages}
+    assert "/office/rosters" in visible
+    assert "/office/people" not in visible
     assert build_menu("/office", Identity("v", "1")) == []
     assert build_menu("/office", None) == []
     assert build_menu("/hours", COORDINATOR) == []
 
 
 def test_each_page_appears_once_in_the_menu() -> None:
-    pages = [one.href for part in MENU for one in part.pages]
+    pages = [link.href for part in MENU for link in part.pages]
     assert len(pages) == len(set(pages))

@@ -42,7 +42,7 @@ def test_token_issued_by_a_fast_clock_is_refused_when_it_returns(token_keys):
 def test_both_keys_are_accepted_during_a_rotation(token_keys: tuple[str, str]) -> None:
     private, public = token_keys
     new_private, new_public = token_pair()
-    before, after = (sign(IDENTITY, one, at=NOW, minutes=10) for one in (private, new_private))
+    before, after = (sign(IDENTITY, key, at=NOW, minutes=10) for key in (private, new_private))
     assert refused(after, public)
     for both in (new_public + public, public + "\n" + new_public):
         assert verify(before, both, NOW) == verify(after, both, NOW) == IDENTITY
@@ -61,7 +61,7 @@ def test_the_compact_form_of_a_token_is_equally_valid(token_keys: tuple[str, str
         f"{packed}.{other[1]}", f"{other[0]}.{signature}", f"{packed}.", f".{signature}",
         f"{packed[:-9]}.{signature}", f"{bomb}.{signature}",
     ]  # fmt: skip
-    assert all(refused(one, public) for one in forged)
+    assert all(refused(forgery, public) for forgery in forged)
 
 
 def test_another_jwt_library_can_read_the_token(token_keys: tuple[str, str]) -> None:
@@ -103,7 +103,7 @@ def test_a_tampered_token_is_refused(token_keys: tuple[str, str]) -> None:
         f"{header}.{claims}", f"{header}.{claims}.", f"{header}..{signature}",
         f"{header}.{other[1]}.{signature}", f"{header}.{claims}.{other[2]}", f"{claims}.{token}",
     ]  # fmt: skip
-    assert all(refused(one, public) for one in forged)
+    assert all(refused(forgery, public) for forgery in forged)
 
 
 def test_each_signature_is_verified_once_under_load(token_keys):

@@ -70,7 +70,9 @@ def process_batch(raised: Exception, count: int = 1) -> Any:
     ids=repr,
 )
 def test_only_the_faulty_event_becomes_a_dead_letter(own: Exception) -> None:
-    assert [isinstance(one, Poison) for one in process_batch(own, 5)] == [True] + [False] * 4
+    assert [isinstance(outcome, Poison) for outcome in process_batch(own, 5)] == [True] + [
+        False
+    ] * 4
 
 
 @pytest.mark.parametrize(
