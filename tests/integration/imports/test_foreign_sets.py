@@ -12,6 +12,8 @@ from tests.integration.imports.conftest import ImportClient
 from tests.integration.imports.lists import counts
 from tests.tables import read_table
 
+pytestmark = pytest.mark.system
+
 ROOT = Path(__file__).parents[3]
 DATA = ROOT.parent / "shared" / "data"
 MAPPINGS = ROOT / "docs" / "examples" / "imports"

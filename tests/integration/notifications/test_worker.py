@@ -61,6 +61,7 @@ def worker(
     process.wait()
 
 
+@pytest.mark.system
 def test_events_become_messages_and_mail_and_sigterm_ends_it(
     worker: subprocess.Popen[bytes], amqp_uri: str, store: Store, smtp_server: SmtpServer
 ) -> None:

@@ -10,8 +10,11 @@ from tests.integration.shared.walk import strays
 from tests.integration.volunteers.access_matrix import EVERYBODY, REFUSED, ROUTES, Factory
 from tests.integration.volunteers.conftest import VolunteersService, start_service
 from tests.moving import MOVING_ROUTES
+from tests.suites import quick_first
 
 ServiceWithCallers = tuple[VolunteersService, dict[str, str]]
+# The quick suite calls every route as a coordinator inside and outside the scope.
+CALLERS = sorted(EVERYBODY, key=lambda caller: (not caller.startswith("coordinator"), caller))
 SCOPE_LEVELS = {"organiser": "镇", "coordinator": "区", "administrator": "区"}
 
 OPEN_TO_PROVISIONAL = {
@@ -50,7 +53,7 @@ def service_with_callers(
 
 
 @pytest.mark.usefixtures("answers_as_documented")
-@pytest.mark.parametrize("caller", sorted(EVERYBODY))
+@pytest.mark.parametrize("caller", quick_first(2, CALLERS))
 @pytest.mark.parametrize("route", sorted(ROUTES))
 def test_route_admits_only_its_allowed_callers(
     service_with_callers: ServiceWithCallers, route: str, caller: str

@@ -7,6 +7,7 @@ import pytest
 
 from tests.integration.volunteers.access_matrix import ROUTES, Factory
 from tests.integration.volunteers.conftest import VolunteersService
+from tests.suites import quick_first
 from tests.unit.volunteers.samples import card, registration_body
 
 BAD_VALUES: tuple[Any, ...] = (
@@ -59,7 +60,7 @@ def is_handled(response: Any) -> bool:
     return all(error["field"] and error["message"] for error in errors)
 
 
-@pytest.mark.parametrize("route", sorted(BODIES))
+@pytest.mark.parametrize("route", quick_first(4, sorted(BODIES)))
 def test_bad_value_in_any_body_field_is_handled(
     shared_service: VolunteersService, route: str
 ) -> None:
@@ -97,7 +98,9 @@ def test_bad_value_in_a_nested_field_is_handled(
             assert is_handled(response), (field, value, response.text)
 
 
-@pytest.mark.parametrize("path", ["/volunteers", "/organisations", "/teams", "/grants"])
+@pytest.mark.parametrize(
+    "path", quick_first(1, ["/volunteers", "/organisations", "/teams", "/grants"])
+)
 def test_bad_query_parameter_is_handled(shared_service: VolunteersService, path: str) -> None:
     names = ("q", "number", "phone_tail", "status", "team_id", "organisation_id", "sort", "cursor")
     for name in (*names, "limit", "level", "under", "parent_id", "code", "unknown", "$where"):

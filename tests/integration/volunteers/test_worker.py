@@ -69,6 +69,7 @@ def published_events(service: VolunteersService) -> list[Event]:
     return list(outbox.history(service.store.database, types))
 
 
+@pytest.mark.system
 def test_worker_publishes_events_follows_a_move_and_stops_on_sigterm(
     service: VolunteersService, queue: Any, worker: subprocess.Popen[bytes]
 ) -> None:
