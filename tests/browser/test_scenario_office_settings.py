@@ -131,7 +131,7 @@ def dead_letters(office: SampleOffice, request: pytest.FixtureRequest) -> dict[B
     return keys
 
 
-def test_the_a_dead_letter_is_explained_and_set_aside(
+def test_a_dead_letter_is_explained_and_then_set_aside(
     browsers: Browsers, dead_letters: dict[BrowserProfile, str], profile: BrowserProfile
 ) -> None:
     """A coordinator sees that a decision is needed; a top-level administrator makes it."""

@@ -89,7 +89,7 @@ def test_an_unsaved_sentence_survives_a_conflict(browsers):
 
 
 @pytest.mark.needs_script
-def test_an_unticked_boxes_stay_unticked_when_field_is_added(
+def test_an_unticked_box_stays_unticked_when_a_field_is_added(
     browsers: Browsers, profile: BrowserProfile
 ) -> None:
     """The page has two separate forms."""

@@ -11,7 +11,7 @@ from tests.browser.profiles import ALL_PROFILES, BrowserProfile
 from tests.browser.sample_office import SampleOffice
 
 
-def test_an_a_visitor_browses_public_pages_that_name_nobody(
+def test_a_visitor_browses_the_public_pages(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
     """Clicks from the front page to an activity, the month, figures, teams and honours."""

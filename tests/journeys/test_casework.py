@@ -137,7 +137,7 @@ def test_danger_on_a_holiday_night_escalates_across_a_restart(desks, vendor):
     wait_for(lambda: sms_statuses() == ["sent"], "the reporter's confirmation")
     vendor.answers.clear()
     desks.live_system.stack.process("registers.worker").kill_group()
-    desks.pass_by(minutes=30)
+    desks.advance_clock(minutes=30)
     wait_for(lambda: sms_statuses() == ["sent", "sent"], "the second round", seconds=120)
     wait_for(lambda: texts_to(reporter) and len(texts_to(county)) > 2, "the repeats")
     # One SMS stands for all the cases that are waiting when it is sent.
@@ -161,7 +161,7 @@ def test_thirty_people_at_one_address_get_thirty_receipts(desks):
 
 
 def test_a_receipt_shows_no_story_name_category_or_note(desks):
-    desks.pass_by(hours=1)  # the crowd's hour, after which requests skip triage again
+    desks.advance_clock(hours=1)  # the crowd's hour, after which requests skip triage again
     receipt = receipt_in(post(desks, command="found by her husband", **CONTACT))
     newest = desks.get("help-requests", desks.head)["items"][0]
     case = f"help-requests/{newest['help_request_id']}"
@@ -237,7 +237,7 @@ def test_an_excluded_village_notices_nothing(desks, town_member, director, vendo
 
 
 def test_outsiders_get_the_same_answers_whether_cases_exist_or_not(desks, town_member, director):
-    desks.pass_by(days=1)
+    desks.advance_clock(days=1)
     today = desks.today().date()
     days = (today.replace(day=today.day - 1), today, today.replace(month=12, day=31))
 
@@ -293,7 +293,7 @@ def test_a_competent_adult_decides_and_nothing_is_referred(desks):
 def test_the_county_inherits_cases_and_deadlines_from_an_empty_desk(desks, town_member):
     case = desks.accepted(town_member, petition=True)
     deadlines = desks.get(case, town_member)["deadlines"]
-    desks.pass_by(days=5)
+    desks.advance_clock(days=5)
     desks.post(f"{desks.known['town_seat']}/end", {}, town_member)
     assert [desks.access(case, by) for by in (town_member, desks.head)] == [None, "content"]
     desks.run_job("maintain_desks")
@@ -352,15 +352,15 @@ def test_a_restored_backup_does_not_revive_a_destroyed_case(desks, deputy, tmp_p
             query = {"_id": {"$regex": case.partition("/")[2]}}
             return bool(databases.registers["data_keys"].count_documents(query))
 
-    desks.pass_by(days=16)
+    desks.advance_clock(days=16)
     file, folder = tmp_path / "night.kindhours", tmp_path / "restored"
     use_data_folder(old.folder, monkeypatch)
     run_command("backup", str(file), MONGO_URI=old.run.mongo_uri, AMQP_URI=old.run.amqp_uri)
     assert has_key(old)
-    desks.pass_by(days=19)
+    desks.advance_clock(days=19)
     desks.run_job("enforce_retention")
     assert not has_key(old)
-    desks.pass_by(days=1)
+    desks.advance_clock(days=1)
     old.stop()
 
     folder.mkdir()
