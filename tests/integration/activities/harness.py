@@ -214,8 +214,3 @@ class ActivitiesService:
         """Return the clock's time plus ``timedelta(**delta)``."""
         moment: datetime = self.clock.now + timedelta(**delta)
         return moment
-
-    ask, hand_over = request, consume  # until tests/integration/hour_totals is updated
-
-
-Office, OWN = ActivitiesService, ACTIVITY_SETTINGS  # until hour_totals and merging are updated

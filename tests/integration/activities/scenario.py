@@ -98,10 +98,3 @@ def in_parallel(work: Callable[[int], Any], times: int) -> list[Any]:
     """Run ``work(0)`` to ``work(times - 1)`` in parallel threads, and return the results."""
     with ThreadPoolExecutor(times) as pool:
         return list(pool.map(work, range(times)))
-
-
-class Site(ShiftScenario):
-    """The names that tests/integration/hour_totals uses, until it is updated."""
-
-    office = property(lambda self: self.service)
-    chief, call = ShiftScenario.organiser_headers, ShiftScenario.roll_call

@@ -15,7 +15,7 @@ from shared.messaging.outcomes import Done
 from shared.settings import Settings
 from shared.storage import mongo, outbox
 from tests.conftest import SettableClock
-from tests.integration.activities.harness import Office
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, PATHS, TOWN
 from tests.integration.hours.service import SETTINGS, HoursService, organisation, person
 
@@ -35,7 +35,7 @@ class County:
         settings = make_settings("activities")
         store = ActivitiesStore(mongo.connect(settings))
         store.prepare()
-        self.office = Office(settings, clock, bearer, store=store)
+        self.activities = ActivitiesService(settings, clock, bearer, store=store)
         hours_settings = make_settings("hours")
         self.ledger = HoursService(mongo.connect(hours_settings), SETTINGS, clock)
         self.ledger.store.prepare()
@@ -65,9 +65,9 @@ class County:
 
     def exchange_events(self) -> None:
         """Exchange events between the services until none is pending."""
-        while events := self.office.publish_events():
+        while events := self.activities.publish_events():
             self._credit(events)
-            self.office.hand_over(self._pending_hours_events())
+            self.activities.consume(self._pending_hours_events())
 
     def _credit(self, events: Sequence[Event]) -> None:
         for name, handler in self.ledger.handlers.items():

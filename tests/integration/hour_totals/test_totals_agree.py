@@ -15,7 +15,7 @@ from shared.ids import id_from
 from shared.settings import Settings
 from tests.conftest import SettableClock
 from tests.integration.activities.samples import TOWN, shift_fields
-from tests.integration.activities.scenario import Site
+from tests.integration.activities.scenario import ShiftScenario
 from tests.integration.hour_totals.county import County
 from tests.tables import read_table
 
@@ -36,29 +36,29 @@ def county(
 ) -> Iterator[County]:
     services = County(make_settings, clock, bearer)
     yield services
-    services.office.store.database.client.close()
+    services.activities.store.database.client.close()
     services.ledger.database.client.close()
 
 
 @pytest.fixture
-def site(county: County, random: Random) -> Site:
+def scenario(county: County, random: Random) -> ShiftScenario:
     """Publish a daily shift at varying times over the end of a month, and sign everyone up."""
     held = [
         shift_fields(
-            county.office, hours=49 + 24 * day + random.choice((0, 5, 13, 20)), places=PEOPLE
+            county.activities, hours=49 + 24 * day + random.choice((0, 5, 13, 20)), places=PEOPLE
         )
         for day in range(DAYS)
     ]
-    shift_site = Site(county.office, PEOPLE, shifts=held)
-    county.replicate_people(shift_site.people)
-    return shift_site
+    shift_scenario = ShiftScenario(county.activities, PEOPLE, shifts=held)
+    county.replicate_people(shift_scenario.people)
+    return shift_scenario
 
 
-def serve(site: Site, shift: dict[str, Any], random: Random) -> None:
+def serve(scenario: ShiftScenario, shift: dict[str, Any], random: Random) -> None:
     """Check each volunteer in and out at random times: once, twice or not at all."""
     starts = datetime.fromisoformat(shift["start"]).astimezone(UTC)
     taps = []
-    for volunteer_id in site.people:
+    for volunteer_id in scenario.people:
         pairs = random.choices((0, 1, 2), (1, 6, 3))[0]
         times = sorted(random.sample(range(-1200, 7200), 2 * pairs))
         if pairs and random.random() < 0.2:
@@ -69,18 +69,18 @@ def serve(site: Site, shift: dict[str, Any], random: Random) -> None:
             (second, volunteer_id, ("in", "out")[turn % 2]) for turn, second in enumerate(times)
         ]
     for second, volunteer_id, action in sorted(taps):
-        site.office.clock.now = starts + timedelta(
+        scenario.service.clock.now = starts + timedelta(
             seconds=second, milliseconds=random.randrange(1000)
         )
         call = {"sign_up_id": id_from(shift["shift_id"], volunteer_id), "action": action}
-        response = site.call(call, shift_id=shift["shift_id"])
+        response = scenario.roll_call(call, shift_id=shift["shift_id"])
         assert response.json["done"] == 1, response.json
 
 
-def correct_attendances(site: Site, shift: dict[str, Any], random: Random) -> None:
+def correct_attendances(scenario: ShiftScenario, shift: dict[str, Any], random: Random) -> None:
     """Void or correct some of the shift's attendances at random."""
-    site.office.clock.now = datetime.fromisoformat(shift["end"]) + timedelta(hours=4)
-    rows = site.office.store.sign_ups.rows.find({"shift_id": shift["shift_id"]})
+    scenario.service.clock.now = datetime.fromisoformat(shift["end"]) + timedelta(hours=4)
+    rows = scenario.service.store.sign_ups.rows.find({"shift_id": shift["shift_id"]})
     for row in rows:
         for interval in row["intervals"]:
             if random.random() < 0.15:
@@ -91,19 +91,24 @@ def correct_attendances(site: Site, shift: dict[str, Any], random: Random) -> No
                     left = interval["check_out_at"] - timedelta(seconds=random.randrange(30))
                     body["check_out_at"] = max(left, interval["check_in_at"]).isoformat()
                 path = f"/attendances/{interval['attendance_id']}/correct"
-                assert site.office.ask("POST", path, body, by=site.chief()).status_code == 200
+                assert (
+                    scenario.service.request(
+                        "POST", path, body, by=scenario.organiser_headers()
+                    ).status_code
+                    == 200
+                )
 
 
-def roster_totals(site: Site, volunteer_id: str) -> tuple[int, int]:
+def roster_totals(scenario: ShiftScenario, volunteer_id: str) -> tuple[int, int]:
     """Return the credited minutes and attended shifts that the activities service shows."""
-    rows = list(site.office.store.sign_ups.rows.find({"volunteer_id": volunteer_id}))
+    rows = list(scenario.service.store.sign_ups.rows.find({"volunteer_id": volunteer_id}))
     summaries = {row["_id"]: attendance_views.summarise_attendance(row) for row in rows}
     for row in rows:
         for item in summaries[row["_id"]].intervals:
             if row["start"] - GRACE <= item["check_in_at"] and item["check_out_at"] <= row["end"]:
                 assert item["minutes"] == item["credited"]
-    path = f"/rosters?activity_id={site.activity_id}&limit=200"
-    roster = site.office.ask("GET", path, by=site.chief()).json["items"]
+    path = f"/rosters?activity_id={scenario.activity_id}&limit=200"
+    roster = scenario.service.request("GET", path, by=scenario.organiser_headers()).json["items"]
     attended = [
         item for item in roster if item["volunteer_id"] == volunteer_id and item["check_in_at"]
     ]
@@ -130,7 +135,7 @@ def statement_minutes(county: County, volunteer_id: str) -> int:
 def certificate_totals(county: County, volunteer_id: str) -> tuple[int, int]:
     period = {"from": "2026-11-01", "to": "2026-12-20"}
     [certificate] = county.call_hours(
-        "POST", "certificates", period, by=county.office.bearer(volunteer_id)
+        "POST", "certificates", period, by=county.activities.bearer(volunteer_id)
     ).json["items"]
     stored = county.ledger.database["certificates"].find_one({"_id": certificate["number"]})
     assert stored
@@ -153,19 +158,21 @@ def export_totals(county: County) -> dict[str, tuple[int, int]]:
 
 @pytest.mark.system
 def test_every_view_shows_the_same_minutes_and_attendances(
-    county: County, site: Site, random: Random
+    county: County, scenario: ShiftScenario, random: Random
 ) -> None:
-    for shift in site.activity["shifts"]:
-        serve(site, shift, random)
-        correct_attendances(site, shift, random)
+    for shift in scenario.activity["shifts"]:
+        serve(scenario, shift, random)
+        correct_attendances(scenario, shift, random)
         county.exchange_events()
-    county.office.clock.now = datetime(2026, 12, 20, 9, tzinfo=UTC)
+    county.activities.clock.now = datetime(2026, 12, 20, 9, tzinfo=UTC)
     exported = export_totals(county)
     sums = []
-    for index, volunteer_id in enumerate(site.people):
+    for index, volunteer_id in enumerate(scenario.people):
         account = account_totals(county, volunteer_id)
         assert (
-            account == roster_totals(site, volunteer_id) == certificate_totals(county, volunteer_id)
+            account
+            == roster_totals(scenario, volunteer_id)
+            == certificate_totals(county, volunteer_id)
         )
         assert account == exported[f"{index:012}"]
         assert account[0] == statement_minutes(county, volunteer_id)
@@ -173,8 +180,8 @@ def test_every_view_shows_the_same_minutes_and_attendances(
     totals = tuple(map(sum, zip(*sums, strict=True)))
     year = county.call_hours("GET", f"records/year?organisation_id={TOWN}&year=2026").json
     assert (year["minutes"], year["attendances"]) == totals
-    file = site.office.store.organiser_queries.attendance_totals(
-        site.activity_id, site.office.clock.now
+    file = scenario.service.store.organiser_queries.attendance_totals(
+        scenario.activity_id, scenario.service.clock.now
     )
     assert (file["credited"], file["came"]) == totals
     assert totals[1] > DAYS * PEOPLE // 2

@@ -24,7 +24,7 @@ from shared.storage import outbox
 from shared.storage.mongo import connect
 from tests.contexts import context_of
 from tests.databases import borrowed_database
-from tests.integration.activities.harness import OWN as ACTIVITY_SETTINGS
+from tests.integration.activities.harness import ACTIVITY_SETTINGS
 from tests.integration.activities.samples import activity_fields, shift_fields
 from tests.integration.hour_totals.county import SIGNS
 from tests.integration.hours.service import SETTINGS as HOURS_SETTINGS

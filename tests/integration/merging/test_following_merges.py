@@ -14,7 +14,7 @@ from services.hours.merges import operations as merges_operations
 from services.hours.time_credits.views import wallet_statement
 from services.volunteers.earlier_hours.operations.decisions import import_hours
 from shared.security.auth import Grant, Identity
-from tests.integration.activities.courses.builders import AID, LEARN
+from tests.integration.activities.courses.builders import FIRST_AID_TERMS, LEARNER_ROLE
 from tests.integration.activities.samples import shift_fields
 from tests.integration.volunteers.conftest import PASSWORD
 
@@ -283,8 +283,8 @@ def test_approved_extra_hours_and_a_pending_back_entry_follow(system):
 
 def test_a_course_pass_follows_and_the_learner_counts_once(system):
     old, new = system.register(2)
-    lesson = shift_fields(system, 25, 4, roles=[LEARN | {"places": 5}])
-    system.serve((old, 0, 4), (new, 0, 0.5), shifts=[lesson], course=AID)
+    lesson = shift_fields(system, 25, 4, roles=[LEARNER_ROLE | {"places": 5}])
+    system.serve((old, 0, 4), (new, 0, 0.5), shifts=[lesson], course=FIRST_AID_TERMS)
     system.clock.advance(days=2)
     end_activities(context=system.contexts["activities"])
     system.deliver()

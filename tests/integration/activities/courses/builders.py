@@ -82,6 +82,3 @@ class CourseRun:
             self.service.consume(events)
             events += self.service.publish_events()
         return [event for event in events if event["type"] == "activities.course_passed"]
-
-
-AID, LEARN = FIRST_AID_TERMS, LEARNER_ROLE  # until tests/integration/merging is updated

@@ -43,8 +43,8 @@ class Script:
         self.prepared = {"prepared": roster["prepared"], "phone_prepared_at": self.now()}
         return dict(roster)
 
-    def tap(self, number: int = 1, **overrides: Any) -> dict[str, Any]:
-        tap = {"id": f"{number:024x}", "action": "in", "at": self.now()} | overrides
+    def tap(self, sequence: int = 1, **overrides: Any) -> dict[str, Any]:
+        tap = {"id": f"{sequence:024x}", "action": "in", "at": self.now()} | overrides
         named = {"number", "code"} & set(overrides)
         return tap if named else {"sign_up_id": self.scenario.sign_up_ids[0]} | tap
 
