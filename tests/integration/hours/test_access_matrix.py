@@ -86,7 +86,7 @@ def journal(service: HoursService) -> str:
 @pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.usefixtures("answers_as_documented")
 @pytest.mark.parametrize("route", ROUTES)
-def test_the_matrix(
+def test_route_returns_the_expected_status_to_each_caller(
     route: str,
     journal: str,
     service: HoursService,
@@ -123,5 +123,5 @@ def test_every_route_is_in_the_matrix(api: FlaskClient) -> None:
     assert walked == known
 
 
-def test_every_row_of_the_matrix_is_there_once() -> None:
+def test_route_names_are_unique() -> None:
     assert len(ROUTES) == len(OTHER_ROUTES) + sum(len(one.ROUTES) for one in SUBJECTS)

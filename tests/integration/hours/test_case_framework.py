@@ -111,7 +111,7 @@ def ask(app: Flask, api: FlaskClient, bearer: Callable[..., dict[str, str]]) -> 
 
 
 @pytest.mark.usefixtures("answers_as_documented")
-def test_it_is_filed_decided_by_another_and_brought_back(ask: Ask, service: HoursService) -> None:
+def test_case_is_filed_approved_by_a_second_person_and_closed(ask: Ask, service: HoursService) -> None:
     made = ask("", ASKED)
     assert made.status_code == 201, made.text
     assert made.json.items() >= {**ASKED, "status": "open", "lent": None, "keeper_id": None}.items()
@@ -132,7 +132,7 @@ def test_it_is_filed_decided_by_another_and_brought_back(ask: Ask, service: Hour
     assert ask("").json["items"] == []
 
 
-def test_what_is_asked_must_be_said(ask: Ask) -> None:
+def test_invalid_or_missing_fields_are_refused(ask: Ask) -> None:
     for wrong in ({**ASKED, "way": "fly"}, {**ASKED, "until": "soon"}, {**ASKED, "pieces": 0}, {}):
         assert ask("", wrong).status_code == 422
     assert ask("", {**ASKED, "organisation_id": "9" * 24}).status_code == 404
@@ -144,7 +144,7 @@ def test_what_is_asked_must_be_said(ask: Ask) -> None:
     assert ask(f"/{'9' * 24}/lend", {}, by=OTHER, grant=COORDINATOR).status_code == 404
 
 
-def test_a_command_that_comes_again_gets_the_first_answer(ask: Ask, service: HoursService) -> None:
+def test_retry_returns_the_first_response(ask: Ask, service: HoursService) -> None:
     """Also where its process died before it could answer."""
     said = {"Idempotency-Key": "once"}
     first = ask("", ASKED, **said).json
@@ -158,7 +158,7 @@ def test_a_command_that_comes_again_gets_the_first_answer(ask: Ask, service: Hou
     assert len(row["outbox"]) == 1
 
 
-def test_its_pages_file_show_and_decide(app: Flask, visitor: Any) -> None:
+def test_generated_pages_file_show_and_decide_a_case(app: Flask, visitor: Any) -> None:
     mine = visitor(app, VOLUNTEER, [ORGANISER], language="en")
     form = mine.get("/office/loans").click("Add loan").forms[0]
     typed = {"title": "<b>帐篷</b>", "pieces": "3", "until": "2026-12-01"}

@@ -28,7 +28,7 @@ OFFICE = ("handing over", "deciding a transfer")
 @pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.parametrize("status", ["suspended", "left"])
 @pytest.mark.parametrize("route", GIVING + OFFICE)
-def test_who_is_not_active_gives_nothing_away(
+def test_inactive_volunteers_hours_cannot_be_spent_moved_or_certified(
     route: str,
     status: str,
     service: HoursService,

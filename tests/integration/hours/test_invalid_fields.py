@@ -84,7 +84,7 @@ def prepared(route: str, town: HoursService) -> tuple[str, dict[str, Any] | None
 @pytest.mark.sampled
 @pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.parametrize("route", [name for name, one in ROUTES.items() if one.body])
-def test_a_wrong_field_is_refused_whole(
+def test_invalid_field_causes_no_server_error_or_partial_write(
     route: str, town: HoursService, api: FlaskClient, bearer: Callable[..., dict[str, str]]
 ) -> None:
     who = CALLERS[caller(ROUTES[route].expected)]
@@ -120,7 +120,7 @@ def test_a_wrong_field_is_refused_whole(
 @pytest.mark.sampled
 @pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.parametrize("route", [name for name, one in ROUTES.items() if "?" in one.path])
-def test_a_wrong_query_is_refused(
+def test_invalid_query_causes_no_server_error(
     route: str, town: HoursService, api: FlaskClient, bearer: Callable[..., dict[str, str]]
 ) -> None:
     who = CALLERS[caller(ROUTES[route].expected)]

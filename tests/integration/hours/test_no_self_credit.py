@@ -117,7 +117,7 @@ def slug(answer: Any) -> str:
     return str((answer.get_json(silent=True) or {}).get("type", "")).removeprefix("/problems/")
 
 
-def test_every_command_is_walked() -> None:
+def test_every_command_is_classified() -> None:
     assert sorted([*REFUSED, *NO_GAIN, *RETURNS]) == COMMANDS
 
 
@@ -138,7 +138,7 @@ def test_no_command_gives_its_sender_a_minute(
     assert worth(town)[1] <= wallet + returned
 
 
-def test_nobody_transfers_to_herself(
+def test_administrator_cannot_transfer_to_own_wallet(
     town: HoursService, api: FlaskClient, her: dict[str, str]
 ) -> None:
     ledger.prepare(town)
@@ -146,7 +146,7 @@ def test_nobody_transfers_to_herself(
     assert slug(api.post("/api/v1/currency/transfers", json=body, headers=her)) == "to-oneself"
 
 
-def test_nobody_frees_her_own_wallet(
+def test_administrator_cannot_unfreeze_own_wallet(
     town: HoursService, api: FlaskClient, her: dict[str, str]
 ) -> None:
     frozen = {"volunteer_id": VOLUNTEER, "reason": "正在核实"}
@@ -155,7 +155,7 @@ def test_nobody_frees_her_own_wallet(
     assert slug(api.post(url, json=body, headers=her)) == "own-purse"
 
 
-def test_nobody_confirms_rules_she_has_set(
+def test_administrator_cannot_confirm_own_rule_change(
     town: HoursService, api: FlaskClient, her: dict[str, str]
 ) -> None:
     town.clock.now = at("12:00")
@@ -172,7 +172,7 @@ def test_nobody_confirms_rules_she_has_set(
     assert town.minutes(VOLUNTEER) == 148
 
 
-def test_nobody_applies_rules_by_which_she_gains(
+def test_administrator_cannot_apply_rules_that_increase_own_hours(
     town: HoursService, api: FlaskClient, her: dict[str, str]
 ) -> None:
     rules.prepare(town)
@@ -184,7 +184,7 @@ def test_nobody_applies_rules_by_which_she_gains(
     assert slug(api.post(url, json=body, headers=her)) == "gains-by-it"
 
 
-def test_whoever_approved_hours_does_not_decide_an_objection_to_them(
+def test_filer_and_approver_cannot_decide_an_objection_to_their_back_entry(
     town: HoursService, office_api: OfficeApi
 ) -> None:
     """Two persons stand behind a back-entry; a third one judges it."""

@@ -42,6 +42,6 @@ def test_a_page_opens_for_its_role_in_both_languages(office_site: OfficeSite, pa
 @pytest.mark.parametrize(
     "path", ["/office/rules", "/office/reports", "/office", "/office/records/honours"]
 )
-def test_what_makes_no_sense_in_an_address_is_left_out(office_site: OfficeSite, path: str) -> None:
+def test_invalid_query_parameters_are_ignored(office_site: OfficeSite, path: str) -> None:
     query = "?organisation_id=x&year=abc&date=yesterday&kind=fame&limit=-5&nothing=1"
     assert office_site.open().get(path + query).status_int == 200

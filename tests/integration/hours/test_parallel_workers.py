@@ -92,7 +92,7 @@ def _attendances(message: int) -> Iterator[dict[str, Any]]:
         yield attendance(name=name, volunteer_id=id_from("volunteer", name))
 
 
-def test_each_copy_writes_on_its_own_shelf_and_a_dead_one_frees_it(
+def test_each_worker_writes_its_own_partition_and_a_dead_workers_is_reused(
     service: HoursService, bus: Connection, start: Callable[[], Copy]
 ) -> None:
     first, second = start(), start()

@@ -39,7 +39,7 @@ def profiled(service: HoursService, collection: str) -> list[Document]:
     return found
 
 
-def test_a_page_of_a_statement_reads_its_lines_only(large_ledger: HoursService) -> None:
+def test_statement_page_reads_only_its_entries(large_ledger: HoursService) -> None:
     cursor: Any = None
     for _ in range(5):
         page = read_statement(VOLUNTEER, cursor, 20, context=large_ledger.context, language="zh")
@@ -63,7 +63,7 @@ def test_totals_read_the_accounts_of_the_organisation_only(large_ledger: HoursSe
     assert read["docsExamined"] == 2
 
 
-def test_crediting_reads_what_lies_near_only(large_ledger: HoursService) -> None:
+def test_crediting_reads_only_nearby_journals(large_ledger: HoursService) -> None:
     new = build_claim(attendance("13:00", "14:00", ("13:00", "14:00"), day=100), Rules(), ZONE)
     with large_ledger.database.client.start_session() as session:
         seen = large_ledger.store.journals.nearby_summaries([new], session)
@@ -72,7 +72,7 @@ def test_crediting_reads_what_lies_near_only(large_ledger: HoursService) -> None
     assert read["docsExamined"] <= 4
 
 
-def test_a_picture_of_her_months_reads_her_months_only(service: HoursService) -> None:
+def test_monthly_chart_reads_only_the_volunteers_months(service: HoursService) -> None:
     """400 days of one person among 200 journals of others."""
     service.credit(*(attendance(name=f"{day}", day=day) for day in range(-400, 0)))
     service.credit(*(attendance(name=f"o{n}", volunteer_id=f"v{n}", day=-9) for n in range(200)))
@@ -122,24 +122,24 @@ def test_the_public_figures_read_no_journal(service: HoursService) -> None:
 
 
 @pytest.mark.parametrize("text", ["", "2026", "2026-00", "2026-13", "1800-01", "²026-01", "x-y"])
-def test_what_is_no_month_is_none(text: str) -> None:
+def test_invalid_month_is_parsed_as_none(text: str) -> None:
     assert Month.read(text) is None
 
 
-def test_months_are_counted_over_years() -> None:
+def test_month_arithmetic_crosses_years() -> None:
     assert str(Month(2026, 1).plus(-1)) == "2025-12"
     assert str(Month(2026, 12).plus(1)) == "2027-01"
     assert Month.read("2026-05") == Month(2026, 5)
 
 
-def test_nobody_is_asked_for_where_nobody_is_named(service: HoursService) -> None:
+def test_empty_id_list_sends_no_query(service: HoursService) -> None:
     service.database.command("profile", 2)
     assert service.store.copies.people([]) == {}
     assert service.store.copies.teams([]) == {}
     assert profiled(service, "people") == []
 
 
-def test_those_in_charge_of_what_is_due_are_read_at_once(service: HoursService) -> None:
+def test_deadline_list_reads_its_people_in_one_query(service: HoursService) -> None:
     ended = {"organisation_id": "o", "organisation_path": "/o/", "status": "ended"}
     for number in range(5):
         service.database["people"].insert_one({"_id": f"p{number}", "name": f"李{number}"})

@@ -78,7 +78,7 @@ def reword(value: Any) -> Any:
 
 @pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.parametrize("subject", released(DECISIONS))
-def test_answers_are_those_of_the_release(
+def test_responses_match_the_first_release(
     subject: str, service: HoursService, api: FlaskClient, bearer: Any
 ) -> None:
     recorded = released(DECISIONS)[subject]

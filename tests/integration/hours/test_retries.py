@@ -55,7 +55,7 @@ CASES = [(line, make) for line, (_, makes) in COMMANDS.items() for make in makes
 
 @pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.parametrize(("line", "make"), CASES, ids=[make.__name__ for _, make in CASES])
-def test_a_repeat_gets_the_first_answer(
+def test_retry_returns_the_first_response(
     line: str,
     make: Make,
     service: HoursService,
@@ -76,5 +76,5 @@ def test_a_repeat_gets_the_first_answer(
     assert service.recount().exact
 
 
-def test_each_command_says_how_it_bears_a_repeat(api: FlaskClient) -> None:
+def test_every_command_has_a_retry_case(api: FlaskClient) -> None:
     assert commands_of(api.application) == {*COMMANDS, *CERTIFICATES}

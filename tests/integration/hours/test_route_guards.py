@@ -10,14 +10,14 @@ OPEN: set[str] = set()
 """What is done about hours is done by whom they belong to."""
 
 
-def test_nobody_is_let_in_without_the_role_or_after_her_dismissal(
+def test_routes_refuse_callers_without_the_role_or_after_dismissal(
     app: Flask, token_keys: tuple[str, str], clock: SettableClock
 ) -> None:
     [counted] = strays(app, token_keys[0], clock)
     assert int(counted.split()[0]) > 10
 
 
-def test_no_other_command_is_open(
+def test_provisional_sign_in_allows_no_command(
     app: Flask, token_keys: tuple[str, str], clock: SettableClock
 ) -> None:
     assert open_commands(app, provisional(token_keys[0], clock)) == OPEN

@@ -32,7 +32,7 @@ def honoured(site: VolunteerSite, api: Any, bearer: Any) -> VolunteerSite:
     return site
 
 
-def test_the_stars_say_what_each_asks_for(site: VolunteerSite) -> None:
+def test_stars_page_shows_the_hours_each_star_needs(site: VolunteerSite) -> None:
     site.serve()
     page = site.open().get("/stars")
     assert len(page.html.select("tbody tr")) == 5
@@ -40,7 +40,7 @@ def test_the_stars_say_what_each_asks_for(site: VolunteerSite) -> None:
     assert not page.html.select("main form")
 
 
-def test_a_star_is_applied_for_where_the_rules_ask_for_it(
+def test_volunteer_applies_for_a_star_when_the_rules_require_it(
     site: VolunteerSite, fresh_rules: None
 ) -> None:
     rule(site.service, stars=[60, 600], stars_on_application=True)
@@ -53,14 +53,14 @@ def test_a_star_is_applied_for_where_the_rules_ask_for_it(
     assert "待处理" in told.text
 
 
-def test_no_star_is_applied_for_where_they_come_by_themselves(site: VolunteerSite) -> None:
+def test_application_is_refused_when_stars_are_automatic(site: VolunteerSite) -> None:
     browser = site.open()
     mark = browser.get("/stars").html.select_one("meta[name=csrf]")["content"]
     page = browser.post("/stars/apply", {"csrf": mark}, status=409)
     assert "无需申请" in page.html.select_one("[role=alert]").text
 
 
-def test_honours_trainings_and_evaluations_stand_on_one_page(honoured: VolunteerSite) -> None:
+def test_honours_page_lists_honours_trainings_and_evaluations(honoured: VolunteerSite) -> None:
     page = honoured.open().get("/honours")
     assert "年度优秀志愿者" in page.text
     assert "还没有培训记录" in page.text
@@ -70,7 +70,7 @@ def test_honours_trainings_and_evaluations_stand_on_one_page(honoured: Volunteer
     assert "年度优秀志愿者" not in honoured.open(OTHER).get("/honours").text
 
 
-def test_a_record_goes_to_another_organisation_and_can_be_taken_back(site: VolunteerSite) -> None:
+def test_volunteer_requests_and_withdraws_a_record_transfer(site: VolunteerSite) -> None:
     empty = site.open().get("/hours/transfer")
     assert "暂无可转移的" in empty.text
     site.serve()
@@ -90,7 +90,7 @@ def test_a_record_goes_to_another_organisation_and_can_be_taken_back(site: Volun
     assert "已撤回" in back.submit().follow().text
 
 
-def test_a_coordinator_reads_the_whole_account_and_nobody_else_does(
+def test_only_a_coordinator_in_scope_reads_a_volunteers_account(
     honoured: VolunteerSite,
 ) -> None:
     honoured.serve()
@@ -109,7 +109,7 @@ def test_a_coordinator_reads_the_whole_account_and_nobody_else_does(
     browser.get(f"/hours/people/{'9' * 24}", status=404)
 
 
-def test_the_public_reads_sums_and_no_person(honoured: VolunteerSite) -> None:
+def test_public_page_shows_totals_without_personal_data(honoured: VolunteerSite) -> None:
     honoured.serve()
     for path in ("/public", "/hours/parts/public"):
         text = honoured.open(None).get(path).text
@@ -125,13 +125,13 @@ def test_the_public_reads_sums_and_no_person(honoured: VolunteerSite) -> None:
     assert listed.text.startswith(team["name"])
 
 
-def test_where_there_are_no_teams_the_public_is_told(site: VolunteerSite) -> None:
+def test_public_page_says_when_there_are_no_teams(site: VolunteerSite) -> None:
     site.service.database["teams"].delete_many({})
     site.service.clock.advance(hours=1)
     assert "还没有服务队" in site.open(None).get("/public").text
 
 
-def test_the_figures_are_counted_once_a_minute(site: VolunteerSite) -> None:
+def test_public_figures_are_cached_for_a_minute(site: VolunteerSite) -> None:
     browser = site.open(None)
     assert "0分钟" in browser.get("/hours/parts/public").text
     site.serve()
@@ -144,7 +144,7 @@ def test_the_figures_are_counted_once_a_minute(site: VolunteerSite) -> None:
     "path",
     ["/stars", "/honours", "/hours/transfer", "/public", "/shop", "/notice", "/my/certificates"],
 )
-def test_every_page_is_whole_in_english(honoured: VolunteerSite, path: str) -> None:
+def test_page_has_an_english_heading(honoured: VolunteerSite, path: str) -> None:
     honoured.serve()
     page = honoured.open(language="en").get(f"{path}?lang=en")
     assert page.html.html["lang"] == "en"

@@ -18,12 +18,12 @@ def _secrets(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("HOURS_KEYS_MASTER", MASTER)
 
 
-def test_nothing_set_is_the_usual_practice() -> None:
+def test_defaults_apply_without_environment_variables() -> None:
     assert read() == HoursSettings(master_keys={1: b"m" * 32})
     assert read().rules == Rules(grace_before=15, grace_after=0, step=1, minimum_share=0)
 
 
-def test_an_office_sets_its_own(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_environment_variables_override_the_defaults(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("HOURS_GRACE_AFTER_MINUTES", "10")
     monkeypatch.setenv("HOURS_MINIMUM_SHARE_PERCENT", "60")
     monkeypatch.setenv("HOURS_STARS_AT_HOURS", "200,50")
@@ -63,7 +63,7 @@ def test_an_office_sets_its_own(monkeypatch: pytest.MonkeyPatch) -> None:
         ("HOURS_KEYS_MASTER", ""),
     ],
 )
-def test_what_makes_no_sense_is_refused_by_name(
+def test_invalid_value_is_refused_with_the_variable_name(
     monkeypatch: pytest.MonkeyPatch, name: str, value: str
 ) -> None:
     monkeypatch.setenv(name, value)

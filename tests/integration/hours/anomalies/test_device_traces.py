@@ -53,7 +53,7 @@ def found(service: HoursService, **limits: int) -> list[str]:
     return sorted(row["kind"] for row in service.database["findings"].find())
 
 
-def test_one_phone_for_many_people(service: HoursService) -> None:
+def test_device_shared_by_many_volunteers_is_detected(service: HoursService) -> None:
     for n in range(4):
         told = attendance(name=f"{n}", volunteer_id=id_from("who", f"{n}"), device="f00d")
         service.credit(told)
@@ -63,7 +63,7 @@ def test_one_phone_for_many_people(service: HoursService) -> None:
     assert all("device" not in one for one in service.journals()), "the ledger keeps none of it"
 
 
-def test_two_places_on_one_morning(service: HoursService) -> None:
+def test_distant_check_ins_on_one_morning_are_detected(service: HoursService) -> None:
     for name, place, times in (("a", HERE, ("09:00", "10:00")), ("b", THERE, ("10:10", "11:00"))):
         service.credit(
             attendance(*times, times, name=name, activity_id=publish(service, name, place))
@@ -71,7 +71,7 @@ def test_two_places_on_one_morning(service: HoursService) -> None:
     assert found(service) == ["too_far_apart"]
 
 
-def test_check_ins_from_outside_the_circle(service: HoursService) -> None:
+def test_check_ins_outside_the_venue_radius_are_detected(service: HoursService) -> None:
     key = publish(service, "a", HERE)
     for n in range(3):
         who: dict[str, Any] = {"volunteer_id": id_from("who", f"{n}"), "activity_id": key}
@@ -85,12 +85,12 @@ def test_check_ins_from_outside_the_circle(service: HoursService) -> None:
     assert found(service, outside_times=3) == ["outside_place"]
 
 
-def test_what_says_nothing_of_a_phone_writes_nothing(service: HoursService) -> None:
+def test_attendance_without_device_data_stores_no_trace(service: HoursService) -> None:
     service.credit(attendance())
     assert service.database["traces"].count_documents({}) == 0
 
 
-def test_traces_are_gone_after_a_while(service: HoursService) -> None:
+def test_traces_expire_after_90_days(service: HoursService) -> None:
     service.database["traces"].insert_one({"at": service.clock()})
     for days, count in ((89, 1), (90, 0)):
         delete_expired(service.database, FORMAT.indexes, service.clock() + timedelta(days=days))

@@ -75,7 +75,7 @@ def test_invented_hours_are_found_with_their_evidence(
         assert refused.status_code == 403
 
 
-def test_old_presences_that_are_entered_now_are_found_now(
+def test_recent_back_entries_for_old_activities_are_detected(
     office_api: OfficeApi, inspector: dict[str, str]
 ) -> None:
     office_api.service.clock.now = at("18:00", 200)
@@ -85,7 +85,7 @@ def test_old_presences_that_are_entered_now_are_found_now(
     assert look(office_api.service) == 2
 
 
-def test_what_was_reversed_is_no_evidence(office_api: OfficeApi, inspector: dict[str, str]) -> None:
+def test_reversed_credits_are_not_evidence(office_api: OfficeApi, inspector: dict[str, str]) -> None:
     night(office_api.service, VOLUNTEER)
     [journal] = office_api.service.journals()
     path = f"journals/{journal['_id']}/reverse"
@@ -93,7 +93,7 @@ def test_what_was_reversed_is_no_evidence(office_api: OfficeApi, inspector: dict
     assert look(office_api.service) == 0
 
 
-def test_each_thing_is_found_once_and_grows_while_it_is_open(
+def test_open_finding_gains_evidence_instead_of_being_duplicated(
     office_api: OfficeApi, inspector: dict[str, str]
 ) -> None:
     night(office_api.service, PEOPLE[0])
@@ -107,7 +107,7 @@ def test_each_thing_is_found_once_and_grows_while_it_is_open(
     assert {who["volunteer_id"] for who in one["people"]} == set(PEOPLE[:2])
 
 
-def test_an_administrator_may_ask_for_a_look_now(office_api: OfficeApi) -> None:
+def test_administrator_can_request_an_immediate_scan(office_api: OfficeApi) -> None:
     look(office_api.service)
     office_api.service.clock.advance(minutes=1)
     night(office_api.service, VOLUNTEER)
@@ -119,7 +119,7 @@ def test_an_administrator_may_ask_for_a_look_now(office_api: OfficeApi) -> None:
     assert office_api.service.store.findings.scan_state()["asked_at"] < office_api.service.clock()
 
 
-def test_what_is_dismissed_comes_again_with_twice_the_evidence(
+def test_dismissed_finding_returns_when_its_evidence_doubles(
     office_api: OfficeApi, inspector: dict[str, str]
 ) -> None:
     service = office_api.service
@@ -169,7 +169,7 @@ def test_wallets_are_frozen_for_a_finding_all_or_none(
     service.recount()  # the record of service is as it was
 
 
-def test_nobody_freezes_a_person_of_another_office(office_api: OfficeApi) -> None:
+def test_coordinator_cannot_freeze_a_volunteer_outside_own_scope(office_api: OfficeApi) -> None:
     service = office_api.service
     night(service, *PEOPLE[:2])
     far = person(PEOPLE[1], f"/{ELSEWHERE}/", revision=2)
@@ -184,7 +184,7 @@ def test_nobody_freezes_a_person_of_another_office(office_api: OfficeApi) -> Non
     assert office_api.request("POST", path, mine, by=by).json["frozen"] == [PEOPLE[0]]
 
 
-def test_findings_are_read_by_page_kind_and_state(
+def test_findings_are_paginated_and_filtered_by_kind_and_status(
     office_api: OfficeApi, inspector: dict[str, str]
 ) -> None:
     for n in range(5):
@@ -219,13 +219,13 @@ def test_findings_are_read_by_page_kind_and_state(
         ("POST", "findings/x/freeze", {"reason": "正在核实", "extra": 1}),
     ],
 )
-def test_what_makes_no_sense_is_refused(
+def test_invalid_request_is_refused(
     method: str, path: str, body: Any, office_api: OfficeApi, inspector: dict[str, str]
 ) -> None:
     assert office_api.request(method, path, body, by=inspector).status_code == 422
 
 
-def test_there_is_no_such_finding(office_api: OfficeApi, inspector: dict[str, str]) -> None:
+def test_unknown_finding_returns_404(office_api: OfficeApi, inspector: dict[str, str]) -> None:
     for name in ("dismiss", "freeze"):
         answer = office_api.request(
             "POST", f"findings/x/{name}", {"reason": "正在核实"}, by=inspector

@@ -26,7 +26,7 @@ def frozen(office_site: OfficeSite) -> list[Any]:
     return list(office_site.service.database["freezes"].find({"lifted": None}))
 
 
-def test_it_is_told_in_words_with_its_evidence(office_site: OfficeSite, finding: str) -> None:
+def test_finding_page_shows_the_explanation_and_evidence(office_site: OfficeSite, finding: str) -> None:
     page = office_site.open().get("/office/findings").click(href=finding)
     assert "minutes recorded at night" in page.text
     assert page.html.select_one(f"a[href='/office/people/{VOLUNTEER}']")
@@ -36,7 +36,7 @@ def test_it_is_told_in_words_with_its_evidence(office_site: OfficeSite, finding:
     assert "请核实时间是否属实" in chinese.text
 
 
-def test_dismissed_with_a_reason(office_site: OfficeSite, finding: str) -> None:
+def test_dismissing_requires_a_reason(office_site: OfficeSite, finding: str) -> None:
     form = next(
         one for one in office_site.open().get(finding).forms.values()
         if "form" in one.fields and one["form"].value == "dismiss"
@@ -55,7 +55,7 @@ def test_dismissed_with_a_reason(office_site: OfficeSite, finding: str) -> None:
     assert frozen(office_site) == []
 
 
-def test_frozen_by_one_and_freed_by_another(office_site: OfficeSite, finding: str) -> None:
+def test_freeze_must_be_lifted_by_a_second_person(office_site: OfficeSite, finding: str) -> None:
     form = find_form(office_site.open().get(finding), "volunteer_ids")
     form["volunteer_ids"] = False
     page = submit(form, reason="正在核实")
@@ -79,7 +79,7 @@ def test_frozen_by_one_and_freed_by_another(office_site: OfficeSite, finding: st
     assert frozen(office_site) == []
 
 
-def test_whom_it_concerns_cannot_settle_it(office_site: OfficeSite, finding: str) -> None:
+def test_people_named_in_a_finding_cannot_decide_it(office_site: OfficeSite, finding: str) -> None:
     for who in (VOLUNTEER, FILER):
         page = office_site.open(who).get(finding)
         assert "You cannot make this decision" in page.text
@@ -98,7 +98,7 @@ def test_a_wallet_is_frozen_by_number(office_site: OfficeSite) -> None:
     assert "正在核实" in again.text
 
 
-def test_an_administrator_asks_for_a_look(office_site: OfficeSite) -> None:
+def test_only_an_administrator_can_request_a_scan(office_site: OfficeSite) -> None:
     page = office_site.open(SECOND, ABOVE).get("/office/findings")
     form = next(one for one in page.forms.values() if one.action.endswith("/look"))
     assert "within a minute" in told(submit(form))

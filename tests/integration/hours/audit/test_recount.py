@@ -9,7 +9,7 @@ from tests.integration.hours.service import HoursService
 from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, attendance
 
 
-def test_a_sound_bank_is_exact(service: HoursService) -> None:
+def test_intact_ledger_recounts_exactly(service: HoursService) -> None:
     assert recount(service.database).exact
     service.credit(attendance(), attendance("10:00", "12:00", ("10:00", "12:00"), name="2"))
     service.credit(attendance(revision=2, void=True, reason="代签"))
@@ -33,7 +33,7 @@ def test_a_sound_bank_is_exact(service: HoursService) -> None:
         ("journals", {}, {"$set": {"void": True}}),
     ],
 )
-def test_what_was_tampered_with_is_found(
+def test_recount_detects_tampering(
     service: HoursService, collection: str, query: dict[str, Any], change: dict[str, Any]
 ) -> None:
     service.credit(attendance())
@@ -41,7 +41,7 @@ def test_what_was_tampered_with_is_found(
     assert not recount(service.database).exact
 
 
-def test_a_lost_journal_is_found(service: HoursService) -> None:
+def test_recount_detects_a_deleted_journal(service: HoursService) -> None:
     service.credit(attendance(), attendance(name="2", volunteer_id="v2"))
     service.database["journals"].delete_one({"volunteer_id": "v2"})
     found = recount(service.database)

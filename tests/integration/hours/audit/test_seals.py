@@ -49,14 +49,14 @@ def test_a_grown_chain_is_sealed_once_a_day_and_signed(
     assert seal(sealing) == [], "it has not grown"
 
 
-def test_a_seal_made_twice_at_once_is_kept_once(sealing: HoursService) -> None:
+def test_duplicate_seal_is_stored_once(sealing: HoursService) -> None:
     sealing.credit(attendance())
     [made] = seal(sealing)
     assert not sealing.store.seals.add({**made, "at": datetime(2030, 1, 1, tzinfo=UTC)})
     assert sealing.store.seals.last("record:0") == made
 
 
-def test_before_the_tree_is_known_a_seal_is_not_signed(service: HoursService) -> None:
+def test_seal_is_unsigned_until_the_root_organisation_is_known(service: HoursService) -> None:
     service.credit(attendance())
     [made] = seal(service)
     assert (made["key_id"], made["signature"]) == (None, None)

@@ -28,7 +28,7 @@ from tests.integration.hours.service import organisation
 from tests.unit.hours.attendances import VOLUNTEER
 
 
-def test_order_67_article_14_a_volunteer_makes_her_own_free_of_charge(
+def test_order_67_article_14_volunteer_gets_a_certificate_free_of_charge(
     client: CertificateClient,
 ) -> None:
     client.serve()
@@ -38,7 +38,7 @@ def test_order_67_article_14_a_volunteer_makes_her_own_free_of_charge(
     assert client.request_issue(volunteer_id="b" * 24).status_code == 422
 
 
-def test_order_67_article_14_nobody_makes_one_for_another(client: CertificateClient) -> None:
+def test_order_67_article_14_only_the_owner_gets_a_certificate(client: CertificateClient) -> None:
     """Nor does she print hers: whoever asks gets a certificate of her own hours, or none."""
     client.serve()
     made = client.issue()
@@ -87,7 +87,7 @@ def test_notice_149_number_issuer_persons_contact_and_date(client: CertificateCl
     assert client.verify(made)["certificate"]["issuer"]["responsible"] == "陈月华", "as it was then"
 
 
-def test_notice_149_who_records_it_certifies_it(client: CertificateClient) -> None:
+def test_notice_149_the_recording_organisation_certifies(client: CertificateClient) -> None:
     client.serve(name="1", unit=TOWN)
     client.serve(name="2", day=1, unit=OTHER)
     made = client.request_issue().get_json()["items"]
@@ -108,7 +108,7 @@ def test_notice_149_a_superior_unit_certifies_for_one_that_was_closed(
     assert line["unit"] == NAMES[TOWN], "who recorded it is still named"
 
 
-def test_notice_149_nothing_is_issued_before_somebody_is_named(client: CertificateClient) -> None:
+def test_notice_149_issuing_requires_signatories(client: CertificateClient) -> None:
     client.service.database["issuers"].delete_many({})
     client.serve()
     answer = client.request_issue()
@@ -116,7 +116,7 @@ def test_notice_149_nothing_is_issued_before_somebody_is_named(client: Certifica
     assert NAMES[TOWN] in answer.get_json()["detail"]
 
 
-def test_what_stands_is_certified_as_her_account_counts_it(client: CertificateClient) -> None:
+def test_certified_hours_match_the_account(client: CertificateClient) -> None:
     client.serve(name="1")
     client.serve(name="2", day=1)
     client.serve(
@@ -138,7 +138,7 @@ def test_a_certificate_needs_a_minute_that_counts(client: CertificateClient) -> 
     assert client.request_issue().status_code == 409
 
 
-def test_what_is_in_public_notice_says_so_and_what_somebody_objects_to_is_left_out(
+def test_hours_in_notice_are_marked_and_disputed_hours_are_omitted(
     client: CertificateClient,
 ) -> None:
     for day, name in enumerate("123"):
@@ -166,7 +166,7 @@ def test_several_in_and_out_pairs_of_a_shift_are_one_service(client: Certificate
     assert (line["minutes"], len(line["spans"])) == (120, 2)
 
 
-def test_the_days_are_local_and_both_within(client: CertificateClient) -> None:
+def test_period_is_inclusive_and_in_local_time(client: CertificateClient) -> None:
     night = ("00:10", "01:10")
     client.serve(name="1", check_in="00:10", check_out="01:10", shift=night)  # 2 May, 16:10 in UTC
     assert client.issue(**{"from": "2026-05-03", "to": "2026-05-03"})["minutes"] == 60
@@ -174,14 +174,14 @@ def test_the_days_are_local_and_both_within(client: CertificateClient) -> None:
         assert client.request_issue(**{"from": first, "to": last}).status_code == 409
 
 
-def test_she_may_choose_activities(client: CertificateClient) -> None:
+def test_volunteer_can_select_activities(client: CertificateClient) -> None:
     client.serve(name="1")
     client.serve(name="2", day=1, activity_id=id_from("activity", "b"))
     assert client.issue(activity_ids=[id_from("activity", "b")])["minutes"] == 148
     assert client.request_issue(activity_ids=["0" * 24]).status_code == 409
 
 
-def test_the_same_command_gives_the_same_certificate(client: CertificateClient) -> None:
+def test_retry_returns_the_same_certificate(client: CertificateClient) -> None:
     client.serve()
     first = client.issue(key="mine-1")
     assert client.issue(key="mine-1") == first
@@ -191,7 +191,7 @@ def test_the_same_command_gives_the_same_certificate(client: CertificateClient) 
     assert client.service.database["certificates"].count_documents({}) == 2
 
 
-def test_the_same_command_at_work_several_times_at_once_makes_one(
+def test_concurrent_retries_issue_one_certificate(
     client: CertificateClient,
 ) -> None:
     client.serve()
@@ -228,7 +228,7 @@ def test_the_same_command_at_work_several_times_at_once_makes_one(
         {"minutes": 5},
     ],
 )
-def test_what_makes_no_sense_is_refused_and_nothing_is_made(
+def test_invalid_request_is_refused_and_issues_nothing(
     client: CertificateClient, body: dict[str, object]
 ) -> None:
     client.serve()
@@ -245,12 +245,12 @@ def test_ten_years_are_not_too_long(client: CertificateClient) -> None:
     assert client.issue(**{"from": "2016-11-22", "to": "2026-11-21"})["minutes"] == 148
 
 
-def test_nothing_to_certify_is_said(client: CertificateClient) -> None:
+def test_period_without_hours_is_refused(client: CertificateClient) -> None:
     assert client.request_issue().status_code == 409
     assert client.request_issue(**{"from": "0002-01-01", "to": "0005-01-01"}).status_code == 409
 
 
-def test_nobody_makes_them_by_the_thousand(client: CertificateClient) -> None:
+def test_issuing_is_rate_limited(client: CertificateClient) -> None:
     client.serve()
     statuses = [client.request_issue().status_code for _ in range(61)]
     assert statuses[:60] == [201] * 60
@@ -258,7 +258,7 @@ def test_nobody_makes_them_by_the_thousand(client: CertificateClient) -> None:
     assert "Retry-After" in client.request_issue().headers
 
 
-def test_her_list_has_the_newest_first_in_pages(client: CertificateClient) -> None:
+def test_own_certificates_are_paginated_newest_first(client: CertificateClient) -> None:
     client.serve()
     made = []
     for _ in range(3):
@@ -274,7 +274,7 @@ def test_her_list_has_the_newest_first_in_pages(client: CertificateClient) -> No
     assert nobody["items"] == []
 
 
-def test_only_her_coordinator_names_who_signs(client: CertificateClient) -> None:
+def test_only_a_coordinator_in_scope_sets_signatories(client: CertificateClient) -> None:
     path = f"/api/v1/certificates/issuers/{TOWN}"
     for headers in (client.bearer(VOLUNTEER), client.coordinator(PATHS[OTHER])):
         assert client.api.put(path, json=SIGNATORIES, headers=headers).status_code == 403

@@ -6,7 +6,7 @@ from tests.integration.hours.office_site import ABOVE, SECOND, OfficeSite, find_
 PAPERS = "/office/hours/certificates"
 
 
-def test_who_signs_is_inherited_until_it_is_said(office_site: OfficeSite) -> None:
+def test_signatories_are_inherited_from_the_parent_organisation(office_site: OfficeSite) -> None:
     browser = office_site.open()
     form = find_form(browser.get(PAPERS, {"organisation_id": COUNTY}), "responsible")
     page = submit(form, responsible="陈月华", handler="", contact="人民路 12 号")
@@ -18,14 +18,14 @@ def test_who_signs_is_inherited_until_it_is_said(office_site: OfficeSite) -> Non
     assert find_form(town, "responsible")["responsible"].value == "陈月华"
 
 
-def test_a_certificate_that_is_not_there_is_not_revoked(office_site: OfficeSite) -> None:
+def test_revoking_an_unknown_certificate_returns_404(office_site: OfficeSite) -> None:
     page = office_site.open().get(PAPERS)
     page = submit(find_form(page, "number"), number="X-1", reason="误发")
     assert page.status_int == 404
     assert find_form(page, "number")["number"].value == "X-1"
 
 
-def test_who_signs_elsewhere_is_not_told(office_site: OfficeSite) -> None:
+def test_signatories_outside_the_callers_scope_are_hidden(office_site: OfficeSite) -> None:
     at = {name: {"organisation_id": name} for name in (TOWN, ELSEWHERE)}
     for name, place in at.items():
         form = find_form(office_site.open(SECOND, ABOVE).get(PAPERS, place), "responsible")

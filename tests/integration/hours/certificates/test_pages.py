@@ -28,13 +28,13 @@ def signed(site: VolunteerSite, api: Any, bearer: Any) -> VolunteerSite:
     return site
 
 
-def test_none_was_made_yet(site: VolunteerSite) -> None:
+def test_pages_say_when_there_are_no_certificates_or_hours(site: VolunteerSite) -> None:
     page = site.open().get("/my/certificates")
     assert "您还没有开具过证明" in page.text
     assert "没有可开具证明的服务" in page.click("开具新的证明").text
 
 
-def test_she_makes_one_downloads_it_and_anybody_checks_it(signed: VolunteerSite) -> None:
+def test_volunteer_issues_and_downloads_a_certificate_that_anyone_can_verify(signed: VolunteerSite) -> None:
     page = signed.open().get(MAY)
     assert "敬老院陪伴" in page.text
     made = page.forms[1].submit().follow()
@@ -51,7 +51,7 @@ def test_she_makes_one_downloads_it_and_anybody_checks_it(signed: VolunteerSite)
     signed.open(OTHER).get(paper.request.path, status=404)
 
 
-def test_what_she_takes_off_does_not_stand_on_it(signed: VolunteerSite) -> None:
+def test_unticked_items_are_left_off_the_certificate(signed: VolunteerSite) -> None:
     form = signed.open().get(MAY).forms[1]
     boxes = [one for one in form.fields["activity_ids"] if one.checked]
     assert len(boxes) == 2
@@ -64,7 +64,7 @@ def test_what_she_takes_off_does_not_stand_on_it(signed: VolunteerSite) -> None:
     assert (kept["language"], kept["person"]["sex"]) == ("en", None)
 
 
-def test_nothing_chosen_is_said_beside_the_choice(signed: VolunteerSite) -> None:
+def test_selecting_no_activity_shows_an_error(signed: VolunteerSite) -> None:
     form = signed.open().get(MAY).forms[1]
     for box in form.fields["activity_ids"]:
         box.checked = False
@@ -83,14 +83,14 @@ def test_nothing_chosen_is_said_beside_the_choice(signed: VolunteerSite) -> None
         ("2026-02-30", "2026-05-01", "from"),
     ],
 )
-def test_a_period_that_is_none_is_said_beside_it(
+def test_invalid_period_shows_an_error_beside_its_field(
     signed: VolunteerSite, first: str, last: str, field: str
 ) -> None:
     page = signed.open().get(f"/my/certificates/new?from={first}&to={last}", status=422)
     assert page.html.select_one(f"#e-{field}")
 
 
-def test_one_that_was_superseded_says_so_and_leads_to_a_new_one(signed: VolunteerSite) -> None:
+def test_superseded_certificate_links_to_a_replacement(signed: VolunteerSite) -> None:
     signed.open().get(MAY).forms[1].submit()
     change = {"$set": {"superseded_at": signed.service.clock.now}}
     signed.service.database["certificates"].update_one({}, change)
@@ -100,7 +100,7 @@ def test_one_that_was_superseded_says_so_and_leads_to_a_new_one(signed: Voluntee
     assert "敬老院陪伴" in page.click("重新开具").text
 
 
-def test_sent_twice_it_is_one_certificate(signed: VolunteerSite) -> None:
+def test_double_submit_issues_one_certificate(signed: VolunteerSite) -> None:
     form = signed.open().get(MAY).forms[1]
     form.submit()
     form.submit()

@@ -28,14 +28,14 @@ def test_the_text_can_be_copied_out(client: CertificateClient) -> None:
         assert one in text, one
 
 
-def test_in_english(client: CertificateClient) -> None:
+def test_pdf_is_available_in_english(client: CertificateClient) -> None:
     client.serve()
     text = text_of(paper(client, language="en"))
     for one in ("Certificate of Volunteer Service", "王秀英 (female", "2 h 28 min", "once"):
         assert one in text, one
 
 
-def test_the_font_is_embedded_and_only_its_used_signs(client: CertificateClient) -> None:
+def test_font_is_embedded_as_a_subset(client: CertificateClient) -> None:
     client.serve()
     pdf = paper(client)
     assert len(pdf) < 150_000
@@ -48,7 +48,7 @@ def test_the_font_is_embedded_and_only_its_used_signs(client: CertificateClient)
         assert descriptor["/FontFile3"].get_object().get_data()
 
 
-def test_many_services_go_on_over_pages_with_their_head(client: CertificateClient) -> None:
+def test_long_certificate_repeats_the_table_header_on_each_page(client: CertificateClient) -> None:
     for day in range(28):
         for name, clock in (("a", "09:00"), ("b", "14:00")):
             end = f"{int(clock[:2]) + 2}:00"
@@ -92,7 +92,7 @@ def test_the_qr_code_leads_to_the_check_page(client: CertificateClient) -> None:
     assert client.api.get(made["check_url"].removeprefix(URL)).status_code == 200
 
 
-def test_a_file_of_which_any_byte_was_changed_is_found(
+def test_changed_pdf_fails_verification(
     client: CertificateClient, tmp_path: Path
 ) -> None:
     """Every byte near its ends, and one in each stretch between."""
@@ -112,7 +112,7 @@ def test_a_file_of_which_any_byte_was_changed_is_found(
             verify_file(forged, key)
 
 
-def test_it_is_checked_offline_with_nothing_but_the_public_key(
+def test_pdf_is_verified_offline_with_the_public_key(
     client: CertificateClient, tmp_path: Path
 ) -> None:
     client.serve()
@@ -137,7 +137,7 @@ def test_it_is_checked_offline_with_nothing_but_the_public_key(
         assert (found.exit_code, "NOT GENUINE" in found.output) == (1, True), found.output
 
 
-def test_a_key_is_told_to_everybody_and_an_unknown_one_is_said(client: CertificateClient) -> None:
+def test_public_key_is_public_and_an_unknown_one_returns_404(client: CertificateClient) -> None:
     client.serve()
     made = client.issue()
     found = client.api.get(f"/api/v1/certificates/keys/{made['key_id']}").get_json()
@@ -146,7 +146,7 @@ def test_a_key_is_told_to_everybody_and_an_unknown_one_is_said(client: Certifica
     assert client.api.get("/api/v1/certificates/keys/0000").status_code == 404
 
 
-def test_only_its_holder_prints_it(client: CertificateClient) -> None:
+def test_only_the_holder_downloads_the_pdf(client: CertificateClient) -> None:
     client.serve()
     number = client.issue()["number"]
     assert client.download(number, by=id_from("x")).status_code == 404

@@ -36,7 +36,7 @@ COMMANDS: dict[str, tuple[str, Callable[[CertificateClient], Call]]] = {
 
 
 @pytest.mark.parametrize("line", COMMANDS)
-def test_a_repeat_gets_the_first_answer(client: CertificateClient, line: str) -> None:
+def test_retry_returns_the_first_response(client: CertificateClient, line: str) -> None:
     path, body, who = COMMANDS[line][1](client)
 
     def send(key: dict[str, str]) -> Any:

@@ -19,7 +19,7 @@ def store(service: HoursService) -> Store:
     return Store(service.database, {1: OLD})
 
 
-def test_the_first_who_asks_has_the_pair_made_and_only_one_is_ever_made(store: Store) -> None:
+def test_concurrent_callers_create_one_key_per_organisation(store: Store) -> None:
     organisation = new_id()
     with ThreadPoolExecutor(8) as many:
         found = list(many.map(lambda _: store.keys.signer(organisation), range(40)))
@@ -28,7 +28,7 @@ def test_the_first_who_asks_has_the_pair_made_and_only_one_is_ever_made(store: S
     assert store.keys.signer(new_id()).key_id != found[0].key_id
 
 
-def test_what_is_signed_verifies_with_the_public_half(store: Store) -> None:
+def test_signature_verifies_with_the_public_key(store: Store) -> None:
     signer = store.keys.signer(new_id())
     public = store.keys.public(signer.key_id)
     assert public is not None
@@ -38,7 +38,7 @@ def test_what_is_signed_verifies_with_the_public_half(store: Store) -> None:
     assert store.keys.public("0" * 16) is None
 
 
-def test_the_private_half_is_in_no_dump(store: Store, service: HoursService) -> None:
+def test_private_key_is_stored_encrypted(store: Store, service: HoursService) -> None:
     signer = store.keys.signer(new_id())
     row = service.database["signing_keys"].find_one({"_id": signer.key_id})
     assert row is not None
@@ -47,7 +47,7 @@ def test_the_private_half_is_in_no_dump(store: Store, service: HoursService) -> 
     )
 
 
-def test_a_pair_opens_only_in_its_own_record(store: Store, service: HoursService) -> None:
+def test_encrypted_key_cannot_be_copied_to_another_organisation(store: Store, service: HoursService) -> None:
     mine, other = new_id(), new_id()
     store.keys.signer(mine)
     stolen = service.database["signing_keys"].find_one({"organisation_id": mine})
@@ -60,7 +60,7 @@ def test_a_pair_opens_only_in_its_own_record(store: Store, service: HoursService
         store.keys.signer(other)
 
 
-def test_a_retired_key_signs_no_more_and_verifies_for_ever(store: Store) -> None:
+def test_retired_key_stops_signing_but_still_verifies(store: Store) -> None:
     organisation = new_id()
     before = store.keys.signer(organisation)
     store.keys.retire(organisation)

@@ -42,7 +42,7 @@ def test_order_67_article_17_only_what_was_printed_is_shown(client: CertificateC
     assert [one for one in hidden if one in shown] == []
 
 
-def test_a_number_without_its_code_is_as_unknown_as_one_that_never_was(
+def test_wrong_code_gets_the_same_response_as_an_unknown_number(
     client: CertificateClient,
 ) -> None:
     client.serve()
@@ -56,14 +56,14 @@ def test_a_number_without_its_code_is_as_unknown_as_one_that_never_was(
     assert nothing.status_code == 422
 
 
-def test_it_can_be_typed_from_paper(client: CertificateClient) -> None:
+def test_verification_tolerates_typing_variations(client: CertificateClient) -> None:
     client.serve()
     made = client.issue()
     typed = made["code"].lower().replace(" ", "-").replace("0", "o").replace("1", "l")
     assert client.verify({**made, "number": made["number"].lower()}, typed)["state"] == "stands"
 
 
-def test_a_reversal_supersedes_it_in_the_same_moment(client: CertificateClient) -> None:
+def test_reversal_supersedes_the_certificate_immediately(client: CertificateClient) -> None:
     """One of two credits is enough; since when is the time of the reversal."""
     client.serve(name="1")
     client.serve(name="2", day=1)
@@ -78,7 +78,7 @@ def test_a_reversal_supersedes_it_in_the_same_moment(client: CertificateClient) 
     assert (again["minutes"], client.verify(again)["state"]) == (148, "stands")
 
 
-def test_its_holder_is_told_once_that_it_was_superseded(client: CertificateClient) -> None:
+def test_holder_is_notified_once_of_supersession(client: CertificateClient) -> None:
     client.serve(name="1")
     client.serve(name="2", day=1)
     made = client.issue()
@@ -99,7 +99,7 @@ def test_its_holder_is_told_once_that_it_was_superseded(client: CertificateClien
     assert (mine["state"], mine["since"]) == ("superseded", "2026-11-21T02:00:00.000+00:00")
 
 
-def test_one_made_from_the_correction_is_not_superseded_by_hearing_of_it_late(
+def test_late_correction_event_does_not_supersede_a_newer_certificate(
     client: CertificateClient,
 ) -> None:
     client.serve()
@@ -110,7 +110,7 @@ def test_one_made_from_the_correction_is_not_superseded_by_hearing_of_it_late(
     assert client.service.database["certificates"].count_documents({"superseded_at": None}) == 1
 
 
-def test_a_coordinator_of_the_issuer_revokes_one_with_a_reason(client: CertificateClient) -> None:
+def test_issuers_coordinator_revokes_a_certificate_with_a_reason(client: CertificateClient) -> None:
     client.serve()
     made = client.issue()
     path = f"/api/v1/certificates/{made['number']}/revoke"
@@ -129,7 +129,7 @@ def test_a_coordinator_of_the_issuer_revokes_one_with_a_reason(client: Certifica
     assert client.api.post(nowhere, json=why, headers=client.coordinator()).status_code == 404
 
 
-def test_who_guesses_is_sent_away_and_an_office_is_not(client: CertificateClient) -> None:
+def test_only_failed_verifications_are_rate_limited(client: CertificateClient) -> None:
     client.serve()
     made = client.issue()
     path = f"/api/v1/certificates/{made['number']}/check"
@@ -153,7 +153,7 @@ def test_who_guesses_is_sent_away_and_an_office_is_not(client: CertificateClient
 
 
 @pytest.mark.parametrize(("language", "says"), [("zh-CN", "有效"), ("en", "Valid")])
-def test_the_page_says_whether_it_stands_in_the_readers_language(
+def test_page_shows_the_status_in_the_readers_language(
     client: CertificateClient, language: str, says: str
 ) -> None:
     client.serve()
@@ -166,7 +166,7 @@ def test_the_page_says_whether_it_stands_in_the_readers_language(
     assert page(client, made["number"], language, c=made["code"], lang=other).text != shown.text
 
 
-def test_the_page_has_no_script_and_asks_nobody_else(client: CertificateClient) -> None:
+def test_page_has_no_scripts_or_external_resources(client: CertificateClient) -> None:
     client.serve()
     made = client.issue()
     shown = page(client, made["number"], c=made["code"])
@@ -184,7 +184,7 @@ def test_the_page_has_no_script_and_asks_nobody_else(client: CertificateClient) 
         assert not re.search(r"@import|url\([\"']?(?!data:|[\"']?data:)", style.text)
 
 
-def test_the_page_of_an_unknown_one_says_so_and_offers_the_form(client: CertificateClient) -> None:
+def test_page_reports_an_unknown_certificate_and_offers_the_form(client: CertificateClient) -> None:
     shown = page(client, "20261121-0000000000", c="x")
     assert shown.status_code == 404
     assert "查无此证明" in shown.text
@@ -197,7 +197,7 @@ def test_the_page_of_an_unknown_one_says_so_and_offers_the_form(client: Certific
     assert "王秀英" in asked.text
 
 
-def test_what_people_wrote_is_text_on_the_page(client: CertificateClient) -> None:
+def test_user_text_is_escaped(client: CertificateClient) -> None:
     client.serve(activity_title="<script>alert(1)</script>&{{ 7*7 }}", role="<b>x</b>")
     made = client.issue()
     shown = page(client, made["number"], c=made["code"]).text

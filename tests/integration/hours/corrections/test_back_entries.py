@@ -31,7 +31,7 @@ def problem(answer: Any) -> tuple[int, str]:
     return answer.status_code, answer.json["type"].removeprefix("/problems/")
 
 
-def test_an_approved_back_entry_counts_and_says_who_vouches_for_it(office_api: OfficeApi) -> None:
+def test_approved_back_entry_is_credited_with_its_filer_and_approver(office_api: OfficeApi) -> None:
     filed = office_api.file()
     assert (filed.status_code, filed.json["status"]) == (201, "filed")
     key = filed.json["back_entry_id"]
@@ -61,7 +61,7 @@ def test_an_approved_back_entry_counts_and_says_who_vouches_for_it(office_api: O
     office_api.service.recount()
 
 
-def test_it_is_shown_apart_everywhere(office_api: OfficeApi) -> None:
+def test_back_entered_minutes_are_reported_separately(office_api: OfficeApi) -> None:
     there: Any = {"volunteer_id": VOLUNTEER, "organisation_id": TOWN, "organisation_path": PATH}
     office_api.service.credit(attendance("14:00", "15:00", ("14:00", "15:00"), **there))
     key = office_api.file_with_proof()
@@ -91,7 +91,7 @@ def test_it_is_shown_apart_everywhere(office_api: OfficeApi) -> None:
     assert again.json["back_entry_id"] != key, "what was reversed makes room"
 
 
-def test_no_minute_counts_twice_beside_checked_in_hours(office_api: OfficeApi) -> None:
+def test_overlap_with_checked_in_hours_counts_once(office_api: OfficeApi) -> None:
     there: Any = {"volunteer_id": VOLUNTEER, "organisation_id": TOWN, "organisation_path": PATH}
     times = ("09:00", "12:00")
     office_api.service.credit(attendance("10:00", "12:00", times, shift_id=SHIFT, **there))
@@ -111,7 +111,7 @@ def test_no_minute_counts_twice_beside_checked_in_hours(office_api: OfficeApi) -
         (APPROVER, [("coordinator", "/elsewhere/")], (403, "out-of-scope")),
     ],
 )
-def test_nobody_approves_who_may_not(
+def test_unauthorised_callers_cannot_approve_or_decline(
     office_api: OfficeApi, who: str, grants: list[tuple[str, str]], told: tuple[int, str]
 ) -> None:
     key = office_api.file_with_proof()
@@ -125,12 +125,12 @@ def test_nobody_approves_who_may_not(
     assert not office_api.service.journals()
 
 
-def test_nobody_files_her_own_whatever_her_roles(office_api: OfficeApi) -> None:
+def test_filer_cannot_enter_own_hours(office_api: OfficeApi) -> None:
     by = office_api.headers_for(FILER, *ORGANISER, *COORDINATOR)
     assert problem(office_api.file(by=by, volunteer_id=FILER)) == (403, "own-hours")
 
 
-def test_a_proof_is_needed_and_the_one_that_was_looked_at(office_api: OfficeApi) -> None:
+def test_approval_requires_the_current_proof(office_api: OfficeApi) -> None:
     key = office_api.file().json["back_entry_id"]
     assert problem(office_api.approve(key)) == (409, "proof-missing")
     seen = office_api.upload_proof(key).json["proof"]["sha256"]
@@ -140,7 +140,7 @@ def test_a_proof_is_needed_and_the_one_that_was_looked_at(office_api: OfficeApi)
     assert problem(office_api.upload_proof(key)) == (409, "settled")
 
 
-def test_of_many_approvals_at_once_one_counts(office_api: OfficeApi) -> None:
+def test_concurrent_approvals_credit_once(office_api: OfficeApi) -> None:
     key = office_api.file_with_proof()
     with ThreadPoolExecutor(6) as threads:
         found = sorted(threads.map(lambda _: office_api.approve(key).status_code, range(6)))
@@ -149,7 +149,7 @@ def test_of_many_approvals_at_once_one_counts(office_api: OfficeApi) -> None:
     office_api.service.recount()
 
 
-def test_the_same_filed_again_meets_what_stands(office_api: OfficeApi) -> None:
+def test_duplicate_filing_returns_the_existing_back_entry(office_api: OfficeApi) -> None:
     first = office_api.file().json
     assert office_api.file().json["back_entry_id"] == first["back_entry_id"]
     with ThreadPoolExecutor(6) as threads:
@@ -163,7 +163,7 @@ def test_the_same_filed_again_meets_what_stands(office_api: OfficeApi) -> None:
 
 
 @pytest.mark.parametrize("step", ["decline", "withdraw"])
-def test_what_is_declined_or_withdrawn_never_counts_and_may_be_filed_again(
+def test_declined_or_withdrawn_back_entry_is_not_credited_and_can_be_refiled(
     office_api: OfficeApi, step: str
 ) -> None:
     key = office_api.file_with_proof()
@@ -175,7 +175,7 @@ def test_what_is_declined_or_withdrawn_never_counts_and_may_be_filed_again(
     assert not office_api.service.journals()
 
 
-def test_the_filer_of_a_declined_back_entry_is_told_why(office_api: OfficeApi) -> None:
+def test_filer_is_notified_of_the_reason_for_declining(office_api: OfficeApi) -> None:
     key = office_api.file_with_proof()
     office_api.request(
         "POST", f"back-entries/{key}/decline", {"reason": "签名不清"}, by=office_api.approver
@@ -195,7 +195,7 @@ def test_only_the_filer_withdraws(office_api: OfficeApi) -> None:
     )
 
 
-def test_learning_earns_no_hours_afterwards_either(office_api: OfficeApi) -> None:
+def test_course_attendance_cannot_be_back_entered(office_api: OfficeApi) -> None:
     keep(
         office_api.service,
         course={"qualification": "急救员", "share": 80, "months": 24},
@@ -205,7 +205,7 @@ def test_learning_earns_no_hours_afterwards_either(office_api: OfficeApi) -> Non
 
 
 @pytest.mark.parametrize(("gives", "status"), [(["service", "training"], 201), (["training"], 409)])
-def test_who_helps_in_a_lesson_serves(office_api: OfficeApi, gives: list[str], status: int) -> None:
+def test_course_helper_can_be_back_entered(office_api: OfficeApi, gives: list[str], status: int) -> None:
     lesson = {
         "shift_id": SHIFT,
         "start": format_instant(at("09:00")),
@@ -216,7 +216,7 @@ def test_who_helps_in_a_lesson_serves(office_api: OfficeApi, gives: list[str], s
     assert office_api.file().status_code == status
 
 
-def test_where_rules_say_no_nothing_is_filed_and_nothing_approved(office_api: OfficeApi) -> None:
+def test_rules_can_disable_filing_and_approval(office_api: OfficeApi) -> None:
     key = office_api.file_with_proof()
     store, day = office_api.service.store, at("12:00", -1)
     no = {"_id": "r", "organisation_id": TOWN, "path": PATH, "from": day.date().isoformat()}
@@ -232,7 +232,7 @@ def test_where_rules_say_no_nothing_is_filed_and_nothing_approved(office_api: Of
     assert not office_api.service.journals()
 
 
-def test_lists_show_what_one_reaches_and_what_waits_for_her(office_api: OfficeApi) -> None:
+def test_lists_are_paginated_and_limited_to_the_callers_scope(office_api: OfficeApi) -> None:
     ends = [at(clock).isoformat() for clock in ("11:01", "11:02")]
     keys = [office_api.file(check_out_at=end).json["back_entry_id"] for end in ends]
     path = f"back-entries?organisation_id={TOWN}&limit=1"
@@ -255,7 +255,7 @@ def test_lists_show_what_one_reaches_and_what_waits_for_her(office_api: OfficeAp
     assert problem(office_api.request("GET", path, by=elsewhere)) == (403, "out-of-scope")
 
 
-def test_activities_that_go_on_or_never_were(office_api: OfficeApi) -> None:
+def test_cancelled_running_and_old_activities_are_refused(office_api: OfficeApi) -> None:
     keep(office_api.service, status="cancelled", revision=2)
     assert problem(office_api.file()) == (409, "not-taken-place")
     keep(office_api.service, status="published", revision=3)

@@ -34,7 +34,7 @@ def prove(
     return submit(form)
 
 
-def test_the_whole_road_from_the_shift_to_the_hours(office_site: OfficeSite) -> None:
+def test_organiser_files_a_back_entry_and_a_coordinator_approves_it(office_site: OfficeSite) -> None:
     page = office_site.open(FILER, ORGANISERS).get(NEW)
     form = find_form(page, "shift_id")
     assert form["check_in_at"].value == "2026-05-03T09:00", "the shift's own times at first"
@@ -61,7 +61,7 @@ def test_a_photo_is_shown(office_site: OfficeSite) -> None:
     assert image["alt"]
 
 
-def test_another_proof_than_was_looked_at_is_not_approved(office_site: OfficeSite) -> None:
+def test_approval_is_refused_if_the_proof_changed(office_site: OfficeSite) -> None:
     mine = prove(file(office_site))
     page = office_site.open().get(mine.request.path)
     prove(mine, "list.png", PNG, "image/png")
@@ -71,7 +71,7 @@ def test_another_proof_than_was_looked_at_is_not_approved(office_site: OfficeSit
     assert office_site.service.minutes(VOLUNTEER) == 0
 
 
-def test_what_is_wrong_stands_beside_its_field(office_site: OfficeSite) -> None:
+def test_errors_appear_beside_their_fields(office_site: OfficeSite) -> None:
     page = file(office_site, number="V999", reason=SCRIPT)
     assert page.status_int in (404, 422)
     assert page.html.select_one("#e-number")
@@ -92,7 +92,7 @@ def test_what_is_wrong_stands_beside_its_field(office_site: OfficeSite) -> None:
         ("list.pdf", b"", "application/pdf"),
     ],
 )
-def test_a_proof_that_is_none_is_refused(
+def test_invalid_proof_is_refused(
     office_site: OfficeSite, name: str, data: bytes, kind: str
 ) -> None:
     page = prove(file(office_site), name, data, kind)
@@ -101,7 +101,7 @@ def test_a_proof_that_is_none_is_refused(
     assert page.html.select_one("input[type=file]"), "another one can be chosen at once"
 
 
-def test_declined_with_a_reason(office_site: OfficeSite) -> None:
+def test_declining_requires_a_reason(office_site: OfficeSite) -> None:
     path = prove(file(office_site)).request.path
     page = submit(find_form(office_site.open().get(path), "reason"), reason="")
     assert page.html.select_one("#e-reason")
@@ -111,7 +111,7 @@ def test_declined_with_a_reason(office_site: OfficeSite) -> None:
     assert office_site.service.minutes(VOLUNTEER) == 0
 
 
-def test_whoever_filed_it_and_whose_it_is_cannot_decide(office_site: OfficeSite) -> None:
+def test_filer_and_owner_cannot_decide(office_site: OfficeSite) -> None:
     path = prove(file(office_site)).request.path
     for who in (FILER, VOLUNTEER):
         page = office_site.open(who).get(path)

@@ -41,7 +41,7 @@ NINE, TEN, NOON = (at(clock).isoformat() for clock in ("09:00", "10:00", "12:00"
         ({"role": ["陪伴"]}, 422, None, "role"),
     ],
 )
-def test_a_back_entry_that_cannot_be(
+def test_invalid_back_entry_is_refused_with_the_field(
     office_api: OfficeApi, more: dict[str, Any], status: int, told: str | None, field: str
 ) -> None:
     answer = office_api.file(**more)
@@ -68,7 +68,7 @@ def test_a_back_entry_that_cannot_be(
         ({"minutes": -5}, 422),
     ],
 )
-def test_a_request_that_cannot_be(office_api: OfficeApi, more: dict[str, Any], status: int) -> None:
+def test_invalid_correction_request_is_refused(office_api: OfficeApi, more: dict[str, Any], status: int) -> None:
     answer = ask(office_api, **{"shift_id": SHIFT, **more})
     assert answer.status_code in (status, 400), answer.json
     assert answer.content_type == "application/problem+json"
@@ -84,7 +84,7 @@ def test_a_request_that_cannot_be(office_api: OfficeApi, more: dict[str, Any], s
         ({"decision": "accept", "reason": "原因", "check_out_at": "soon"}, "check_out_at"),
     ],
 )
-def test_a_decision_that_makes_no_sense(office_api: OfficeApi, body: Any, field: str) -> None:
+def test_invalid_decision_is_refused_with_the_field(office_api: OfficeApi, body: Any, field: str) -> None:
     key = ask(office_api, shift_id=SHIFT).json["correction_id"]
     check(office_api, key)
     answer = office_api.request("POST", f"corrections/{key}/decide", body, by=office_api.approver)
@@ -96,7 +96,7 @@ def test_a_decision_that_makes_no_sense(office_api: OfficeApi, body: Any, field:
     )
 
 
-def test_a_finding_is_needed_and_a_whole_digest(office_api: OfficeApi) -> None:
+def test_check_requires_a_finding_and_approval_the_full_digest(office_api: OfficeApi) -> None:
     key = ask(office_api, shift_id=SHIFT).json["correction_id"]
     assert check(office_api, key, "").status_code == 422
     entry = office_api.file_with_proof()
@@ -107,7 +107,7 @@ def test_a_finding_is_needed_and_a_whole_digest(office_api: OfficeApi) -> None:
 
 @pytest.mark.parametrize("path", ["back-entries", "corrections"])
 @pytest.mark.parametrize("key", ["x", "$where", "..%2F..", "%00", "汉字", "9" * 24])
-def test_ids_that_are_none(office_api: OfficeApi, path: str, key: str) -> None:
+def test_malformed_ids_return_404(office_api: OfficeApi, path: str, key: str) -> None:
     for step, body in (("", None), ("/proof", None)):
         answer = office_api.request("GET", f"{path}/{key}{step}", body, by=office_api.approver)
         assert answer.status_code == 404
@@ -131,13 +131,13 @@ def test_ids_that_are_none(office_api: OfficeApi, path: str, key: str) -> None:
     ],
 )
 @pytest.mark.parametrize("path", ["back-entries", "corrections"])
-def test_a_wrong_filter(office_api: OfficeApi, path: str, query: str, field: str) -> None:
+def test_invalid_list_filter_is_refused_with_the_field(office_api: OfficeApi, path: str, query: str, field: str) -> None:
     answer = office_api.request("GET", f"{path}?{query}", by=office_api.approver)
     assert answer.status_code in (422, 404), answer.json
     assert answer.json["errors"][0]["field"] == field
 
 
-def test_lists_of_nothing_are_empty(office_api: OfficeApi) -> None:
+def test_list_without_matches_is_empty(office_api: OfficeApi) -> None:
     path = f"back-entries?organisation_id={TOWN}&status=approved"
     assert office_api.request("GET", path, by=office_api.filer).json == {
         "items": [],

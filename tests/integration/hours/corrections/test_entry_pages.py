@@ -4,7 +4,7 @@ from tests.integration.hours.access_matrix.callers import VOLUNTEER
 from tests.integration.hours.office_site import SECOND, OfficeSite, find_form, submit, told
 
 
-def test_it_is_explained_and_the_right_time_is_typed(office_site: OfficeSite) -> None:
+def test_entry_page_explains_the_credit_and_offers_a_correction_form(office_site: OfficeSite) -> None:
     """Activities takes it (tests/integration/activities/attendance/test_correction_page.py)."""
     key = office_site.serve()
     page = office_site.open().get(f"/office/hours/lines/{key}")
@@ -14,7 +14,7 @@ def test_it_is_explained_and_the_right_time_is_typed(office_site: OfficeSite) ->
     assert [form[name].value[-5:] for name in ("check_in_at", "check_out_at")] == ["09:02", "11:47"]
 
 
-def test_a_back_entry_is_taken_back(office_site: OfficeSite) -> None:
+def test_coordinator_reverses_a_back_entry(office_site: OfficeSite) -> None:
     assert office_site.approve(office_site.file_with_proof()).status_code == 200
     [journal] = office_site.service.journals()
     page = office_site.open(SECOND).get(f"/office/hours/lines/{journal['_id']}")
@@ -27,7 +27,7 @@ def test_a_back_entry_is_taken_back(office_site: OfficeSite) -> None:
     assert office_site.service.minutes(VOLUNTEER) == 0
 
 
-def test_nobody_takes_back_her_own(office_site: OfficeSite) -> None:
+def test_coordinator_cannot_reverse_own_entry(office_site: OfficeSite) -> None:
     path = f"/office/hours/lines/{office_site.serve()}"
     page = office_site.open(VOLUNTEER).get(path)
     assert "cannot manage your own hours" in page.text

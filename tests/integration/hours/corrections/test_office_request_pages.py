@@ -21,7 +21,7 @@ def asked(office_site: OfficeSite, **about: Any) -> str:
     return f"/office/corrections/{key}"
 
 
-def test_one_checks_and_another_decides(office_site: OfficeSite) -> None:
+def test_organiser_checks_and_coordinator_decides(office_site: OfficeSite) -> None:
     path = asked(office_site)
     page = office_site.open(CHECKER, ORGANISERS).get("/office/corrections").click(href=path)
     assert "No hours are recorded for this shift" in page.text
@@ -48,14 +48,14 @@ def test_one_checks_and_another_decides(office_site: OfficeSite) -> None:
     )
 
 
-def test_what_stands_is_shown_with_its_explanation(office_site: OfficeSite) -> None:
+def test_page_shows_the_current_entry_with_its_explanation(office_site: OfficeSite) -> None:
     page = office_site.open().get(asked(office_site, journal_id=attended(office_site), text=SCRIPT))
     assert "60 minutes credited" in page.text
     assert SCRIPT not in page.text
     assert SCRIPT in page.html.select_one("dl").text
 
 
-def test_times_that_cannot_be_stay_to_be_mended(office_site: OfficeSite) -> None:
+def test_invalid_times_stay_in_the_form(office_site: OfficeSite) -> None:
     path = asked(office_site)
     check(office_site, path.rpartition("/")[2])
     page = submit(
@@ -72,7 +72,7 @@ def test_times_that_cannot_be_stay_to_be_mended(office_site: OfficeSite) -> None
     assert page.html.select_one("#e-reason")
 
 
-def test_nobody_settles_her_own(office_site: OfficeSite) -> None:
+def test_owner_cannot_check_or_decide(office_site: OfficeSite) -> None:
     path = asked(office_site)
     page = office_site.open(VOLUNTEER).get(path)
     assert "You cannot make this decision" in page.text

@@ -42,7 +42,7 @@ def stored(office_api: OfficeApi) -> tuple[int, int, int]:
         (PDF, "without_an_ending", PDF_TYPE, PDF_TYPE),
     ],
 )
-def test_a_proof_comes_back_as_it_came_and_only_as_a_download(
+def test_proof_is_returned_unchanged_as_a_download(
     office_api: OfficeApi, key: str, data: bytes, name: str, said: str, kind: str
 ) -> None:
     answer = office_api.upload_proof(key, data, name, said)
@@ -73,7 +73,7 @@ def test_a_proof_comes_back_as_it_came_and_only_as_a_download(
         (b"%PD", "list.pdf", PDF_TYPE),
     ],
 )
-def test_a_file_of_another_kind_than_it_says(
+def test_file_that_does_not_match_its_declared_type_is_refused(
     office_api: OfficeApi, key: str, data: bytes, name: str, said: str
 ) -> None:
     answer = office_api.upload_proof(key, data, name, said)
@@ -86,7 +86,7 @@ def test_a_file_of_another_kind_than_it_says(
     )
 
 
-def test_ten_megabytes_are_taken_and_one_byte_more_is_not(office_api: OfficeApi, key: str) -> None:
+def test_proof_size_is_limited_to_ten_megabytes(office_api: OfficeApi, key: str) -> None:
     full = PDF.ljust(MAX_BYTES, b" ")
     answer = office_api.upload_proof(key, full + b" ")
     assert (answer.status_code, (answer.json or {})["type"]) == (413, "/problems/proof-too-large")
@@ -140,13 +140,13 @@ def test_two_gigabytes_are_refused_before_they_are_read(office_api: OfficeApi, k
     assert stored(office_api) == (0, 0, 0)
 
 
-def test_other_routes_take_no_larger_body_than_before(office_api: OfficeApi) -> None:
+def test_other_routes_keep_the_smaller_body_limit(office_api: OfficeApi) -> None:
     answer = office_api.file(reason="x" * 2_000_000)
     assert answer.status_code == 413
 
 
 @pytest.mark.parametrize("form", [{}, {"file": "a mere text"}])
-def test_a_form_without_a_file(office_api: OfficeApi, key: str, form: Any) -> None:
+def test_upload_without_a_file_is_refused(office_api: OfficeApi, key: str, form: Any) -> None:
     answer = office_api.api.post(
         f"/api/v1/back-entries/{key}/proof",
         data=form,
@@ -157,7 +157,7 @@ def test_a_form_without_a_file(office_api: OfficeApi, key: str, form: Any) -> No
     assert (answer.json or {})["errors"][0]["field"] == "file"
 
 
-def test_only_the_filer_proves_and_only_those_in_scope_see_it(
+def test_only_the_filer_uploads_and_only_staff_in_scope_download(
     office_api: OfficeApi, key: str
 ) -> None:
     assert office_api.upload_proof(key, by=office_api.checker).status_code == 403
@@ -172,7 +172,7 @@ def test_only_the_filer_proves_and_only_those_in_scope_see_it(
         assert office_api.request("GET", path, by=who).status_code == 403
 
 
-def test_the_same_file_again_changes_nothing_and_another_takes_its_place(
+def test_identical_upload_changes_nothing_and_a_new_file_replaces_the_proof(
     office_api: OfficeApi, key: str
 ) -> None:
     first = office_api.upload_proof(key).json
@@ -187,7 +187,7 @@ def test_the_same_file_again_changes_nothing_and_another_takes_its_place(
     assert office_api.request("GET", f"back-entries/{key}/proof", by=late).data == PNG
 
 
-def test_what_a_process_left_that_died_is_cleared_away(office_api: OfficeApi, key: str) -> None:
+def test_files_orphaned_by_a_crash_are_deleted(office_api: OfficeApi, key: str) -> None:
     store, clock = office_api.service.store, office_api.service.clock
     facts = {"sha256": "0" * 64, "proves": key}
     store.proofs.save(PDF, facts, clock.now)  # … and it died before it could name it
@@ -200,7 +200,7 @@ def test_what_a_process_left_that_died_is_cleared_away(office_api: OfficeApi, ke
     assert stored(office_api) == (0, 0, 0)
 
 
-def test_a_file_that_cannot_be_named_goes_at_once(
+def test_upload_is_deleted_if_the_back_entry_was_withdrawn_meanwhile(
     office_api: OfficeApi, key: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """It was withdrawn while the file was on its way."""
@@ -215,7 +215,7 @@ def test_a_file_that_cannot_be_named_goes_at_once(
     assert stored(office_api) == (0, 0, 0)
 
 
-def test_a_file_that_is_named_is_never_cleared_away(office_api: OfficeApi, key: str) -> None:
+def test_linked_proof_is_never_deleted(office_api: OfficeApi, key: str) -> None:
     office_api.upload_proof(key)
     [row] = office_api.service.database["proofs.files"].find()
     office_api.service.database["proofs.pending"].insert_one(
@@ -226,7 +226,7 @@ def test_a_file_that_is_named_is_never_cleared_away(office_api: OfficeApi, key: 
     assert stored(office_api) == (1, 1, 0)
 
 
-def test_a_proof_is_sealed_and_opens_after_a_change_of_the_master_key(
+def test_proof_is_encrypted_and_readable_after_key_rotation(
     office_api: OfficeApi, key: str
 ) -> None:
     office_api.upload_proof(key, PDF, "list.pdf", PDF_TYPE)
@@ -238,7 +238,7 @@ def test_a_proof_is_sealed_and_opens_after_a_change_of_the_master_key(
     assert b"".join(Proofs(database, second).read(file["_id"])) == PDF
 
 
-def test_a_proof_of_the_first_release_is_sealed_by_and_by(office_api: OfficeApi, key: str) -> None:
+def test_unencrypted_proof_of_the_first_release_is_encrypted_later(office_api: OfficeApi, key: str) -> None:
     office_api.upload_proof(key, PDF, "list.pdf", PDF_TYPE)
     store, database = office_api.service.store, office_api.service.database
     [file] = database["proofs.files"].find()

@@ -36,7 +36,7 @@ def problem(answer: Any) -> tuple[int, str]:
     return answer.status_code, answer.json["type"].removeprefix("/problems/")
 
 
-def test_order_67_articles_12_and_13_each_step_is_told(office_api: OfficeApi) -> None:
+def test_order_67_articles_12_and_13_each_step_publishes_an_event(office_api: OfficeApi) -> None:
     line = attended(office_api)
     key = ask(office_api, journal_id=line).json["correction_id"]
     check(office_api, key)
@@ -52,7 +52,7 @@ def test_order_67_articles_12_and_13_each_step_is_told(office_api: OfficeApi) ->
     ]
 
 
-def test_where_an_attendance_stands_activities_is_asked_to_correct_it(
+def test_accepted_request_asks_the_activities_service_to_correct_the_attendance(
     office_api: OfficeApi,
 ) -> None:
     line = attended(office_api)
@@ -68,7 +68,7 @@ def test_where_an_attendance_stands_activities_is_asked_to_correct_it(
     assert office_api.service.minutes(VOLUNTEER) == 60, "it follows from the corrected attendance"
 
 
-def test_where_nothing_stands_it_becomes_a_back_entry_of_the_two(office_api: OfficeApi) -> None:
+def test_accepted_request_without_an_attendance_becomes_a_back_entry(office_api: OfficeApi) -> None:
     request = accepted(office_api, shift_id=SHIFT)
     [journal] = office_api.service.journals()
     assert journal["attendance_id"] == request["back_entry_id"]
@@ -87,7 +87,7 @@ def test_where_nothing_stands_it_becomes_a_back_entry_of_the_two(office_api: Off
     office_api.service.recount()
 
 
-def test_the_file_of_the_request_is_its_proof(office_api: OfficeApi) -> None:
+def test_request_file_becomes_the_back_entrys_proof(office_api: OfficeApi) -> None:
     key = ask(office_api, shift_id=SHIFT).json["correction_id"]
     sent = office_api.upload_proof(
         key, PNG, "me.png", "image/png", by=office_api.volunteer, among="corrections"
@@ -99,7 +99,7 @@ def test_the_file_of_the_request_is_its_proof(office_api: OfficeApi) -> None:
     assert office_api.request("GET", f"back-entries/{entry}/proof", by=office_api.filer).data == PNG
 
 
-def test_where_a_back_entry_stands_another_takes_its_place(office_api: OfficeApi) -> None:
+def test_accepted_request_replaces_an_existing_back_entry(office_api: OfficeApi) -> None:
     key = office_api.file_with_proof()
     office_api.approve(key)
     request = accepted(office_api, journal_id=f"{key}-000")
@@ -112,7 +112,7 @@ def test_where_a_back_entry_stands_another_takes_its_place(office_api: OfficeApi
     office_api.service.recount()
 
 
-def test_what_was_reversed_comes_back_only_with_two_persons(office_api: OfficeApi) -> None:
+def test_accepted_request_restores_reversed_hours(office_api: OfficeApi) -> None:
     line = attended(office_api)
     reverse = f"journals/{line}/reverse"
     assert (
@@ -128,7 +128,7 @@ def test_what_was_reversed_comes_back_only_with_two_persons(office_api: OfficeAp
     office_api.service.recount()
 
 
-def test_other_times_may_be_accepted_than_were_asked_for(office_api: OfficeApi) -> None:
+def test_approver_can_accept_different_times(office_api: OfficeApi) -> None:
     key = ask(office_api, shift_id=SHIFT).json["correction_id"]
     check(office_api, key)
     answer = decide(office_api, key, check_out_at=at("10:00").isoformat())
@@ -138,7 +138,7 @@ def test_other_times_may_be_accepted_than_were_asked_for(office_api: OfficeApi) 
     assert problem(late) == (409, "settled")
 
 
-def test_declined_with_a_reason_nothing_changes_and_she_may_ask_again(
+def test_declined_request_changes_nothing_and_can_be_refiled(
     office_api: OfficeApi,
 ) -> None:
     key = ask(office_api, shift_id=SHIFT).json["correction_id"]
@@ -158,7 +158,7 @@ def test_declined_with_a_reason_nothing_changes_and_she_may_ask_again(
         (APPROVER, [("coordinator", "/x/")], "out-of-scope"),
     ],
 )
-def test_nobody_decides_who_checked_it_or_whose_hours_they_are(
+def test_checker_owner_and_unauthorised_staff_cannot_decide(
     office_api: OfficeApi, who: str, grants: list[tuple[str, str]], problem_: str
 ) -> None:
     key = ask(office_api, shift_id=SHIFT).json["correction_id"]
@@ -170,7 +170,7 @@ def test_nobody_decides_who_checked_it_or_whose_hours_they_are(
     assert not office_api.service.journals()
 
 
-def test_nobody_checks_her_own_and_nothing_is_decided_unchecked(office_api: OfficeApi) -> None:
+def test_owner_cannot_check_and_decision_requires_a_check(office_api: OfficeApi) -> None:
     key = ask(office_api, shift_id=SHIFT).json["correction_id"]
     assert problem(check(office_api, key, by=office_api.headers_for(VOLUNTEER, *ORGANISER))) == (
         403,
@@ -181,7 +181,7 @@ def test_nobody_checks_her_own_and_nothing_is_decided_unchecked(office_api: Offi
     assert problem(check(office_api, key)) == (409, "settled")
 
 
-def test_a_request_is_about_ones_own_line_or_shift(office_api: OfficeApi) -> None:
+def test_request_must_name_either_an_own_entry_or_a_shift(office_api: OfficeApi) -> None:
     line = attended(office_api)
     other = office_api.headers_for("9" * 24)
     assert problem(ask(office_api, journal_id=line, by=other)) == (404, "no-such-journal")
@@ -196,7 +196,7 @@ def test_a_request_is_about_ones_own_line_or_shift(office_api: OfficeApi) -> Non
     assert problem(ask(office_api, journal_id=line, **same)) == (409, "nothing-to-correct")
 
 
-def test_one_request_at_a_time_until_it_is_withdrawn(office_api: OfficeApi) -> None:
+def test_volunteer_has_one_open_request_per_shift(office_api: OfficeApi) -> None:
     with ThreadPoolExecutor(6) as threads:
         answers = list(threads.map(lambda _: ask(office_api, shift_id=SHIFT).json, range(6)))
     [key] = {one["correction_id"] for one in answers}
@@ -211,7 +211,7 @@ def test_one_request_at_a_time_until_it_is_withdrawn(office_api: OfficeApi) -> N
     assert problem(check(office_api, key)) == (409, "settled")
 
 
-def test_a_back_entry_that_waits_is_decided_itself(office_api: OfficeApi) -> None:
+def test_pending_back_entry_blocks_accepting_a_request(office_api: OfficeApi) -> None:
     office_api.file_with_proof(
         check_in_at=at("09:00").isoformat(), check_out_at=at("12:00").isoformat()
     )
@@ -224,7 +224,7 @@ def test_a_back_entry_that_waits_is_decided_itself(office_api: OfficeApi) -> Non
     )
 
 
-def test_of_many_decisions_at_once_one_counts(office_api: OfficeApi) -> None:
+def test_concurrent_decisions_credit_once(office_api: OfficeApi) -> None:
     key = ask(office_api, shift_id=SHIFT).json["correction_id"]
     check(office_api, key)
     with ThreadPoolExecutor(6) as threads:
@@ -234,7 +234,7 @@ def test_of_many_decisions_at_once_one_counts(office_api: OfficeApi) -> None:
     office_api.service.recount()
 
 
-def test_lists_are_for_herself_for_the_checkers_and_for_who_decides(office_api: OfficeApi) -> None:
+def test_owner_checker_and_approver_each_see_their_list(office_api: OfficeApi) -> None:
     key = ask(office_api, shift_id=SHIFT).json["correction_id"]
     mine = office_api.request("GET", "corrections/me", by=office_api.volunteer).json["items"]
     assert [one["correction_id"] for one in mine] == [key]
@@ -251,7 +251,7 @@ def test_lists_are_for_herself_for_the_checkers_and_for_who_decides(office_api: 
     assert office_api.request("GET", "corrections", by=office_api.volunteer).status_code == 403
 
 
-def test_a_shift_that_is_not_over_waits(office_api: OfficeApi) -> None:
+def test_request_for_a_running_shift_is_refused(office_api: OfficeApi) -> None:
     keep(office_api.service, status="published", revision=2)
     office_api.service.clock.now = at("10:00")
     assert problem(ask(office_api, shift_id=SHIFT)) == (409, "not-ended-yet")

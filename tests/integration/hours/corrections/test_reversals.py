@@ -33,7 +33,7 @@ def credit_of(service: HoursService, name: str = "1", entry: int = 0) -> str:
     return f"{attendance(name=name)['attendance_id']}-{entry:03d}"
 
 
-def test_a_reversal_takes_the_minutes_back_with_its_reason(
+def test_reversal_deducts_the_minutes_and_records_the_reason(
     service: HoursService, reverse: Reverse
 ) -> None:
     service.credit(attendance())
@@ -57,13 +57,13 @@ def test_a_reversal_takes_the_minutes_back_with_its_reason(
     service.recount()
 
 
-def test_the_event_bears_the_request(service: HoursService, reverse: Reverse) -> None:
+def test_event_carries_the_request_id(service: HoursService, reverse: Reverse) -> None:
     service.credit(attendance())
     reverse(credit_of(service), **{"X-Request-Id": "request-42"})
     assert service.events("hours_corrected")[0]["requestid"] == "request-42"
 
 
-def test_the_same_attendance_does_not_bring_it_back_but_a_correction_does(
+def test_only_a_newer_revision_restores_a_reversed_credit(
     service: HoursService, reverse: Reverse
 ) -> None:
     service.credit(attendance())
@@ -78,7 +78,7 @@ def test_the_same_attendance_does_not_bring_it_back_but_a_correction_does(
     service.recount()
 
 
-def test_what_it_shared_goes_to_the_other_claim(service: HoursService, reverse: Reverse) -> None:
+def test_overlapping_minutes_go_to_the_other_attendance(service: HoursService, reverse: Reverse) -> None:
     service.credit(attendance("09:00", "11:30", name="early"))
     service.credit(attendance("10:00", "12:00", ("10:00", "12:00"), name="late"))
     assert service.minutes(VOLUNTEER) == 180
@@ -96,7 +96,7 @@ def test_a_second_reversal_is_refused(service: HoursService, reverse: Reverse) -
     assert (again.status_code, again.get_json()["type"]) == (409, "/problems/already-reversed")
 
 
-def test_a_repeated_request_gets_the_first_answer(service: HoursService, reverse: Reverse) -> None:
+def test_retry_returns_the_first_response(service: HoursService, reverse: Reverse) -> None:
     service.credit(attendance())
     first, again = (
         reverse(credit_of(service), **{"Idempotency-Key": "once-and-only"}) for _ in range(2)
@@ -106,7 +106,7 @@ def test_a_repeated_request_gets_the_first_answer(service: HoursService, reverse
     assert service.recount().journals == 2
 
 
-def test_only_a_credit_that_counts_can_be_reversed(service: HoursService, reverse: Reverse) -> None:
+def test_reversals_and_void_credits_cannot_be_reversed(service: HoursService, reverse: Reverse) -> None:
     service.credit(attendance())
     reverse(credit_of(service))
     assert reverse(credit_of(service, entry=1)).get_json()["type"] == "/problems/not-a-credit"
@@ -114,7 +114,7 @@ def test_only_a_credit_that_counts_can_be_reversed(service: HoursService, revers
     assert reverse(credit_of(service, "void")).get_json()["type"] == "/problems/not-a-credit"
 
 
-def test_nobody_reverses_her_own_hours(
+def test_administrator_cannot_reverse_own_hours(
     service: HoursService, reverse: Reverse, bearer: Callable[..., dict[str, str]]
 ) -> None:
     service.credit(attendance())
@@ -123,7 +123,7 @@ def test_nobody_reverses_her_own_hours(
     assert service.minutes(VOLUNTEER) == 148
 
 
-def test_of_many_at_once_one_reverses(service: HoursService, reverse: Reverse) -> None:
+def test_concurrent_reversals_write_once(service: HoursService, reverse: Reverse) -> None:
     service.credit(attendance())
     with ThreadPoolExecutor(8) as threads:
         answers = list(threads.map(lambda _: reverse(credit_of(service)).status_code, range(8)))
@@ -140,7 +140,7 @@ def test_a_reason_is_needed(service: HoursService, reverse: Reverse, reason: Any
     assert service.minutes(VOLUNTEER) == 148
 
 
-def test_what_was_moved_by_weeks_is_reversed_where_it_stands(
+def test_credit_moved_by_weeks_can_be_reversed(
     service: HoursService, reverse: Reverse
 ) -> None:
     service.credit(attendance())

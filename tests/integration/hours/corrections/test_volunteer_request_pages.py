@@ -19,20 +19,20 @@ def asking(site: VolunteerSite, **more: str) -> Any:
     return form
 
 
-def test_nothing_was_asked_for_yet(site: VolunteerSite) -> None:
+def test_empty_list_links_to_the_statement(site: VolunteerSite) -> None:
     page = site.open().get("/my/corrections")
     assert "您没有提交过更正申请" in page.text
     assert page.html.select_one("a[href='/hours'].btn")
 
 
-def test_the_form_begins_with_what_is_recorded(site: VolunteerSite) -> None:
+def test_form_is_prefilled_with_the_recorded_times(site: VolunteerSite) -> None:
     line = site.serve("10:00", "11:00")
     form = site.open().get(f"/my/corrections/new?journal_id={line}").forms[0]
     assert form["check_in_at"].value == "2026-05-03T10:00"
     assert form["check_out_at"].value == "2026-05-03T11:00"
 
 
-def test_she_asks_with_a_proof_and_sees_each_step(site: VolunteerSite) -> None:
+def test_volunteer_files_a_request_with_a_proof(site: VolunteerSite) -> None:
     form = asking(site)
     form["file"] = ("名单.png", PNG, "image/png")
     page = form.submit().follow()
@@ -46,7 +46,7 @@ def test_she_asks_with_a_proof_and_sees_each_step(site: VolunteerSite) -> None:
     assert "敬老院陪伴" in site.open().get("/my/corrections").text
 
 
-def test_a_wrong_file_files_nothing_and_what_was_typed_stays(site: VolunteerSite) -> None:
+def test_invalid_file_saves_nothing_and_keeps_the_input(site: VolunteerSite) -> None:
     form = asking(site)
     form["file"] = ("page.html", b"<script>", "text/html")
     page = form.submit(status=422)
@@ -55,7 +55,7 @@ def test_a_wrong_file_files_nothing_and_what_was_typed_stays(site: VolunteerSite
     assert site.service.database["corrections"].count_documents({}) == 0
 
 
-def test_wrong_times_stand_beside_their_field(site: VolunteerSite) -> None:
+def test_errors_appear_beside_their_fields(site: VolunteerSite) -> None:
     page = asking(site, check_out_at="2026-05-03T08:00").submit(status=422)
     assert page.html.select_one("#e-check_out_at").text == "结束时间必须晚于开始时间。"
     assert page.forms[0]["check_in_at"].value == "2026-05-03T09:00"
@@ -63,13 +63,13 @@ def test_wrong_times_stand_beside_their_field(site: VolunteerSite) -> None:
     assert page.html.select_one("#e-text").text == "必填，请填写。"
 
 
-def test_sent_twice_it_is_one_request(site: VolunteerSite) -> None:
+def test_double_submit_creates_one_request(site: VolunteerSite) -> None:
     form = asking(site)
     assert form.submit().location == form.submit().location
     assert site.service.database["corrections"].count_documents({}) == 1
 
 
-def test_she_withdraws_it_and_a_proof_comes_too_late(site: VolunteerSite) -> None:
+def test_withdrawn_request_accepts_no_proof(site: VolunteerSite) -> None:
     page = asking(site).submit().follow()
     upload, withdraw = page.forms[0], page.forms[1]
     upload["file"] = ("a.png", PNG, "image/png")
@@ -79,7 +79,7 @@ def test_she_withdraws_it_and_a_proof_comes_too_late(site: VolunteerSite) -> Non
     assert "不能再更改" in upload.submit(status=409).text
 
 
-def test_a_request_is_hers(site: VolunteerSite) -> None:
+def test_other_volunteers_cannot_read_or_withdraw_a_request(site: VolunteerSite) -> None:
     page = asking(site).submit().follow()
     path = page.request.path
     for end in ("", "/proof"):
@@ -93,7 +93,7 @@ def test_a_request_is_hers(site: VolunteerSite) -> None:
     site.open().get("/my/corrections/new", status=422)
 
 
-def test_a_form_of_another_site_does_nothing(site: VolunteerSite) -> None:
+def test_cross_site_form_is_refused(site: VolunteerSite) -> None:
     form = asking(site)
     assert form.submit(headers={"Origin": "https://evil.test"}, status=403)
     form["csrf"] = "guess"
@@ -101,7 +101,7 @@ def test_a_form_of_another_site_does_nothing(site: VolunteerSite) -> None:
     assert site.service.database["corrections"].count_documents({}) == 0
 
 
-def test_where_nothing_stands_she_names_the_shift(site: VolunteerSite) -> None:
+def test_volunteer_without_an_entry_requests_hours_for_a_shift(site: VolunteerSite) -> None:
     shift = "5" * 24
     times = {"start": at("09:00"), "end": at("11:30")}
     site.service.database["activities"].insert_one(
@@ -117,7 +117,7 @@ def test_where_nothing_stands_she_names_the_shift(site: VolunteerSite) -> None:
     browser.get(f"/my/corrections/new?shift_id={'4' * 24}", status=404)
 
 
-def test_her_long_days_say_what_waits(site: VolunteerSite) -> None:
+def test_long_days_page_shows_hours_awaiting_approval(site: VolunteerSite) -> None:
     assert "暂无超限时长" in site.open().get("/hours/long-days").text
     site.serve("08:00", "18:00", shift=("08:00", "18:00"))
     page = site.open().get("/hours").click("超限时长")

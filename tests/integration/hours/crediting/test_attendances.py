@@ -30,7 +30,7 @@ def test_an_attendance_is_credited_by_double_entry(service: HoursService) -> Non
     service.recount()
 
 
-def test_the_others_are_told_with_the_request_that_began_it(service: HoursService) -> None:
+def test_credit_event_carries_the_original_request_id(service: HoursService) -> None:
     data = attendance("09:02", "11:47", ("09:00", "11:30"))
     service.deliver(recorded(data, "request-77"))
     [event] = service.events()
@@ -41,7 +41,7 @@ def test_the_others_are_told_with_the_request_that_began_it(service: HoursServic
     assert event["data"]["explanation"]["en"].startswith("Attended 09:02–11:47 (shift 09:00–11:30)")
 
 
-def test_a_repeat_changes_nothing(service: HoursService) -> None:
+def test_duplicate_event_changes_nothing(service: HoursService) -> None:
     data = attendance()
     service.credit(data, data)
     before = list(service.database["accounts"].find())
@@ -52,7 +52,7 @@ def test_a_repeat_changes_nothing(service: HoursService) -> None:
     assert len(service.events()) == 1
 
 
-def test_only_service_is_credited_whatever_else_a_role_gives(service: HoursService) -> None:
+def test_only_service_attendances_are_credited(service: HoursService) -> None:
     served = attendance(gives="service", team_ids=["m1"], revision=3)
     learned, came = (attendance(name=one, gives=one) for one in ("training", "nothing"))
     service.credit(learned, served, came, learned)
@@ -62,7 +62,7 @@ def test_only_service_is_credited_whatever_else_a_role_gives(service: HoursServi
     assert event["data"]["attendance_revision"] == 3
 
 
-def test_a_correction_reverses_and_credits_anew(service: HoursService) -> None:
+def test_correction_reverses_the_credit_and_writes_a_new_one(service: HoursService) -> None:
     first = attendance("09:00", "10:00")
     service.credit(first)
     service.credit(attendance("09:00", "11:00", revision=2, reason="忘记签退"))
@@ -77,14 +77,14 @@ def test_a_correction_reverses_and_credits_anew(service: HoursService) -> None:
     service.recount()
 
 
-def test_a_correction_that_comes_first_makes_the_older_revision_void(service: HoursService) -> None:
+def test_older_revision_arriving_late_is_ignored(service: HoursService) -> None:
     service.credit(attendance("09:00", "11:00", revision=3, reason="更正"))
     service.credit(attendance("09:00", "10:00"))
     assert service.minutes(VOLUNTEER) == 120
     assert len(service.events()) == 1
 
 
-def test_a_voided_attendance_counts_nothing_and_may_come_back(service: HoursService) -> None:
+def test_voided_attendance_counts_nothing_until_restored(service: HoursService) -> None:
     service.credit(attendance())
     service.credit(attendance(revision=2, void=True, reason="代签"))
     [row] = service.database["accounts"].find({"_id": f"volunteer:{VOLUNTEER}"})
@@ -95,7 +95,7 @@ def test_a_voided_attendance_counts_nothing_and_may_come_back(service: HoursServ
     service.recount()
 
 
-def test_a_correction_by_days_frees_what_it_leaves(service: HoursService) -> None:
+def test_moving_an_attendance_frees_its_overlapping_minutes(service: HoursService) -> None:
     long = attendance("09:00", "11:30", name="long")
     later = attendance("10:00", "12:00", ("10:00", "12:00"), name="later")
     service.credit(long)
@@ -108,7 +108,7 @@ def test_a_correction_by_days_frees_what_it_leaves(service: HoursService) -> Non
     service.recount()
 
 
-def test_corrections_by_days_follow_one_another(service: HoursService) -> None:
+def test_repeatedly_moved_attendance_counts_once(service: HoursService) -> None:
     for revision, day in enumerate([0, 20, 40, 20], 1):
         service.credit(attendance("09:00", "11:30", day=day, revision=revision))
         service.credit(attendance("09:00", "11:30", day=day, revision=revision))
@@ -116,7 +116,7 @@ def test_corrections_by_days_follow_one_another(service: HoursService) -> None:
     assert service.recount().journals == 7
 
 
-def test_nothing_counted_is_a_journal_too(service: HoursService) -> None:
+def test_attendance_outside_the_shift_gets_a_zero_minute_journal(service: HoursService) -> None:
     service.credit(attendance("12:00", "13:00", ("09:00", "11:30")))
     [journal] = service.journals()
     assert [line["minutes"] for line in journal["lines"]] == [0, 0]
@@ -124,7 +124,7 @@ def test_nothing_counted_is_a_journal_too(service: HoursService) -> None:
     service.recount()
 
 
-def test_poison_does_not_take_its_neighbours(service: HoursService) -> None:
+def test_invalid_events_do_not_block_the_rest_of_the_batch(service: HoursService) -> None:
     wrong = attendance("11:00", "09:00", name="wrong")
     long = attendance("09:00", "09:01", name="long", check_out_at=format_instant(at("33:01")))
     good = [attendance(name=f"good {n}", volunteer_id=f"v{n}") for n in range(5)]
@@ -135,7 +135,7 @@ def test_poison_does_not_take_its_neighbours(service: HoursService) -> None:
     assert service.recount().journals == 5
 
 
-def test_an_attendance_that_changes_hands_is_poison_alone(service: HoursService) -> None:
+def test_revision_with_another_volunteer_is_rejected_alone(service: HoursService) -> None:
     service.credit(attendance(name="mine"))
     stolen = attendance(name="mine", volunteer_id="thief", revision=2)
     outcomes = service.deliver(
@@ -146,7 +146,7 @@ def test_an_attendance_that_changes_hands_is_poison_alone(service: HoursService)
     service.recount()
 
 
-def test_leaving_and_coming_back_is_one_attendance(service: HoursService) -> None:
+def test_two_check_ins_to_one_shift_count_as_one_attendance(service: HoursService) -> None:
     service.credit(attendance("09:00", "10:00", name="1", shift_id="s"))
     service.credit(attendance("10:30", "11:00", name="2", shift_id="s"))
     [issued] = service.database["accounts"].find({"organisation_id": ORGANISATION})
@@ -154,7 +154,7 @@ def test_leaving_and_coming_back_is_one_attendance(service: HoursService) -> Non
     service.recount()
 
 
-def test_a_star_is_told_once_even_after_a_reversal(service: HoursService) -> None:
+def test_star_event_is_published_once_even_after_a_reversal(service: HoursService) -> None:
     days = [attendance("09:00", "17:00", ("09:00", "17:00"), name=f"{n}", day=n) for n in range(13)]
     service.credit(*days[:12])
     assert service.events("star_reached") == []
@@ -167,14 +167,14 @@ def test_a_star_is_told_once_even_after_a_reversal(service: HoursService) -> Non
     assert len(service.events("star_reached")) == 1
 
 
-def test_several_stars_in_one_batch_are_each_told(service: HoursService) -> None:
+def test_each_star_reached_in_a_batch_gets_an_event(service: HoursService) -> None:
     service.credit(
         *(attendance("09:00", "17:00", ("09:00", "17:00"), name=f"{n}", day=n) for n in range(38))
     )
     assert [event["data"]["star"] for event in service.events("star_reached")] == [1, 2]
 
 
-def test_the_events_of_a_batch_ride_on_its_page(service: HoursService) -> None:
+def test_events_of_a_batch_are_stored_on_its_block(service: HoursService) -> None:
     service.credit(*(attendance(name=f"{n}", volunteer_id=f"v{n}") for n in range(120)))
     [page] = service.database["journals"].find({"outbox": {"$exists": True}})
     assert (page["kind"], page["count"], len(service.events())) == ("page", 120, 120)

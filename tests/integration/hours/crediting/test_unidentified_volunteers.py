@@ -14,7 +14,7 @@ def told(service: HoursService, revision: int, identified: bool) -> None:
     service.replicate(VolunteerRegistered, state | {"revision": revision, "identified": identified})
 
 
-def test_they_wait_and_count_once_she_is_identified(service: HoursService) -> None:
+def test_hours_are_held_until_the_volunteer_is_identified(service: HoursService) -> None:
     told(service, 1, identified=False)
     first = attendance("09:00", "11:00", identified=False)
     later = attendance("09:00", "11:00", name="2", day=1, identified=False)

@@ -17,7 +17,7 @@ def test_fragments_follow_a_language_switch_at_once(office_site):
     assert '<!--# include virtual="/activities/parts/office?lang=zh" -->' in page.text
 
 
-def test_where_nothing_waits_it_says_so(office_site: OfficeSite) -> None:
+def test_start_page_says_when_there_are_no_tasks(office_site: OfficeSite) -> None:
     page = office_site.open().get("/office")
     assert "You have no tasks" in page.text
     assert '<!--# include virtual="/activities/parts/office" -->' in page.text
@@ -26,7 +26,7 @@ def test_where_nothing_waits_it_says_so(office_site: OfficeSite) -> None:
     assert page.html.find("a", href="/organise/held")
 
 
-def test_what_waits_is_counted_and_each_number_leads_to_its_list(office_site: OfficeSite) -> None:
+def test_each_task_count_links_to_its_list(office_site: OfficeSite) -> None:
     office_site.file_with_proof()
     office_site.serve("06:00", "20:00", shift=("06:00", "20:00"), name="long")
     ask(office_site, shift_id=SHIFT)
@@ -48,7 +48,7 @@ def test_what_waits_is_counted_and_each_number_leads_to_its_list(office_site: Of
         assert browser.get(href).status_int == 200
 
 
-def test_an_organiser_sees_her_share(office_site: OfficeSite) -> None:
+def test_organiser_sees_only_organiser_tasks(office_site: OfficeSite) -> None:
     office_site.file_with_proof()
     ask(office_site, shift_id=SHIFT)
     page = office_site.open(FILER, ORGANISERS).get("/office")
@@ -58,7 +58,7 @@ def test_an_organiser_sees_her_share(office_site: OfficeSite) -> None:
     assert "/office/reports/export" not in page.text
 
 
-def test_what_is_late_stands_first_with_its_day(office_site: OfficeSite) -> None:
+def test_overdue_task_comes_first_with_its_deadline(office_site: OfficeSite) -> None:
     office_site.file_with_proof()
     office_site.service.clock.now = at("18:00", 5)
     rows = "ul[aria-labelledby=today] > li"
@@ -75,7 +75,7 @@ def test_what_is_late_stands_first_with_its_day(office_site: OfficeSite) -> None
     assert office_site.visitor(office_site.api.application).get("/hours/parts/late").text == ""
 
 
-def test_the_pictures_add_up_to_the_totals(office_site: OfficeSite) -> None:
+def test_charts_add_up_to_the_totals(office_site: OfficeSite) -> None:
     office_site.serve()
     office_site.serve("13:00", "14:00", shift=("13:00", "14:00"), name="2", kind="teaching")
     office_site.serve("09:00", "10:00", name="3", day=31)
@@ -98,7 +98,7 @@ def test_the_pictures_add_up_to_the_totals(office_site: OfficeSite) -> None:
     assert office_site.open().get("/office", {"organisation_id": "e" * 24}, status=403)
 
 
-def test_attendances_by_kind_are_those_of_the_accounts(office_site: OfficeSite) -> None:
+def test_attendances_by_kind_match_the_accounts(office_site: OfficeSite) -> None:
     """In and out twice is once; what was voided or reversed is not there."""
     office_site.serve("09:00", "10:00", name="a", shift_id="5" * 24)
     office_site.serve("10:10", "11:00", name="b", shift_id="5" * 24)
@@ -114,7 +114,7 @@ def test_attendances_by_kind_are_those_of_the_accounts(office_site: OfficeSite) 
     assert found["attendances"] == 2
 
 
-def test_findings_are_counted_too(office_site: OfficeSite) -> None:
+def test_open_findings_are_listed_as_tasks(office_site: OfficeSite) -> None:
     for day in range(2):
         office_site.serve("21:00", "25:00", shift=("21:00", "25:00"), day=day, name=f"n{day}")
     office_site.service.clock.now = at("26:00", 1)
@@ -127,7 +127,7 @@ def test_findings_are_counted_too(office_site: OfficeSite) -> None:
     assert "/office/findings" in links
 
 
-def test_what_takes_long_to_count_is_kept_for_five_minutes(office_site: OfficeSite) -> None:
+def test_charts_are_cached_for_five_minutes(office_site: OfficeSite) -> None:
     def kinds() -> list[str]:
         page = office_site.open().get("/office?year=2026")
         pictures = {one.caption.text: one for one in page.html.select("table.bars")}

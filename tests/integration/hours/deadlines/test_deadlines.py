@@ -100,7 +100,7 @@ def test_a_year_without_a_calendar_gives_a_warning(town: HoursService, due: Any)
     assert "请升级系统" in found["warning"]
 
 
-def test_what_is_closed_or_to_come_is_not_due(town: HoursService, due: Any) -> None:
+def test_closed_cancelled_and_future_activities_have_no_deadline(town: HoursService, due: Any) -> None:
     end = datetime(2026, 5, 3, 17, tzinfo=ZONE)
     held(town, "closed", end, "closed")
     held(town, "cancelled", end, "cancelled")
@@ -109,7 +109,7 @@ def test_what_is_closed_or_to_come_is_not_due(town: HoursService, due: Any) -> N
     assert due()["items"] == []
 
 
-def test_its_person_is_reminded_once_before_and_once_when_late(
+def test_person_in_charge_is_reminded_once_before_and_once_after_the_deadline(
     town: HoursService, due: Any
 ) -> None:
     held(town, "sweeping", datetime(2026, 11, 6, 17, tzinfo=ZONE))
@@ -129,7 +129,7 @@ def test_its_person_is_reminded_once_before_and_once_when_late(
     assert due()["items"] == []
 
 
-def test_what_waits_for_coordinators_is_there_the_most_urgent_first(
+def test_coordinators_tasks_are_listed_most_urgent_first(
     town: HoursService, due: Any
 ) -> None:
     town.clock.now = datetime(2026, 5, 6, 9, tzinfo=ZONE)

@@ -63,7 +63,7 @@ def test_eight_hours_count_at_once(approvals: ApprovalClient) -> None:
     assert approvals.waiting("b", COUNTY) == []
 
 
-def test_more_waits_for_the_parent_organisation(approvals: ApprovalClient) -> None:
+def test_hours_over_eight_need_the_parent_organisations_approval(approvals: ApprovalClient) -> None:
     approvals.serve("08:00", "18:00")
     assert approvals.minutes() == 480
     [day] = approvals.waiting("b", COUNTY)
@@ -105,7 +105,7 @@ def test_two_approvals_by_one_person_under_two_roles_are_refused(approvals: Appr
     assert len(approvals.waiting("c", CITY)) == 1
 
 
-def test_where_nobody_is_above_two_persons_of_the_root_decide(approvals: ApprovalClient) -> None:
+def test_root_organisation_needs_two_different_approvers(approvals: ApprovalClient) -> None:
     approvals.serve("06:00", "20:00", at=CITY)
     assert approvals.decide("b", CITY).status_code == 200
     assert approvals.decide("b", CITY).get_json()["type"] == "/problems/same-person-twice"
@@ -113,7 +113,7 @@ def test_where_nobody_is_above_two_persons_of_the_root_decide(approvals: Approva
     assert approvals.minutes() == 840
 
 
-def test_nobody_decides_about_her_own_day_or_what_she_recorded(approvals: ApprovalClient) -> None:
+def test_owner_and_recorder_cannot_decide(approvals: ApprovalClient) -> None:
     approvals.serve("08:00", "18:00", recorded_by="d" * 24)
     assert approvals.decide("a", COUNTY).get_json()["type"] == "/problems/own-hours"
     assert approvals.decide("d", COUNTY).get_json()["type"] == "/problems/own-record"
@@ -145,7 +145,7 @@ def test_declined_hours_stay_uncounted_until_the_day_changes(
     assert [day["held"] for day in approvals.waiting("c", COUNTY)] == [180]
 
 
-def test_the_day_is_hers_whoever_she_serves(approvals: ApprovalClient) -> None:
+def test_daily_limit_applies_across_organisations(approvals: ApprovalClient) -> None:
     """The limit is of the person and the day: the later service waits, and its levels decide."""
     approvals.serve("08:00", "14:00", name="1")
     approvals.serve("15:00", "20:00", at=COUNTY, name="2")
@@ -157,7 +157,7 @@ def test_the_day_is_hers_whoever_she_serves(approvals: ApprovalClient) -> None:
     assert approvals.minutes() == 660
 
 
-def test_a_correction_keeps_what_was_approved(approvals: ApprovalClient) -> None:
+def test_correction_keeps_the_approved_limit(approvals: ApprovalClient) -> None:
     approvals.serve("08:00", "18:00")
     approvals.decide("b", COUNTY)
     approvals.serve("08:00", "19:00", revision=2, reason="更正")
@@ -169,7 +169,7 @@ def test_a_correction_keeps_what_was_approved(approvals: ApprovalClient) -> None
     assert (again.status_code, again.get_json()["type"]) == (409, "/problems/nothing-waits")
 
 
-def test_of_many_at_once_one_decides(approvals: ApprovalClient) -> None:
+def test_concurrent_approvals_apply_once(approvals: ApprovalClient) -> None:
     approvals.serve("08:00", "18:00")
     with ThreadPoolExecutor(6) as threads:
         answers = list(threads.map(lambda who: approvals.decide(who, COUNTY).status_code, "bcdef0"))
@@ -193,7 +193,7 @@ def test_a_day_that_is_not_long_is_not_found(approvals: ApprovalClient, day: str
         {"decision": "maybe"},
     ],
 )
-def test_what_makes_no_sense_is_said(approvals: ApprovalClient, wrong: dict[str, Any]) -> None:
+def test_invalid_decision_is_refused_with_the_field(approvals: ApprovalClient, wrong: dict[str, Any]) -> None:
     approvals.serve("08:00", "18:00")
     answer = approvals.decide("b", COUNTY, **wrong)
     assert answer.status_code == 422
@@ -201,7 +201,7 @@ def test_what_makes_no_sense_is_said(approvals: ApprovalClient, wrong: dict[str,
     assert approvals.minutes() == 480
 
 
-def test_a_night_shift_belongs_to_the_day_she_came(approvals: ApprovalClient) -> None:
+def test_night_shift_belongs_to_its_check_in_day(approvals: ApprovalClient) -> None:
     approvals.serve("20:00", "30:00", name="night")
     approvals.serve("33:00", "40:00", name="day")
     assert approvals.minutes() == 480 + 420

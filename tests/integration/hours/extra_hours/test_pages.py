@@ -18,7 +18,7 @@ def long_day(office_site: OfficeSite) -> Any:
     return office_site.open().get("/office/approvals").click(href=DAY)
 
 
-def test_what_is_approved_counts_and_the_next_one_is_offered(
+def test_decision_is_applied_and_the_next_day_is_shown(
     office_site: OfficeSite, long_day: Any
 ) -> None:
     more = {"day": 1, "name": "next"}
@@ -34,7 +34,7 @@ def test_what_is_approved_counts_and_the_next_one_is_offered(
     assert office_site.service.minutes(VOLUNTEER) == 540 + 480
 
 
-def test_what_was_typed_stays_beside_what_is_wrong_with_it(long_day: Any) -> None:
+def test_errors_appear_beside_their_fields_and_input_is_kept(long_day: Any) -> None:
     page = submit(find_form(long_day, "decision"), minutes_up_to="900", reason="防汛值守")
     assert page.status_int == 422
     assert (
@@ -46,12 +46,12 @@ def test_what_was_typed_stays_beside_what_is_wrong_with_it(long_day: Any) -> Non
     assert page.html.select_one("#e-reason").text == "Fill in this field."
 
 
-def test_stored_markup_is_text(long_day: Any) -> None:
+def test_activity_title_is_escaped(long_day: Any) -> None:
     assert SCRIPT not in long_day.text
     assert SCRIPT in long_day.html.select_one("table").text
 
 
-def test_whom_it_concerns_is_told_beforehand_that_she_cannot_decide(
+def test_owner_and_recorder_see_why_they_cannot_decide(
     office_site: OfficeSite,
 ) -> None:
     office_site.serve("08:00", "18:00", shift=("08:00", "18:00"), recorded_by=FILER)
@@ -63,7 +63,7 @@ def test_whom_it_concerns_is_told_beforehand_that_she_cannot_decide(
     office_site.open(APPROVER, [("coordinator", PATH)]).get(DAY, status=403)
 
 
-def test_forms_of_whom_it_concerns_are_refused(office_site: OfficeSite, long_day: Any) -> None:
+def test_owners_forged_approval_is_refused(office_site: OfficeSite, long_day: Any) -> None:
     browser = office_site.open(VOLUNTEER)
     page = browser.get("/office/rules/change")
     fields = {
@@ -78,7 +78,7 @@ def test_forms_of_whom_it_concerns_are_refused(office_site: OfficeSite, long_day
 @pytest.mark.parametrize(
     "path", [f"/office/approvals/{VOLUNTEER}/2026-05-09", "/office/approvals/x/y"]
 )
-def test_a_day_without_anything_over_is_not_there(office_site: OfficeSite, path: str) -> None:
+def test_day_without_extra_hours_returns_404(office_site: OfficeSite, path: str) -> None:
     page = office_site.open().get(path, status=404)
     assert "This volunteer has no extra hours on that day." in page.html.select_one("main").text
     assert not page.html.select("main form")

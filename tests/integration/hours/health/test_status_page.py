@@ -13,7 +13,7 @@ from tests.integration.hours.access_matrix.callers import VOLUNTEER
 BANNER = "/hours/parts/health-banner"
 
 
-def test_it_puts_all_together(site: Any) -> None:
+def test_status_page_includes_every_service(site: Any) -> None:
     for language, title in (("zh", "系统状态"), ("en", "System status")):
         page = site.open(grants=[("coordinator", "/a/")], language=language)
         page = page.get(f"/office/health?lang={language}")
@@ -26,12 +26,12 @@ def test_it_puts_all_together(site: Any) -> None:
     assert ".answer:empty" in site.open().get(sheet["href"]).text
 
 
-def test_the_banks_own_piece_names_its_work(site: Any) -> None:
+def test_hours_fragment_reports_an_unresponsive_worker(site: Any) -> None:
     browser = site.open(grants=[("coordinator", "/a/")])
     assert "后台程序无响应" in browser.get("/hours/parts/health").text
 
 
-def test_only_coordinators_see_it(site: Any) -> None:
+def test_status_page_requires_a_coordinator(site: Any) -> None:
     site.open().get("/office/health", status=403)
     site.open(VOLUNTEER, [("organiser", "/a/")]).get("/office/health", status=403)
     assert site.open(None).get("/office/health").status_int == 303
@@ -76,7 +76,7 @@ def test_every_office_page_has_the_banner_for_coordinators(site: Any) -> None:
     assert "急事请打电话" in coordinator.get(BANNER).text
 
 
-def test_administrator_is_warned_at_home_that_no_message_would_reach_her(site: Any) -> None:
+def test_administrator_without_contact_details_is_warned_on_the_home_page(site: Any) -> None:
     record_round(site, make_check("contact", "warning"))
     open_status(site)
     administrator = site.open(grants=[("administrator", "/a/")])

@@ -94,7 +94,7 @@ def kept(service: HoursService) -> Kept:
     **examples(60), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
 )
 @given(season(), st.data())
-def test_order_repeats_and_batches_do_not_matter(
+def test_balances_do_not_depend_on_order_duplicates_or_batches(
     service: HoursService, told: list[Data], data: st.DataObject
 ) -> None:
     empty(service)
@@ -113,7 +113,7 @@ def test_order_repeats_and_batches_do_not_matter(
     **examples(30), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
 )
 @given(season(), st.data())
-def test_reversals_between_deliveries_stay(
+def test_redelivery_does_not_undo_reversals(
     service: HoursService, told: list[Data], data: st.DataObject
 ) -> None:
     empty(service)

@@ -48,7 +48,7 @@ def test_a_batch_of_200_takes_five_round_trips(
     assert len(commands.names) / 198 <= 0.03
 
 
-def test_a_batch_of_repeats_only_reads(counted_service: HoursService, commands: Commands) -> None:
+def test_batch_of_duplicates_only_reads(counted_service: HoursService, commands: Commands) -> None:
     told = [attendance(name=f"{n}", volunteer_id=f"v{n}") for n in range(50)]
     counted_service.credit(*told)
     commands.names.clear()
@@ -56,7 +56,7 @@ def test_a_batch_of_repeats_only_reads(counted_service: HoursService, commands: 
     assert commands.names == ["find", "commitTransaction"]
 
 
-def test_a_balance_takes_one(
+def test_balance_takes_one_round_trip(
     counted_service: HoursService, commands: Commands, clock: SettableClock
 ) -> None:
     counted_service.credit(attendance(volunteer_id="v"))
@@ -65,7 +65,7 @@ def test_a_balance_takes_one(
     assert commands.names == ["find"]
 
 
-def test_corrections_and_overlaps_take_a_few_more(
+def test_batch_of_corrections_takes_eight_round_trips(
     counted_service: HoursService, commands: Commands
 ) -> None:
     told = [attendance(name=f"{n}", volunteer_id=f"v{n}") for n in range(200)]

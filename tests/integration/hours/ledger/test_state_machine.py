@@ -157,7 +157,7 @@ def machine(service: HoursService, make_database: Callable[[str], Db]) -> type[B
 
 
 @pytest.mark.sampled
-def test_both_books_hold_whatever_happens(machine: type[BothBooks]) -> None:
+def test_both_ledgers_stay_consistent_under_random_operations(machine: type[BothBooks]) -> None:
     run_state_machine_as_test(
         machine,
         settings=settings(

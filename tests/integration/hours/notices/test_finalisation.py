@@ -85,7 +85,7 @@ def test_a_notice_opened_without_the_2027_schedule_is_extended(jobs: NoticeJobs)
     assert jobs.batches()[0]["due"] == datetime(2027, 2, 17, tzinfo=ZONE)
 
 
-def test_without_notice_it_is_final_at_once(jobs: NoticeJobs) -> None:
+def test_credit_is_final_at_once_with_zero_notice_days(jobs: NoticeJobs) -> None:
     set_rules(jobs, notice_days=0)
     jobs.service.credit(attendance())
     jobs.open_notices()
@@ -93,7 +93,7 @@ def test_without_notice_it_is_final_at_once(jobs: NoticeJobs) -> None:
     assert jobs.wallet() == 148
 
 
-def test_a_kind_has_its_weight_and_parts_of_a_minute_are_cut_off(jobs: NoticeJobs) -> None:
+def test_earnings_are_weighted_by_activity_kind_and_rounded_down(jobs: NoticeJobs) -> None:
     set_rules(jobs, notice_days=0, weights={"elderly": 150, "other": 10})
     jobs.service.credit(attendance("09:00", "09:01"))
     jobs.open_notices()
@@ -101,7 +101,7 @@ def test_a_kind_has_its_weight_and_parts_of_a_minute_are_cut_off(jobs: NoticeJob
     assert jobs.wallet() == 1
 
 
-def test_what_passes_the_cap_is_donated(jobs: NoticeJobs) -> None:
+def test_earnings_over_the_cap_are_donated(jobs: NoticeJobs) -> None:
     set_rules(jobs, notice_days=0, cap_minutes=200)
     jobs.service.credit(attendance(name="1"), attendance(name="2", day=1))
     jobs.open_notices()
@@ -110,7 +110,7 @@ def test_what_passes_the_cap_is_donated(jobs: NoticeJobs) -> None:
     assert jobs.wallet(pool_wallet(ORGANISATION)) == 96
 
 
-def test_a_reversal_during_the_notice_leaves_nothing(jobs: NoticeJobs) -> None:
+def test_credit_reversed_during_the_notice_earns_nothing(jobs: NoticeJobs) -> None:
     jobs.service.credit(attendance())
     jobs.open_notices()
     jobs.service.credit(attendance(revision=2, void=True, reason="没有来"))
@@ -122,7 +122,7 @@ def test_a_reversal_during_the_notice_leaves_nothing(jobs: NoticeJobs) -> None:
     assert jobs.service.database["currency_journals"].count_documents({}) == 0
 
 
-def test_a_reversal_that_was_not_seen_yet_earns_nothing(jobs: NoticeJobs) -> None:
+def test_credit_with_an_unprocessed_reversal_earns_nothing(jobs: NoticeJobs) -> None:
     """It may stand on another chain, whose blocks come later."""
     jobs.service.credit(attendance())
     jobs.open_notices()
@@ -134,7 +134,7 @@ def test_a_reversal_that_was_not_seen_yet_earns_nothing(jobs: NoticeJobs) -> Non
     assert jobs.wallet() == 0
 
 
-def test_a_reversal_afterwards_takes_back_what_was_earned_and_capped(jobs: NoticeJobs) -> None:
+def test_later_reversal_deducts_the_earning_and_its_cap_donation(jobs: NoticeJobs) -> None:
     set_rules(jobs, notice_days=0, cap_minutes=100)
     jobs.service.credit(attendance())
     jobs.open_notices()
@@ -149,7 +149,7 @@ def test_a_reversal_afterwards_takes_back_what_was_earned_and_capped(jobs: Notic
 
 
 @pytest.mark.parametrize("dies_after", ["open", "close", "follow"])
-def test_dying_anywhere_earns_once(jobs: NoticeJobs, dies_after: str) -> None:
+def test_credit_earns_once_after_a_crash_at_any_step(jobs: NoticeJobs, dies_after: str) -> None:
     """Each step is done again from where the last one that was noted ended."""
     set_rules(jobs, notice_days=0)
     jobs.service.credit(attendance(name="1"), attendance(name="2", day=1))
@@ -169,7 +169,7 @@ def test_dying_anywhere_earns_once(jobs: NoticeJobs, dies_after: str) -> None:
     assert jobs.batches() == []
 
 
-def test_a_line_under_objection_stays_until_it_is_decided(jobs: NoticeJobs) -> None:
+def test_credit_under_objection_is_held_until_the_decision(jobs: NoticeJobs) -> None:
     jobs.service.credit(attendance(name="1"), attendance(name="2", day=1))
     jobs.open_notices()
     [batch] = jobs.batches()
@@ -185,7 +185,7 @@ def test_a_line_under_objection_stays_until_it_is_decided(jobs: NoticeJobs) -> N
     assert jobs.batches() == []
 
 
-def test_a_restored_attendance_earns_its_currency_again(jobs: NoticeJobs) -> None:
+def test_restored_attendance_earns_time_credits_again(jobs: NoticeJobs) -> None:
     for revision, is_void, balance in ((1, False, 148), (2, True, 0), (3, False, 148)):
         jobs.service.credit(attendance(revision=revision, void=is_void))
         jobs.open_notices()

@@ -52,7 +52,7 @@ def test_members_see_the_notice_and_strangers_do_not(notice: Any) -> None:
     assert answer.status_code == 403
 
 
-def test_an_objection_holds_the_line_until_it_is_dismissed(jobs: NoticeJobs, notice: Any) -> None:
+def test_objection_holds_the_credit_until_it_is_dismissed(jobs: NoticeJobs, notice: Any) -> None:
     raised = objected(notice)
     assert raised.status_code == 201, raised.json
     assert objected(notice).json == raised.json, "once a person and line"
@@ -69,7 +69,7 @@ def test_an_objection_holds_the_line_until_it_is_dismissed(jobs: NoticeJobs, not
     assert mine["decision_reason"] == "签到照片里有她"
 
 
-def test_an_upheld_one_reverses_the_credit(jobs: NoticeJobs, notice: Any) -> None:
+def test_upheld_objection_reverses_the_credit(jobs: NoticeJobs, notice: Any) -> None:
     key = objected(notice).json["objection_id"]
     assert decided(notice, key, "upheld").json["status"] == "upheld"
     assert jobs.service.minutes(VOLUNTEER) == 0
@@ -82,7 +82,7 @@ def test_an_upheld_one_reverses_the_credit(jobs: NoticeJobs, notice: Any) -> Non
     jobs.service.recount()
 
 
-def test_who_may_not(notice: Any, jobs: NoticeJobs) -> None:
+def test_owner_and_outsiders_cannot_object_and_parties_cannot_decide(notice: Any, jobs: NoticeJobs) -> None:
     assert objected(notice, VOLUNTEER).json["type"].endswith("own-line")
     assert objected(notice, STRANGER).json["type"].endswith("not-of-the-organisation")
     key = objected(notice).json["objection_id"]
@@ -99,13 +99,13 @@ def test_who_may_not(notice: Any, jobs: NoticeJobs) -> None:
     assert elsewhere.status_code == 403
 
 
-def test_after_the_notice_nobody_objects(jobs: NoticeJobs, notice: Any) -> None:
+def test_objection_after_the_notice_is_refused(jobs: NoticeJobs, notice: Any) -> None:
     jobs.set_time(2026, 5, 20)
     jobs.finalise()
     assert objected(notice).json["type"].endswith("not-in-notice")
 
 
-def test_two_who_decide_at_once(jobs: NoticeJobs, notice: Any) -> None:
+def test_concurrent_decisions_reverse_once(jobs: NoticeJobs, notice: Any) -> None:
     key = objected(notice).json["objection_id"]
     deciders = [id_from("decider", str(one)) for one in range(4)]
     with ThreadPoolExecutor(4) as pool:
@@ -114,7 +114,7 @@ def test_two_who_decide_at_once(jobs: NoticeJobs, notice: Any) -> None:
     assert len(jobs.service.journals(kind="reversal")) == 1
 
 
-def test_the_sides_are_told(jobs: NoticeJobs, notice: Any) -> None:
+def test_objector_and_volunteer_are_notified(jobs: NoticeJobs, notice: Any) -> None:
     key = objected(notice).json["objection_id"]
     decided(notice, key, "dismissed")
     rows = jobs.service.database["objections"].find()
@@ -126,7 +126,7 @@ def test_the_sides_are_told(jobs: NoticeJobs, notice: Any) -> None:
     ]
 
 
-def test_pages(jobs: NoticeJobs, notice: Any, service: HoursService) -> None:
+def test_notice_is_paginated(jobs: NoticeJobs, notice: Any, service: HoursService) -> None:
     for day in range(1, 5):
         service.credit(
             attendance(name=f"more{day}", day=day), attendance(name=f"late{day}", day=day + 9)
@@ -141,7 +141,7 @@ def test_pages(jobs: NoticeJobs, notice: Any, service: HoursService) -> None:
     assert len(seen) == len(set(seen)) == 9
 
 
-def test_the_statement_says_how_far_a_line_has_come(jobs: NoticeJobs, notice: Any) -> None:
+def test_statement_shows_notice_held_and_final_states(jobs: NoticeJobs, notice: Any) -> None:
     def state() -> tuple[str, bool]:
         [line] = notice("GET", "/hours/me/statement", VOLUNTEER).json["items"]
         return line["state"], line["notice_until"] is not None

@@ -15,7 +15,7 @@ def objection(office_site: OfficeSite) -> str:
     return f"/office/objections/{answer.json['objection_id']}"
 
 
-def test_an_upheld_one_reverses_the_hours(office_site: OfficeSite, objection: str) -> None:
+def test_upheld_objection_reverses_the_hours(office_site: OfficeSite, objection: str) -> None:
     browser = office_site.open()
     page = browser.get("/office/objections").click(href=objection)
     assert "当天没有看到她" in page.text
@@ -29,7 +29,7 @@ def test_an_upheld_one_reverses_the_hours(office_site: OfficeSite, objection: st
     assert not settled.html.select("textarea")
 
 
-def test_a_reason_is_asked_for_and_the_choice_stays(
+def test_missing_reason_is_refused_and_the_verdict_stays_selected(
     office_site: OfficeSite, objection: str
 ) -> None:
     page = submit(
@@ -42,7 +42,7 @@ def test_a_reason_is_asked_for_and_the_choice_stays(
 
 
 @pytest.mark.parametrize("who", [VOLUNTEER, CHECKER, FILER])
-def test_nobody_concerned_decides(office_site: OfficeSite, objection: str, who: str) -> None:
+def test_owner_objector_and_recorder_cannot_decide(office_site: OfficeSite, objection: str, who: str) -> None:
     page = office_site.open(who).get(objection)
     assert "You cannot make this decision" in page.text
     assert not page.html.select("textarea")

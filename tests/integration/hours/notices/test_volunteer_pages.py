@@ -4,13 +4,13 @@ from tests.integration.hours.access_matrix.callers import OTHER, TOWN, VOLUNTEER
 from tests.integration.hours.volunteer_site import VolunteerSite
 
 
-def test_nothing_is_in_notice(site: VolunteerSite) -> None:
+def test_pages_say_when_there_are_no_notices_or_objections(site: VolunteerSite) -> None:
     page = site.open().get("/notice")
     assert "暂无公示中的时长" in page.text
     assert "您没有提出过异议" in page.click("我提出的异议").text
 
 
-def test_a_member_objects_and_the_line_is_held(site: VolunteerSite) -> None:
+def test_members_objection_holds_the_credit(site: VolunteerSite) -> None:
     line = site.serve()
     page = site.open(OTHER).get("/notice")
     assert "王秀英" in page.text
@@ -23,7 +23,7 @@ def test_a_member_objects_and_the_line_is_held(site: VolunteerSite) -> None:
     assert OTHER not in site.open().get(f"/hours/{line}").text
 
 
-def test_ones_own_line_leads_to_the_pass_book(site: VolunteerSite) -> None:
+def test_own_entry_links_to_the_statement_and_cannot_be_objected_to(site: VolunteerSite) -> None:
     line = site.serve()
     browser = site.open()
     assert browser.get("/notice").html.select_one(f"a[href='/hours/{line}']")
@@ -32,7 +32,7 @@ def test_ones_own_line_leads_to_the_pass_book(site: VolunteerSite) -> None:
     assert "申请更正" in form.submit(status=403).text
 
 
-def test_a_reason_is_asked_for_and_kept(site: VolunteerSite) -> None:
+def test_too_short_reason_is_refused_and_stays_in_the_form(site: VolunteerSite) -> None:
     line = site.serve()
     form = site.open(OTHER).get(f"/notice/{line}").forms[0]
     form["reason"] = "啊"
@@ -41,7 +41,7 @@ def test_a_reason_is_asked_for_and_kept(site: VolunteerSite) -> None:
     assert page.forms[0]["reason"].value.strip() == "啊"
 
 
-def test_what_is_not_in_notice_cannot_be_objected_to(site: VolunteerSite) -> None:
+def test_entry_outside_public_notice_cannot_be_objected_to(site: VolunteerSite) -> None:
     line = site.serve()
     unknown = site.open(OTHER).get("/notice/nothing-000", status=409)
     assert "不在公示期内" in unknown.html.select_one("main").text
@@ -52,7 +52,7 @@ def test_what_is_not_in_notice_cannot_be_objected_to(site: VolunteerSite) -> Non
     assert list(site.service.database["objections"].find()) == []
 
 
-def test_who_is_of_another_organisation_sees_nothing(site: VolunteerSite) -> None:
+def test_member_of_another_organisation_cannot_see_the_notice(site: VolunteerSite) -> None:
     line = site.serve()
     elsewhere = {"$set": {"organisation_path": f"/{'9' * 24}/", "organisation_id": "9" * 24}}
     site.service.database["people"].update_one({"_id": OTHER}, elsewhere)
@@ -61,7 +61,7 @@ def test_who_is_of_another_organisation_sees_nothing(site: VolunteerSite) -> Non
     assert "王秀英" not in site.open(OTHER).get("/notice").text
 
 
-def test_the_notice_is_read_page_by_page(site: VolunteerSite) -> None:
+def test_notice_is_paginated(site: VolunteerSite) -> None:
     site.serve_days(22)
     page = site.open(VOLUNTEER).get("/notice")
     assert len(page.html.select("tbody tr")) == 20

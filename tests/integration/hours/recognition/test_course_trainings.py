@@ -22,7 +22,7 @@ def passed(**more: Any) -> Any:
     return new_event(contract, "v", data, event_id=new_id(), at=AT, request_id="r")
 
 
-def test_it_stands_among_her_trainings_whatever_comes_when(shop: Shop) -> None:
+def test_passed_course_is_recorded_whatever_the_event_order(shop: Shop) -> None:
     states = [passed(), passed(revision=2, void=True), passed(revision=3, minutes=540, attended=4)]
     handler = handlers(shop.service.context)["hours.keep_training"]
     for order in permutations(states):

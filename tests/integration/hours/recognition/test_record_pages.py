@@ -35,7 +35,7 @@ def test_an_honour_is_recorded_shown_and_revoked(office_site: OfficeSite) -> Non
     assert not page.html.select("textarea")
 
 
-def test_what_is_wrong_stands_beside_its_field(office_site: OfficeSite) -> None:
+def test_errors_appear_beside_their_fields(office_site: OfficeSite) -> None:
     page = honour(office_site, volunteer_id="V000", date="2026-05-02")
     assert page.html.select_one("#e-volunteer_id")
     assert find_form(page, "title")["title"].value == "优秀志愿者"
@@ -47,7 +47,7 @@ def test_what_is_wrong_stands_beside_its_field(office_site: OfficeSite) -> None:
     assert "your own records" in page.html.select_one("#e-volunteer_id").text
 
 
-def test_a_training_of_many_is_recorded_at_once(office_site: OfficeSite) -> None:
+def test_training_is_recorded_for_several_volunteers(office_site: OfficeSite) -> None:
     page = office_site.open(FILER, ORGANISERS).get(f"{RECORDS}/new/trainings")
     typed = {"title": "急救培训", "content": "心肺复苏", "minutes": "180", "date": "2026-05-01"}
     page = submit(find_form(page, "numbers"), **typed, numbers="Vaaa\nV999\n")
@@ -72,7 +72,7 @@ def test_participants_pasted_by_name_are_previewed(office_site: OfficeSite) -> N
     assert told(submit(find_form(page, "numbers"))) == "Training recorded."
 
 
-def test_an_evaluation_says_who_said_so(office_site: OfficeSite) -> None:
+def test_beneficiarys_evaluation_requires_the_beneficiarys_name(office_site: OfficeSite) -> None:
     office_site.serve(activity_id=ACTIVITY)
     browser = office_site.open(FILER, ORGANISERS)
     page = browser.get(f"{RECORDS}/new/evaluations?activity_id={ACTIVITY}").follow()
@@ -88,7 +88,7 @@ def test_an_evaluation_says_who_said_so(office_site: OfficeSite) -> None:
     assert all(said in facts for said in ("By a beneficiary", "李奶奶", "很耐心", "敬老院陪伴"))
 
 
-def test_nobody_revokes_her_own(office_site: OfficeSite) -> None:
+def test_coordinator_cannot_revoke_own_record(office_site: OfficeSite) -> None:
     honour(office_site)
     page = office_site.open(VOLUNTEER).get(f"{RECORDS}/honours").click("View")
     assert "You cannot make this decision" in page.text

@@ -38,7 +38,7 @@ def test_article_9_an_honour_has_name_date_and_unit_and_is_shown(shop: Shop) -> 
     assert shop.told("honours") == ["honour_awarded", "honour_revoked"]
 
 
-def test_an_honour_may_say_of_which_level_it_is(shop: Shop) -> None:
+def test_honour_has_an_optional_level(shop: Shop) -> None:
     made = shop.request("POST", "honours", {**HONOUR, "level": "county"}, by=shop.officer)
     assert (made.status_code, made.json["level"]) == (201, "county")
     wrong = shop.request("POST", "honours", {**HONOUR, "level": "moon"}, by=shop.officer)
@@ -101,7 +101,7 @@ def test_after_ten_working_days_an_evaluation_is_marked_as_late(shop: Shop) -> N
     assert shop.request("POST", "evaluations", PRAISE, by=shop.organiser).json["late"] is True
 
 
-def test_what_cannot_be_evaluated(shop: Shop) -> None:
+def test_evaluation_requires_an_ended_activity_and_an_attendance(shop: Shop) -> None:
     evaluating(shop, at("11:00"))
     soon = shop.request("POST", "evaluations", PRAISE, by=shop.organiser)
     assert (soon.status_code, soon.json["detail"]) == (
@@ -137,7 +137,7 @@ def test_what_cannot_be_evaluated(shop: Shop) -> None:
         ("evaluations", {**PRAISE, "volunteer_id": OFFICER}, 403),
     ],
 )
-def test_bad_input(shop: Shop, path: str, wrong: dict[str, object], status: int) -> None:
+def test_invalid_record_is_refused_and_not_stored(shop: Shop, path: str, wrong: dict[str, object], status: int) -> None:
     keep_activity(shop.service)
     assert shop.request("POST", path, wrong, by=shop.officer).status_code == status
     assert shop.service.database[path].count_documents({}) == 0

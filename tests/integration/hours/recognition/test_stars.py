@@ -21,7 +21,7 @@ def test_an_organisation_has_its_own_thresholds(shop: Shop) -> None:
     assert (refused.status_code, "automatically" in refused.json["detail"]) == (409, True)
 
 
-def test_on_application_a_star_is_given_when_it_is_granted(shop: Shop) -> None:
+def test_star_on_application_is_awarded_only_when_granted(shop: Shop) -> None:
     rule(shop.service, **ASK)
     assert shop.request("POST", "stars/applications").status_code == 409  # nothing served yet
     shop.service.credit(attend(VOLUNTEER))
@@ -46,7 +46,7 @@ def test_on_application_a_star_is_given_when_it_is_granted(shop: Shop) -> None:
     assert shop.request("GET", road, by=shop.officer).json["items"] == []
 
 
-def test_it_is_declined_with_a_reason_and_never_by_herself(shop: Shop) -> None:
+def test_declining_requires_a_reason_and_applicants_cannot_decide(shop: Shop) -> None:
     rule(shop.service, **ASK)
     shop.service.credit(attend(VOLUNTEER))
     key = shop.request("POST", "stars/applications").json["application_id"]
@@ -63,7 +63,7 @@ def test_it_is_declined_with_a_reason_and_never_by_herself(shop: Shop) -> None:
     assert shop.request("POST", "stars/applications").json["application_id"] != key
 
 
-def test_a_star_follows_the_minutes_down(shop: Shop) -> None:
+def test_star_is_lost_when_its_hours_are_voided(shop: Shop) -> None:
     rule(shop.service, **ASK)
     shop.service.credit(attend(VOLUNTEER))
     key = shop.request("POST", "stars/applications").json["application_id"]

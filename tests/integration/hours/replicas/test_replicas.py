@@ -22,7 +22,7 @@ _KINDS = {
 
 @pytest.mark.parametrize("kind", _KINDS)
 @pytest.mark.parametrize("order", [(1, 2, 2), (2, 1, 2), (2, 2, 1)])
-def test_the_highest_revision_stays(
+def test_replica_keeps_the_highest_revision(
     service: HoursService, kind: str, order: tuple[int, ...]
 ) -> None:
     handler, collection = _KINDS[kind]
@@ -34,7 +34,7 @@ def test_the_highest_revision_stays(
     assert row["revision"] == 2
 
 
-def test_an_activity_is_kept_with_its_span(service: HoursService) -> None:
+def test_activity_replica_stores_the_end_of_its_last_shift(service: HoursService) -> None:
     data = EXAMPLES["activities.activity_closed"]
     event = new_event(
         CONTRACTS["activities.activity_closed"], "x", data, event_id=new_id(), at=AT, request_id=""
@@ -51,6 +51,6 @@ def test_an_activity_is_kept_with_its_span(service: HoursService) -> None:
 @pytest.mark.parametrize(
     "typed", ["8063 7265 7594", "8063-7265-7594", "８０６３７２６５７５９４", " 806372657594　"]
 )
-def test_a_number_is_found_as_people_type_it(service: HoursService, typed: str) -> None:
+def test_number_lookup_ignores_separators_and_full_width_digits(service: HoursService, typed: str) -> None:
     service.database["people"].insert_one({"_id": "her", "number": "806372657594"})
     assert (service.store.copies.numbered(typed) or {}).get("_id") == "her"

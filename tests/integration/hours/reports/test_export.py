@@ -99,7 +99,7 @@ def tables(data: bytes) -> dict[str, list[dict[str, str]]]:
     }
 
 
-def test_article_4_all_five_kinds_of_record_come_out_together(town: Shop) -> None:
+def test_article_4_export_contains_all_five_record_types(town: Shop) -> None:
     answer = town.request(
         "GET", f"{MAY}&format=csv", by=town.bearer(OFFICER, [("coordinator", "/")])
     )
@@ -123,7 +123,7 @@ def test_article_4_all_five_kinds_of_record_come_out_together(town: Shop) -> Non
     assert (noted["by"], noted["from"], noted["format"]) == (OFFICER, "2026-05-01", "csv")
 
 
-def test_no_identity_number_leaves(town: Shop) -> None:
+def test_export_has_no_identity_number(town: Shop) -> None:
     columns = {name for rows in tables(export(town)).values() for row in rows for name in row}
     assert not {name for name in columns if "身份证" in name or "证件" in name}
 
@@ -134,7 +134,7 @@ def export(town: Shop) -> bytes:
     return data
 
 
-def test_as_a_workbook_it_has_five_sheets(town: Shop) -> None:
+def test_workbook_export_has_five_sheets(town: Shop) -> None:
     answer = town.request("GET", MAY, by=town.officer)
     with zipfile.ZipFile(io.BytesIO(answer.data)) as book:
         names = [one for one in book.namelist() if one.startswith("xl/worksheets/sheet")]

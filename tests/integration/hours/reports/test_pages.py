@@ -16,7 +16,7 @@ from tests.integration.hours.office_site import ORGANISERS, OfficeSite, find_for
 EXPORT = "/office/reports/export"
 
 
-def test_the_years_figures_with_their_tables(office_site: OfficeSite) -> None:
+def test_annual_report_shows_totals_and_tables(office_site: OfficeSite) -> None:
     office_site.serve()
     office_site.serve(day=31, name="june")
     page = office_site.open().get("/office/reports", {"organisation_id": COUNTY, "year": "2026"})
@@ -33,13 +33,13 @@ def test_the_years_figures_with_their_tables(office_site: OfficeSite) -> None:
     )
 
 
-def test_an_organiser_reads_her_own_and_no_other(office_site: OfficeSite) -> None:
+def test_organiser_reads_only_own_organisations_report(office_site: OfficeSite) -> None:
     browser = office_site.open(FILER, ORGANISERS)
     assert browser.get("/office/reports", {"organisation_id": TOWN}).status_int == 200
     browser.get("/office/reports", {"organisation_id": ELSEWHERE}, status=403)
 
 
-def test_five_kinds_of_record_and_it_is_noted_who_took_them(office_site: OfficeSite) -> None:
+def test_export_has_five_record_types_and_is_logged(office_site: OfficeSite) -> None:
     office_site.serve()
     browser = office_site.open()
     form = find_form(browser.get(EXPORT), "format")
@@ -56,7 +56,7 @@ def test_five_kinds_of_record_and_it_is_noted_who_took_them(office_site: OfficeS
     assert "Fri 1 May – Sun 31 May" in noted[0].text
 
 
-def test_whoever_waits_is_told_how_far_it_has_come(
+def test_export_reports_its_progress_to_the_requester_only(
     office_site: OfficeSite, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Asked from another window, while the rows are written."""
@@ -81,7 +81,7 @@ def test_whoever_waits_is_told_how_far_it_has_come(
     assert office_site.open("f" * 24, [("coordinator", "/")]).get(f"{EXPORT}/now").json["rows"] == 0
 
 
-def test_a_period_that_cannot_be_is_said(office_site: OfficeSite) -> None:
+def test_invalid_export_period_is_refused(office_site: OfficeSite) -> None:
     form = find_form(office_site.open().get(EXPORT), "format")
     form["from"], form["to"] = "2020-01-01", "2026-05-31"
     page = submit(form)

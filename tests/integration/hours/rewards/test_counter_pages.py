@@ -53,7 +53,7 @@ def test_goods_are_handed_over_by_their_code(town: Town) -> None:
     )
 
 
-def test_a_wrong_code_and_ones_own_are_refused(town: Town) -> None:
+def test_wrong_code_and_own_reservation_are_refused(town: Town) -> None:
     key, code = town.code()
     assert (
         "No uncollected reward matches this code"
@@ -73,7 +73,7 @@ def test_a_wrong_code_and_ones_own_are_refused(town: Town) -> None:
     assert "No uncollected reward" in elsewhere.get("/office/shop", {"code": code}).text
 
 
-def test_an_offer_is_made_changed_and_counted(town: Town) -> None:
+def test_coordinator_creates_edits_and_restocks_an_offer(town: Town) -> None:
     browser = town.open(grants=COORDINATOR)
     form = find_form(browser.get("/office/shop/offers/new"), "stock")
     page = submit(
@@ -92,7 +92,7 @@ def test_an_offer_is_made_changed_and_counted(town: Town) -> None:
     assert not reader.html.select("input[name=more]")
 
 
-def test_given_back_with_a_reason(town: Town) -> None:
+def test_coordinator_refunds_a_reservation_with_a_reason(town: Town) -> None:
     key, _ = town.code()
     before = town.wallet()
     page = town.open().get("/office/shop/reservations?state=reserved").click("View")

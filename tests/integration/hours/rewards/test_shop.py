@@ -13,7 +13,7 @@ from tests.integration.hours.rewards.shop import OFFER, Shop, rule, served
 from tests.integration.hours.time_credits.wallets import NUMBERS, THIRD
 
 
-def test_it_is_reserved_paid_and_handed_over(shop: Shop) -> None:
+def test_reward_is_reserved_paid_and_collected(shop: Shop) -> None:
     offer = shop.offer()
     [shown] = shop.request("GET", "offers").json["items"]
     assert (shown["offer_id"], shown["stock"], shown["minutes"]) == (offer, 3, 60)
@@ -40,7 +40,7 @@ def test_it_is_reserved_paid_and_handed_over(shop: Shop) -> None:
     assert wallets["shop"] == 60
 
 
-def test_the_volunteer_gives_it_back_until_it_is_handed_over(shop: Shop) -> None:
+def test_owner_cancels_a_reservation_for_a_refund(shop: Shop) -> None:
     offer = shop.offer()
     made = shop.reserve(offer).json
     road = f"reservations/{made['reservation_id']}"
@@ -53,7 +53,7 @@ def test_the_volunteer_gives_it_back_until_it_is_handed_over(shop: Shop) -> None
     assert shop.told() == ["offer_reserved", "offer_returned"]
 
 
-def test_a_coordinator_takes_back_what_was_handed_over_and_says_why(shop: Shop) -> None:
+def test_coordinator_refunds_a_collected_reward_with_a_reason(shop: Shop) -> None:
     offer = shop.offer()
     made = shop.reserve(offer).json
     road = f"reservations/{made['reservation_id']}"
@@ -65,7 +65,7 @@ def test_a_coordinator_takes_back_what_was_handed_over_and_says_why(shop: Shop) 
     assert (shop.stock(offer), shop.wallet()) == (3, 300)
 
 
-def test_what_is_not_fetched_comes_back_by_itself(shop: Shop) -> None:
+def test_uncollected_reservation_expires_and_is_refunded(shop: Shop) -> None:
     offer = shop.offer(keep_days=1)
     shop.reserve(offer)
     store, clock = shop.service.store, shop.service.clock
@@ -112,7 +112,7 @@ def test_no_wallet_is_overdrawn_by_many_reservations_at_once(shop: Shop) -> None
     assert (sum(got), shop.wallet(), shop.stock(offer)) == (3, 0, 47)
 
 
-def test_who_may_redeem(shop: Shop) -> None:
+def test_redeeming_requires_balance_hours_membership_and_an_unfrozen_wallet(shop: Shop) -> None:
     rule(shop.service, redeem_from=6_000)
     served(shop.service, VOLUNTEER, 6_000)
     offer = shop.offer(minutes=301)
@@ -134,7 +134,7 @@ def test_who_may_redeem(shop: Shop) -> None:
     assert shop.wallet() == shop.wallet(OTHER) == 300
 
 
-def test_an_offer_has_its_time(shop: Shop) -> None:
+def test_offer_can_be_reserved_only_while_open(shop: Shop) -> None:
     later = shop.offer(opens_at="2026-11-22T00:00:00+08:00", closes_at="2026-11-23T00:00:00+08:00")
     assert shop.request("GET", "offers").json["items"] == []
     assert shop.reserve(later).status_code == 409
@@ -144,7 +144,7 @@ def test_an_offer_has_its_time(shop: Shop) -> None:
     assert shop.reserve(later).status_code == 409
 
 
-def test_an_offer_is_changed_and_filled_up(shop: Shop) -> None:
+def test_coordinator_edits_and_restocks_an_offer(shop: Shop) -> None:
     offer = shop.offer(stock=0)
     assert shop.reserve(offer).status_code == 409
     changed = shop.request("PATCH", f"offers/{offer}", {"more": 2, "minutes": 80}, by=shop.officer)
@@ -175,13 +175,13 @@ def test_an_offer_is_changed_and_filled_up(shop: Shop) -> None:
         {"colour": "red"},
     ],
 )
-def test_what_makes_no_sense_is_no_offer(shop: Shop, wrong: dict[str, object]) -> None:
+def test_invalid_offer_is_refused(shop: Shop, wrong: dict[str, object]) -> None:
     answer = shop.request("POST", "offers", {**OFFER, **wrong}, by=shop.officer)
     assert answer.status_code == 422
     assert shop.service.database["offers"].count_documents({}) == 0
 
 
-def test_an_officer_does_not_serve_herself(shop: Shop) -> None:
+def test_coordinator_cannot_hand_over_own_reservation(shop: Shop) -> None:
     offer = shop.offer()
     made = shop.reserve(offer).json
     herself = shop.bearer(VOLUNTEER, [("coordinator", "/")], "en")

@@ -46,7 +46,7 @@ def test_an_empty_shop_says_so(site: VolunteerSite) -> None:
     assert "您还没有兑换过" in site.open().get("/shop/reservations").text
 
 
-def test_she_reserves_and_sees_the_code(site: VolunteerSite, offer: Offer) -> None:
+def test_volunteer_reserves_a_reward_and_sees_the_code(site: VolunteerSite, offer: Offer) -> None:
     offer()
     page = site.open().get("/shop")
     assert "大米 5 公斤" in page.text
@@ -63,7 +63,7 @@ def test_she_reserves_and_sees_the_code(site: VolunteerSite, offer: Offer) -> No
     assert kept["code"] not in site.open(OTHER).get("/shop").text
 
 
-def test_she_gives_it_back_whole(site: VolunteerSite, offer: Offer) -> None:
+def test_owner_cancels_a_reservation_for_a_full_refund(site: VolunteerSite, offer: Offer) -> None:
     offer()
     page = reserving(site).submit().follow()
     back = next(one for one in page.forms.values() if "give-back" in one.action)
@@ -74,7 +74,7 @@ def test_she_gives_it_back_whole(site: VolunteerSite, offer: Offer) -> None:
     assert other.post(back.action, {"csrf": mark}, status="*").status_int == 403
 
 
-def test_the_last_piece_is_gone_and_the_page_says_so(site: VolunteerSite, offer: Offer) -> None:
+def test_sold_out_reward_shows_an_error(site: VolunteerSite, offer: Offer) -> None:
     key = offer()
     form = reserving(site)
     site.service.database["offers"].update_one({"_id": key}, {"$set": {"stock": 0}})
@@ -83,14 +83,14 @@ def test_the_last_piece_is_gone_and_the_page_says_so(site: VolunteerSite, offer:
     assert wallets(site.service)[MINE] == 200
 
 
-def test_another_price_than_was_shown_reserves_nothing(site: VolunteerSite, offer: Offer) -> None:
+def test_reservation_is_refused_if_the_price_changed(site: VolunteerSite, offer: Offer) -> None:
     key = offer()
     form = reserving(site)
     site.service.database["offers"].update_one({"_id": key}, {"$set": {"minutes": 90}})
     assert "价格已变为 90 分钟" in form.submit(status=409).text
 
 
-def test_what_she_cannot_pay_has_no_button_and_says_what_is_missing(
+def test_unaffordable_reward_shows_the_shortfall_instead_of_a_button(
     site: VolunteerSite, offer: Offer
 ) -> None:
     offer(minutes=260)
@@ -99,7 +99,7 @@ def test_what_she_cannot_pay_has_no_button_and_says_what_is_missing(
     assert not page.html.select(".ask-once")
 
 
-def test_the_words_of_an_offer_are_text(site: VolunteerSite, offer: Offer) -> None:
+def test_offer_text_is_escaped(site: VolunteerSite, offer: Offer) -> None:
     offer(title="<script>alert(1)</script>", description="<b>x</b>")
     text = site.open().get("/shop").text
     assert "<script>alert" not in text

@@ -149,7 +149,7 @@ class Shopping(RuleBasedStateMachine):
 
 
 @pytest.mark.sampled
-def test_any_shopping(service: HoursService) -> None:
+def test_stock_and_wallets_match_the_model_under_random_operations(service: HoursService) -> None:
     def begin(_: Shopping) -> HoursService:
         emptied(service.database)
         return service

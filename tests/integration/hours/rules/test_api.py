@@ -62,7 +62,7 @@ def client(api: FlaskClient, bearer: Bearer) -> RulesClient:
     return RulesClient(api, bearer)
 
 
-def test_a_rule_holds_from_its_day_on_and_is_inherited(client: RulesClient) -> None:
+def test_rule_applies_from_its_start_date_and_is_inherited(client: RulesClient) -> None:
     answer = client.set(COUNTY, "2026-05-04", {"grace_after": 10, "weights": {"elderly": 150}})
     assert answer.status_code == 201
     assert client.read(TOWN, "2026-05-03")["grace_after"] == {
@@ -86,13 +86,13 @@ def test_a_rule_holds_from_its_day_on_and_is_inherited(client: RulesClient) -> N
 
 
 @pytest.mark.parametrize("first", ["2026-05-03", "2026-05-02", "1026-05-04", "0001-01-01"])
-def test_the_past_and_today_are_not_changed_like_this(client: RulesClient, first: str) -> None:
+def test_rule_cannot_start_today_or_earlier(client: RulesClient, first: str) -> None:
     answer = client.set(TOWN, first, {"step": 30})
     assert (answer.status_code, answer.get_json()["type"]) == (422, "/problems/rule-too-early")
     assert answer.get_json()["detail"].startswith("A new rule cannot start before 2026-05-04")
 
 
-def test_tomorrow_is_tomorrow_by_the_offices_clock(
+def test_earliest_start_date_follows_the_local_time_zone(
     service: HoursService, client: RulesClient
 ) -> None:
     service.clock.now = datetime(2026, 5, 3, 16, 30, tzinfo=UTC)  # half past midnight in Shanghai
@@ -113,7 +113,7 @@ def test_tomorrow_is_tomorrow_by_the_offices_clock(
         (None, "unprocessable-entity", "values"),
     ],
 )
-def test_what_makes_no_sense_is_said(
+def test_invalid_values_are_refused_with_the_field(
     client: RulesClient, values: Any, kind: str, field: str
 ) -> None:
     answer = client.set(TOWN, "2026-06-01", values)
@@ -123,13 +123,13 @@ def test_what_makes_no_sense_is_said(
 
 
 @pytest.mark.parametrize("first", ["9999-12-31", "2030-01-01", "tomorrow", "2026-02-30", 5, None])
-def test_a_day_is_a_day_within_three_years(client: RulesClient, first: Any) -> None:
+def test_start_date_must_be_valid_and_within_three_years(client: RulesClient, first: Any) -> None:
     answer = client.set(TOWN, first, {"step": 30})
     assert answer.status_code == 422
     assert answer.get_json()["errors"][0]["field"] == "from"
 
 
-def test_what_does_not_hold_yet_can_be_taken_back(
+def test_future_rule_can_be_withdrawn(
     service: HoursService, client: RulesClient
 ) -> None:
     row = client.set(TOWN, "2026-05-05", {"step": 30}).get_json()["row_id"]
@@ -143,7 +143,7 @@ def test_what_does_not_hold_yet_can_be_taken_back(
     assert (kept["values"], kept["taken_back"]["at"][:10]) == ({"step": 30}, "2026-05-03")
 
 
-def test_what_holds_is_not_taken_back(service: HoursService, client: RulesClient) -> None:
+def test_rule_in_force_cannot_be_withdrawn(service: HoursService, client: RulesClient) -> None:
     row = client.set(TOWN, "2026-05-05", {"step": 30}).get_json()["row_id"]
     service.clock.now = datetime(2026, 5, 4, 16, 0, tzinfo=UTC)
     answer = client.api.delete(f"/api/v1/rules/{row}", headers=client.headers)
@@ -152,7 +152,7 @@ def test_what_holds_is_not_taken_back(service: HoursService, client: RulesClient
     assert missing.status_code == 404
 
 
-def test_the_history_is_read_page_by_page(client: RulesClient) -> None:
+def test_history_is_paginated(client: RulesClient) -> None:
     days = [f"2026-05-{day:02d}" for day in (10, 12, 11, 12)]
     for day in days:
         client.set(TOWN, day, {"step": 30})
@@ -167,14 +167,14 @@ def test_the_history_is_read_page_by_page(client: RulesClient) -> None:
     assert found == sorted(days, reverse=True)
 
 
-def test_a_repeated_request_sets_once(client: RulesClient) -> None:
+def test_retry_creates_one_rule_change(client: RulesClient) -> None:
     key = {"Idempotency-Key": "once"}
     rows = {client.set(TOWN, "2026-05-05", {"step": 30}, **key).get_json()["row_id"] for _ in "ab"}
     assert len(rows) == 1
     assert len(client.history(TOWN)["items"]) == 1
 
 
-def test_nobody_sets_rules_for_an_organisation_that_is_not_hers(
+def test_coordinator_cannot_set_rules_outside_own_scope(
     client: RulesClient, bearer: Bearer
 ) -> None:
     elsewhere = bearer("b" * 24, [("coordinator", PATH)])
@@ -183,7 +183,7 @@ def test_nobody_sets_rules_for_an_organisation_that_is_not_hers(
     assert unknown.get_json()["type"] == "/problems/no-such-organisation"
 
 
-def test_the_book_is_read_anew_every_few_seconds(
+def test_rule_book_is_cached_for_a_few_seconds(
     service: HoursService, client: RulesClient, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     book = service.store.rules.book()
@@ -194,7 +194,7 @@ def test_the_book_is_read_anew_every_few_seconds(
     assert service.store.rules.book() is service.store.rules.book(), "the same rows, the same book"
 
 
-def test_rules_hold_when_a_second_person_confirms_them_before_their_day(
+def test_rule_change_needs_a_second_coordinators_confirmation(
     client: RulesClient,
 ) -> None:
     """Otherwise a coordinator could set generous rules alone, and serve under them."""
@@ -210,7 +210,7 @@ def test_rules_hold_when_a_second_person_confirms_them_before_their_day(
     assert client.read(TOWN, "2026-05-04")["travel_minutes"]["value"] == 60
 
 
-def test_nothing_is_confirmed_too_late_or_after_it_was_taken_back(
+def test_overdue_or_withdrawn_change_cannot_be_confirmed(
     client: RulesClient, service: HoursService
 ) -> None:
     body = {"organisation_id": TOWN, "from": "2026-05-05", "values": {"step": 30}}

@@ -86,7 +86,7 @@ def counts_of(service: HoursService) -> dict[str, Count]:
     **examples(80), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
 )
 @given(attendances(10), books(), APPROVED, st.data())
-def test_order_repeats_and_batches_do_not_matter(
+def test_credits_do_not_depend_on_order_duplicates_or_batches(
     service: HoursService,
     told: list[Data],
     rules: RuleBook,
@@ -103,7 +103,7 @@ def test_order_repeats_and_batches_do_not_matter(
     assert kept(mine) == counted_at_once(told, DailyLimits(rules, ZONE, approved))
 
 
-def test_the_longest_way_a_change_goes(service: HoursService) -> None:
+def test_new_attendance_recounts_a_dependent_one_four_days_later(service: HoursService) -> None:
     """One more visit to a shift makes another visit to it long enough; that takes the minute of a
     third, so that the way to its shift counts for a fourth, which leaves less of its day to a
     fifth, four days later."""

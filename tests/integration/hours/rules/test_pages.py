@@ -28,7 +28,7 @@ def change(office_site: OfficeSite, **values: str) -> Any:
     return submit(form)
 
 
-def test_each_rule_is_explained_with_where_it_comes_from(office_site: OfficeSite) -> None:
+def test_page_explains_each_rule_and_its_source(office_site: OfficeSite) -> None:
     page = office_site.open(FILER, ORGANISERS).get("/office/rules")
     assert "Time allowed before a shift" in page.text
     assert "15 min" in page.text
@@ -38,7 +38,7 @@ def test_each_rule_is_explained_with_where_it_comes_from(office_site: OfficeSite
     assert "提前到场准备的" in chinese.text
 
 
-def test_set_by_one_and_confirmed_by_another_they_hold_and_are_inherited(
+def test_confirmed_change_takes_effect_and_is_inherited(
     office_site: OfficeSite,
 ) -> None:
     page = change(
@@ -67,7 +67,7 @@ def test_set_by_one_and_confirmed_by_another_they_hold_and_are_inherited(
     )
 
 
-def test_a_row_is_taken_back_before_its_day(office_site: OfficeSite) -> None:
+def test_future_change_can_be_withdrawn(office_site: OfficeSite) -> None:
     page = change(office_site, grace_before="30")
     form = next(f for f in page.forms.values() if f["form"].value == "take_back")
     page = submit(form)
@@ -89,7 +89,7 @@ def test_a_row_is_taken_back_before_its_day(office_site: OfficeSite) -> None:
         ({}, "values"),
     ],
 )
-def test_what_makes_no_sense_is_said_and_stays(
+def test_invalid_value_shows_an_error_and_stays_in_the_form(
     office_site: OfficeSite, values: dict[str, str], field: str
 ) -> None:
     page = change(office_site, **values)
@@ -102,7 +102,7 @@ def test_what_makes_no_sense_is_said_and_stays(
     assert office_site.service.database["rules"].count_documents({}) == 0
 
 
-def test_a_day_that_has_come_is_too_early(office_site: OfficeSite) -> None:
+def test_change_cannot_start_today(office_site: OfficeSite) -> None:
     form = find_form(office_site.open().get(CHANGE + "&key=step"), "from", "values.step")
     assert "values.grace_before" not in form.fields, "only the rule that was asked for"
     form["from"], form["values.step"] = "2026-05-03", "15"
@@ -110,7 +110,7 @@ def test_a_day_that_has_come_is_too_early(office_site: OfficeSite) -> None:
     assert "cannot start before 2026-05-04" in page.html.select_one("#e-from").text
 
 
-def test_weights_yes_and_inheriting_again(office_site: OfficeSite) -> None:
+def test_form_saves_weights_booleans_and_a_return_to_inheritance(office_site: OfficeSite) -> None:
     form = find_form(office_site.open().get(CHANGE), "from")
     form["from"] = "2026-05-10"
     form["values.weights"] = "elderly = 150\n敬老：120%\n"

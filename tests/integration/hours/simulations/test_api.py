@@ -108,7 +108,7 @@ def credit_sample_hours(service: HoursService) -> None:
         serve(service, "often", "09:00", "11:40", day=number, name=f"often{number}")
 
 
-def test_a_trial_says_who_would_gain_and_lose_and_writes_nothing(client: SimulationClient) -> None:
+def test_simulation_reports_gains_and_losses_without_changing_the_ledger(client: SimulationClient) -> None:
     credit_sample_hours(client.service)
     before = client.service.journals()
     trial = client.simulate({"grace_before": 0, "grace_after": 20, "minimum_share": 50})
@@ -126,7 +126,7 @@ def test_a_trial_says_who_would_gain_and_lose_and_writes_nothing(client: Simulat
     assert client.service.store.rules.book(fresh=True).rows == ()
 
 
-def test_what_is_applied_is_what_was_shown(client: SimulationClient) -> None:
+def test_applied_changes_equal_the_simulated_ones(client: SimulationClient) -> None:
     credit_sample_hours(client.service)
     before, old = balances(client.service), client.service.journals()
     trial = client.simulate({"grace_before": 0, "grace_after": 20, "minimum_share": 50})
@@ -145,7 +145,7 @@ def test_what_is_applied_is_what_was_shown(client: SimulationClient) -> None:
     assert told == set(moved)
 
 
-def test_later_arrivals_are_counted_by_what_was_applied(client: SimulationClient) -> None:
+def test_late_attendances_follow_the_applied_rules(client: SimulationClient) -> None:
     serve(client.service, "late", "09:00", "12:10")
     client.finish(client.simulate({"grace_after": 20})["trial_id"])
     serve(client.service, "later", "09:00", "12:10", revision=2)
@@ -153,7 +153,7 @@ def test_later_arrivals_are_counted_by_what_was_applied(client: SimulationClient
     assert balances(client.service) == {"late": 170, "later": 170, "june": 150}
 
 
-def test_it_is_undone_by_a_trial_without_it(client: SimulationClient) -> None:
+def test_opposite_simulation_restores_the_balances(client: SimulationClient) -> None:
     credit_sample_hours(client.service)
     before = balances(client.service)
     values = {"grace_before": 0, "grace_after": 20, "step": 15, "travel_minutes": 10}
@@ -167,7 +167,7 @@ def test_it_is_undone_by_a_trial_without_it(client: SimulationClient) -> None:
     client.service.recount()
 
 
-def test_a_day_limit_moves_what_others_left_of_the_day(client: SimulationClient) -> None:
+def test_lower_daily_limit_moves_minutes_to_another_organisation(client: SimulationClient) -> None:
     serve(client.service, "long", "08:00", "13:00", shift=("08:00", "13:00"))
     elsewhere = {"organisation_id": COUNTY, "organisation_path": PATHS[COUNTY]}
     serve(client.service, "long", "14:00", "20:00", shift=("14:00", "20:00"), **elsewhere)
@@ -184,7 +184,7 @@ def test_a_day_limit_moves_what_others_left_of_the_day(client: SimulationClient)
     assert (day["minutes"], day["held"]) == (480, 180)
 
 
-def test_a_second_person_applies_and_nobody_who_gains(
+def test_author_and_beneficiaries_cannot_apply(
     client: SimulationClient, bearer: Bearer
 ) -> None:
     serve(client.service, SECOND, "09:00", "12:10")
@@ -197,7 +197,7 @@ def test_a_second_person_applies_and_nobody_who_gains(
     assert (again.status_code, again.get_json()["state"]) == (202, "applying")
 
 
-def test_only_a_counted_and_recent_trial_is_applied(client: SimulationClient) -> None:
+def test_only_a_finished_recent_simulation_can_be_applied(client: SimulationClient) -> None:
     trial = client.start({"grace_after": 20}).get_json()["trial_id"]
     assert client.apply(trial).get_json()["type"] == "/problems/trial-not-counted"
     client.run_worker()
@@ -206,7 +206,7 @@ def test_only_a_counted_and_recent_trial_is_applied(client: SimulationClient) ->
     assert client.apply("0" * 24).status_code == 404
 
 
-def test_nobody_is_counted_again_before_every_process_knows_the_row(
+def test_recount_waits_until_all_processes_have_the_new_rules(
     client: SimulationClient,
 ) -> None:
     serve(client.service, "late", "09:00", "12:10")
@@ -219,7 +219,7 @@ def test_nobody_is_counted_again_before_every_process_knows_the_row(
     assert balances(client.service) == {"late": 170}
 
 
-def test_the_result_is_a_table_and_has_pages(client: SimulationClient) -> None:
+def test_result_is_paginated_and_downloadable(client: SimulationClient) -> None:
     client.service.replicate(VolunteerRegistered, person("early", PATHS[TOWN]))
     credit_sample_hours(client.service)
     trial = client.simulate({"grace_before": 0, "grace_after": 20, "minimum_share": 50})["trial_id"]
@@ -238,7 +238,7 @@ def test_the_result_is_a_table_and_has_pages(client: SimulationClient) -> None:
     assert [one["trial_id"] for one in listed.get_json()["items"]] == [trial]
 
 
-def test_it_goes_on_step_by_step(client: SimulationClient, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_small_steps_give_the_same_result(client: SimulationClient, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(simulations_operations, "JOURNALS_PER_STEP", 1)
     monkeypatch.setattr(simulations_operations, "MAX_CHANGES_PER_STEP", 2)
     credit_sample_hours(client.service)
@@ -271,7 +271,7 @@ def test_it_goes_on_step_by_step(client: SimulationClient, monkeypatch: pytest.M
         ({"organisation_id": "e" * 24}, "no-such-organisation"),
     ],
 )
-def test_what_makes_no_sense_is_said(
+def test_invalid_simulation_is_refused(
     client: SimulationClient, more: dict[str, Any], kind: str
 ) -> None:
     values = more.pop("values", {"grace_after": 20})

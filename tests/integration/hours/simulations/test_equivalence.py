@@ -111,7 +111,7 @@ def prepare(service: HoursService, rules: RuleBook, approved: dict[date, int]) -
     **examples(25), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
 )
 @given(attendances(8), books(), APPROVED, TRIED, st.tuples(*[st.sampled_from(DAYS)] * 2), st.data())
-def test_it_is_as_if_the_rules_had_been_those_all_along(
+def test_applied_simulation_equals_counting_under_the_new_rules(
     service: HoursService,
     told: list[Data],
     rules: RuleBook,
@@ -142,7 +142,7 @@ def test_it_is_as_if_the_rules_had_been_those_all_along(
     assert kept(mine) == counted_at_once(told, DailyLimits(rules, ZONE, approved))
 
 
-def test_several_workers_and_what_arrives_meanwhile(service: HoursService) -> None:
+def test_concurrent_recounting_and_crediting_give_the_expected_minutes(service: HoursService) -> None:
     """Four workers recount what two consumers go on crediting."""
     rules = RuleBook((), service.settings.rules)
     mine = prepare(service, rules, {})

@@ -24,7 +24,7 @@ def begin(office_site: OfficeSite, **values: str) -> Any:
     return submit(form)
 
 
-def test_it_shows_its_progress_then_who_would_lose_what(office_site: OfficeSite) -> None:
+def test_simulation_shows_progress_and_then_each_volunteers_change(office_site: OfficeSite) -> None:
     office_site.serve("08:50", "11:30")
     page = begin(office_site, **{"values.grace_before": "0"})
     assert page.headers["Refresh"] == "3"
@@ -44,7 +44,7 @@ def test_it_shows_its_progress_then_who_would_lose_what(office_site: OfficeSite)
     assert listed.html.select_one(f"a[href='{page.request.path}']")
 
 
-def test_a_second_person_applies_it(office_site: OfficeSite) -> None:
+def test_second_coordinator_applies_the_simulation(office_site: OfficeSite) -> None:
     office_site.serve("08:50", "11:30")
     path = begin(office_site, **{"values.grace_before": "0"}).request.path
     work(office_site)
@@ -65,7 +65,7 @@ def test_a_second_person_applies_it(office_site: OfficeSite) -> None:
     assert "Applied" in page.text
 
 
-def test_who_would_gain_does_not_apply_it(office_site: OfficeSite) -> None:
+def test_coordinator_who_would_gain_cannot_apply(office_site: OfficeSite) -> None:
     office_site.serve("09:00", "11:50", volunteer_id=SECOND, name="hers")
     path = begin(office_site, **{"values.grace_after": "20"}).request.path
     work(office_site)
@@ -74,7 +74,7 @@ def test_who_would_gain_does_not_apply_it(office_site: OfficeSite) -> None:
     assert not page.html.select("main textarea")
 
 
-def test_what_makes_no_sense_stays_to_be_mended(office_site: OfficeSite) -> None:
+def test_errors_appear_beside_their_fields_and_input_is_kept(office_site: OfficeSite) -> None:
     page = begin(office_site)
     assert page.html.select_one("#trouble a[href='#f-values']")
     page = begin(office_site, **{"values.step": "0"})

@@ -42,7 +42,7 @@ def county(service: HoursService) -> HoursService:
     return service
 
 
-def test_whoever_has_no_hours_has_none(api: FlaskClient, bearer: Headers) -> None:
+def test_volunteer_without_hours_has_a_zero_balance(api: FlaskClient, bearer: Headers) -> None:
     assert api.get("/api/v1/hours/me", headers=bearer(VOLUNTEER)).get_json() == {
         "volunteer_id": VOLUNTEER,
         "minutes": 0,
@@ -134,7 +134,7 @@ def test_totals_by_month_take_the_whole_subtree(api: FlaskClient, bearer: Header
 
 
 @pytest.mark.usefixtures("county")
-def test_totals_by_organisation_show_each_below_with_its_subtree(
+def test_totals_by_organisation_include_each_childs_subtree(
     api: FlaskClient, bearer: Headers
 ) -> None:
     coordinator = bearer("b" * 24, [("coordinator", PATHS[COUNTY])])
@@ -152,7 +152,7 @@ def test_totals_by_organisation_show_each_below_with_its_subtree(
 
 
 @pytest.mark.usefixtures("county")
-def test_whoever_has_several_subtrees_gets_a_line_for_each(
+def test_caller_with_several_subtrees_gets_a_row_for_each(
     api: FlaskClient, bearer: Headers
 ) -> None:
     grants = [("organiser", PATHS[EAST]), ("organiser", PATHS[VILLAGE]), ("organiser", PATHS[WEST])]

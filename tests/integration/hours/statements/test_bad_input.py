@@ -33,7 +33,7 @@ TOTALS = "/api/v1/hours/totals"
         ("from=2026-05&to=2026-05&organisation_id[$ne]=x", "organisation_id[$ne]"),
     ],
 )
-def test_a_wrong_period_or_filter(
+def test_invalid_period_or_filter_is_refused_with_the_field(
     api: FlaskClient, bearer: Callable[..., dict[str, str]], query: str, field: str
 ) -> None:
     answer = api.get(f"{TOTALS}?{query}", headers=bearer("b" * 24, [("administrator", "/")]))
@@ -43,7 +43,7 @@ def test_a_wrong_period_or_filter(
 
 
 @pytest.mark.parametrize("limit", ["-1", "0", "201", "2.5", "ten", "1e2", "９", "9" * 40])
-def test_a_wrong_limit(api: FlaskClient, bearer: Callable[..., dict[str, str]], limit: str) -> None:
+def test_invalid_limit_is_refused(api: FlaskClient, bearer: Callable[..., dict[str, str]], limit: str) -> None:
     answer = api.get(f"{STATEMENT}?limit={limit}", headers=bearer(VOLUNTEER))
     assert answer.status_code == 422
     assert answer.get_json()["errors"][0]["field"] == "limit"
@@ -67,7 +67,7 @@ def test_a_wrong_limit(api: FlaskClient, bearer: Callable[..., dict[str, str]], 
         paging.encode([datetime(9999, 12, 31, 23, tzinfo=timezone(-timedelta(hours=23))), "x"]),
     ],
 )
-def test_a_wrong_cursor(
+def test_invalid_cursor_is_refused(
     service: HoursService, api: FlaskClient, bearer: Callable[..., dict[str, str]], cursor: str
 ) -> None:
     service.credit(attendance())
@@ -77,7 +77,7 @@ def test_a_wrong_cursor(
 
 
 @pytest.mark.parametrize("key", ["x", "$where", "a" * 2000, "..%2F..", "%00", "{'$ne':1}", "汉字"])
-def test_ids_that_are_none(
+def test_malformed_ids_return_404(
     api: FlaskClient, bearer: Callable[..., dict[str, str]], key: str
 ) -> None:
     headers = bearer("b" * 24, [("administrator", "/")])
@@ -101,7 +101,7 @@ def test_ids_that_are_none(
         (b'{"reason": "' + b"x" * 2_000_000 + b'"}', 413),
     ],
 )
-def test_bodies_that_are_none(
+def test_malformed_body_is_refused_and_writes_nothing(
     service: HoursService,
     api: FlaskClient,
     bearer: Callable[..., dict[str, str]],

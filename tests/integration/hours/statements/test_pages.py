@@ -6,13 +6,13 @@ from tests.integration.hours.access_matrix.callers import OTHER
 from tests.integration.hours.volunteer_site import COORDINATOR, VolunteerSite
 
 
-def test_an_empty_book_says_how_hours_come(site: VolunteerSite) -> None:
+def test_empty_statement_explains_how_to_earn_hours(site: VolunteerSite) -> None:
     page = site.open().get("/hours")
     assert "参加活动并签到" in page.text
     assert page.html.select_one("a[href='/activities'].btn")
 
 
-def test_the_book_shows_balance_months_star_and_each_line(site: VolunteerSite) -> None:
+def test_statement_shows_balance_months_star_and_entries(site: VolunteerSite) -> None:
     line = site.serve()
     page = site.open().get("/hours")
     assert page.html.select_one(".big").text == "2小时28分"
@@ -25,7 +25,7 @@ def test_the_book_shows_balance_months_star_and_each_line(site: VolunteerSite) -
     assert page.html.select_one(f"a[href='/hours/{line}']")
 
 
-def test_the_months_go_back_year_by_year_and_nowhere_else(site: VolunteerSite) -> None:
+def test_monthly_chart_pages_back_by_year_and_ignores_invalid_months(site: VolunteerSite) -> None:
     site.serve()
     browser = site.open()
     page = browser.get("/hours").click(href=r"until=")
@@ -34,7 +34,7 @@ def test_the_months_go_back_year_by_year_and_nowhere_else(site: VolunteerSite) -
         assert "2025年6月 至 5月" in browser.get("/hours", params={"until": wrong}).text
 
 
-def test_back_entries_are_shown_apart(site: VolunteerSite) -> None:
+def test_back_entries_are_labelled(site: VolunteerSite) -> None:
     line = site.serve()
     by = {"checked_in_by": "back_entry"}
     site.service.database["journals"].update_one({"_id": line}, {"$set": by})
@@ -44,7 +44,7 @@ def test_back_entries_are_shown_apart(site: VolunteerSite) -> None:
     assert rows["5月"] == "2小时28分（其中补录 2小时28分）"
 
 
-def test_a_line_says_every_step_it_took(site: VolunteerSite) -> None:
+def test_entry_page_shows_its_credits_and_reversals(site: VolunteerSite) -> None:
     site.serve()
     site.serve("09:02", "10:00", revision=2, reason="签退时间有误")
     browser = site.open()
@@ -58,7 +58,7 @@ def test_a_line_says_every_step_it_took(site: VolunteerSite) -> None:
     assert page.click("申请更正").request.path == "/my/corrections/new"
 
 
-def test_what_was_objected_to_stands_on_the_line_without_who_did(
+def test_entry_page_shows_an_objection_without_the_objector(
     site: VolunteerSite, api: Any, bearer: Any
 ) -> None:
     line = site.serve()
@@ -70,7 +70,7 @@ def test_what_was_objected_to_stands_on_the_line_without_who_did(
     assert OTHER not in page.text
 
 
-def test_long_books_are_read_page_by_page(site: VolunteerSite) -> None:
+def test_statement_is_paginated(site: VolunteerSite) -> None:
     site.serve_days(25)
     page = site.open().get("/hours")
     assert len(page.html.select("ul.stack > li")) == 20
@@ -81,7 +81,7 @@ def test_long_books_are_read_page_by_page(site: VolunteerSite) -> None:
     assert site.open().get("/hours?cursor=x", status=422)
 
 
-def test_a_line_is_for_herself_and_her_coordinators(site: VolunteerSite) -> None:
+def test_only_the_owner_and_coordinators_open_an_entry(site: VolunteerSite) -> None:
     line = site.serve()
     site.open(OTHER).get(f"/hours/{line}", status=403)
     assert "申请更正" not in site.open(OTHER, COORDINATOR).get(f"/hours/{line}").text
@@ -89,20 +89,20 @@ def test_a_line_is_for_herself_and_her_coordinators(site: VolunteerSite) -> None
         site.open().get(f"/hours/{nothing}", status=404)
 
 
-def test_who_is_not_signed_in_is_sent_to_sign_in(site: VolunteerSite) -> None:
+def test_anonymous_visitor_is_redirected_to_sign_in(site: VolunteerSite) -> None:
     answer = site.open(None).get("/hours", status=303)
     assert answer.headers["Location"] == "/sign-in?next=/hours"
     assert site.open(None).get("/hours/parts/me").text == ""
 
 
-def test_the_small_balance_is_a_piece_of_a_page(site: VolunteerSite) -> None:
+def test_balance_fragment_has_no_page_layout(site: VolunteerSite) -> None:
     site.serve()
     piece = site.open().get("/hours/parts/me").text
     assert "2小时28分" in piece
     assert "<html" not in piece
 
 
-def test_what_people_wrote_is_text(site: VolunteerSite) -> None:
+def test_user_text_is_escaped(site: VolunteerSite) -> None:
     line = site.serve(activity_title="<script>alert(1)</script>", role="<b>x</b>{{ 7*7 }}")
     for path in ("/hours", f"/hours/{line}"):
         text = site.open().get(path).text
@@ -111,7 +111,7 @@ def test_what_people_wrote_is_text(site: VolunteerSite) -> None:
         assert "{{ 7*7 }}" in text
 
 
-def test_the_book_in_english(site: VolunteerSite) -> None:
+def test_statement_is_available_in_english(site: VolunteerSite) -> None:
     line = site.serve()
     page = site.open(language="en").get("/hours", headers={"Accept-Language": "en"})
     assert "97 h 32 min more for a 1-star rating" in page.text

@@ -47,7 +47,7 @@ def send(service: HoursService, api: FlaskClient, bearer: Callable[..., dict[str
     return call
 
 
-def test_a_wallet_says_what_it_holds_and_what_limits_it(send: Send) -> None:
+def test_wallet_shows_its_balance_and_limits(send: Send) -> None:
     assert send("GET", "/me").get_json() == {
         "volunteer_id": VOLUNTEER,
         "minutes": 100,
@@ -66,7 +66,7 @@ def test_a_wallet_says_what_it_holds_and_what_limits_it(send: Send) -> None:
     assert (nobody["minutes"], nobody["teams"]) == (0, [])
 
 
-def test_a_donation_goes_to_ones_organisation(send: Send, service: HoursService) -> None:
+def test_donation_goes_to_the_volunteers_organisation(send: Send, service: HoursService) -> None:
     answer = send("POST", "/donations", minutes=40, reason="给敬老院")
     assert answer.status_code == 201
     line = answer.get_json()
@@ -77,7 +77,7 @@ def test_a_donation_goes_to_ones_organisation(send: Send, service: HoursService)
     assert (given["earned"], given["spent"], given["minutes"]) == (100, 40, 60)
 
 
-def test_a_member_gives_to_her_team_and_its_leader_donates_it(
+def test_member_gives_to_the_team_and_only_its_leader_donates_from_it(
     send: Send, service: HoursService
 ) -> None:
     assert send("POST", "/donations", minutes=30, team_id=TEAM).status_code == 201
@@ -95,7 +95,7 @@ def test_a_member_gives_to_her_team_and_its_leader_donates_it(
     ]
 
 
-def test_a_transfer_goes_by_number(send: Send, service: HoursService) -> None:
+def test_transfer_finds_the_recipient_by_number(send: Send, service: HoursService) -> None:
     answer = send("POST", "/transfers", number=NUMBERS[OTHER], minutes=1)
     assert answer.get_json()["explanation"] == "转给“V000002”1 分钟"
     assert {name: wallets(service)[name] for name in (LI, WANG)} == {LI: 99, WANG: 1}
@@ -127,7 +127,7 @@ def test_a_transfer_goes_by_number(send: Send, service: HoursService) -> None:
         (f"/teams/{'f' * 24}/donations", {"minutes": 5}, 404),
     ],
 )
-def test_what_cannot_be_is_refused_and_nothing_is_half_done(
+def test_invalid_request_is_refused_and_changes_no_wallet(
     send: Send, service: HoursService, path: str, body: dict[str, Any], status: int
 ) -> None:
     before = wallets(service)
@@ -136,7 +136,7 @@ def test_what_cannot_be_is_refused_and_nothing_is_half_done(
     assert wallets(service) == before
 
 
-def test_a_wallet_takes_up_to_its_cap(send: Send, service: HoursService) -> None:
+def test_transfer_cannot_exceed_the_recipients_cap(send: Send, service: HoursService) -> None:
     fill(service, **{f"volunteer__{OTHER}": 90_000 - 20})
     refused = send("POST", "/transfers", number=NUMBERS[OTHER], minutes=21, language="en")
     assert refused.status_code == 409
@@ -144,14 +144,14 @@ def test_a_wallet_takes_up_to_its_cap(send: Send, service: HoursService) -> None
     assert send("POST", "/transfers", number=NUMBERS[OTHER], minutes=20).status_code == 201
 
 
-def test_nothing_goes_to_whoever_has_left(send: Send, service: HoursService) -> None:
+def test_suspended_volunteers_and_ended_teams_cannot_receive(send: Send, service: HoursService) -> None:
     service.database["people"].update_one({"_id": OTHER}, {"$set": {"status": "suspended"}})
     service.database["teams"].update_one({"_id": TEAM}, {"$set": {"status": "ended"}})
     assert send("POST", "/transfers", number=NUMBERS[OTHER], minutes=5).status_code == 404
     assert send("POST", "/donations", minutes=5, team_id=TEAM).status_code == 404
 
 
-def test_a_frozen_wallet_gives_nothing_and_says_why(send: Send, service: HoursService) -> None:
+def test_frozen_wallet_refuses_a_donation_with_the_reason(send: Send, service: HoursService) -> None:
     service.store.transaction(
         lambda one: service.store.wallets.freeze(LI, by="x", at=AT, reason="核查中", session=one)
     )
@@ -160,11 +160,11 @@ def test_a_frozen_wallet_gives_nothing_and_says_why(send: Send, service: HoursSe
     assert send("GET", "/me").get_json()["frozen"] == "核查中"
 
 
-def test_whoever_is_not_known_yet_is_asked_to_come_again(send: Send) -> None:
+def test_volunteer_who_is_not_replicated_yet_gets_503(send: Send) -> None:
     assert send("POST", "/donations", who="9" * 24, minutes=5).status_code == 503
 
 
-def test_a_statement_tells_each_move_in_both_languages(send: Send, service: HoursService) -> None:
+def test_statement_explains_each_journal_in_both_languages(send: Send, service: HoursService) -> None:
     service.credit(attendance(volunteer_id=OTHER, organisation_id=TOWN, organisation_path=PATH))
     [credit] = service.journals()
     got = build_earning(credit, 148, AT)
@@ -214,7 +214,7 @@ def test_a_statement_tells_each_move_in_both_languages(send: Send, service: Hour
     }
 
 
-def test_a_statement_is_read_block_by_block(send: Send, service: HoursService) -> None:
+def test_statement_is_paginated(send: Send, service: HoursService) -> None:
     for _ in range(4):
         fill(service, **{f"volunteer__{VOLUNTEER}": 1})
     seen: list[str] = []
@@ -228,7 +228,7 @@ def test_a_statement_is_read_block_by_block(send: Send, service: HoursService) -
         assert send("GET", f"/me/statement?cursor={wrong}").status_code == 422
 
 
-def test_the_receiver_of_a_transfer_is_told_once_and_by_number(
+def test_recipient_is_notified_once_with_only_the_senders_number(
     send: Send, service: HoursService
 ) -> None:
     assert send("POST", "/transfers", number=NUMBERS[OTHER], minutes=7, reason="谢谢")

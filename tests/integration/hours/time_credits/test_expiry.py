@@ -41,7 +41,7 @@ OLD = datetime(2025, 10, 31, 15, 59, tzinfo=UTC)
 NEW = datetime(2025, 10, 31, 16, 0, tzinfo=UTC)
 
 
-def test_what_came_in_too_long_ago_expires_once(yearly: HoursService, clock: SettableClock) -> None:
+def test_old_minutes_expire_once(yearly: HoursService, clock: SettableClock) -> None:
     move(yearly, "earn:1", "earn", OLD, hers=100, minted=-100)
     move(yearly, "earn:2", "earn", NEW, hers=50, minted=-50)
     assert expire(yearly) == 1
@@ -65,7 +65,7 @@ def test_the_oldest_minutes_are_spent_first(yearly: HoursService) -> None:
     assert wallets(yearly)[HERS] == 50
 
 
-def test_what_was_taken_back_does_not_expire_too(yearly: HoursService) -> None:
+def test_reversed_earnings_do_not_expire_again(yearly: HoursService) -> None:
     move(yearly, "earn:1", "earn", OLD, hers=100, minted=-100)
     move(yearly, "earn_reversal:1", "earn_reversal", NEW, hers=-100, minted=100)
     move(yearly, "earn:2", "earn", NEW, hers=30, minted=-30)
@@ -74,7 +74,7 @@ def test_what_was_taken_back_does_not_expire_too(yearly: HoursService) -> None:
     assert wallets(yearly)[OTHERS] == 30
 
 
-def test_a_frozen_wallet_waits(yearly: HoursService) -> None:
+def test_frozen_wallet_expires_only_after_unfreezing(yearly: HoursService) -> None:
     move(yearly, "earn:1", "earn", OLD, hers=100, minted=-100)
     yearly.store.transaction(
         lambda one: yearly.store.wallets.freeze(HERS, by="x", at=OLD, reason="核查", session=one)
@@ -84,13 +84,13 @@ def test_a_frozen_wallet_waits(yearly: HoursService) -> None:
     assert expire(yearly) == 1
 
 
-def test_without_such_a_rule_nothing_expires(service: HoursService) -> None:
+def test_nothing_expires_without_an_expiry_rule(service: HoursService) -> None:
     open_office(service)
     move(service, "earn:1", "earn", datetime(2001, 1, 1, tzinfo=UTC), hers=100, minted=-100)
     assert expire(service) == 0
 
 
-def test_months_go_back_over_the_new_year() -> None:
+def test_month_start_before_crosses_the_year_boundary() -> None:
     assert month_start_before(date(2026, 1, 31), 12) == date(2025, 1, 1)
     assert month_start_before(date(2026, 1, 31), 2) == date(2025, 11, 1)
     assert month_start_before(date(2026, 11, 10), 11) == date(2025, 12, 1)

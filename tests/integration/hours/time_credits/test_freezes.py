@@ -40,7 +40,7 @@ def is_frozen(service: HoursService) -> bool:
     ("role", "path"),
     [("coordinator", PATH), ("coordinator", f"/{COUNTY}/"), ("administrator", "/")],
 )
-def test_who_froze_it_does_not_free_it_under_any_role(
+def test_person_who_froze_a_wallet_cannot_unfreeze_it(
     ask: Ask, service: HoursService, role: str, path: str
 ) -> None:
     assert ask("freeze", FIRST)[0] == 200
@@ -48,7 +48,7 @@ def test_who_froze_it_does_not_free_it_under_any_role(
     assert is_frozen(service)
 
 
-def test_another_one_frees_it_once_and_whose_it_is_never(ask: Ask, service: HoursService) -> None:
+def test_second_person_unfreezes_once_and_the_owner_cannot(ask: Ask, service: HoursService) -> None:
     assert ask("freeze", FIRST)[0] == 200
     assert ask("freeze", SECOND) == (409, "already-frozen")
     assert ask("unfreeze", VOLUNTEER, "administrator", "/") == (403, "own-purse")

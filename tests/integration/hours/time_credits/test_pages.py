@@ -19,7 +19,7 @@ def giving(site: VolunteerSite, path: str, **typed: Any) -> Any:
     return form.submit(expect_errors=True)
 
 
-def test_the_wallet_says_what_it_holds_and_why(site: VolunteerSite) -> None:
+def test_wallet_page_shows_the_balance_and_statement(site: VolunteerSite) -> None:
     fill(site.service, **{f"volunteer__{VOLUNTEER}": 100})
     page = site.open().get("/hours/currency")
     assert page.html.select_one(".big").text == "1小时40分"
@@ -27,7 +27,7 @@ def test_the_wallet_says_what_it_holds_and_why(site: VolunteerSite) -> None:
     assert "还没有明细" in site.open(OTHER).get("/hours/currency").text
 
 
-def test_who_receives_is_shown_before_anything_moves(site: VolunteerSite) -> None:
+def test_transfer_shows_the_masked_recipient_before_confirmation(site: VolunteerSite) -> None:
     page = giving(site, "transfer", number=NUMBERS[OTHER], minutes=30, reason="谢谢")
     assert "王＊＊" in page.text
     assert "王秀英" not in page.text
@@ -40,7 +40,7 @@ def test_who_receives_is_shown_before_anything_moves(site: VolunteerSite) -> Non
     assert (wallets(site.service)[MINE], wallets(site.service)[HERS]) == (70, 30)
 
 
-def test_what_cannot_be_given_is_said_beside_its_field(site: VolunteerSite) -> None:
+def test_invalid_transfer_shows_an_error_beside_its_field(site: VolunteerSite) -> None:
     wrong = giving(site, "transfer", number="V999999", minutes=5)
     assert wrong.status_int == 404
     assert wrong.html.select_one("#e-number")
@@ -54,7 +54,7 @@ def test_what_cannot_be_given_is_said_beside_its_field(site: VolunteerSite) -> N
     assert wallets(site.service)[MINE] == 100
 
 
-def test_two_hours_are_not_two_minutes(site: VolunteerSite) -> None:
+def test_amount_can_be_entered_in_hours(site: VolunteerSite) -> None:
     """A number field of the browser would keep the 2 of “2小时” and drop the rest."""
     giving(site, "transfer", number=NUMBERS[OTHER], minutes="1个半小时").forms[0].submit()
     assert wallets(site.service)[HERS] == 90
@@ -63,7 +63,7 @@ def test_two_hours_are_not_two_minutes(site: VolunteerSite) -> None:
     assert page.html.select_one("#f-minutes")["type"] == "text"
 
 
-def test_nobody_goes_through_the_numbers(site: VolunteerSite) -> None:
+def test_guessing_volunteer_numbers_is_rate_limited(site: VolunteerSite) -> None:
     statuses = [
         giving(site, "transfer", number=f"V9{number:05d}", minutes=1).status_int
         for number in range(31)
@@ -71,7 +71,7 @@ def test_nobody_goes_through_the_numbers(site: VolunteerSite) -> None:
     assert statuses == [404] * 30 + [429]
 
 
-def test_she_donates_to_her_organisation_or_her_team(site: VolunteerSite) -> None:
+def test_volunteer_donates_to_the_organisation_or_a_team(site: VolunteerSite) -> None:
     page = giving(site, "donate", minutes=10)
     assert "湖镇" in page.text
     page.forms[0].submit()
@@ -82,7 +82,7 @@ def test_she_donates_to_her_organisation_or_her_team(site: VolunteerSite) -> Non
     assert (found[MINE], found[f"pool:{TOWN}"], found[f"team:{TEAM}"]) == (70, 10, 20)
 
 
-def test_a_leader_donates_what_her_team_was_given(site: VolunteerSite) -> None:
+def test_only_the_leader_donates_from_the_team_wallet(site: VolunteerSite) -> None:
     fill(site.service, **{f"team__{TEAM}": 50})
     path = f"/hours/currency/teams/{TEAM}"
     assert not site.open(THIRD).get(path).html.select("form")
@@ -93,7 +93,7 @@ def test_a_leader_donates_what_her_team_was_given(site: VolunteerSite) -> None:
     assert wallets(site.service)[f"pool:{TOWN}"] == 50
 
 
-def test_the_wallet_in_english(site: VolunteerSite) -> None:
+def test_wallet_page_is_available_in_english(site: VolunteerSite) -> None:
     fill(site.service, **{f"volunteer__{VOLUNTEER}": 100})
     page = site.open(language="en").get("/hours/currency?lang=en")
     assert "Earned" in page.text

@@ -63,7 +63,7 @@ def test_journals_wallets_and_their_block_are_written_together(service: HoursSer
     assert head == {"_id": "chain:currency:0", "number": 1, "digest": block["digest"]}
 
 
-def test_each_block_names_the_one_before(service: HoursService) -> None:
+def test_each_block_holds_the_digest_of_the_previous_one(service: HoursService) -> None:
     for number in range(3):
         post(service, earn(f"{number}", 10))
     found = blocks(service)
@@ -72,7 +72,7 @@ def test_each_block_names_the_one_before(service: HoursService) -> None:
     assert found[0]["previous"] == bytes(32)
 
 
-def test_repeats_are_harmless(service: HoursService) -> None:
+def test_duplicate_journals_are_written_once(service: HoursService) -> None:
     batch = [earn("1", 90), donate("1", 30), donate("1", 30)]
     post(service, *batch)
     assert post(service, *batch) == []
@@ -82,7 +82,7 @@ def test_repeats_are_harmless(service: HoursService) -> None:
     assert post(service) == []
 
 
-def test_a_refusal_leaves_nothing_half_done(service: HoursService) -> None:
+def test_refused_batch_writes_nothing(service: HoursService) -> None:
     post(service, earn("1", 90))
     with pytest.raises(InsufficientBalance):
         post(service, donate("1", 60), earn("9", 5, WANG), donate("2", 60))
@@ -90,7 +90,7 @@ def test_a_refusal_leaves_nothing_half_done(service: HoursService) -> None:
     assert len(blocks(service)) == 1
 
 
-def test_a_frozen_wallet_gives_nothing_until_it_is_opened(service: HoursService) -> None:
+def test_frozen_wallet_cannot_spend_until_unfrozen(service: HoursService) -> None:
     post(service, earn("1", 90))
     service.store.transaction(
         lambda session: service.store.wallets.freeze(
@@ -106,7 +106,7 @@ def test_a_frozen_wallet_gives_nothing_until_it_is_opened(service: HoursService)
     assert minutes(service)[LI] == 70
 
 
-def test_a_wallet_may_be_frozen_before_anything_is_in_it(service: HoursService) -> None:
+def test_empty_wallet_can_be_frozen(service: HoursService) -> None:
     service.store.transaction(
         lambda session: service.store.wallets.freeze(
             LI, by="auditor", at=AT, reason="核查", session=session
@@ -117,7 +117,7 @@ def test_a_wallet_may_be_frozen_before_anything_is_in_it(service: HoursService) 
         post(service, donate("1", 30))
 
 
-def test_a_spend_never_overdraws(service: HoursService) -> None:
+def test_concurrent_spends_never_overdraw(service: HoursService) -> None:
     """60 at once, each for 30 of 600 minutes: exactly 20 are written, however they meet."""
     post(service, earn("1", 600))
 
@@ -134,7 +134,7 @@ def test_a_spend_never_overdraws(service: HoursService) -> None:
     assert service.database["currency_journals"].count_documents({"kind": "donate"}) == 20
 
 
-def test_parallel_spends_of_different_sizes_repeats_and_a_freeze(service: HoursService) -> None:
+def test_concurrent_duplicate_spends_and_a_freeze_keep_the_ledger_balanced(service: HoursService) -> None:
     """Each is sent twice at once, while the wallet is frozen in the middle."""
     post(service, earn("1", 500))
     amounts = [7, 11, 13, 40, 90]

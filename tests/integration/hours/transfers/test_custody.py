@@ -40,7 +40,7 @@ def issuer(service: HoursService, recorder: str = EAST, who: str = VOLUNTEER) ->
     return str(find_issuer(recorder, who, store=service.store)["_id"])
 
 
-def test_with_her_consent_another_organisation_certifies(ask: Any, service: HoursService) -> None:
+def test_accepted_transfer_changes_the_issuer_for_that_volunteer_only(ask: Any, service: HoursService) -> None:
     transfer = ask("/transfers", VOLUNTEER, **way(EAST, WEST)).json["transfer_id"]
     assert issuer(service) == EAST, "not before it is accepted"
     answer = ask(
@@ -53,7 +53,7 @@ def test_with_her_consent_another_organisation_certifies(ask: Any, service: Hour
     assert [one["type"] for one in row["outbox"]] == ["hours.transfer_decided"]
 
 
-def test_declined_or_withdrawn_it_stays(ask: Any, service: HoursService) -> None:
+def test_declined_or_withdrawn_transfer_keeps_the_issuer(ask: Any, service: HoursService) -> None:
     first = ask("/transfers", VOLUNTEER, **way(EAST, WEST)).json["transfer_id"]
     assert ask("/transfers", VOLUNTEER, **way(EAST, NEW)).status_code == 409, "one at a time"
     assert ask(f"/transfers/{first}/withdraw", VOLUNTEER).json["status"] == "withdrawn"
@@ -76,7 +76,7 @@ def test_mzbf_2015_149_the_successor_certifies(ask: Any, service: HoursService) 
     assert again.json["type"].endswith("has-successor")
 
 
-def test_records_go_nowhere_else(ask: Any, service: HoursService) -> None:
+def test_invalid_destinations_and_deciding_own_transfer_are_refused(ask: Any, service: HoursService) -> None:
     assert ask("/transfers", VOLUNTEER, **way(EAST, EAST)).status_code == 422
     assert ask("/transfers", VOLUNTEER, **way(EAST, "9" * 24)).status_code == 404
     closed = organisation("西门街道", f"/{ROOT}/{WEST}/", revision=2, status="closed")

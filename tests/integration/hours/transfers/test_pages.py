@@ -17,7 +17,7 @@ def transfer(office_site: OfficeSite) -> str:
     return f"/office/transfers/{row['_id']}"
 
 
-def test_a_transfer_is_answered(office_site: OfficeSite) -> None:
+def test_coordinator_accepts_a_transfer(office_site: OfficeSite) -> None:
     path = transfer(office_site)
     page = office_site.open().get("/office/transfers").click(href=path)
     assert "外县" in page.text
@@ -29,7 +29,7 @@ def test_a_transfer_is_answered(office_site: OfficeSite) -> None:
     assert office_site.service.store.custody.custodian(VOLUNTEER, ELSEWHERE) == TOWN
 
 
-def test_nobody_answers_her_own_transfer(office_site: OfficeSite) -> None:
+def test_coordinator_cannot_decide_own_transfer(office_site: OfficeSite) -> None:
     path = transfer(office_site)
     page = office_site.open(VOLUNTEER).get(path)
     assert "You cannot make this decision" in page.text

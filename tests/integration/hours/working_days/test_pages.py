@@ -12,7 +12,7 @@ from tests.integration.hours.office_site import (
 )
 
 
-def test_an_administrator_of_all_says_whether_a_day_is_worked(office_site: OfficeSite) -> None:
+def test_only_the_top_administrator_adds_and_removes_an_exception(office_site: OfficeSite) -> None:
     path = "/office/hours/calendar"
     assert "Thu 1 Oct" in office_site.open(FILER, ORGANISERS).get(path).text
     assert not office_site.open().get(path).html.select("main input[name=working]")

@@ -104,7 +104,7 @@ def test_an_honest_month_raises_nothing(seed: int) -> None:
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_a_cheat_is_found_among_the_honest_and_nothing_else_is(kind: str) -> None:
+def test_each_fraud_is_detected_without_false_positives(kind: str) -> None:
     cheat = CHEATS[kind]()
     [found] = found_in(honest_month(0) + cheat)
     assert found.kind == kind
@@ -115,7 +115,7 @@ def test_a_cheat_is_found_among_the_honest_and_nothing_else_is(kind: str) -> Non
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_whoever_looks_at_it_in_another_order_finds_the_same(kind: str) -> None:
+def test_result_does_not_depend_on_row_order(kind: str) -> None:
     lines = honest_month(1) + CHEATS[kind]()
     assert found_in(lines) == found_in(lines[::-1])
 
@@ -133,28 +133,28 @@ def test_whoever_looks_at_it_in_another_order_finds_the_same(kind: str) -> None:
         ("friends", lambda: befriended()[:18]),
     ],
 )  # fmt: skip
-def test_below_the_limit_nothing_is_said(
+def test_pattern_below_its_threshold_is_not_reported(
     kind: str, harmless: Callable[[], list[CreditRow]]
 ) -> None:
     assert kind not in {one.kind for one in found_in(harmless())}
 
 
-def test_where_somebody_objects_already_the_objection_is_enough() -> None:
+def test_activity_under_objection_is_not_reported() -> None:
     assert found_in(invented(), objected={"never"}) == []
 
 
-def test_a_forgotten_check_out_proves_nothing() -> None:
+def test_automatic_check_out_is_not_evidence_of_impossible_travel() -> None:
     first, second = in_two_places()
     assert found_in([first._replace(checked_out_by="system"), second]) == []
 
 
-def test_a_way_that_can_be_driven_is_no_wonder() -> None:
+def test_drivable_distance_is_not_reported() -> None:
     first, second = in_two_places()
     later = second._replace(check_in_at=first.check_out_at + timedelta(hours=2))
     assert found_in([first, later]) == []
 
 
-def test_a_night_counts_on_both_sides_of_midnight_and_in_the_morning() -> None:
+def test_early_morning_minutes_count_as_night() -> None:
     morning = line("m", at("03:30"), at("06:00"))
     [found] = found_in([morning])
     assert (found.kind, found.facts["minutes"]) == ("at_night", 90)

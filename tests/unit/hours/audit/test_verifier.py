@@ -108,13 +108,13 @@ def blur(book: Book) -> None:
           f"block {BLOCK[2]} is missing", "block page:record:1:000000000001 is missing"]),
     ],
 )  # fmt: skip
-def test_each_way_to_cheat_is_named(cheat: Callable[[Book], None], found: list[str]) -> None:
+def test_verifier_names_each_kind_of_tampering(cheat: Callable[[Book], None], found: list[str]) -> None:
     book = three()
     cheat(book)
     assert faults(book) == found
 
 
-def test_a_last_block_that_is_gone_is_missed_by_its_seal() -> None:
+def test_seal_reveals_a_deleted_last_block() -> None:
     book = three()
     said = ("the seal of 2026-05-03", CHAIN, 3, block(book, 3)["digest"])
     assert faults(book, said) == []
@@ -122,7 +122,7 @@ def test_a_last_block_that_is_gone_is_missed_by_its_seal() -> None:
     assert faults(book[:5], said) == missing
 
 
-def test_a_chain_written_anew_from_the_start_is_not_the_one_that_was_sealed() -> None:
+def test_seal_reveals_a_rewritten_chain() -> None:
     said = ("the seal of 2026-05-03", CHAIN, 3, block(three(), 3)["digest"])
     assert faults(written([["a", "b"], ["c"], ["d", "e", "g"]]), said) == [
         f"block {BLOCK[3]} is not the one that the seal of 2026-05-03 names"
@@ -130,7 +130,7 @@ def test_a_chain_written_anew_from_the_start_is_not_the_one_that_was_sealed() ->
 
 
 @given(st.permutations(range(9)), st.booleans())
-def test_the_order_they_are_read_in_does_not_matter(order: list[int], sound: bool) -> None:
+def test_result_does_not_depend_on_read_order(order: list[int], sound: bool) -> None:
     book = three()
     if not sound:
         tamper(book)
@@ -138,7 +138,7 @@ def test_the_order_they_are_read_in_does_not_matter(order: list[int], sound: boo
     assert faults(mixed) == faults(book)
 
 
-def test_chains_stand_beside_each_other() -> None:
+def test_interleaved_chains_are_verified_independently() -> None:
     one, other = three(), written([["x"], ["y"]], "record:web")
     mixed = [*one[:2], *other, *one[2:]]
     assert faults(mixed) == []
@@ -147,6 +147,6 @@ def test_chains_stand_beside_each_other() -> None:
     ]  # fmt: skip
 
 
-def test_a_block_bears_the_time_that_the_database_keeps() -> None:
+def test_block_time_is_truncated_to_milliseconds() -> None:
     at = AT + timedelta(microseconds=789)
     assert build_next_block(Head(), CHAIN, ["a"], [journal_digest(b"a")], at)["at"] == AT

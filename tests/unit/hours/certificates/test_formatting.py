@@ -25,7 +25,7 @@ from tests.unit.hours.attendances import ZONE
 
 
 @pytest.mark.parametrize("words", [LABELS, PAGE_LABELS])
-def test_both_languages_have_the_same_words_and_facts(words: dict[str, dict[str, str]]) -> None:
+def test_both_languages_have_the_same_labels_and_placeholders(words: dict[str, dict[str, str]]) -> None:
     assert words["zh"].keys() == words["en"].keys()
     for name in words["zh"]:
         facts = [{fact for _, fact, _, _ in Formatter().parse(words[one][name])} for one in words]
@@ -42,11 +42,11 @@ def test_both_languages_have_the_same_words_and_facts(words: dict[str, dict[str,
         (90_001, "1500 小时 1 分钟", "1500 h 1 min"),
     ],
 )
-def test_lengths_are_never_rounded(minutes: int, zh: str, en: str) -> None:
+def test_durations_are_never_rounded(minutes: int, zh: str, en: str) -> None:
     assert (format_duration(minutes, "zh"), format_duration(minutes, "en")) == (zh, en)
 
 
-def test_days_times_and_sexes() -> None:
+def test_dates_counts_genders_and_spans_are_localised() -> None:
     assert (format_date("2026-05-03", "zh"), format_date("2026-05-03", "en")) == (
         "2026年5月3日",
         "3 May 2026",
@@ -67,7 +67,7 @@ def test_days_times_and_sexes() -> None:
     assert format_spans(spans, ZONE, "en") == ["22:00–02:00 (next day)"]
 
 
-def test_a_number_is_read_as_it_was_typed() -> None:
+def test_number_parsing_tolerates_case_and_separators() -> None:
     number = certificate_number(date(2026, 11, 21), "seed")
     assert number == certificate_number(date(2026, 11, 21), "seed")
     assert number != certificate_number(date(2026, 11, 21), "other seed")
@@ -85,7 +85,7 @@ def test_a_number_is_read_as_it_was_typed() -> None:
         assert parse_number(wrong) is None
 
 
-def test_codes_are_read_in_groups_or_not() -> None:
+def test_code_parsing_tolerates_grouping_and_look_alike_letters() -> None:
     code = encode_base32(12345678901234567890, 16)
     assert len(code) == 16
     assert parse_code(format_code(code).lower()) == code

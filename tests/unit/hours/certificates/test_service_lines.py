@@ -45,31 +45,31 @@ def lines(*credits_: dict[str, Any]) -> list[dict[str, Any]]:
     return build_service_lines(credits_, {"x": ActivityDetails("街道", "李")}, {"o": "城东"}, ZONE)
 
 
-def test_checked_in_and_back_entered_hours_are_apart() -> None:
+def test_checked_in_and_back_entered_hours_get_separate_lines() -> None:
     """Also where they are of one shift (practice: two kinds of hours, kept apart)."""
     found = lines(credit("a"), credit("b", checked_in_by="back_entry"))
     assert [(one["back_entry"], one["minutes"]) for one in found] == [(False, 60), (True, 60)]
 
 
-def test_they_come_in_the_order_of_time() -> None:
+def test_lines_are_in_chronological_order() -> None:
     later = START + timedelta(hours=5)
     found = lines(credit("a", start=later, shift_id="t"), credit("b"))
     assert [one["journals"] for one in found] == [["b-000"], ["a-000"]]
 
 
-def test_an_activity_nobody_told_us_of_has_no_place() -> None:
+def test_unknown_activity_has_no_place() -> None:
     [found] = build_service_lines([credit(activity_id="y")], {}, {}, ZONE)
     assert (found["place"], found["in_charge"], found["unit"]) == (*NO_DETAILS, "")
 
 
-def test_a_reversed_credit_a_void_one_and_one_of_another_day_do_not_stand() -> None:
+def test_reversed_void_and_out_of_period_credits_are_excluded() -> None:
     taken = {**credit("a"), "_id": "a-001", "kind": "reversal", "reverses": "a-000"}
     another = credit("d", start=START + timedelta(days=1))
     given = [credit("a"), taken, credit("b", minutes=0, void=True), credit("c"), another]
     assert [one["_id"] for one in active_credits(given, DAYS, ZONE)] == ["c-000"]
 
 
-def test_who_came_served_once_a_shift_and_day_whatever_counts_of_it() -> None:
+def test_attendances_are_counted_once_per_shift_and_day() -> None:
     both = (credit("a"), credit("b", checked_in_by="back_entry"), credit("c", minutes=0))
     again = credit("d", start=START + timedelta(hours=5), shift_id="t", minutes=0)
     assert count_attendances(lines(*both)) == 1
@@ -79,7 +79,7 @@ def test_who_came_served_once_a_shift_and_day_whatever_counts_of_it() -> None:
     )
 
 
-def test_the_reversal_of_a_credit_is_the_next_of_its_chain() -> None:
+def test_reversal_id_is_the_next_entry_number() -> None:
     assert reversal_ids_for(["a-000", "b-009", "c-099"]) == ["a-001", "b-010", "c-100"]
 
 

@@ -13,7 +13,7 @@ from tests.unit.hours.certificates.samples import signed
 KEY = Ed25519PrivateKey.generate()
 
 
-def test_it_is_read_by_people() -> None:
+def test_signed_text_is_human_readable() -> None:
     assert signed(KEY).splitlines()[:8] == [
         "志愿服务记录证明",
         "编号：20261121-7K3M9Q2XAB",
@@ -27,13 +27,13 @@ def test_it_is_read_by_people() -> None:
     assert signed(KEY, language="en").startswith("Certificate of volunteer service\nNumber: 2026")
 
 
-def test_it_fits_a_code_that_a_phone_reads() -> None:
+def test_signed_text_fits_in_a_qr_code() -> None:
     """Version 20 holds 858 bytes at the lowest correction."""
     longest = signed(KEY, person={"name": "王" * 50, "number": "V000123"})
     assert len(longest.encode()) < 858
 
 
-def test_any_changed_byte_is_found() -> None:
+def test_any_changed_byte_fails_verification() -> None:
     whole = signed(KEY)
     assert verify_text(whole, KEY.public_key()) == whole
     raw = whole.encode()
@@ -58,17 +58,17 @@ def test_any_changed_byte_is_found() -> None:
         lambda whole: "",
     ],
 )
-def test_what_is_added_or_left_out_is_found(change: Any) -> None:
+def test_added_or_removed_text_fails_verification(change: Any) -> None:
     with pytest.raises((Forged, NotSigned)):
         verify_text(change(signed(KEY)), KEY.public_key())
 
 
-def test_another_organisations_key_does_not_fit() -> None:
+def test_another_organisations_key_fails_verification() -> None:
     with pytest.raises(Forged):
         verify_text(signed(KEY), Ed25519PrivateKey.generate().public_key())
 
 
-def test_a_name_cannot_write_lines_of_its_own() -> None:
+def test_newline_in_a_name_cannot_inject_a_line() -> None:
     sly = signed(KEY, person={"name": "王\n服务时间：9999 分钟", "number": "V1"})
     assert len(sly.splitlines()) == 9
     assert signed_text.parse_signed_text(sly).message.endswith(b" ")

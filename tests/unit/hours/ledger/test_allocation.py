@@ -92,7 +92,7 @@ def test_the_outcome_depends_on_the_attendances_alone(
 
 
 @given(attendances(), st.data())
-def test_a_credit_taken_back_leaves_its_minutes_to_the_others(
+def test_reversed_credit_leaves_its_minutes_to_overlapping_attendances(
     told: list[Data], data: st.DataObject
 ) -> None:
     ledger = Ledger(Rules())
@@ -107,7 +107,7 @@ def test_a_credit_taken_back_leaves_its_minutes_to_the_others(
 
 
 @given(attendances())
-def test_together_the_claims_count_the_time_they_cover(told: list[Data]) -> None:
+def test_total_equals_the_minutes_covered_by_any_claim(told: list[Data]) -> None:
     rules = Rules(day_limit=24 * 60)
     latest = {one["attendance_id"]: one for one in told}
     claims = [build_claim(one, rules, ZONE) for one in latest.values()]
@@ -116,7 +116,7 @@ def test_together_the_claims_count_the_time_they_cover(told: list[Data]) -> None
     assert sum(count.minutes + count.held for count in counts) == len(covered)
 
 
-def test_the_earlier_check_in_has_the_shared_minutes() -> None:
+def test_earlier_check_in_gets_the_overlapping_minutes() -> None:
     early = attendance("09:00", "11:30", name="early")
     late = attendance("10:00", "12:00", ("10:00", "12:00"), name="late")
     for order in ([early, late], [late, early]):
@@ -126,14 +126,14 @@ def test_the_earlier_check_in_has_the_shared_minutes() -> None:
         assert ledger.minutes() == {early["attendance_id"]: 150, late["attendance_id"]: 30}
 
 
-def test_a_repeat_writes_nothing() -> None:
+def test_duplicate_attendance_writes_nothing() -> None:
     ledger = Ledger(Rules())
     ledger.credit(attendance(), attendance())
     ledger.credit(attendance())
     assert len(ledger.journals) == 1
 
 
-def test_a_neighbour_that_stays_the_same_is_left_alone() -> None:
+def test_unchanged_neighbour_is_not_reposted() -> None:
     ledger = Ledger(Rules())
     ledger.credit(attendance("09:00", "11:30", name="first"))
     ledger.credit(attendance("13:00", "15:00", ("13:00", "15:00"), name="second"))
@@ -141,7 +141,7 @@ def test_a_neighbour_that_stays_the_same_is_left_alone() -> None:
     assert [one["kind"] for one in ledger.journals] == ["credit"] * 3
 
 
-def test_leaving_and_coming_back_is_one_turn_out_with_one_minimum_share() -> None:
+def test_two_check_ins_to_one_shift_share_the_minimum_and_count_once() -> None:
     ledger = Ledger(Rules(minimum_share=60))
     morning = attendance("09:00", "10:00", name="1", shift_id="s")
     ledger.credit(morning)
@@ -152,7 +152,7 @@ def test_leaving_and_coming_back_is_one_turn_out_with_one_minimum_share() -> Non
     assert (sum(ledger.minutes().values()), ledger.turnouts) == (0, 1)
 
 
-def test_an_attendance_does_not_change_hands() -> None:
+def test_revision_cannot_change_the_volunteer() -> None:
     ledger = Ledger(Rules())
     ledger.credit(attendance())
     with pytest.raises(Impossible, match="another volunteer's"):

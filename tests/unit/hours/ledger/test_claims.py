@@ -52,7 +52,7 @@ def test_a_void_attendance_claims_nothing() -> None:
     assert minutes("11:00", "09:00", ("09:00", "11:30"), void=True) == 0
 
 
-def test_minutes_come_from_the_month_the_shift_began_in() -> None:
+def test_minutes_are_issued_in_the_local_month_of_the_shifts_start() -> None:
     night = claimed("23:00", "26:00", ("22:50", "26:00"), day=28)
     assert night.session.account == f"issued:{ORGANISATION}:2026-05"
     # Half past midnight in Shanghai on the first of June is still May in UTC.
@@ -60,7 +60,7 @@ def test_minutes_come_from_the_month_the_shift_began_in() -> None:
     assert june.session.account == f"issued:{ORGANISATION}:2026-06"
 
 
-def test_a_session_is_one_shift_and_a_long_shift_one_each_24_hours() -> None:
+def test_long_shift_has_one_session_per_24_hours() -> None:
     first = claimed("07:30", "10:00", ("09:00", "60:00"), shift_id="s")
     again = claimed("22:00", "26:00", ("09:00", "60:00"), shift_id="s")
     next_day = claimed("33:00", "40:00", ("09:00", "60:00"), shift_id="s")
@@ -80,7 +80,7 @@ def test_a_session_is_one_shift_and_a_long_shift_one_each_24_hours() -> None:
         (attendance(check_out_at="9999-12-31T23:59:59+00:00"), "outside the years"),
     ],
 )
-def test_what_cannot_have_been_is_refused_with_the_reason(data: dict[str, Any], said: str) -> None:
+def test_impossible_times_are_refused_with_the_reason(data: dict[str, Any], said: str) -> None:
     with pytest.raises(Impossible, match=said):
         build_claim(data, Rules(), ZONE)
 

@@ -23,14 +23,14 @@ def told(data: dict[str, Any], rules: Rules | None = None, *others: dict[str, An
     return [both["en"], both["zh"]]
 
 
-def test_the_plain_case_says_times_shift_and_minutes() -> None:
+def test_ordinary_credit_states_times_shift_and_minutes() -> None:
     assert told(attendance("09:02", "11:47", ("09:00", "11:30"))) == [
         "Attended 09:02–11:47 (shift 09:00–11:30), 148 minutes credited",
         "09:00–11:30 的场次，09:02 签到、11:47 签退，计 148 分钟",
     ]
 
 
-def test_who_stayed_much_longer_reads_that_only_the_shift_counts() -> None:
+def test_long_overstay_is_explained() -> None:
     english, chinese = told(attendance("09:00", "12:00", ("09:00", "11:30")))
     assert english.endswith("; the 30 minutes after the shift ended do not count")
     assert chinese.endswith("计 150 分钟；场次结束后的 30 分钟不计，只计场次内的时间")
@@ -144,7 +144,7 @@ def test_one_minute_counts_in_the_singular() -> None:
         ),
     ],
 )
-def test_what_is_not_plain_is_said(
+def test_each_adjustment_is_explained(
     data: dict[str, Any], rules: Rules, english: str, chinese: str
 ) -> None:
     found = told(data, rules)
@@ -159,7 +159,7 @@ def test_shared_minutes_are_named() -> None:
     assert chinese.endswith("计 90 分钟；另有 60 分钟已计入较早签到的服务")
 
 
-def test_one_minute_is_one_minute() -> None:
+def test_notes_use_the_singular_for_one_minute() -> None:
     other = attendance("08:50", "09:01", ("09:00", "12:00"), name="other")
     shared = told(attendance("09:00", "09:02"), None, other)[0]
     assert shared.endswith("1 minute credited; 1 more counts towards an earlier check-in")
@@ -181,7 +181,7 @@ def test_another_day_is_named() -> None:
     )
 
 
-def test_a_reversal_says_what_it_takes_back_and_why() -> None:
+def test_reversal_states_its_minutes_and_reason() -> None:
     claim = build_claim(attendance("09:00", "11:30"), Rules(), ZONE)
     count = count_all([claim], DailyLimits(Rules(), ZONE))[claim.attendance_id]
     written = build_credit(claim, count, 0, at("12:00"))

@@ -46,7 +46,7 @@ def each() -> Iterator[int]:
     return numbers(1)
 
 
-def test_a_count_stands_for_its_time_and_says_when_it_was_made(
+def test_value_is_cached_with_its_time_until_it_expires(
     time: Time, each: Iterator[int]
 ) -> None:
     kept = TtlCache(time, LASTING)
@@ -60,14 +60,14 @@ def test_a_count_stands_for_its_time_and_says_when_it_was_made(
     assert kept.get_or_compute("a", lambda: next(each)) == (3, START + LASTING)
 
 
-def test_a_clock_that_was_put_back_makes_counts_anew(time: Time, each: Iterator[int]) -> None:
+def test_setting_the_clock_back_invalidates_the_value(time: Time, each: Iterator[int]) -> None:
     kept = TtlCache(time, LASTING)
     kept.get_or_compute("a", lambda: next(each))
     time.now -= timedelta(hours=1)
     assert kept.get_or_compute("a", lambda: next(each)).value == 2
 
 
-def test_one_counts_and_those_beside_it_do_not_wait(time: Time) -> None:
+def test_readers_get_the_stale_value_during_a_refresh(time: Time) -> None:
     kept, slow = TtlCache(time, LASTING), Slow()
     kept.get_or_compute("a", lambda: "old")
     time.now += LASTING
@@ -80,7 +80,7 @@ def test_one_counts_and_those_beside_it_do_not_wait(time: Time) -> None:
     assert kept.get_or_compute("a", lambda: "a third count").value == "new"
 
 
-def test_what_is_far_too_old_is_waited_for(time: Time) -> None:
+def test_readers_wait_for_the_refresh_of_a_very_old_value(time: Time) -> None:
     kept, slow = TtlCache(time, LASTING), Slow()
     kept.get_or_compute("a", lambda: "of yesterday")
     time.now += timedelta(days=1)
@@ -92,7 +92,7 @@ def test_what_is_far_too_old_is_waited_for(time: Time) -> None:
         assert (first.result().value, second.result().value) == ("new", "new")
 
 
-def test_the_keeping_is_bounded(time: Time, each: Iterator[int]) -> None:
+def test_cache_size_is_bounded(time: Time, each: Iterator[int]) -> None:
     kept = TtlCache(time, LASTING)
     for key in range(201):
         kept.get_or_compute(key, lambda: next(each))

@@ -5,13 +5,13 @@ from time import process_time
 from services.hours.rules.pages.form import parse_rule_form
 
 
-def test_weights_are_a_line_for_each_kind() -> None:
+def test_weights_are_parsed_one_kind_per_line() -> None:
     typed = {"values.weights": "elderly = 150\n\n 环保 ： 80 %\n night care 200"}
     found = parse_rule_form(typed, ["weights"])
     assert found == {"weights": {"elderly": 150, "环保": 80, "night care": 200}}
 
 
-def test_a_line_that_means_nothing_is_read_quickly() -> None:
+def test_malformed_line_is_parsed_quickly() -> None:
     line = "x" + " " * 3000 + "!"
     began = process_time()
     assert parse_rule_form({"values.weights": line}, ["weights"]) == {"weights": line}

@@ -31,7 +31,7 @@ def test_without_rows_the_defaults_hold() -> None:
     assert book().origin("step", PATH, MAY) == (5, None)
 
 
-def test_a_row_holds_from_its_day_on_for_all_below() -> None:
+def test_row_applies_to_descendants_from_its_start_date() -> None:
     rules = book(row(COUNTY, grace_after=10))
     assert rules.value("grace_after", PATH, BEFORE) == 0
     assert rules.value("grace_after", PATH, date(2026, 5, 1)) == 10
@@ -40,7 +40,7 @@ def test_a_row_holds_from_its_day_on_for_all_below() -> None:
     assert rules.value("grace_after", "/p/other/", AFTER) == 0
 
 
-def test_each_value_is_inherited_for_itself_from_the_nearest() -> None:
+def test_each_value_is_inherited_from_the_nearest_ancestor() -> None:
     rules = book(
         row(PROVINCE, grace_after=10, minimum_share=60), row(COUNTY, grace_after=20), row(TOWN)
     )
@@ -51,7 +51,7 @@ def test_each_value_is_inherited_for_itself_from_the_nearest() -> None:
     assert origin.row.organisation_id == PROVINCE
 
 
-def test_of_an_organisations_own_rows_the_latest_day_decides_then_the_latest_word() -> None:
+def test_latest_start_date_wins_and_then_the_latest_row() -> None:
     rules = book(
         row(TOWN, "2026-05-20", at=1, step=10),
         row(TOWN, "2026-05-01", at=2, step=15),
@@ -61,13 +61,13 @@ def test_of_an_organisations_own_rows_the_latest_day_decides_then_the_latest_wor
     assert [rules.value("step", PATH, day) for day in days] == [15, 15, 30]
 
 
-def test_none_gives_a_value_back_to_what_is_above() -> None:
+def test_null_value_restores_inheritance() -> None:
     rules = book(row(COUNTY, step=10), row(TOWN, step=30), row(TOWN, "2026-05-20", at=1, step=None))
     assert rules.value("step", PATH, MAY) == 30
     assert rules.value("step", PATH, AFTER) == 10
 
 
-def test_a_row_for_a_past_period_goes_before_those_that_do_not_end() -> None:
+def test_row_for_a_past_period_overrides_open_ended_rows() -> None:
     period = row(TOWN, "2026-04-01", at=9, last="2026-05-10", step=20)
     rules = book(row(TOWN, "2026-05-01", step=10), period)
     days = [date(2026, 3, 31), date(2026, 4, 1), date(2026, 5, 10), date(2026, 5, 11)]
@@ -76,13 +76,13 @@ def test_a_row_for_a_past_period_goes_before_those_that_do_not_end() -> None:
     assert [undone.value("step", PATH, day) for day in days] == [5, 5, 10, 10]
 
 
-def test_a_quick_look_says_whether_a_day_may_be_over_anybodys_limit() -> None:
+def test_may_pass_uses_the_strictest_limit_of_any_organisation() -> None:
     assert [book().may_pass(minutes, 1) for minutes in (475, 476)] == [False, True]
     rules = book(row(TOWN, day_limit=300), row(COUNTY, day_limit=None, travel_minutes=20))
     assert [rules.may_pass(minutes, 2) for minutes in (250, 251)] == [False, True]
 
 
-def test_what_was_asked_is_kept_and_the_keeping_is_bounded(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_resolved_rules_are_cached_up_to_a_size_limit(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("services.hours.rules.domain.book._MAX_CACHE_SIZE", 2)
     rules = book(row(TOWN, step=10))
     assert rules.rules_for(PATH, MAY) is rules.rules_for(PATH, MAY)

@@ -16,7 +16,7 @@ def test_a_star_is_reached_to_the_minute() -> None:
     assert star_for_minutes(10**9, STARS) == 5
 
 
-def test_a_star_is_new_once() -> None:
+def test_new_stars_exclude_those_already_reached() -> None:
     assert list(new_stars(18_000, 0, STARS)) == [1, 2]
     assert list(new_stars(18_000, 2, STARS)) == []
     assert list(new_stars(0, 2, STARS)) == []

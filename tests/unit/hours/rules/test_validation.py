@@ -10,7 +10,7 @@ from services.hours.rules.domain.validation import CHOICES, INTEGER_RANGES, vali
 from services.hours.rules.domain.values import Rules
 
 
-def test_every_rule_can_be_set_to_its_default_and_taken_off() -> None:
+def test_every_rule_accepts_its_default_and_null() -> None:
     usual = {key: getattr(Rules(), key) for key in RULE_NAMES}
     assert validate_rules(usual) == {**usual, "stars": list(usual["stars"])}
     assert validate_rules(dict.fromkeys(RULE_NAMES)) == dict.fromkeys(RULE_NAMES)
@@ -44,7 +44,7 @@ def test_every_rule_can_be_set_to_its_default_and_taken_off() -> None:
         ("weights", [["elderly", 150]]),
     ],
 )
-def test_what_makes_no_sense_is_refused_by_name(key: str, value: Any) -> None:
+def test_invalid_value_is_refused_with_the_rule_name(key: str, value: Any) -> None:
     with pytest.raises(RuleInvalid) as refused:
         validate_rules({"notice_days": 3, key: value})
     assert refused.value.field == f"values.{key}"
@@ -56,11 +56,11 @@ def test_an_unknown_rule_is_named() -> None:
         validate_rules({"pay_per_hour": 5})
 
 
-def test_nothing_is_no_decision() -> None:
+def test_empty_change_is_refused() -> None:
     with pytest.raises(RulesEmpty):
         validate_rules({})
 
 
-def test_the_parents_limit_is_not_below_the_own() -> None:
+def test_parent_limit_cannot_be_below_the_daily_limit() -> None:
     with pytest.raises(RuleInvalid, match="day_limit or more"):
         validate_rules({"day_limit": 600, "day_limit_parent": 540})

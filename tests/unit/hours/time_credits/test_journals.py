@@ -52,19 +52,19 @@ def test_a_journal_moves_whole_minutes_and_sums_to_zero(lines: dict[str, Any]) -
         build_time_credit_journal("donate:1", "donate", lines, at=AT)
 
 
-def test_a_journal_has_a_kind_of_the_eight() -> None:
+def test_unknown_journal_kind_is_refused() -> None:
     with pytest.raises(Unbalanced):
         build_time_credit_journal("gift:1", "gift", {"a": 1, "b": -1}, at=AT)
     assert len(KINDS) == 9
 
 
-def test_lines_of_nothing_are_left_out() -> None:
+def test_zero_minute_lines_are_omitted() -> None:
     made = build_time_credit_journal("earn:1", "earn", {"a": 5, "pool": 0, "minted": -5}, at=AT)
     assert made["lines"] == [{"purse": "a", "minutes": 5}, {"purse": "minted", "minutes": -5}]
 
 
 @pytest.mark.parametrize("kind", ["donate", "transfer", "redeem", "cap", "expire"])
-def test_nothing_is_drawn_that_is_not_there(kind: str) -> None:
+def test_wallet_cannot_be_overdrawn(kind: str) -> None:
     drawn = journal(kind, li=-60, pool__a=60)
     assert validated_deltas([drawn], {"volunteer:li": {"minutes": 60}})["volunteer:li"].spent == 60
     with pytest.raises(InsufficientBalance) as refused:
@@ -74,14 +74,14 @@ def test_nothing_is_drawn_that_is_not_there(kind: str) -> None:
         validated_deltas([drawn], {})
 
 
-def test_a_lot_is_drawn_in_its_order() -> None:
+def test_batch_is_validated_in_order() -> None:
     earned, spent = journal("earn", li=60, minted__a=-60), journal("donate", li=-60, pool__a=60)
     assert validated_deltas([earned, spent], {})["volunteer:li"].minutes == 0
     with pytest.raises(InsufficientBalance):
         validated_deltas([spent, earned], {})
 
 
-def test_only_a_reversal_of_what_was_earned_goes_below_zero() -> None:
+def test_only_an_earning_reversal_can_make_a_balance_negative() -> None:
     back = journal("earn_reversal", li=-60, minted__a=60)
     below = validated_deltas([back], {"volunteer:li": {"minutes": 10}})["volunteer:li"]
     assert (below.minutes, below.earned, below.spent) == (-60, -60, 0)
@@ -90,7 +90,7 @@ def test_only_a_reversal_of_what_was_earned_goes_below_zero() -> None:
 
 
 @pytest.mark.parametrize("kind", ["donate", "transfer", "redeem"])
-def test_a_frozen_wallet_gives_nothing_of_its_owners_will(kind: str) -> None:
+def test_frozen_wallet_cannot_spend_but_can_receive_and_expire(kind: str) -> None:
     frozen = {"volunteer:li": {"minutes": 60, "frozen": {"reason": "核查中"}}}
     with pytest.raises(WalletFrozen) as refused:
         validated_deltas([journal(kind, li=-1, pool__a=1)], frozen)
@@ -112,7 +112,7 @@ def test_a_team_only_donates(kind: str, may: bool) -> None:
             validated_deltas(drawn, {"team:a": {"minutes": 5}})
 
 
-def test_each_wallet_knows_what_it_earned_received_and_spent() -> None:
+def test_deltas_track_earned_received_and_spent_minutes() -> None:
     found = sum_by_wallet(
         [
             journal("earn", li=100, minted__a=-100),
@@ -134,7 +134,7 @@ def test_each_wallet_knows_what_it_earned_received_and_spent() -> None:
     [(0, 60, 100, 0), (40, 60, 100, 0), (50, 60, 100, 10), (500, 60, 100, 60),
      (-80, 100, 100, 0), (500, 60, 0, 0)],
 )  # fmt: skip
-def test_what_passes_the_cap_is_at_most_what_is_earned(
+def test_minutes_over_the_cap_never_exceed_the_earning(
     wallet: int, earned: int, cap: int, over: int
 ) -> None:
     assert minutes_over_cap(wallet, earned, cap) == over
@@ -144,7 +144,7 @@ def test_the_oldest_minutes_are_spent_first() -> None:
     assert [minutes_to_expire(100, spent) for spent in (0, 60, 100, 130)] == [100, 40, 0, 0]
 
 
-def test_a_credit_earns_and_what_it_earned_is_taken_back() -> None:
+def test_earning_cap_reversal_and_expiry_journals_move_the_right_wallets() -> None:
     lines = [{"account": "volunteer:li"}, {"account": "issued:a:2026-05"}]
     credit = {"_id": "x-000", "volunteer_id": "li", "lines": lines}
     made = build_earning(credit, 90, AT)
